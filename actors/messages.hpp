@@ -54,6 +54,8 @@ struct due_query {
   std::int64_t after = 0;
   std::vector<std::int64_t> skip;
   int limit = 0;
+  /// If not empty, only these endpoints are read and the rest is ignored.
+  std::vector<store::lagging> only{};
 };
 
 struct sweep_query {

@@ -96,6 +96,8 @@ read_store(metered_pointer<read_store_actor, read_store_state> self,
       },
       [&st](atom::due, const due_query& q) {
         return st.run<store::due_rows>(store_query::claim, [&] {
+          if (!q.only.empty())
+            return st.reader->read_due(q.only);
           return st.reader->read_due(q.partitions, q.after, q.skip, q.limit);
         });
       },

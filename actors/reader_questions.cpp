@@ -23,12 +23,13 @@ void reader_state::go_on() {
     return ask_late(*range);
   // By turns: in a steady flow there is always something new, and what is due
   // or was left out must not wait for its end.
-  for (int tried = 0; tried < 5; ++tried) {
-    turn = (turn + 1) % 5;
+  for (int tried = 0; tried < 6; ++tried) {
+    turn = (turn + 1) % 6;
     if (turn == 0   ? ask_rows()
         : turn == 1 ? ask_shares()
         : turn == 2 ? ask_due()
-        : turn == 3 ? ask_clock()
+        : turn == 3 ? ask_due_shares()
+        : turn == 4 ? ask_clock()
                     : ask_sweep())
       return;
   }
@@ -168,6 +169,23 @@ bool reader_state::ask_due() {
                          ? now()
                          : now() + options.due_every;
             hand_out(std::move(rows));
+          },
+          or_later());
+  return true;
+}
+
+bool reader_state::ask_due_shares() {
+  auto shares = window.next_due_shares();
+  if (shares.empty())
+    return false;
+  due_query query;
+  for (const auto& one : shares)
+    query.only.push_back({one.partition, one.endpoint, one.after, one.limit});
+  ask(atom::due_v, std::move(query))
+      .then(
+          [this, shares = std::move(shares)](const store::due_rows& got) {
+            answered();
+            hand_out(window.take_due_shares(shares, got.rows, got.now));
           },
           or_later());
   return true;

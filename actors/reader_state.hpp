@@ -80,6 +80,7 @@ struct reader_state {
   void ask_late(const read_range& range);
   bool ask_shares();
   bool ask_due();
+  bool ask_due_shares();
   bool ask_sweep();
   /// Until the next, when one took so long.
   std::chrono::milliseconds sweep_pause(std::chrono::nanoseconds took) const;
@@ -136,7 +137,7 @@ struct reader_state {
   std::minstd_rand dice{1};
   time_point armed_for{};
   std::uint64_t ticks = 0;
-  int turn = 4; ///< whose turn it was
+  int turn = 5; ///< whose turn it was
   bool armed = false;
   bool busy = false;
   bool woken = false;

@@ -7,9 +7,6 @@ namespace postrider {
 
 namespace {
 
-// Due times are read again this far back, because a retry becomes visible
-// only some time after its due time was computed. In microseconds.
-constexpr std::int64_t due_overlap = 10'000'000;
 constexpr int most_looks = 3;
 
 /// Less than half of what there was room for.
@@ -237,45 +234,6 @@ std::vector<delivery> read_window::in_order(std::vector<delivery> rows) {
   return rows;
 }
 
-std::vector<std::int64_t> read_window::due_skipped() const {
-  std::vector<std::int64_t> out;
-  for (const auto& [endpoint, since] : due_lagging_)
-    out.push_back(endpoint);
-  return out;
-}
-
-std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
-                                            std::int64_t upto,
-                                            std::int64_t now) {
-  std::vector<delivery> out;
-  // While more is due than was read, go on from there; else look back.
-  auto next = upto < now ? upto - 1 : now - due_overlap;
-  for (const auto& row : rows) {
-    if (is_known(row.id)) {
-      // Its retry is due before the window heard of its outcome: once more.
-      const auto place = rows_.find(row.id);
-      if (place == rows_.end() || place->second.due != row.due)
-        next = std::min(next, row.due - 1);
-      continue;
-    }
-    const auto own = lagging_.find(row.endpoint);
-    const bool parked = own != lagging_.end() && own->second.parked;
-    if (parked || !has_room(row)) {
-      if (parked || fills_share(row.endpoint))
-        due_lagging_.try_emplace(
-            row.endpoint,
-            lag{row.partition, std::min(row.due - 1, now - due_overlap)});
-      else
-        next = std::min(next, row.due - 1);
-      continue;
-    }
-    hold(row);
-    out.push_back(row);
-  }
-  due_after_ = next;
-  return out;
-}
-
 std::vector<delivery> read_window::take_swept(std::span<const delivery> rows) {
   std::vector<delivery> out;
   POSTRIDER_IF_FAILS("defect.cursor_alone", return out);
@@ -318,12 +276,7 @@ void read_window::leave(std::int64_t id) {
   // again because it was due only now.
   if (due_at != 0 && lagging_.contains(endpoint)
       && lagging_.at(endpoint).gate != 0)
-    due_again_ = std::min(due_again_, due_at - 1);
-  if (const auto due = due_lagging_.find(endpoint);
-      due != due_lagging_.end() && has_half_share(endpoint)) {
-    due_again_ = std::min(due_again_, due->second.after);
-    due_lagging_.erase(due);
-  }
+    reread_due(endpoint, due_at);
 }
 
 void read_window::give_back(const delivery& row) {
@@ -332,11 +285,8 @@ void read_window::give_back(const delivery& row) {
   // Nothing of it was done: its share doesn't grow.
   if (const auto of = totals_.find(row.endpoint); here && of != totals_.end())
     --of->second.left;
-  if (const auto later = due_lagging_.find(row.endpoint);
-      row.due != 0 && later != due_lagging_.end())
-    later->second.after = std::min(later->second.after, row.due - 1);
-  else if (row.due != 0)
-    due_again_ = std::min(due_again_, row.due - 1);
+  if (row.due != 0)
+    reread_due(row.endpoint, row.due);
   else if (const auto own = lagging_.find(row.endpoint); own != lagging_.end())
     own->second.after = std::min(own->second.after, row.id - 1);
   else if (row.trial)
@@ -361,7 +311,9 @@ void read_window::hold(const delivery& row) {
   highest_ = std::max(highest_, row.id);
   rows_.emplace(row.id, held{row.endpoint, row.due, row.partition, size});
   auto& of = totals_[row.endpoint];
-  ++of.rows;
+  if (of.rows++ == 0)
+    of.left = earned_by(row.endpoint);
+  of.retries += row.due != 0;
   if (const auto group = groups_.find(row.endpoint); group != groups_.end())
     ++group_rows_[group->second];
   of.bytes += static_cast<std::size_t>(size);
@@ -378,8 +330,13 @@ void read_window::release(const held& row) {
   }
   bytes_ -= static_cast<std::size_t>(row.size);
   of->second.bytes -= static_cast<std::size_t>(row.size);
-  if (--of->second.rows == 0)
-    totals_.erase(of);
+  of->second.retries -= row.due != 0;
+  if (--of->second.rows > 0)
+    return;
+  for (auto* behind : {&lagging_, &due_lagging_})
+    if (const auto own = behind->find(row.endpoint); own != behind->end())
+      own->second.left = of->second.left;
+  totals_.erase(of);
 }
 
 /// False when the window as a whole has no room: the caller stops there.

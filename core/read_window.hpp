@@ -162,6 +162,12 @@ public:
   /// that is due was read.
   std::vector<delivery> take_due(std::span<const delivery> rows,
                                  std::int64_t upto, std::int64_t now);
+  /// Skipped endpoints that have room again, and their due retries. Each is
+  /// read by its own index; `after` is a due time.
+  std::vector<read_share> next_due_shares() const;
+  std::vector<delivery> take_due_shares(std::span<const read_share> asked,
+                                        std::span<const delivery> rows,
+                                        std::int64_t now);
 
   /// Rows found by the slow full sweep; counts those that no other read had.
   std::vector<delivery> take_swept(std::span<const delivery> rows);
@@ -222,6 +228,7 @@ private:
     std::size_t rows = 0;
     std::size_t bytes = 0;
     std::size_t left = 0; ///< rows that have left since the first came
+    std::size_t retries = 0; ///< of `rows`
   };
   struct lag {
     std::uint16_t partition = 0;
@@ -247,6 +254,9 @@ private:
     /// How many were read of it, counted from what the one with the fewest had
     /// when it began: those with fewer come first.
     std::uint64_t given = 0;
+    /// `total::left` when its last row left, so that a fast receiver keeps the
+    /// share it has earned.
+    std::size_t left = 0;
   };
 
   std::vector<const std::pair<const std::int64_t, lag>*> next_lagging() const;
@@ -255,12 +265,17 @@ private:
   bool has_room(const delivery& row) const;
   bool fills_share(std::int64_t endpoint) const;
   bool has_half_share(std::int64_t endpoint) const;
+  int refill_limit(std::int64_t endpoint, bool retries) const;
+  int share_batch() const;
+  bool is_parked(std::int64_t endpoint) const;
+  void reread_due(std::int64_t endpoint, std::int64_t due);
   std::size_t share(std::size_t coming) const;
   std::size_t share_of(std::int64_t endpoint, const total& has,
                        std::size_t coming = 0) const;
   int wanted(std::int64_t endpoint, std::size_t coming, int most) const;
   std::size_t byte_share() const;
   total held_by(std::int64_t endpoint) const;
+  std::size_t earned_by(std::int64_t endpoint) const;
   void release(const held& row);
   void hold(const delivery& row);
   void fall_behind(const delivery& row);
@@ -303,6 +318,7 @@ private:
   std::int64_t share_turn_ = 0; ///< the endpoint that was read by itself last
   std::uint64_t fewest_given_ = 0; ///< of those that were asked for last
   std::vector<std::int64_t> skipped_;
+  std::int64_t due_turn_ = 0; ///< as `share_turn_`, for due retries
   std::int64_t due_after_ = 0;
   /// What was freed since the last question has to be read again from there,
   /// whatever the answer says.

@@ -20,7 +20,7 @@ void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
   for (const auto id : given_back) {
     if (const auto place = rows_.find(id);
         place != rows_.end() && place->second.due != 0)
-      due_again_ = std::min(due_again_, place->second.due - 1);
+      reread_due(endpoint, place->second.due);
     leave(id);
   }
   if (const auto due = due_lagging_.find(endpoint);

@@ -43,8 +43,7 @@ read_window::next_lagging() const {
     if (of.parked || (of.held && of.after >= cursor_)
         || trials_.contains(endpoint))
       continue;
-    // Only once half of its share is free: one statement for many rows.
-    if (has_half_share(endpoint))
+    if (refill_limit(endpoint, false) > 0)
       out.push_back(&*place);
   }
   std::stable_sort(out.begin(), out.end(), [](const auto* a, const auto* b) {
@@ -53,10 +52,31 @@ read_window::next_lagging() const {
   return out;
 }
 
+int read_window::share_batch() const {
+  return std::min(room(),
+                  quiet_ < quiet_questions ? few_share_rows : most_share_rows);
+}
+
+/// The most first attempts, or retries, to read for a lagging endpoint now.
+/// None until half of their part of its share is free, so that one statement
+/// returns many rows. If both kinds wait, each has half of the share.
+int read_window::refill_limit(std::int64_t endpoint, bool retries) const {
+  const auto has = held_by(endpoint);
+  const auto whole = share_of(endpoint, has);
+  const bool contested =
+      retries ? lagging_.contains(endpoint)
+              : has.retries > 0 || due_lagging_.contains(endpoint);
+  if (!contested)
+    return has_half_share(endpoint) ? static_cast<int>(whole) : 0;
+  const auto part = (whole + 1) / 2;
+  const auto own = retries ? has.retries : has.rows - has.retries;
+  return own * 2 > part || fills_share(endpoint) ? 0
+                                                 : static_cast<int>(part - own);
+}
+
 std::vector<read_share> read_window::next_shares() const {
   std::vector<read_share> out;
-  auto left = std::min(room(), quiet_ < quiet_questions ? few_share_rows
-                                                        : most_share_rows);
+  auto left = share_batch();
   // Few, and one row each: whatever the shares are.
   for (const auto& [endpoint, partition] : trials_)
     if (left > 0 && out.size() < most_shares) {
@@ -68,7 +88,8 @@ std::vector<read_share> read_window::next_shares() const {
     if (left == 0 || out.size() == most_shares)
       break;
     const auto& [endpoint, of] = *next;
-    const auto want = wanted(endpoint, coming, left);
+    const auto want =
+        wanted(endpoint, coming, std::min(left, refill_limit(endpoint, false)));
     if (want == 0)
       continue;
     left -= want;
@@ -243,7 +264,16 @@ bool read_window::has_half_share(std::int64_t endpoint) const {
 
 read_window::total read_window::held_by(std::int64_t endpoint) const {
   const auto place = totals_.find(endpoint);
-  return place == totals_.end() ? total{} : place->second;
+  return place == totals_.end() ? total{.left = earned_by(endpoint)}
+                                : place->second;
+}
+
+std::size_t read_window::earned_by(std::int64_t endpoint) const {
+  std::size_t out = 0;
+  for (const auto* behind : {&lagging_, &due_lagging_})
+    if (const auto own = behind->find(endpoint); own != behind->end())
+      out = std::max(out, own->second.left);
+  return out;
 }
 
 void read_window::fall_behind(const delivery& row) {

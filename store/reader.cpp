@@ -208,6 +208,24 @@ due_rows reader::read_due(std::span<const std::uint16_t> partitions,
   return out;
 }
 
+due_rows reader::read_due(std::span<const lagging> wanted) {
+  pg::array partitions{pg::type::int2};
+  pg::array endpoints{pg::type::int8};
+  pg::array after{pg::type::timestamptz};
+  pg::array room{pg::type::int4};
+  for (const auto& share : wanted) {
+    partitions.int2(static_cast<std::int16_t>(share.partition));
+    endpoints.int8(share.endpoint);
+    after.micros(share.after);
+    room.int4(share.room);
+  }
+  const auto found = impl_->link.run(
+      statements::read_due_lagging,
+      pg::params{}.add(partitions).add(endpoints).add(after).add(room));
+  const auto now = found.micros(0, now_column);
+  return {now, all_of(found), now};
+}
+
 swept_rows reader::sweep(std::uint16_t partition, std::int64_t after,
                          int limit) {
   const auto found = impl_->link.run(

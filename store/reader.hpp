@@ -104,6 +104,8 @@ public:
   due_rows read_due(std::span<const std::uint16_t> partitions,
                     std::int64_t after, std::span<const std::int64_t> skip,
                     int limit);
+  /// The same for single endpoints, each from its own due time `after`.
+  due_rows read_due(std::span<const lagging> wanted);
 
   /// Endpoints of these partitions for which a trial is due, an incident ends
   /// or what was held is to go out; at most `limit` of each kind.

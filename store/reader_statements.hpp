@@ -107,6 +107,19 @@ union all
    and d.endpoint not in (select unnest($3::int8[]))
  order by d.due_at limit $4::int4))"};
 
+/// Due retries of single endpoints. The first row gives the time.
+inline constexpr pg::statement read_due_lagging{"read_due_lagging", R"(
+select )" POSTRIDER_NO_DELIVERY R"(
+union all
+select )" POSTRIDER_DELIVERY_COLUMNS R"(
+from unnest($1::int2[], $2::int8[], $3::timestamptz[], $4::int4[])
+       as w(partition, endpoint, after, room)
+cross join lateral (
+  select * from postrider.delivery q
+  where q.endpoint + 0 = w.endpoint and q.state = 'retrying'
+    and q.due_at > w.after and q.due_at <= now() and +q.partition = w.partition
+  order by q.due_at limit w.room) d)"};
+
 /// The limit is on what is walked, and not on what is found: whole partitions
 /// may be held. The first row tells the id of the last one walked, or nothing
 /// at the partition's end.

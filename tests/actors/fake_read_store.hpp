@@ -60,8 +60,18 @@ inline store::new_rows rows_of(const read_world& world,
   return out;
 }
 
+inline std::vector<read_share>
+as_shares(const std::vector<store::lagging>& wanted) {
+  std::vector<read_share> out;
+  for (const auto& one : wanted)
+    out.push_back({one.partition, one.endpoint, one.after, one.room, one.held});
+  return out;
+}
+
 inline store::due_rows due_of(const model_table::view& view,
                               const actors::due_query& q) {
+  if (!q.only.empty())
+    return {view.now, statements::due(view, as_shares(q.only)), view.now};
   store::due_rows out;
   out.now = view.now;
   out.rows = statements::due(view, q.partitions, q.after, q.skip, q.limit);
@@ -73,11 +83,7 @@ inline store::due_rows due_of(const model_table::view& view,
 
 inline std::vector<delivery> share_of(const model_table::view& view,
                                       const actors::share_query& q) {
-  std::vector<read_share> wanted;
-  for (const auto& one : q.wanted)
-    wanted.push_back(
-        {one.partition, one.endpoint, one.after, one.room, one.held});
-  return statements::share(view, wanted, q.upto);
+  return statements::share(view, as_shares(q.wanted), q.upto);
 }
 
 inline store::swept_rows sweep_of(const model_table::view& view,

@@ -20,6 +20,7 @@ public:
     late,
     shares,
     due,
+    due_shares,
     sweep,
     peek,
     look,
@@ -100,11 +101,12 @@ public:
       ++late_questions;
       return begin(kind::late);
     }
-    for (int tried = 0; tried < 4; ++tried) {
-      turn_ = (turn_ + 1) % 4;
+    for (int tried = 0; tried < 5; ++tried) {
+      turn_ = (turn_ + 1) % 5;
       if (turn_ == 0   ? ask_rows()
           : turn_ == 1 ? ask_shares()
           : turn_ == 2 ? ask_due()
+          : turn_ == 3 ? ask_due_shares()
                        : ask_sweep())
         return true;
     }
@@ -127,6 +129,9 @@ public:
       break;
     case kind::due:
       rows_ = statements::due(view_, p, range_.after, skip_, range_.limit);
+      break;
+    case kind::due_shares:
+      rows_ = statements::due(view_, shares_);
       break;
     case kind::sweep: {
       auto found = statements::sweep(view_, swept_, swept_after_, range_.limit);
@@ -184,6 +189,9 @@ public:
       hand_out(std::move(taken));
       break;
     }
+    case kind::due_shares:
+      hand_out(window.take_due_shares(shares_, rows_, view_.now));
+      break;
     case kind::sweep: {
       swept_after_ = swept_upto_ > window.cursor() ? 0 : swept_upto_;
       look_and_follow(window.take_swept(rows_));
@@ -263,6 +271,11 @@ private:
     return begin(kind::due);
   }
 
+  bool ask_due_shares() {
+    shares_ = window.next_due_shares();
+    return !shares_.empty() && begin(kind::due_shares);
+  }
+
   bool ask_sweep() {
     if (!may_sweep || window.room() == 0)
       return false;
@@ -317,7 +330,7 @@ private:
   handover fresh_;
   bool busy_ = false;
   kind what_ = kind::peek;
-  int turn_ = 3;
+  int turn_ = 4;
   std::set<std::uint16_t> owned_;
   std::set<std::uint16_t> gained_;
   std::set<std::int64_t> regated_; ///< while a question was open

@@ -198,8 +198,7 @@ TEST(ReadWindowShare, ReadsAgainTheRetryThatCameBackWhileItsEndpointWaits) {
   ASSERT_EQ(window.due_skipped().size(), 1u) << "it still has three of four";
   window.leave(3);
   window.leave(4);
-  EXPECT_TRUE(window.due_skipped().empty());
-  EXPECT_LT(window.due_after(), due[0].due);
+  EXPECT_LT(window.next_due_shares().at(0).after, due[0].due);
 }
 
 // A large answer is waited for by what is new elsewhere.

@@ -227,6 +227,19 @@ due(const model_table::view& from, std::span<const std::uint16_t> partitions,
   return out;
 }
 
+inline std::vector<delivery> due(const model_table::view& from,
+                                 std::span<const read_share> wanted) {
+  std::vector<delivery> out;
+  for (const auto& one : wanted) {
+    auto left = one.limit;
+    for (const auto& row : due(from, {&one.partition, 1}, one.after, {},
+                               std::numeric_limits<int>::max()))
+      if (row.endpoint == one.endpoint && left-- > 0)
+        out.push_back(row);
+  }
+  return out;
+}
+
 struct swept {
   std::vector<delivery> rows;
   std::int64_t upto = std::numeric_limits<std::int64_t>::max();

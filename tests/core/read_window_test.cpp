@@ -226,8 +226,13 @@ TEST(ReadWindow, ReadsDueRowsOfAFullEndpointLater) {
             (id_list{1, 2, 4}));
   EXPECT_EQ(window.due_skipped(), (id_list{1}));
   window.leave(1);
+  const auto shares = window.next_due_shares();
+  ASSERT_EQ(shares.size(), 1u);
+  EXPECT_LT(shares[0].after, noon - 7);
+  EXPECT_EQ(ids_of(window.take_due_shares(
+                shares, std::vector{due_row(3, noon - 7)}, noon)),
+            (id_list{3}));
   EXPECT_TRUE(window.due_skipped().empty());
-  EXPECT_LT(window.due_after(), noon - 7);
 }
 
 // Another retry of that endpoint may be seen later than it is due.
@@ -239,7 +244,7 @@ TEST(ReadWindow, LooksBackForAnEndpointThatGotRoom) {
                   noon - 2 * second, noon);
   EXPECT_GT(window.due_after(), noon - 3 * second);
   window.leave(1);
-  EXPECT_LE(window.due_after(), noon - 10 * second);
+  EXPECT_LE(window.next_due_shares().at(0).after, noon - 10 * second);
 }
 
 // The question that was on its way had left the endpoint out.

@@ -27,6 +27,7 @@ const std::vector<hot> reads{
     {statements::leap, 4, "delivery_endpoint"},
     {statements::read_lagging, 6, "delivery_endpoint"},
     {statements::read_due, 4, "delivery_due"},
+    {statements::read_due_lagging, 4, "delivery_retries"},
     {statements::sweep, 3, "delivery_pkey"},
     {statements::start_of, 1, "delivery_pkey"},
     {statements::backlog_heads, 3, "delivery_pkey"},

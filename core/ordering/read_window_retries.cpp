@@ -1,0 +1,128 @@
+#include "core/read_window.hpp"
+
+#include <algorithm>
+
+// Reads due retries: for all endpoints at once by due time, and separately for
+// each endpoint that has more of them than fit into its share.
+
+namespace postrider {
+
+namespace {
+
+// Due times are read again this far back, because a retry becomes visible
+// only some time after its due time was computed. In microseconds.
+constexpr std::int64_t due_overlap = 10'000'000;
+
+} // namespace
+
+std::vector<std::int64_t> read_window::due_skipped() const {
+  std::vector<std::int64_t> out;
+  for (const auto& [endpoint, since] : due_lagging_)
+    out.push_back(endpoint);
+  return out;
+}
+
+std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
+                                            std::int64_t upto,
+                                            std::int64_t now) {
+  std::vector<delivery> out;
+  // While more is due than was read, go on from there; else look back.
+  auto next = upto < now ? upto - 1 : now - due_overlap;
+  for (const auto& row : rows) {
+    if (is_known(row.id)) {
+      // Its retry is due before the window heard of its outcome: once more.
+      const auto place = rows_.find(row.id);
+      if (place == rows_.end() || place->second.due != row.due)
+        next = std::min(next, row.due - 1);
+      continue;
+    }
+    const bool parked = is_parked(row.endpoint);
+    if (parked || !has_room(row)) {
+      if (parked || fills_share(row.endpoint))
+        due_lagging_.try_emplace(
+            row.endpoint,
+            lag{row.partition, std::min(row.due - 1, now - due_overlap)});
+      else
+        next = std::min(next, row.due - 1);
+      continue;
+    }
+    hold(row);
+    out.push_back(row);
+  }
+  due_after_ = next;
+  return out;
+}
+
+std::vector<read_share> read_window::next_due_shares() const {
+  std::vector<read_share> out;
+  const int batch = share_batch();
+  int coming = 0;
+  auto place = due_lagging_.upper_bound(due_turn_);
+  for (auto left = due_lagging_.size(); left > 0 && coming < batch;
+       --left, ++place) {
+    if (place == due_lagging_.end())
+      place = due_lagging_.begin();
+    const auto& [endpoint, of] = *place;
+    const int want =
+        wanted(endpoint, static_cast<std::size_t>(coming),
+               std::min(batch - coming, refill_limit(endpoint, true)));
+    if (want == 0 || is_parked(endpoint))
+      continue;
+    coming += want;
+    // Rows that are already in the window may be returned again.
+    out.push_back({of.partition, endpoint, of.after,
+                   want + static_cast<int>(held_by(endpoint).rows)});
+  }
+  return out;
+}
+
+std::vector<delivery>
+read_window::take_due_shares(std::span<const read_share> asked,
+                             std::span<const delivery> rows, std::int64_t now) {
+  std::unordered_map<std::int64_t, std::vector<const delivery*>> found;
+  for (const auto& row : rows)
+    found[row.endpoint].push_back(&row);
+  std::vector<delivery> out;
+  for (const auto& one : asked) {
+    due_turn_ = one.endpoint;
+    const auto place = due_lagging_.find(one.endpoint);
+    if (place == due_lagging_.end() || is_parked(one.endpoint))
+      continue;
+    const auto& due = found[one.endpoint];
+    bool caught_up = std::ssize(due) < one.limit;
+    int left = refill_limit(one.endpoint, true);
+    auto after = now - due_overlap;
+    for (const auto* row : due) {
+      after = std::min(after, row->due - 1);
+      if (is_known(row->id))
+        continue;
+      if (left-- == 0 || !has_room(*row)) {
+        caught_up = false;
+        break;
+      }
+      hold(*row);
+      out.push_back(*row);
+    }
+    if (place->second.after != one.after)
+      continue; // rewound while the query ran
+    place->second.after = after;
+    if (caught_up) {
+      due_lagging_.erase(place);
+      due_again_ = std::min(due_again_, after);
+    }
+  }
+  return out;
+}
+
+void read_window::reread_due(std::int64_t endpoint, std::int64_t due) {
+  const auto own = due_lagging_.find(endpoint);
+  auto& after = own == due_lagging_.end() ? due_again_ : own->second.after;
+  after = std::min(after, due - 1);
+}
+
+bool read_window::is_parked(std::int64_t endpoint) const {
+  const auto own = lagging_.find(endpoint);
+  return own != lagging_.end() && own->second.parked;
+}
+
+} // namespace postrider
