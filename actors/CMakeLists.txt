@@ -2,6 +2,8 @@ add_library(postrider_actors STATIC
   attempt_inbox.cpp
   attempt_log.cpp
   breaker.cpp
+  breaker/probes.cpp
+  breaker/results.cpp
   breaker_record.cpp
   cleaner.cpp
   ending.cpp
@@ -26,6 +28,7 @@ add_library(postrider_actors STATIC
   node_supervisor.cpp
   outcome_box.cpp
   partition.cpp
+  partition/health_reports.cpp
   partition_careful.cpp
   partition_guards.cpp
   partition_heir.cpp

@@ -17,10 +17,6 @@ namespace {
 constexpr milliseconds short_pause{1'000};
 // A pause that is shorter is not worth a write.
 constexpr milliseconds kept_pause{10'000};
-// A word may be lost: it is said again until what it leads to was heard.
-constexpr seconds reminded_after{5};
-// No attempt takes as long; its result was lost with whoever ran it.
-constexpr seconds trial_patience{90};
 
 } // namespace
 
@@ -31,8 +27,12 @@ void breaker_state::adopt(const endpoint_ptr& fresh) {
               || (!first && fresh->deleted && !to->deleted
                   && (paused || of.state != health_state::healthy));
   to = fresh;
-  const auto* named = find_health_policy(to->health_policy);
-  policy = named && to->health_policy != "default" ? *named : options.policy;
+  const bool was_adaptive = policy.adaptive;
+  policy = effective_policy(to->health_policy, options.policy);
+  if (policy.adaptive != was_adaptive) {
+    of.transient_streak = of.auth_streak = 0;
+    reset_circuit();
+  }
   pace.limit(to->rate, now());
   // While a move is under way its own answer tells what is on record: news of
   // it that came before would undo what has changed since.
@@ -44,18 +44,26 @@ void breaker_state::adopt(const endpoint_ptr& fresh) {
   begin_flip();
 }
 
+void breaker_state::reset_circuit() {
+  outage = policy.adaptive ? circuit{of, policy} : circuit{};
+  overload = {};
+}
+
 /// What is on record counts, whatever was believed.
 void breaker_state::take_record(const health_record& record) {
   if (record.of.state != of.state) {
     failures.clear();
     trial_out = false;
     of = record.of;
+    reset_circuit();
   } else {
     const auto transient = of.transient_streak;
     const auto auth = of.auth_streak;
     of = record.of;
     of.transient_streak = transient;
     of.auth_streak = auth;
+    if (record.resuming)
+      reset_circuit();
   }
   revision = record.revision;
   paused = record.paused;
@@ -78,7 +86,9 @@ permit breaker_state::word() const {
   if (looking_up)
     return out;
   out.metered = pace.limited();
-  out.listen = of.transient_streak > 0 || of.auth_streak > 0;
+  out.listen = of.transient_streak > 0 || of.auth_streak > 0
+               || outage.has_failures() || overload.active() || pace.ramping();
+  out.max_in_flight = overload.limit();
   out.keep = out.listen || out.metered || saving || flip || reopening
              || trial_out || pause_left() > 0ms;
   if (to->deleted) {
@@ -95,6 +105,14 @@ permit breaker_state::word() const {
   } else {
     out.what = pause_left() > 0ms ? permit::mode::wait : permit::mode::open;
   }
+  if (!to->deleted)
+    permit_probe(out);
+  if (pause_left() > 0ms)
+    out.limited_by = bottleneck::retry_after;
+  else if (out.circuit_open)
+    out.limited_by = bottleneck::circuit_breaker;
+  else if (out.metered)
+    out.limited_by = pace.ramp_is_slower() ? bottleneck::ramp : bottleneck::rate;
   return out;
 }
 
@@ -105,7 +123,7 @@ void breaker_state::decide() {
     // Out of a gate the rows are read anew.
     if (!reopening && (releasing || told.what == permit::mode::park)) {
       if (releasing && !to->deleted)
-        pace.rise(policy.ramp_start, now());
+        pace.rise(policy.ramp_start, recent_rate, now());
       reopening = true;
       next = word();
       next.reopen = true;
@@ -113,13 +131,14 @@ void breaker_state::decide() {
       wake_in(reminded_after);
     }
   } else if (next.what != permit::mode::wait
-             && std::exchange(reopening, false)) {
+             && std::exchange(reopening, false)
+             && next.what != permit::mode::park) {
     pace.level();
   }
   if (const auto left = pause_left(); left > 0ms)
     wake_in(left);
-  if (spoken == 0 || next.what != told.what || next.metered != told.metered
-      || next.listen != told.listen || next.keep != told.keep || next.reopen)
+  schedule_probe(next);
+  if (spoken == 0 || next != told)
     tell(next);
 }
 
@@ -146,14 +165,17 @@ milliseconds breaker_state::pause_left() const {
 /// One timer for whatever comes first.
 void breaker_state::wake_in(nanoseconds after) {
   const auto at = now() + after;
-  if (timer && *timer <= at)
+  if (timer && *timer > now() && *timer <= at)
     return;
   timer = at;
   self->delayed_send(self, std::max<nanoseconds>(after, 1ms), atom::tick_v);
 }
 
 void breaker_state::tick() {
-  timer.reset();
+  if (timer && *timer <= now() + 1ms)
+    timer.reset();
+  if (may_search())
+    begin_trial();
   if (wanted > 0)
     want(wanted);
   decide();
@@ -179,44 +201,18 @@ void breaker_state::want(int many) {
     wanted = 0;
     auto with = told;
     with.tokens = got;
+    if (!std::exchange(delayed, false) && !with.circuit_open)
+      with.limited_by = bottleneck::none;
     self->send(driver, atom::permit_v, to->id, with);
     return;
   }
+  delayed = true;
   meters().refused_rate.add();
   const auto next = pace.next(now());
   wake_in(next ? *next - now() : nanoseconds{0});
 }
 
 // -- attempts ----------------------------------------------------------------
-
-void breaker_state::report(const health_report& what) {
-  const auto moment = now();
-  failures.add_successes(what.successes, policy, moment);
-  if (what.successes > 0 && of.state == health_state::healthy) {
-    of.transient_streak = 0;
-    of.auth_streak = 0;
-  }
-  const auto& sign = what.sign;
-  const bool bad = sign.effect == health_effect::transient && sign.first;
-  bool reached = false;
-  if (bad || sign.effect == health_effect::clears)
-    reached = failures.add(bad, policy, moment);
-  if (sign.effect == health_effect::transient
-      || sign.effect == health_effect::rate_limited)
-    pace.failed(moment);
-  if (sign.trial)
-    trial_out = letting_in = false;
-  if (what.pause > 0ms)
-    pause(what.pause);
-  const auto words = spoken;
-  turn_to(after_attempt(of, policy, sign, reached, moment), sign.asked);
-  // One that said nothing of the endpoint was not used up.
-  if (sign.trial && holding() && sign.effect == health_effect::none)
-    begin_trial();
-  // Nothing begins before the driver has heard what follows.
-  if (spoken == words && sign.effect != health_effect::clears)
-    tell(word());
-}
 
 /// Only later, never sooner: whoever asked last and longest is heeded.
 void breaker_state::pause(milliseconds by) {
@@ -240,6 +236,8 @@ void breaker_state::turn_to(const health& next, bool by_receiver) {
     meters().entered[static_cast<std::size_t>(of.state)].add();
     log_move(was.state);
     failures.clear();
+    overload = {};
+    nothing_found = false;
     from_receiver = by_receiver;
     releasing =
         of.state == health_state::healthy || of.state == health_state::disabled;
@@ -261,44 +259,10 @@ void breaker_state::log_move(health_state was) {
               about);
 }
 
-// -- trials ------------------------------------------------------------------
-
-void breaker_state::clock(bool held) {
-  turn_to(after_time(of, policy, now()), false);
-  // The driver has not said what is in flight, or has heard of no trial.
-  if ((told.what == permit::mode::stop && !in_flight)
-      || (told.what == permit::mode::trial
-          && now() >= trial_since + reminded_after))
-    tell(word());
-  if (paused || !trial_due(of, now()) || saving)
-    return;
-  if (trial_out && now() < trial_since + trial_patience)
-    return;
-  if (held) {
-    begin_trial();
-  } else if (of.state == health_state::degraded) {
-    turn_to(after_idle(of, policy), false);
-  } else if (policy.shed && !std::exchange(letting_in, true)) {
-    save();
-  }
-}
-
-void breaker_state::begin_trial() {
-  if (paused || saving || !trial_due(of, now()) || pause_left() > 0ms)
-    return;
-  trial_out = true;
-  trial_since = now();
-  meters().trials.add();
-  tell(word());
-}
-
 /// All was read that the last word asked for.
 void breaker_state::read_all() {
-  if (told.what == permit::mode::trial) {
-    trial_out = false; // nothing was there
-    decide();
-    return;
-  }
+  if (told.what == permit::mode::trial)
+    return no_probe_found();
   if (!reopening)
     return;
   // The ramp goes on to its end: what was read has not all gone out yet.
@@ -317,6 +281,7 @@ breaker_actor::behavior_type breaker(breaker_ptr self, breaker_options options,
   st.options = std::move(options);
   st.driver = std::move(driver);
   st.store = std::move(store);
+  st.jitter.seed(std::hash<uuid>{}(of->public_id));
   // Nothing of it is saved or held before it was looked up.
   st.looking_up = st.saving = st.options.successor;
   st.adopt(of);

@@ -57,6 +57,9 @@ store::health_move breaker_state::as_move() const {
   out.rung = of.rung;
   if (holding())
     out.trial_in = std::max(0ms, ceil<milliseconds>(of.trial_at - now()));
+  // The database adds up to a tenth, and this time has its jitter already.
+  if (holding() && policy.adaptive)
+    out.trial_in = *out.trial_in * 10 / 11;
   out.in_incident = of.suspended_since.has_value();
   out.retire_after = policy.max_suspended;
   if (const auto left = pause_left(); left > 0ms)

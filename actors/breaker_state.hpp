@@ -2,12 +2,15 @@
 
 #include "actors/breaker.hpp"
 #include "actors/metered.hpp"
+#include "core/health/circuit.hpp"
+#include "core/health/concurrency_limit.hpp"
 #include "core/pacing.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
 #include <optional>
+#include <random>
 
 namespace postrider::actors {
 
@@ -18,6 +21,8 @@ using breaker_ptr = metered_pointer<breaker_actor, breaker_state>;
 /// is when they are asked, who is told, and how it comes on record.
 struct breaker_state {
   static constexpr const char* name = "breaker";
+  /// A permit may be lost, so it is repeated until its effect is seen.
+  static constexpr std::chrono::seconds reminded_after{5};
 
   explicit breaker_state(breaker_ptr owner) : self{owner} {}
   time_point now() const { return self->clock().now(); }
@@ -27,6 +32,7 @@ struct breaker_state {
   // -- what others say -------------------------------------------------------
   void adopt(const endpoint_ptr& fresh);
   void take_record(const health_record& record);
+  void reset_circuit();
   void report(const health_report& what);
   void pause(std::chrono::milliseconds by);
   void want(int many);
@@ -38,13 +44,28 @@ struct breaker_state {
   // -- what follows ----------------------------------------------------------
   void turn_to(const health& next, bool by_receiver);
   void log_move(health_state was);
-  void begin_trial();
   permit word() const;
   void decide();
   void tell_reopening();
   void tell(const permit& next);
   std::chrono::milliseconds pause_left() const;
   void wake_in(std::chrono::nanoseconds after);
+
+  // -- results (breaker/results.cpp) -----------------------------------------
+  health judge_adaptive(const health_report& what);
+  health judge_scheduled(const health_report& what);
+
+  // -- probes (breaker/probes.cpp) -------------------------------------------
+  bool open_in_memory() const {
+    return outage.is_open() && of.state == health_state::healthy;
+  }
+  bool probe_due() const;
+  bool may_search() const;
+  void permit_probe(permit& out) const;
+  void schedule_probe(const permit& sent);
+  void begin_trial();
+  void no_probe_found();
+  void become_idle();
 
   // -- on record -------------------------------------------------------------
   void look_up();
@@ -70,6 +91,10 @@ struct breaker_state {
   health_policy policy;
   health of;
   failure_window failures;
+  circuit outage;             ///< adaptive policies only
+  concurrency_limit overload; ///< likewise
+  double recent_rate = 0;     ///< successes per second before the last failure
+  std::minstd_rand jitter;
   pacing pace;
   std::int64_t revision = 0;
   bool paused = false;
@@ -84,7 +109,10 @@ struct breaker_state {
   int wanted = 0;           ///< tokens that the driver waits for
   bool reopening = false;   ///< the reader has not read all yet
   time_point remind_at{};   ///< the driver of that
+  bool delayed = false;     ///< the tokens were not there at once
   bool trial_out = false;
+  bool retry_probe = false;   ///< the search for a probe includes retries
+  bool nothing_found = false; ///< search again at the next health clock
   time_point trial_since{};
   std::optional<time_point> timer;
 

@@ -2,6 +2,7 @@
 
 #include "core/asker.hpp"
 #include "core/handover.hpp"
+#include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
 #include "core/read_window.hpp"
 #include "net/http_client.hpp"
@@ -81,6 +82,7 @@ struct gate_change {
   read_gate how = read_gate::hold;
   /// Its deliveries that waited for their turn.
   std::vector<std::int64_t> given_back;
+  bool unattempted = false; ///< see `permit::unattempted`
 };
 
 /// What the health clock has to say of an endpoint.
@@ -109,6 +111,19 @@ struct permit {
   bool reopen = false;
   /// The breaker knows what the database doesn't: it outlives short pauses.
   bool keep = false;
+  /// The circuit is open in memory: deliveries stay queued, and only probes
+  /// are sent.
+  bool circuit_open = false;
+  /// With `circuit_open`, one request may begin for each number; 0: none.
+  std::uint64_t probe = 0;
+  /// The probe must be a delivery without an attempt.
+  bool unattempted = false;
+  /// A concurrency limit below the endpoint's own; 0: none.
+  int max_in_flight = 0;
+  /// What may hold deliveries back. With `tokens`: what delayed them.
+  bottleneck limited_by = bottleneck::none;
+
+  friend bool operator==(const permit&, const permit&) = default;
 };
 
 /// An attempt that has ended, as its breaker hears of it.
@@ -118,6 +133,9 @@ struct health_report {
   int successes = 0;
   /// The receiver asked to be left alone for so long.
   std::chrono::milliseconds pause{0};
+  /// Successes per second as of the last one, and its time.
+  double recent_rate = 0;
+  time_point last_success{};
 };
 
 /// A long change of what is open for an endpoint.

@@ -15,6 +15,8 @@ struct open_attempt {
   std::int64_t ticket = 0; ///< of the attempt that runs
   bool overdue = false;    ///< had no answer at the last look either
   bool seated = false;     ///< takes a place of its tenant's in flight
+  bool probe = false;      ///< of a circuit that is open in memory
+  int concurrency = 1;     ///< see `health_sign`
 };
 
 } // namespace postrider::actors

@@ -126,7 +126,10 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   open.version = open.what.to->version;
   open.running = true;
   open.ticket = ++tickets;
-  ++of.running;
+  open.concurrency = ++of.running;
+  open.probe = of.word.circuit_open;
+  if (open.probe)
+    of.probed = of.word.probe;
   running.emplace(open.ticket, row.id);
   const auto& [ignored, event, to, read_at] = open.what;
   jobs.push_back({{*to->target, std::move(headers), event->payload,

@@ -172,12 +172,27 @@ bool partition_state::shut_out(const work& what) {
   return true;
 }
 
-void partition_state::set_lane(const guard& of) {
+bool partition_state::circuit_allows(const guard& of) {
+  return !of.word.circuit_open
+         || (of.word.probe != 0 && of.word.probe != of.probed);
+}
+
+void partition_state::set_lane(const guard& of, int tokens) {
   const auto endpoint = of.to->id;
-  const bool free = of.word.what == permit::mode::open && !of.word.metered;
-  waiting.allow(endpoint, free                                ? lines::unlimited
-                          : of.trying != 0 && of.running == 0 ? 1
-                                                              : 0);
+  const auto& word = of.word;
+  int allowed = of.trying != 0 && of.running == 0 ? 1 : 0;
+  if (word.what == permit::mode::open && circuit_allows(of))
+    allowed = word.metered ? tokens : lines::unlimited;
+  if (word.circuit_open && allowed != 0)
+    allowed = 1;
+  waiting.allow(endpoint, allowed);
+  waiting.prefer(endpoint, !word.circuit_open ? lines::pick::by_id
+                           : word.unattempted ? lines::pick::unattempted_only
+                                              : lines::pick::unattempted_first);
+  waiting.limit(endpoint,
+                word.max_in_flight > 0
+                    ? std::min(word.max_in_flight, of.to->max_in_flight)
+                    : of.to->max_in_flight);
   if (crowded.contains(endpoint) || paced.contains(endpoint))
     waiting.block(endpoint, true);
 }
@@ -196,9 +211,11 @@ void partition_state::permitted(std::int64_t endpoint, const permit& word) {
     metered.insert(endpoint);
   else
     metered.erase(endpoint);
+  if (!word.circuit_open)
+    of.probed = 0;
   of.asked = false;
   if (word.tokens > 0) {
-    waiting.allow(endpoint, word.tokens);
+    set_lane(of, word.tokens);
     pump();
     return;
   }
@@ -275,7 +292,7 @@ void partition_state::send_gate(guard& of) {
   at_gates.erase(of.to->id);
   self->send(with.reader, atom::gate_v,
              gate_change{options.lease.partition, of.to->id, of.gate,
-                         std::exchange(of.given_back, {})});
+                         std::exchange(of.given_back, {}), of.word.unattempted});
 }
 
 void partition_state::gate_set(std::int64_t endpoint) {
@@ -319,42 +336,6 @@ void partition_state::clock(const clock_list& all) {
     self->send(of.breaker, atom::changed_v, one.of);
     self->send(of.breaker, atom::clock_v, one.held);
   }
-}
-
-// -- what an attempt says of the endpoint ------------------------------------
-
-void partition_state::judge(guard& of, const open_attempt& open,
-                            settlement_plan& plan) {
-  // Not one of a breaker before this one, which ends while another waits.
-  const bool tried = of.trying == open.what.row.id;
-  if (tried)
-    of.trying = 0;
-  of.used = now();
-  if (plan.state == delivery_state::retrying) {
-    if (is_holding(of.word.what))
-      plan.state = delivery_state::held;
-    else if (of.word.what == permit::mode::stop)
-      plan = {delivery_state::cancelled,
-              end_reason::endpoint_disabled,
-              {},
-              plan.effect,
-              plan.asked,
-              plan.pause};
-  }
-  if (!tried && plan.effect == health_effect::clears && !of.word.listen) {
-    ++of.successes;
-    return;
-  }
-  if (!tried && plan.effect == health_effect::none && plan.pause == 0ms)
-    return;
-  health_report out;
-  out.sign = {plan.effect, open.what.row.attempts == 0, tried, plan.asked};
-  out.successes = std::exchange(of.successes, 0);
-  out.pause = plan.pause;
-  self->send(of.breaker, atom::report_v, out);
-  // Nothing more begins before its breaker has said what follows.
-  if (plan.effect != health_effect::clears)
-    waiting.allow(open.what.row.endpoint, 0);
 }
 
 } // namespace postrider::actors

@@ -14,7 +14,7 @@ void partition_state::ask_for_tokens() {
     return;
   for (const auto endpoint : metered) {
     auto& of = guards.at(endpoint);
-    if (of.asked || of.word.what != permit::mode::open)
+    if (of.asked || of.word.what != permit::mode::open || !circuit_allows(of))
       continue;
     if (const auto many = waiting.wanted(endpoint); many > 0) {
       of.asked = true;

@@ -51,24 +51,21 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
     handling = 0;
     return true;
   }
-  const auto& to = *open.what.to;
-  auto policy = to.retry;
-  policy.max_attempts = limit_of(open.what);
-  auto plan =
-      plan_settlement(result, policy, open.what.row.attempts + 1,
-                      remaining(open.what), options.around.wall_clock(),
-                      options.around.chance(), options.retry_after_max,
-                      to.retry_statuses ? &*to.retry_statuses : nullptr);
+  auto plan = plan_for(open, result);
   if (is_ours(open, result, plan)) {
     end_flight();
     defer(id);
     handling = 0;
     return false;
   }
-  judge(guard_of(open.what.to), open, plan);
-  if (const auto why = withdrawal_of(*guard_of(open.what.to).to, id))
+  auto& of = guard_of(open.what.to);
+  judge(of, open, result, plan);
+  if (const auto why = withdrawal_of(*of.to, id))
     end_for_good(*why, plan, result);
   settle(open, plan, std::move(result));
+  // The search for the next probe must not find this delivery again.
+  if ((open.probe || open.what.row.trial) && is_adaptive(*of.to))
+    of.held_upto = options.outcomes->came();
   end_flight();
   drop(id);
   handling = 0;
@@ -108,12 +105,16 @@ bool partition_state::is_ours(const open_attempt& open,
 
 void partition_state::defer(std::int64_t id) {
   ++options.counters->deferred;
+  if (const auto& open = works.at(id); open.probe)
+    guard_of(open.what.to).probed = 0;
   if (draining || shut_out(works.at(id).what)) {
     drop(id);
     report_if_drained();
     return;
   }
   waiting.put_back(works.at(id).what.row);
+  if (const auto& of = guard_of(works.at(id).what.to); of.word.circuit_open)
+    set_lane(of);
   const auto until = options.ours->closed(now());
   pump_in(until ? *until - now() : nanoseconds{options.defer});
 }
@@ -217,9 +218,10 @@ void partition_state::drop(std::int64_t id) {
   waiting.finish(endpoint, row.stream);
   works.erase(place);
   heirlooms.erase(id);
-  // A trial waits for what is in flight.
+  // A trial waits for what is in flight, and a delivery that ended without a
+  // request has not used up the probe.
   if (const auto* of = find_guard(endpoint);
-      of && of->trying != 0 && of->running == 0)
+      of && (of->word.circuit_open || (of->trying != 0 && of->running == 0)))
     set_lane(*of);
 }
 

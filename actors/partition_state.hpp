@@ -4,6 +4,7 @@
 #include "actors/metered.hpp"
 #include "actors/open_attempt.hpp"
 #include "actors/partition.hpp"
+#include "core/health/success_rate.hpp"
 #include "core/lines.hpp"
 #include "core/restarts.hpp"
 
@@ -56,6 +57,8 @@ struct partition_state {
     time_point used{};
     /// Its place in the line of its tenant.
     std::optional<tenant_limits::waiter> seat;
+    success_rate recent;
+    std::uint64_t probed = 0; ///< the last `permit::probe` that was used
   };
 
   time_point now() const { return self->clock().now(); }
@@ -173,10 +176,15 @@ struct partition_state {
   bool opens(const endpoint& to);
   void unlock(std::int64_t endpoint);
   /// What the endpoint's health makes of the plan, and the word to its breaker.
-  void judge(guard& of, const open_attempt& open, settlement_plan& plan);
+  void judge(guard& of, const open_attempt& open, const attempt_result& result,
+             settlement_plan& plan);
+  bool is_adaptive(const endpoint& to) const;
+  settlement_plan plan_for(const open_attempt& open,
+                           const attempt_result& result);
+  static bool circuit_allows(const guard& of);
   void trial_is_void(const work& what);
   id_list running_of(std::int64_t endpoint) const;
-  void set_lane(const guard& of);
+  void set_lane(const guard& of, int tokens = 0);
   void forget_idle();
   void down(const caf::down_msg& what);
 

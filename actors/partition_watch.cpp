@@ -81,10 +81,14 @@ void partition_state::watch_guard(std::int64_t endpoint, guard& of) {
       send_gate(of);
     return;
   }
+  if (of.word.circuit_open && of.word.what == permit::mode::open
+      && !waiting.knows(endpoint))
+    self->send(of.breaker, atom::clock_v, false); // nothing waits
   if (of.running > 0 || !waiting.knows(endpoint)
       || now() < std::max(of.asked_at, of.used) + overdue)
     return;
   of.asked_at = now();
+  of.probed = 0; // the result of the probe may have been lost
   // What waits here can't be found as its trial.
   if (of.gated && of.trying == 0) {
     set_gate(of, of.gate == read_gate::trial ? read_gate::hold : of.gate);

@@ -64,7 +64,8 @@ void reader_state::endpoints_changed() {
 }
 
 void reader_state::gate(const gate_change& what) {
-  window.set_gate(what.partition, what.endpoint, what.how, what.given_back);
+  window.set_gate(what.partition, what.endpoint, what.how, what.given_back,
+                  what.unattempted);
   if (gained.contains(what.partition))
     early.insert_or_assign(what.endpoint, what);
   if (busy)

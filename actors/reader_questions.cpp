@@ -50,7 +50,7 @@ void reader_state::ask_start() {
   for (const auto one : gained)
     window.drop(one);
   for (const auto& [endpoint, one] : early)
-    window.set_gate(one.partition, endpoint, one.how, {});
+    window.set_gate(one.partition, endpoint, one.how, {}, one.unattempted);
   ask(atom::start_v,
       anew ? partitions : partition_list{gained.begin(), gained.end()})
       .then(
@@ -144,7 +144,7 @@ bool reader_state::ask_shares() {
   query.upto = window.cursor();
   for (const auto& one : shares)
     query.wanted.push_back(
-        {one.partition, one.endpoint, one.after, one.limit, one.held});
+        {one.partition, one.endpoint, one.after, one.limit, one.held, one.unattempted});
   ask(atom::share_v, std::move(query))
       .then(
           [this, shares = std::move(shares)](const delivery_list& rows) {

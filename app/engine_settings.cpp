@@ -30,6 +30,11 @@ std::size_t default_loops() {
 
 health_policy make_policy(const config::health_config& from) {
   health_policy out;
+  // Compared by value: `config example` writes the defaults into every file.
+  const config::health_config defaults;
+  out.adaptive = from.cooldowns == defaults.cooldowns
+                 && from.failure_ratio == defaults.failure_ratio;
+  out.min_outage = from.min_outage;
   out.degraded_after = static_cast<int>(from.degraded_after);
   out.auth_after = static_cast<int>(from.auth_after);
   out.failure_ratio = from.failure_ratio;

@@ -34,12 +34,12 @@ void pace_a_return(benchmark::State& state) {
   pacing::time_point now{};
   pacing pace;
   pace.limit(10'000, now);
-  pace.rise(10, now);
+  pace.rise(10, 0, now);
   std::int64_t steps = 0;
   for (auto step : state) {
     // Before it has ended.
     if (++steps % 1'000 == 0)
-      pace.rise(10, now);
+      pace.rise(10, 0, now);
     benchmark::DoNotOptimize(pace.take(32, now += 1ms));
     benchmark::DoNotOptimize(pace.next(now));
   }

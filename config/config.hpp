@@ -71,6 +71,7 @@ struct delivery_config {
 struct health_config {
   std::size_t degraded_after = 5;
   std::size_t auth_after = 3;
+  milliseconds min_outage{10'000};
   double failure_ratio = 0.5;
   std::size_t failure_ratio_min = 20;
   milliseconds failure_ratio_window{120'000};

@@ -157,23 +157,30 @@ std::vector<key> keys_of(config& c) {
        text_field{&c.delivery.header_prefix, refuse_prefix}, live},
 
       {"health", "degraded_after",
-       "Degraded after so many deliveries in a row whose first attempt met a\n"
-       "transient fault.",
+       "Consecutive transient failures of first attempts that open an\n"
+       "endpoint's circuit breaker.",
        count_field{&c.health.degraded_after, 1, 1'000}, live},
       {"health", "auth_after",
-       "Suspended after so many answers 401 or 403 without a success between.",
+       "401 or 403 responses without a success that open the circuit breaker.",
        count_field{&c.health.auth_after, 1, 1'000}, live},
+      {"health", "min_outage",
+       "Time without a success before an endpoint becomes degraded or\n"
+       "suspended. Shorter outages are not stored and need no ramp.",
+       duration_field{&c.health.min_outage, 1s, 10min}, live},
       {"health", "failure_ratio",
-       "Degraded also when this part of the attempts in the window failed.\n"
-       "Above 1: never.",
+       "Changing this selects the fixed probe schedule, where this share of\n"
+       "failed attempts also degrades an endpoint. Above 1: never.",
        number_field{&c.health.failure_ratio, 0.01, 2}, live},
-      {"health", "failure_ratio_min", "Of at least so many attempts.",
+      {"health", "failure_ratio_min",
+       "Fixed schedule only: attempts needed before failure_ratio applies.",
        count_field{&c.health.failure_ratio_min, 1, 100'000}, live},
-      {"health", "failure_ratio_window", "The window.",
+      {"health", "failure_ratio_window",
+       "Fixed schedule only: the period over which failure_ratio is measured.",
        duration_field{&c.health.failure_ratio_window, 1s, 1h}, live},
       {"health", "cooldowns",
-       "The wait before each trial of an endpoint that is not healthy; the\n"
-       "last repeats.",
+       "An endpoint that fails for the sum of these is suspended. Changing\n"
+       "them selects the fixed probe schedule: one probe after each wait, the\n"
+       "last repeating, and no min_outage.",
        durations_field{&c.health.cooldowns, 1s, 30 * 24h, 20}, live},
       {"health", "max_suspended",
        "An endpoint that is suspended for so long is disabled.",
@@ -186,8 +193,8 @@ std::vector<key> keys_of(config& c) {
        "Deliveries held for one endpoint; above, the oldest are cancelled.",
        count_field{&c.health.held_max, 1, 1'000'000'000}, live},
       {"health", "ramp_start",
-       "Sent in the first second after the return to healthy, twice as many\n"
-       "in each further one.",
+       "Lowest starting rate, in requests per second, after a recovery or a\n"
+       "429. The rate doubles each second.",
        count_field{&c.health.ramp_start, 1, 100'000}, live},
 
       {"retention", "events",

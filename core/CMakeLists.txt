@@ -14,6 +14,9 @@ add_library(postrider_core STATIC
   header_lines.cpp
   header_names.cpp
   health.cpp
+  health/circuit.cpp
+  health/concurrency_limit.cpp
+  health/ramp.cpp
   hmac.cpp
   http_date.cpp
   intake_limits.cpp
@@ -37,6 +40,7 @@ add_library(postrider_core STATIC
   restarts.cpp
   retention.cpp
   retry.cpp
+  retry/rejections.cpp
   retry_after.cpp
   retry_statuses.cpp
   retry_text.cpp

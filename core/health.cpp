@@ -32,12 +32,14 @@ using named_policy = std::pair<std::string_view, health_policy>;
 
 health_policy default_policy() {
   health_policy out;
+  out.adaptive = true;
   out.cooldowns = {5s, 15s, 1min, 5min, 20min, 1h, 4h};
   return out;
 }
 
 health_policy shop_policy() {
   auto out = default_policy();
+  out.adaptive = false;
   out.failure_ratio = 2; // by the streak alone
   out.cooldowns = {5min, 10min, 20min, 40min, 1h, 4h};
   out.shed = true;
@@ -67,6 +69,7 @@ health to_healthy(health_cause why) {
 health to_degraded(health was, const health_policy& by, health_cause why,
                    time_point now) {
   was.state = health_state::degraded;
+  was.since = now;
   was.cause = why;
   was.rung = 0;
   was.trial_at = now + cooldown(by, 0);
@@ -81,6 +84,7 @@ health to_suspended(health was, const health_policy& by, health_cause why,
                  ? static_cast<int>(by.cooldowns.size())
                  : 0;
   was.state = health_state::suspended;
+  was.since = now;
   was.cause = why;
   was.trial_at = now + cooldown(by, was.rung);
   was.suspended_since = was.suspended_since.value_or(now);
@@ -184,6 +188,12 @@ std::vector<std::string_view> health_policy_names() {
   for (const auto& one : policies())
     out.push_back(one.first);
   return out;
+}
+
+const health_policy& effective_policy(std::string_view name,
+                                      const health_policy& configured) {
+  const auto* named = name == "default" ? nullptr : find_health_policy(name);
+  return named ? *named : configured;
 }
 
 failure_window::slice& failure_window::at(const health_policy& by,

@@ -41,6 +41,11 @@ std::optional<health_cause> parse_health_cause(std::string_view text);
 struct health_policy {
   using span = std::chrono::milliseconds;
 
+  /// Probes follow the length of the outage (core/health/circuit.hpp). If
+  /// false, they follow `cooldowns`, by the rules in this file.
+  bool adaptive = false;
+  /// Adaptive: shorter outages are not stored and need no ramp.
+  span min_outage{10'000};
   /// First attempts in a row that fail for a transient cause.
   int degraded_after = 5;
   /// 401 and 403 without a success between them.
@@ -69,6 +74,10 @@ struct health_policy {
 /// items); nothing for another name.
 const health_policy* find_health_policy(std::string_view name);
 std::vector<std::string_view> health_policy_names();
+/// The policy of an endpoint that names `name`, where `configured` is the
+/// node's `default`.
+const health_policy& effective_policy(std::string_view name,
+                                      const health_policy& configured);
 
 /// What is known of an endpoint's health. All but the streaks is durable; they
 /// start again from zero with a new holder of its partition.
@@ -86,6 +95,8 @@ struct health {
 
   int transient_streak = 0;
   int auth_streak = 0;
+  /// When it entered this state.
+  time_point since{};
 };
 
 /// One attempt as the rules see it.
@@ -97,6 +108,14 @@ struct health_sign {
   bool trial = false;
   /// The receiver asked for the end by `webhook-delivery: disable`.
   bool asked = false;
+  /// The attempt probed a circuit that is open in memory only.
+  bool probe = false;
+  /// Status 500, which the payload may have caused.
+  bool payload_suspect = false;
+  bool timed_out = false;
+  /// The endpoint's requests in flight when it began, itself included.
+  int concurrency = 1;
+  health::time_point started{};
 };
 
 /// The attempts of the last while, in slices of a tenth of the window.

@@ -6,6 +6,15 @@
 
 namespace postrider {
 
+namespace {
+
+auto first_unattempted(std::deque<delivery>& waiting) {
+  return std::find_if(waiting.begin(), waiting.end(),
+                      [](const delivery& row) { return row.attempts == 0; });
+}
+
+} // namespace
+
 void lines::configure(std::int64_t endpoint, ordering order,
                       int max_in_flight) {
   auto& of = lanes_[endpoint];
@@ -33,6 +42,39 @@ void lines::block(std::int64_t endpoint, bool yes) {
   queue(endpoint, found->second);
 }
 
+void lines::limit(std::int64_t endpoint, int max_in_flight) {
+  const auto found = lanes_.find(endpoint);
+  if (found == lanes_.end())
+    return;
+  found->second.limit = std::max(1, max_in_flight);
+  queue(endpoint, found->second);
+}
+
+void lines::prefer(std::int64_t endpoint, pick which) {
+  const auto found = lanes_.find(endpoint);
+  if (found == lanes_.end())
+    return;
+  found->second.next = which;
+  queue(endpoint, found->second);
+}
+
+/// Moves a ready stream with an unattempted delivery to the front, if any.
+bool lines::promote_unattempted(lane& of) {
+  const auto found =
+      std::find_if(of.ready.begin(), of.ready.end(), [&](auto stream) {
+        const auto place = of.streams.find(stream);
+        if (place == of.streams.end())
+          return false;
+        auto& in = place->second;
+        return (in.out == 0 || of.order != ordering::fifo)
+               && first_unattempted(in.waiting) != in.waiting.end();
+      });
+  if (found == of.ready.end())
+    return false;
+  std::rotate(of.ready.begin(), found, std::next(found));
+  return true;
+}
+
 int lines::wanted(std::int64_t endpoint) const {
   const auto found = lanes_.find(endpoint);
   if (found == lanes_.end() || found->second.allowed != 0)
@@ -57,6 +99,8 @@ void lines::add(const delivery& waiting) {
   in.waiting.insert(place, waiting);
   ++waiting_;
   offer(waiting.endpoint, of, waiting.stream, in);
+  if (of.next == pick::unattempted_only)
+    queue(waiting.endpoint, of); // its stream may have been passed over
 }
 
 std::optional<delivery> lines::take() {
@@ -68,8 +112,11 @@ std::optional<delivery> lines::take() {
       continue;
     auto& of = found->second;
     of.in_turn = false;
-    if (!may_start(of))
+    const bool unattempted = of.next != pick::by_id && promote_unattempted(of);
+    if (!may_start(of) || (of.next == pick::unattempted_only && !unattempted)) {
+      forget_if_idle(endpoint);
       continue;
+    }
     while (!of.ready.empty()) {
       const auto stream = of.ready.front();
       of.ready.pop_front();
@@ -81,7 +128,13 @@ std::optional<delivery> lines::take() {
       if (in.waiting.empty() || (in.out > 0 && of.order == ordering::fifo))
         continue;
       auto next = in.waiting.front();
-      in.waiting.pop_front();
+      if (unattempted) {
+        const auto probe = first_unattempted(in.waiting);
+        next = *probe;
+        in.waiting.erase(probe);
+      } else {
+        in.waiting.pop_front();
+      }
       ++in.out;
       --waiting_;
       ++in_flight_;

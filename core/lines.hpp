@@ -22,6 +22,9 @@ public:
   /// of an endpoint that is not known, and when one that is known changes.
   void configure(std::int64_t endpoint, ordering order, int max_in_flight);
 
+  /// Changes only the concurrency limit of a known endpoint.
+  void limit(std::int64_t endpoint, int max_in_flight);
+
   /// Whether something of this endpoint waits or is in flight. One that is
   /// idle is forgotten with its settings.
   bool knows(std::int64_t endpoint) const { return lanes_.contains(endpoint); }
@@ -33,6 +36,10 @@ public:
   /// Nothing of the endpoint is taken while it is blocked, whatever it is
   /// allowed.
   void block(std::int64_t endpoint, bool yes);
+  /// Which delivery of the endpoint is taken next. Probes prefer unattempted
+  /// deliveries, because a retry may fail for its payload.
+  enum class pick : std::uint8_t { by_id, unattempted_first, unattempted_only };
+  void prefer(std::int64_t endpoint, pick which);
   /// How many of the endpoint could be taken at once if they were allowed; 0
   /// while something is.
   int wanted(std::int64_t endpoint) const;
@@ -75,6 +82,7 @@ private:
     ordering order = ordering::fifo;
     int limit = 1;
     int allowed = unlimited;
+    pick next = pick::by_id;
     bool blocked = false;
     int in_flight = 0;
     bool in_turn = false;
@@ -86,6 +94,7 @@ private:
     return of.in_flight < of.limit && of.allowed != 0 && !of.blocked;
   }
   void offer(std::int64_t endpoint, lane& of, std::int64_t stream, line& in);
+  static bool promote_unattempted(lane& of);
   void queue(std::int64_t endpoint, lane& of);
   void forget_if_idle(std::int64_t endpoint);
 

@@ -14,9 +14,9 @@ void pacing::limit(std::optional<double> rate, time_point now) {
     own_.reset();
 }
 
-void pacing::rise(int start, time_point now) {
-  rising_.emplace(start, now);
-  ramped_.emplace(rising_->rate(now), now);
+void pacing::rise(int minimum, double recent, time_point start) {
+  rising_.emplace(minimum, recent, start);
+  ramped_.emplace(rising_->rate(), start);
 }
 
 void pacing::level() {
@@ -24,16 +24,23 @@ void pacing::level() {
   ramped_.reset();
 }
 
-void pacing::failed(time_point now) {
-  if (rising_)
-    rising_->failed(now);
+void pacing::record(const health_sign& result, std::chrono::milliseconds pause,
+                    time_point now) {
+  if (!rising_)
+    return;
+  if (pause.count() > 0 && result.effect == health_effect::rate_limited)
+    rising_->retry_after(result.started, now, pause);
+  else
+    rising_->record(result, now);
+  climb(now);
 }
 
 void pacing::climb(time_point now) {
   if (!rising_)
     return;
-  ramped_->set_rate(rising_->rate(now), now);
-  if (rising_->done(now))
+  rising_->advance(now);
+  ramped_->set_rate(rising_->rate(), now);
+  if (rising_->done())
     level();
 }
 

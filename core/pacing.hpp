@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/ramp.hpp"
+#include "core/health/ramp.hpp"
 #include "core/token_bucket.hpp"
 
 #include <chrono>
@@ -9,7 +9,7 @@
 namespace postrider {
 
 /// How fast requests to an endpoint may follow each other: its own rate, and
-/// a ramp after its return to healthy, whichever is slower.
+/// a ramp after a recovery or a 429, whichever is slower.
 class pacing {
 public:
   using time_point = std::chrono::steady_clock::time_point;
@@ -17,10 +17,16 @@ public:
   /// The endpoint's own rate; nothing for none.
   void limit(std::optional<double> rate, time_point now);
   /// A ramp begins; `level` ends it.
-  void rise(int start, time_point now);
+  void rise(int minimum, double recent, time_point start);
   void level();
-  /// The receiver had trouble with what it got.
-  void failed(time_point now);
+  /// Passes a result and its Retry-After to the ramp, if there is one.
+  void record(const health_sign& result, std::chrono::milliseconds pause,
+              time_point now);
+  bool ramping() const { return rising_.has_value(); }
+  /// Whether the ramp is slower than the endpoint's own rate.
+  bool ramp_is_slower() const {
+    return rising_ && (!rate_ || rising_->rate() < *rate_);
+  }
 
   /// Whether tokens are needed.
   bool limited() const { return own_ || rising_; }

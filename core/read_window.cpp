@@ -55,8 +55,7 @@ void read_window::drop(std::uint16_t partition) {
     return item.second.partition == partition;
   };
   std::erase_if(lagging_, of_it);
-  std::erase_if(trials_,
-                [&](const auto& item) { return item.second == partition; });
+  std::erase_if(trials_, of_it);
   reopened_ = static_cast<std::size_t>(std::ranges::count_if(
       lagging_, [](const auto& item) { return item.second.held; }));
   std::erase_if(due_lagging_, of_it);
@@ -290,7 +289,8 @@ void read_window::give_back(const delivery& row) {
   else if (const auto own = lagging_.find(row.endpoint); own != lagging_.end())
     own->second.after = std::min(own->second.after, row.id - 1);
   else if (row.trial)
-    trials_.insert_or_assign(row.endpoint, row.partition);
+    trials_.insert_or_assign(row.endpoint,
+                             probe_read{row.partition, row.attempts == 0});
   else if (row.id <= cursor_)
     late_.put_back(row.id - 1);
 }

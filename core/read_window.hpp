@@ -46,6 +46,7 @@ struct read_share {
   bool held = false;      ///< those that are held too
   bool trial = false;     ///< its oldest alone, whatever it is
   std::uint64_t gate = 0; ///< under which it is asked for
+  bool unattempted = false; ///< only deliveries without an attempt
 };
 
 /// How the rows of an endpoint are to be read, by the word of its breaker.
@@ -126,9 +127,11 @@ public:
 
   /// Sets how an endpoint is read from now on. `given_back` are those of its
   /// deliveries that are neither in flight nor being settled: they leave the
-  /// window and are read again when their turn comes.
+  /// window and are read again when their turn comes. `unattempted` restricts a
+  /// probe to deliveries without an attempt.
   void set_gate(std::uint16_t partition, std::int64_t endpoint, read_gate how,
-                std::span<const std::int64_t> given_back);
+                std::span<const std::int64_t> given_back,
+                bool unattempted = false);
   /// Endpoints of which all that `set_gate` asked for was read: a trial that
   /// found nothing; a reopened one that has caught up with the cursor and
   /// whose held rows, those that are being committed too, have all been read
@@ -230,6 +233,10 @@ private:
     std::size_t left = 0; ///< rows that have left since the first came
     std::size_t retries = 0; ///< of `rows`
   };
+  struct probe_read {
+    std::uint16_t partition = 0;
+    bool unattempted = false;
+  };
   struct lag {
     std::uint16_t partition = 0;
     std::int64_t after = 0;
@@ -309,7 +316,7 @@ private:
   std::unordered_set<std::int64_t> departed_;
   std::unordered_map<std::int64_t, total> totals_;
   std::map<std::int64_t, lag> lagging_;
-  std::map<std::int64_t, std::uint16_t> trials_; ///< asked for, not read yet
+  std::map<std::int64_t, probe_read> trials_; ///< asked for, not read yet
   std::vector<done_gate> empty_trials_;
   std::size_t reopened_ = 0; ///< of `lagging_`
   std::uint64_t gates_ = 0;  ///< that were set so far

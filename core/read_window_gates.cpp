@@ -16,7 +16,8 @@ constexpr std::size_t most_groups = 50'000;
 
 void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
                            read_gate how,
-                           std::span<const std::int64_t> given_back) {
+                           std::span<const std::int64_t> given_back,
+                           bool unattempted) {
   for (const auto id : given_back) {
     if (const auto place = rows_.find(id);
         place != rows_.end() && place->second.due != 0)
@@ -32,7 +33,7 @@ void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
   std::erase_if(empty_trials_,
                 [&](const auto& one) { return one.endpoint == endpoint; });
   if (how == read_gate::trial) {
-    trials_.emplace(endpoint, partition);
+    trials_.emplace(endpoint, probe_read{partition, unattempted});
     return;
   }
   if (const auto had = lagging_.find(endpoint); had != lagging_.end()) {

@@ -78,9 +78,10 @@ std::vector<read_share> read_window::next_shares() const {
   std::vector<read_share> out;
   auto left = share_batch();
   // Few, and one row each: whatever the shares are.
-  for (const auto& [endpoint, partition] : trials_)
+  for (const auto& [endpoint, probe] : trials_)
     if (left > 0 && out.size() < most_shares) {
-      out.push_back({partition, endpoint, 0, 1, true, true});
+      out.push_back(
+          {probe.partition, endpoint, 0, 1, true, true, 0, probe.unattempted});
       --left;
     }
   std::size_t coming = 0;
@@ -143,7 +144,8 @@ read_window::take_shares(std::span<const read_share> asked,
       if (is_known(row.id) || !found.insert(row.endpoint).second)
         continue;
       if (room() == 0) { // others of this answer were large
-        trials_.emplace(row.endpoint, row.partition);
+        trials_.emplace(row.endpoint,
+                        probe_read{row.partition, row.attempts == 0});
         continue;
       }
       hold(row);

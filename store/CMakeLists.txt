@@ -37,7 +37,8 @@ set(migrations
   migrations/0034_kinds_of_operations.sql
   migrations/0035_daily_bytes.sql
   migrations/0036_receivers.sql
-  migrations/0037_retries_by_endpoint.sql)
+  migrations/0037_retries_by_endpoint.sql
+  migrations/0038_probes.sql)
 list(TRANSFORM migrations PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
 set(embedded "${CMAKE_CURRENT_BINARY_DIR}/migrations.cpp")
 add_custom_command(OUTPUT "${embedded}"

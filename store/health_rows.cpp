@@ -36,6 +36,8 @@ health_record read_health(const pg::rows& from, int row, int column) {
   out.shedding = from.boolean(row, at(8));
   out.releasing = from.boolean(row, at(9));
   out.resuming = from.boolean(row, at(10));
+  out.of.since =
+      moment_of(from, row, at(11), -1).value_or(health::time_point{});
   return out;
 }
 

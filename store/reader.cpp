@@ -16,11 +16,11 @@ namespace {
 constexpr int id_column = 0;
 constexpr int now_column = 10;
 // Behind the columns of a delivery in `statements::read`.
-constexpr int allocated_column = 11;
-constexpr int snapshot_column = 12;
-constexpr int next_column = 13;
+constexpr int allocated_column = 12;
+constexpr int snapshot_column = 13;
+constexpr int next_column = 14;
 // The same place in `statements::sweep`.
-constexpr int walked_column = 11;
+constexpr int walked_column = 12;
 
 constexpr auto infinity = std::numeric_limits<std::int64_t>::max();
 
@@ -69,6 +69,7 @@ delivery read_delivery(const pg::rows& from, int row) {
   out.held = due == infinity;
   if (!out.held)
     out.due = due;
+  out.auth_retried = from.boolean(row, 11);
   return out;
 }
 
@@ -159,12 +160,14 @@ std::vector<delivery> reader::read_lagging(std::span<const lagging> wanted,
   pg::array after{pg::type::int8};
   pg::array room{pg::type::int4};
   pg::array held{pg::type::boolean};
+  pg::array unattempted{pg::type::boolean};
   for (const auto& share : wanted) {
     partitions.int2(static_cast<std::int16_t>(share.partition));
     endpoints.int8(share.endpoint);
     after.int8(share.after);
     room.int4(share.room);
     held.boolean(share.held);
+    unattempted.boolean(share.unattempted);
   }
   const auto found =
       impl_->link.run(statements::read_lagging, pg::params{}
@@ -173,7 +176,8 @@ std::vector<delivery> reader::read_lagging(std::span<const lagging> wanted,
                                                     .add(after)
                                                     .add(room)
                                                     .int8(upto)
-                                                    .add(held));
+                                                    .add(held)
+.add(unattempted));
   impl_->expect_the_same();
   return all_of(found);
 }

@@ -41,6 +41,7 @@ struct lagging {
   std::int64_t after = 0; ///< rows with a higher id are wanted
   std::int32_t room = 0;  ///< at most this many
   bool held = false;      ///< those that are held too
+  bool unattempted = false; ///< only deliveries without an attempt
 };
 
 /// An endpoint whose health wants attention now.

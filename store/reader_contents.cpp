@@ -24,7 +24,7 @@ constexpr int rate_column = 15;
 constexpr int kind_column = 18;
 constexpr int signature_column = 19;
 constexpr int health_column = 21;
-constexpr int withdrawn_column = 32;
+constexpr int withdrawn_column = 33;
 
 // Nothing for a row that can't be sent as it stands.
 event_ptr read_event(const pg::rows& from, int row) {

@@ -13,10 +13,11 @@
 
 #define POSTRIDER_DELIVERY_COLUMNS                                             \
   "d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts, "             \
-  "d.max_attempts, d.size, d.deadline, d.due_at, now()"
+  "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried"
 #define POSTRIDER_NO_DELIVERY                                                  \
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
-  "null::int2, null::int4, null::timestamptz, null::timestamptz, now()"
+  "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \
+  "null::bool"
 
 namespace postrider::store::statements {
 
@@ -85,13 +86,15 @@ union all
 /// for each wanted share.
 inline constexpr pg::statement read_lagging{"read_lagging", R"(
 select )" POSTRIDER_DELIVERY_COLUMNS R"(
-from unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[])
-       as w(partition, endpoint, after, room, held)
+from unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[],
+            $7::bool[])
+       as w(partition, endpoint, after, room, held, unattempted)
 cross join lateral (
   select * from postrider.delivery q
   where q.endpoint = w.endpoint and q.id + 0 > w.after
     and q.id + 0 <= $5::int8 and +q.partition = w.partition
     and (q.due_at is null or w.held and q.due_at = 'infinity')
+    and (q.attempts = 0 or not w.unattempted)
   order by q.id + 0 limit w.room) d)"};
 
 /// By the index on due_at alone: it ends at the limit however much is due. The
@@ -163,7 +166,8 @@ where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid
 /// Endpoints for which something is to be done now, whether or not they have
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells
 /// whether anything is held for them; a suspended one for which nothing is has
-/// no need of a trial.
+/// no need of a trial. The order is random because an endpoint stays due while
+/// it has nothing to probe with, and must not crowd out the others.
 inline constexpr pg::statement health_due{"health_due", R"(
 select w.endpoint, w.partition, w.held
 from (
@@ -174,7 +178,7 @@ from (
   from postrider.endpoint_health h
   where least(h.trial_at, h.retire_at) <= now() and not h.paused
     and h.partition = any($1::int2[])
-  order by least(h.trial_at, h.retire_at) limit $2::int4) w
+  order by random() limit $2::int4) w
 where w.held or w.state = 'degraded' or w.shedding or w.retire_at <= now()
 union all
 (select h.endpoint, h.partition, true

@@ -83,6 +83,7 @@ with given as materialized (
   update postrider.delivery d
   set state = case when g.held then 'held' else 'retrying' end,
       attempts = d.attempts + g.sent::int,
+      auth_retried = d.auth_retried or g.status in (401, 403) is true,
       due_at = case when g.held then 'infinity'
                     when exists (select from postrider.endpoint e
                                  where e.id = g.target

@@ -36,7 +36,7 @@ protected:
     to_.health = on_record;
     breaker_ = keep(actors::spawn_breaker(system,
                                           {{7, 3},
-                                           *find_health_policy("default"),
+                                           testing::scheduled_policy(),
                                            no_log(),
                                            counters_,
                                            successor},

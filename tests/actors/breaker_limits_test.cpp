@@ -174,7 +174,7 @@ TEST_F(BreakerLimits, LetsWhatWasHeldOutInARampThatDoubles) {
 TEST_F(BreakerLimits, JudgesByANewDefaultPolicyFromThenOn) {
   start();
   fail(2);
-  auto strict = *find_health_policy("default");
+  auto strict = testing::scheduled_policy();
   strict.degraded_after = 3;
   apply(strict);
   EXPECT_EQ(word().what, mode::open);
@@ -185,7 +185,7 @@ TEST_F(BreakerLimits, JudgesByANewDefaultPolicyFromThenOn) {
 TEST_F(BreakerLimits, JudgesByTheNamedPolicyOfItsEndpoint) {
   to_.health_policy = "shop";
   start();
-  auto strict = *find_health_policy("default");
+  auto strict = testing::scheduled_policy();
   strict.degraded_after = 1;
   apply(strict);
   fail(4);
@@ -218,7 +218,7 @@ TEST_F(BreakerLimits, SaysNothingWhenNothingHasChanged) {
   clock(true);
   clock(false);
   all_is_read();
-  apply(*find_health_policy("default"));
+  apply(testing::scheduled_policy());
   skip(100s);
   EXPECT_EQ(words(), 1u);
   EXPECT_TRUE(world_.moves.empty());

@@ -64,7 +64,8 @@ inline std::vector<read_share>
 as_shares(const std::vector<store::lagging>& wanted) {
   std::vector<read_share> out;
   for (const auto& one : wanted)
-    out.push_back({one.partition, one.endpoint, one.after, one.room, one.held});
+    out.push_back({one.partition, one.endpoint, one.after, one.room, one.held,
+                   false, 0, one.unattempted});
   return out;
 }
 

@@ -35,6 +35,13 @@ inline caf::error hopeless() {
 
 // -- samples -----------------------------------------------------------------
 
+/// The default values with probes on the fixed schedule.
+inline health_policy scheduled_policy() {
+  auto out = *find_health_policy("default");
+  out.adaptive = false;
+  return out;
+}
+
 inline endpoint_ptr sample_endpoint(std::int64_t id,
                                     ordering order = ordering::fifo) {
   endpoint out;

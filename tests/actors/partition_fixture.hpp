@@ -25,6 +25,7 @@ protected:
                         std::chrono::seconds{1'000'000}};
                   },
                   [] { return 0.5; }};
+    out.health = scheduled_policy();
     out.log = no_log();
     out.counters = counters_;
     out.outcomes = record_.box;

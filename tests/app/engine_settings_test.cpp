@@ -16,12 +16,13 @@ TEST(EngineSettings, MakeTheDefaultPolicyOutOfTheUntouchedConfiguration) {
 
 TEST(EngineSettings, TakeEveryKeyOfHealthAndLimits) {
   config::config from;
-  from.health = {2, 4, 0.25, 9, 30s, {1s, 2s}, 1h, "shed", 77, 3};
+  from.health = {2, 4, 7s, 0.25, 9, 30s, {1s, 2s}, 1h, "shed", 77, 3};
   from.limits = {8, 1.5};
   const auto made = app::live_options(from);
   health_policy wanted;
   wanted.degraded_after = 2;
   wanted.auth_after = 4;
+  wanted.min_outage = 7s;
   wanted.failure_ratio = 0.25;
   wanted.ratio_min = 9;
   wanted.ratio_window = 30s;
@@ -33,6 +34,20 @@ TEST(EngineSettings, TakeEveryKeyOfHealthAndLimits) {
   EXPECT_EQ(made.health, wanted);
   EXPECT_EQ(made.tenant_max_in_flight, 8);
   EXPECT_EQ(made.tenant_rate, 1.5);
+}
+
+TEST(EngineSettings, KeepTheFixedScheduleOnlyIfItsKeysWereChanged) {
+  const auto adaptive = [](auto change) {
+    config::config from;
+    change(from.health);
+    return app::live_options(from).health.adaptive;
+  };
+  EXPECT_TRUE(adaptive([](auto& health) {
+    health.cooldowns = {5s, 15s, 60s, 5min, 20min, 1h, 4h};
+    health.degraded_after = 2;
+  }));
+  EXPECT_FALSE(adaptive([](auto& health) { health.cooldowns = {5s}; }));
+  EXPECT_FALSE(adaptive([](auto& health) { health.failure_ratio = 0.4; }));
 }
 
 // J-12: the guard knows what this node is made of.

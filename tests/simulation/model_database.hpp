@@ -127,6 +127,7 @@ private:
   };
   struct health_row {
     health of; ///< its times are not used
+    std::int64_t since = 0;
     std::optional<std::int64_t> trial_at;
     std::optional<std::int64_t> suspended_since;
     std::optional<std::int64_t> retire_at;

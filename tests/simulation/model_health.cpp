@@ -26,8 +26,10 @@ actors::moved model_database::move(const asker& by,
     return {std::nullopt, record(by, what.endpoint)};
   auto fresh = was;
   fresh.of.state = what.state;
-  if (was.of.state != what.state)
+  if (was.of.state != what.state) {
     fresh.of.cause = what.cause;
+    fresh.since = now();
+  }
   fresh.of.rung = what.rung;
   fresh.trial_at.reset();
   if (what.trial_in)
@@ -67,6 +69,7 @@ health_record model_database::record(const asker& by,
   };
   out.of.state = from.of.state;
   out.of.cause = from.of.cause;
+  out.of.since = moment(from.since);
   out.of.rung = from.of.rung;
   if (from.trial_at)
     out.of.trial_at = moment(*from.trial_at);

@@ -83,6 +83,8 @@ plan make_plan(std::uint64_t seed) {
     choose_faults(out, by);
   if (by.chance(0.5)) // else nothing here is as long
     out.window.walk = by.upto(2, 100);
+  out.health.adaptive = by.chance(0.6);
+  out.health.min_outage = some_time(by, 200, 2'000);
   return out;
 }
 

@@ -25,7 +25,7 @@ struct hot {
 const std::vector<hot> reads{
     {statements::read, 5, "delivery_pkey"},
     {statements::leap, 4, "delivery_endpoint"},
-    {statements::read_lagging, 6, "delivery_endpoint"},
+    {statements::read_lagging, 7, "delivery_endpoint"},
     {statements::read_due, 4, "delivery_due"},
     {statements::read_due_lagging, 4, "delivery_retries"},
     {statements::sweep, 3, "delivery_pkey"},

@@ -1,0 +1,98 @@
+#include "actors/partition_state.hpp"
+#include "core/retry/rejections.hpp"
+
+#include <utility>
+
+// Decides what follows a result under the endpoint's health policy, and reports
+// the result to its circuit breaker.
+
+namespace postrider::actors {
+
+bool partition_state::is_adaptive(const endpoint& to) const {
+  return effective_policy(to.health_policy, options.health).adaptive;
+}
+
+settlement_plan partition_state::plan_for(const open_attempt& open,
+                                          const attempt_result& result) {
+  const auto& to = *open.what.to;
+  const auto& row = open.what.row;
+  auto policy = to.retry;
+  policy.max_attempts = limit_of(open.what);
+  const auto left = remaining(open.what);
+  const auto random = options.around.chance();
+  auto plan = plan_settlement(
+      result, policy, row.attempts + 1, left, options.around.wall_clock(),
+      random, options.retry_after_max,
+      to.retry_statuses ? &*to.retry_statuses : nullptr);
+  const bool rejected = plan.reason == end_reason::rejected
+                        || plan.reason == end_reason::redirected;
+  if (!rejected || !is_adaptive(to)
+      || !retries_rejection(result.status.value_or(0), to, row,
+                            open.probe || row.trial))
+    return plan;
+  if (const auto wait = next_wait(policy, row.attempts + 1, random);
+      wait && *wait <= left) {
+    plan.state = delivery_state::retrying;
+    plan.reason = end_reason::none;
+    plan.wait = *wait;
+  }
+  return plan;
+}
+
+void partition_state::judge(guard& of, const open_attempt& open,
+                            const attempt_result& result,
+                            settlement_plan& plan) {
+  // False for the probe of a breaker that has been restarted since.
+  const bool trial = of.trying == open.what.row.id;
+  if (trial)
+    of.trying = 0;
+  if (plan.state == delivery_state::retrying) {
+    const auto mode = of.word.what;
+    if (mode == permit::mode::stop) {
+      plan.state = delivery_state::cancelled;
+      plan.reason = end_reason::endpoint_disabled;
+      plan.wait = {};
+    } else if ((mode == permit::mode::hold || mode == permit::mode::trial)
+               && !is_adaptive(*of.to)) {
+      // Holding discards the due time, so adaptive policies hold a retry only
+      // once it is due.
+      plan.state = delivery_state::held;
+    }
+  }
+  const bool succeeded = plan.effect == health_effect::clears;
+  if (succeeded)
+    of.recent.add(of.used);
+  if (!trial && !open.probe) {
+    if (succeeded && !of.word.listen) {
+      ++of.successes;
+      return;
+    }
+    if (plan.effect == health_effect::none && plan.pause.count() == 0)
+      return;
+  }
+  const bool timed_out = !result.status
+                         && (result.error == attempt_error::timeout_response
+                             || result.error == attempt_error::write_timeout
+                             || result.error == attempt_error::connect_timeout);
+  self->send(of.breaker, atom::report_v,
+             health_report{.sign = {.effect = plan.effect,
+                                    .first = open.what.row.attempts == 0,
+                                    .trial = trial,
+                                    .asked = plan.asked,
+                                    .probe = open.probe,
+                                    .payload_suspect = result.status == 500,
+                                    .timed_out = timed_out,
+                                    .concurrency = open.concurrency,
+                                    .started = open.started},
+                           .successes = std::exchange(of.successes, 0),
+                           .pause = plan.pause,
+                           .recent_rate = of.recent.per_second(),
+                           .last_success = of.recent.last()});
+  if (succeeded)
+    return;
+  // Until the breaker replies, nothing begins and every success is reported.
+  waiting.allow(open.what.row.endpoint, 0);
+  of.word.listen = true;
+}
+
+} // namespace postrider::actors

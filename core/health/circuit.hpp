@@ -1,0 +1,87 @@
+#pragma once
+
+#include "core/health.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+
+namespace postrider {
+
+/// The circuit breaker rules of an adaptive policy (docs/health.md).
+///
+/// Consecutive failures open the circuit in memory. Probes then follow at a
+/// quarter of the outage's length, so the delay that the breaker adds is
+/// proportional to the outage. The stored health changes only once the outage
+/// has lasted `min_outage`.
+class circuit {
+public:
+  using time_point = health::time_point;
+
+  circuit() = default;
+  /// Continues from the stored health: open if degraded or suspended.
+  circuit(const health& stored, const health_policy& policy);
+
+  /// Applies a result and returns the endpoint's next health. `random` is in
+  /// [0, 1).
+  health record(const health& current, const health_policy& policy,
+                const health_sign& result, time_point now, double random);
+  /// A success that was not passed to `record`.
+  void note_success(time_point at);
+  /// The receiver asked for no requests until then, so that gap is part of
+  /// the outage.
+  void note_retry_after(time_point until);
+
+  void close(time_point now);
+  /// Closes the circuit for lack of traffic; one more failure reopens it.
+  void close_idle(const health_policy& policy, time_point now);
+  /// Ends a round of probes that has run out of unattempted deliveries.
+  void end_round();
+
+  bool is_open() const { return open_; }
+  /// Whether the next success changes anything.
+  bool has_failures() const { return open_ || transient_ > 0 || auth_ > 0; }
+  /// From when an unattempted delivery may be sent as a probe.
+  time_point first_probe_at() const { return first_.at; }
+  /// From when a due retry may be; never before `first_probe_at`.
+  time_point retry_probe_at() const { return retry_.at; }
+  /// Identifies the next probe, so that a repeated permit is used only once.
+  std::uint64_t probe_number() const { return probe_number_; }
+
+private:
+  struct probe_round {
+    time_point at{};
+    int size = 1;
+    int failed = 0;
+  };
+
+  health record_healthy(const health& current, const health_policy& policy,
+                        const health_sign& result, time_point now);
+  health record_held(health current, const health_policy& policy,
+                     const health_sign& result, time_point now);
+  void count_failure(const health_sign& result, time_point now);
+  void open(time_point now);
+  void schedule(const health_sign& failure, time_point next);
+  time_point next_round(health_state state, const health_sign& failure,
+                        time_point now) const;
+  bool auth_outage(const health_policy& policy, time_point now) const;
+  health enter(health current, health_state state, health_cause cause,
+               time_point now) const;
+
+  bool open_ = false;
+  int transient_ = 0;
+  int auth_ = 0;
+  time_point changed_at_ = time_point::min();
+  time_point last_success_ = time_point::min();
+  /// Start of the outage, and of its trailing run of 401s and 403s.
+  std::optional<time_point> since_;
+  std::optional<time_point> auth_since_;
+  /// Up to here the lack of requests is explained by failures and backoff.
+  time_point observed_until_ = time_point::min();
+  probe_round first_;
+  probe_round retry_;
+  std::uint64_t probe_number_ = 0;
+  double jitter_ = 1;
+};
+
+} // namespace postrider

@@ -1,0 +1,144 @@
+#include "core/health/ramp.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace postrider {
+
+namespace {
+
+constexpr std::chrono::seconds ramp_window{1};
+// A window with overloads is extended up to this long to collect samples.
+constexpr std::chrono::seconds longest_ramp_window{3};
+constexpr double min_window_samples = 10;
+constexpr double unlimited_rate = 10'000;
+constexpr double headroom = 0.9;
+// First step after a reduction; each further step is twice as large. Finding
+// the limit again costs a whole pause if the receiver sends Retry-After.
+constexpr double growth_after_overload = 0.05;
+constexpr double growth_after_pause = 0.002;
+// A larger failure share is never tolerated as steady.
+constexpr double max_steady_share = 0.6;
+
+} // namespace
+
+ramp::ramp(int minimum, double recent, time_point start)
+    : rate_{std::max({1.0, static_cast<double>(minimum), recent})},
+      unpaced_{recent},
+      accepted_{rate_},
+      window_start_{start},
+      reduced_at_{start},
+      done_{minimum > unlimited_rate} {}
+
+void ramp::advance(time_point now) {
+  while (!done_ && now - window_start_ >= ramp_window) {
+    auto length = std::min<std::chrono::nanoseconds>(now - window_start_,
+                                                     longest_ramp_window);
+    if (window_.overloads == 0)
+      length = ramp_window;
+    else if (window_.total() < min_window_samples
+             && length < longest_ramp_window)
+      return;
+    window_start_ += length;
+    evaluate(std::chrono::duration<double>{length}.count(), now);
+    window_ = {};
+  }
+}
+
+void ramp::record(const health_sign& result, time_point now) {
+  advance(now);
+  if (result.started < reduced_at_)
+    return;
+  if (result.effect == health_effect::rate_limited || result.timed_out) {
+    ++window_.overloads;
+  } else if (result.effect == health_effect::transient) {
+    ++window_.errors;
+  } else if (result.effect == health_effect::clears) {
+    // Rejections return sooner than successes, which would skew the window.
+    if (std::exchange(awaiting_success_, false)) {
+      window_ = {};
+      window_start_ = now;
+    }
+    ++window_.succeeded;
+  }
+}
+
+void ramp::retry_after(time_point started, time_point now,
+                       std::chrono::milliseconds pause) {
+  if (started < reduced_at_)
+    return;
+  const auto sustained = std::max({accepted_, window_.succeeded, rate_ / 2});
+  reduce(headroom * std::min(rate_, sustained), growth_after_pause, now);
+  window_ = {};
+  window_start_ = now + pause;
+  // Sending at full speed between the pauses delivered more than this.
+  done_ = rate_ * std::chrono::duration<double>{pause}.count() < 0.7 * unpaced_;
+}
+
+void ramp::evaluate(double seconds, time_point now) {
+  double resume = 0;
+  if (window_.total() > 0) {
+    const bool after_rejection =
+        unconfirmed_ && unconfirmed_->cause.failure_share() > max_steady_share;
+    if (!undo_useless_reduction() && overloaded()) {
+      unconfirmed_ = {rate_, window_};
+      // Nearly total rejection shows an exhausted quota, not the capacity.
+      const bool rejected = window_.failure_share() > max_steady_share;
+      reduce(headroom * window_.succeeded / seconds,
+             rejected ? 1 : growth_after_overload, now);
+      return;
+    }
+    if (after_rejection)
+      resume = accepted_;
+    accepted_ = window_.total() / seconds;
+    baseline_.succeeded += window_.succeeded;
+    baseline_.errors += window_.errors;
+  }
+  rate_ = std::max(rate_ * (1 + growth_), resume);
+  growth_ = std::min(growth_ * 2, 1.0);
+  done_ = rate_ > std::max(unlimited_rate, 2 * accepted_);
+}
+
+bool ramp::undo_useless_reduction() {
+  if (!unconfirmed_)
+    return false;
+  const auto before = *unconfirmed_;
+  unconfirmed_.reset();
+  const auto share = window_.failure_share();
+  const auto overloads = window_.overloads / window_.total();
+  if (share > max_steady_share || share < before.cause.failure_share() / 2) {
+    tolerated_overloads_ = std::min(tolerated_overloads_, overloads);
+    return false;
+  }
+  tolerated_overloads_ = overloads;
+  baseline_ = {};
+  rate_ = before.rate;
+  growth_ = 1;
+  return true;
+}
+
+/// Both tests allow for several standard deviations of sampling noise.
+bool ramp::overloaded() const {
+  const auto total = window_.total();
+  const auto expected = tolerated_overloads_ * total;
+  if (window_.overloads > expected + 3 * std::sqrt(expected) + 1)
+    return true;
+  const auto before = baseline_.total();
+  if (before == 0)
+    return false;
+  const auto pooled = (window_.errors + baseline_.errors) / (total + before);
+  const auto noise =
+      std::sqrt(pooled * (1 - pooled) * (1 / total + 1 / before));
+  return window_.errors / total - baseline_.failure_share()
+         > std::max(0.1, 4 * noise);
+}
+
+void ramp::reduce(double to, double growth, time_point now) {
+  rate_ = std::clamp(to, 1.0, rate_);
+  growth_ = growth;
+  reduced_at_ = now;
+  awaiting_success_ = true;
+}
+
+} // namespace postrider
