@@ -28,6 +28,7 @@ add_library(postrider_actors STATIC
   node_supervisor.cpp
   outcome_box.cpp
   partition.cpp
+  partition/bottlenecks.cpp
   partition/health_reports.cpp
   partition_careful.cpp
   partition_guards.cpp

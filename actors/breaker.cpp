@@ -201,8 +201,7 @@ void breaker_state::want(int many) {
     wanted = 0;
     auto with = told;
     with.tokens = got;
-    if (!std::exchange(delayed, false) && !with.circuit_open)
-      with.limited_by = bottleneck::none;
+    with.delayed = std::exchange(delayed, false);
     self->send(driver, atom::permit_v, to->id, with);
     return;
   }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/meters.hpp"
+#include "core/limits/bottleneck_board.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -56,6 +57,7 @@ struct counters {
   /// The node has its share of the partitions.
   std::atomic<bool> leased{false};
   engine_meters meters;
+  bottleneck_board limited;
 
   /// What the database's clock shows, near enough for a metric, wherever this
   /// node's wall clock jumps.

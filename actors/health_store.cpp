@@ -15,7 +15,9 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto upkeep_every = 30s;
-constexpr auto limits_every = 2s;
+constexpr auto round_every = 1s;
+// An unchanged sample is stored again before the API takes it for stale.
+constexpr int rounds_between_samples = 5;
 
 struct health_store_state {
   static constexpr const char* name = "health_store";
@@ -43,7 +45,8 @@ struct health_store_state {
   }
 
   void read_limits() {
-    if (tenants)
+    limits_due = !limits_due; // every other round
+    if (tenants && limits_due)
       static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
         tenant_limits::overrides all;
         for (const auto& one : health->tenant_limits())
@@ -52,10 +55,26 @@ struct health_store_state {
         tenants->override(std::move(all));
         return true;
       }));
-    self->delayed_send(self, limits_every, atom::again_v);
+    self->delayed_send(self, round_every, atom::again_v);
+  }
+
+  void store_bottlenecks() {
+    auto current = counters->limited.all();
+    if (current == stored
+        && (current.empty() || ++unchanged < rounds_between_samples))
+      return;
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      health->store_bottlenecks(current);
+      stored = std::move(current);
+      unchanged = 0;
+      return true;
+    }));
   }
 
   pointer self;
+  bottlenecks stored;
+  int unchanged = 0;
+  bool limits_due = false;
   store_watch watch;
   counters_ptr counters;
   std::shared_ptr<tenant_limits> tenants;
@@ -90,7 +109,9 @@ health_store(health_store_state::pointer self, store_options options,
         });
       },
       [&st](atom::tick) { st.upkeep(); },
-      [&st](atom::again) { st.read_limits(); },
+      [&st](atom::again) {
+ st.store_bottlenecks();
+ st.read_limits(); },
   };
 }
 

@@ -120,8 +120,10 @@ struct permit {
   bool unattempted = false;
   /// A concurrency limit below the endpoint's own; 0: none.
   int max_in_flight = 0;
-  /// What may hold deliveries back. With `tokens`: what delayed them.
+  /// What may hold deliveries back.
   bottleneck limited_by = bottleneck::none;
+  /// The tokens were not available when they were requested.
+  bool delayed = false;
 
   friend bool operator==(const permit&, const permit&) = default;
 };

@@ -29,6 +29,7 @@ partition_state::~partition_state() {
   for (const auto& [endpoint, of] : guards)
     end_actor(of.breaker);
   health().breakers -= std::ssize(guards);
+  options.counters->limited.set(options.lease.partition, {});
   flights left{{}, inbox, tickets};
   for (auto& [id, open] : works) {
     // Its successor's attempts take no seat: a little more goes out then.
@@ -214,6 +215,8 @@ void partition_state::permitted(std::int64_t endpoint, const permit& word) {
   if (!word.circuit_open)
     of.probed = 0;
   of.asked = false;
+  if (word.delayed || word.limited_by == bottleneck::retry_after)
+    of.delayed_by = word.limited_by;
   if (word.tokens > 0) {
     set_lane(of, word.tokens);
     pump();

@@ -43,6 +43,7 @@ bool partition_state::tenant_lets(guard& of, open_attempt& open) {
     return true;
   }
   health().refused_tenant.add();
+  of.delayed_by = bottleneck::tenant_limit;
   ++options.counters->deferred;
   waiting.block(of.to->id, true);
   if (got.what == tenant_limits::verdict::busy) {

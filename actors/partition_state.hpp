@@ -59,6 +59,7 @@ struct partition_state {
     std::optional<tenant_limits::waiter> seat;
     success_rate recent;
     std::uint64_t probed = 0; ///< the last `permit::probe` that was used
+    bottleneck delayed_by = bottleneck::none; ///< since the last sample
   };
 
   time_point now() const { return self->clock().now(); }
@@ -185,6 +186,8 @@ struct partition_state {
   void trial_is_void(const work& what);
   id_list running_of(std::int64_t endpoint) const;
   void set_lane(const guard& of, int tokens = 0);
+  bottleneck bottleneck_of(const guard& of) const;
+  void publish_bottlenecks();
   void forget_idle();
   void down(const caf::down_msg& what);
 

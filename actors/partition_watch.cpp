@@ -27,6 +27,7 @@ void partition_state::tick() {
   watch_silence();
   watch_words();
   forget_idle();
+  publish_bottlenecks();
   self->delayed_send(self, seconds{1}, atom::tick_v);
 }
 

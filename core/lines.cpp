@@ -90,6 +90,19 @@ int lines::wanted(std::int64_t endpoint) const {
   return static_cast<int>(std::min<std::size_t>(waiting, room));
 }
 
+bottleneck lines::bottleneck_of(std::int64_t endpoint) const {
+  const auto found = lanes_.find(endpoint);
+  if (found == lanes_.end())
+    return bottleneck::none;
+  const auto& of = found->second;
+  if (!of.ready.empty())
+    return of.in_flight >= of.limit ? bottleneck::concurrency : bottleneck::none;
+  const bool behind =
+      std::any_of(of.streams.begin(), of.streams.end(),
+                  [](const auto& one) { return !one.second.waiting.empty(); });
+  return behind ? bottleneck::ordering : bottleneck::none;
+}
+
 void lines::add(const delivery& waiting) {
   auto& of = lanes_[waiting.endpoint];
   auto& in = of.streams[waiting.stream];

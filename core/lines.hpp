@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
 
 #include <cstddef>
@@ -43,6 +44,8 @@ public:
   /// How many of the endpoint could be taken at once if they were allowed; 0
   /// while something is.
   int wanted(std::int64_t endpoint) const;
+  /// `ordering` or `concurrency`, if that keeps a delivery waiting.
+  bottleneck bottleneck_of(std::int64_t endpoint) const;
 
   /// Puts a delivery in its line, at its place by id: a retry that is due or
   /// a late commit goes before what came after it.

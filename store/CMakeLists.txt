@@ -38,7 +38,8 @@ set(migrations
   migrations/0035_daily_bytes.sql
   migrations/0036_receivers.sql
   migrations/0037_retries_by_endpoint.sql
-  migrations/0038_probes.sql)
+  migrations/0038_probes.sql
+  migrations/0039_bottlenecks.sql)
 list(TRANSFORM migrations PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
 set(embedded "${CMAKE_CURRENT_BINARY_DIR}/migrations.cpp")
 add_custom_command(OUTPUT "${embedded}"

@@ -4,6 +4,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 namespace postrider::store {
 
 namespace {
@@ -31,9 +33,41 @@ select (select count(*) from (select from postrider.delivery d
         limit $2::int4) h)::int4 as held,
        (select d.event from postrider.delivery d
         where d.endpoint = e.id and d.due_at = 'infinity'
-        order by d.id + 0 limit 1) as oldest
+        order by d.id + 0 limit 1) as oldest,
+       (extract(epoch from now()) * 1000)::int8 as now_ms,
+       head.event as head_event,
+       (extract(epoch from now() + e.max_age - head.deadline) * 1000)::int8
+         as head_age_ms,
+       (select (extract(epoch from now() - d.due_at) * 1000)::int8
+        from postrider.delivery d
+        where d.endpoint + 0 = e.id and d.state = 'retrying'
+          and d.due_at > '-infinity'
+        order by d.due_at limit 1) as retry_lag_ms,
+       (select b.causes[array_position(b.endpoints, e.id)]
+        from postrider.partition p
+        join postrider.node_bottleneck b on b.node = p.owner
+        where p.id = e.partition and b.sampled_at > now() - interval '15 s')
+         as bottleneck
 from postrider.endpoint e
+left join lateral (
+  select d.event, d.deadline from postrider.delivery d
+  where d.endpoint = e.id and d.state <> 'retrying' and isfinite(d.deadline)
+  order by d.id + 0 limit 1) head on true
 where e.public_id = $1::uuid and e.deleted_at is null)";
+
+std::chrono::milliseconds lag_of(const pqxx::row& row) {
+  std::int64_t age = 0;
+  if (!row["head_event"].is_null()) {
+    const time_ms accepted = postrider::time_of(id_of(row["head_event"]));
+    age = row["now_ms"].as<std::int64_t>() - accepted.time_since_epoch().count();
+    // A replayed delivery is younger than its event. Its deadline shows by how
+    // much, unless the retry policy has changed since.
+    if (const auto own = row["head_age_ms"].as<std::int64_t>(); own >= 0)
+      age = std::min(age, own);
+  }
+  return std::chrono::milliseconds{std::max<std::int64_t>(
+      {0, age, row["retry_lag_ms"].as<std::int64_t>(0)})};
+}
 
 constexpr const char* name_of(health_action what) {
   switch (what) {
@@ -97,6 +131,8 @@ std::optional<open_row> catalog::open(const uuid& id) {
     open_row out;
     out.open = rows[0]["open"].as<int>();
     out.held = rows[0]["held"].as<int>();
+    out.lag = lag_of(rows[0]);
+    out.sampled = parse_bottleneck(rows[0]["bottleneck"].c_str());
     if (!rows[0]["oldest"].is_null())
       out.oldest_held = postrider::time_of(id_of(rows[0]["oldest"]));
     return out;

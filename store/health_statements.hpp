@@ -77,6 +77,18 @@ with slice as materialized (
   returning 1)
 select max(id), count(*)::int4, (select count(*) from noted)::int4 from slice)"};
 
+inline constexpr pg::statement store_bottlenecks{"store_bottlenecks", R"(
+with stale as (
+  delete from postrider.node_bottleneck where node in (
+    select node from postrider.node_bottleneck
+    where node <> $1::uuid and sampled_at < now() - interval '1 h'
+    for update skip locked))
+insert into postrider.node_bottleneck (node, sampled_at, endpoints, causes)
+values ($1::uuid, now(), $2::int8[], $3::text[])
+on conflict (node) do update
+  set sampled_at = now(), endpoints = excluded.endpoints,
+      causes = excluded.causes)"};
+
 inline constexpr pg::statement rescue_held{"rescue_held",
                                            "select postrider.rescue_held()"};
 inline constexpr pg::statement trim_held{

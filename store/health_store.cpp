@@ -120,6 +120,17 @@ std::pair<int, int> health_store::upkeep() {
   return {ended, freed};
 }
 
+void health_store::store_bottlenecks(const bottlenecks& current) {
+  pg::array endpoints{pg::type::int8};
+  pg::array causes{pg::type::text};
+  for (const auto& [endpoint, cause] : current) {
+    endpoints.int8(endpoint);
+    causes.bytes(to_string(cause));
+  }
+  impl_->link.run(statements::store_bottlenecks,
+                  pg::params{}.id(impl_->node).add(endpoints).add(causes));
+}
+
 std::vector<tenant_limit> health_store::tenant_limits() {
   const auto found = impl_->link.run(statements::tenant_limits, {});
   std::vector<tenant_limit> out;

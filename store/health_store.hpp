@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/limits/bottleneck_board.hpp"
 #include "core/model.hpp"
 #include "store/database.hpp"
 
@@ -77,6 +78,9 @@ public:
   /// hold, ends what is too old or too much. Returns how many deliveries ended
   /// and how many endpoints were freed.
   std::pair<int, int> upkeep();
+
+  /// Replaces this node's sample, and deletes those older than an hour.
+  void store_bottlenecks(const bottlenecks& current);
 
   /// All tenants that have limits of their own.
   std::vector<tenant_limit> tenant_limits();

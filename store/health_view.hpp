@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/health.hpp"
+#include "core/limits/bottleneck.hpp"
 #include "store/history.hpp"
 
 #include <cstdint>
@@ -34,6 +35,10 @@ struct open_row {
   int open = 0; ///< deliveries that have not ended, the held ones included
   int held = 0;
   std::optional<time_ms> oldest_held; ///< when its event was accepted
+  /// How long the oldest due delivery has waited.
+  std::chrono::milliseconds lag{0};
+  /// As last sampled by the node that owns its partition.
+  bottleneck sampled = bottleneck::none;
 };
 
 /// What an operator may do with an endpoint's health.

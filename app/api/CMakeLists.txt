@@ -2,7 +2,7 @@ add_library(postrider_api STATIC
   access_body.cpp admin.cpp api.cpp attempt_routes.cpp auth.cpp call.cpp
   begin_operation.cpp config_routes.cpp cursor.cpp
   dead_letter_filter.cpp dead_letter_routes.cpp delivery_routes.cpp
-  endpoint_answer.cpp endpoint_body.cpp endpoint_fields.cpp endpoint_routes.cpp etag.cpp
+  endpoint_answer.cpp endpoint_body.cpp endpoint_fields.cpp endpoint_routes.cpp endpoints/lag.cpp etag.cpp
   event_body.cpp event_name.cpp event_routes.cpp event_type_body.cpp
   event_type_routes.cpp faults.cpp fingerprint.cpp header_body.cpp
   health_body.cpp health_routes.cpp

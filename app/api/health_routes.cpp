@@ -1,4 +1,5 @@
 #include "app/api/endpoint_answer.hpp"
+#include "app/api/endpoints/lag.hpp"
 #include "app/api/etag.hpp"
 #include "app/api/health_body.hpp"
 #include "app/api/media.hpp"
@@ -68,6 +69,7 @@ void get_endpoint_health(call_ptr request) {
     write_count(out, "held", open->held);
     if (open->oldest_held)
       out.key("oldest_held_at").string(to_rfc3339(*open->oldest_held));
+    write_lag(out, *row, *open);
     out.end_object();
     answer_json(of, 200, std::move(out));
   });

@@ -68,7 +68,7 @@ int enable(const operate_options& options) {
 void add_endpoint_health(CLI::App& endpoints, action& chosen) {
   auto [showing, show_given] = add_client_command<get_options>(
       endpoints, chosen, "health",
-      "Its state, why and since when, and what waits",
+      "Show an endpoint's health, its lag and what limits it",
       "  postrider endpoints health ep_…", health);
   add_id(*showing, show_given->id, "The endpoint");
   const auto add = [&](const char* verb, const char* description,
