@@ -13,7 +13,7 @@ if(POSTRIDER_SANITIZE)
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 
-# postrider_test(<name> SOURCES ... LIBRARIES ... LABEL unit|pg|e2e
+# postrider_test(<name> SOURCES ... LIBRARIES ... LABEL unit|simulation|pg|e2e
 #                [HEADERS ...] [UNITE])
 # One executable per folder and need; the label says what it needs to run, and
 # HEADERS which library's headers are compiled once for it; UNITE is for sources
@@ -40,6 +40,10 @@ function(postrider_test name)
     PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180)
   set_property(GLOBAL APPEND PROPERTY postrider_test_programs
     "$<TARGET_FILE:${name}>")
+  if(arg_LABEL STREQUAL "unit")
+    set_property(GLOBAL APPEND_STRING PROPERTY postrider_unit_programs
+      "$<TARGET_FILE:${name}>\n")
+  endif()
 endfunction()
 
 add_library(postrider_test_headers OBJECT headers.cpp)
@@ -62,6 +66,11 @@ foreach(folder IN ITEMS support core net store config actors app e2e faults
     add_subdirectory(${folder})
   endif()
 endforeach()
+
+# What tests/quick builds and runs.
+get_property(programs GLOBAL PROPERTY postrider_unit_programs)
+file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/unit-programs.txt"
+  CONTENT "${programs}")
 
 # Reads CASES.md against what the programs above list; build them all first.
 get_property(programs GLOBAL PROPERTY postrider_test_programs)
