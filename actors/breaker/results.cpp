@@ -37,9 +37,10 @@ health breaker_state::judge_adaptive(const health_report& what) {
       recent_rate = what.recent_rate;
     if (throttled && !pace.ramping())
       pace.rise(policy.ramp_start, recent_rate, now() + what.pause);
+    if (succeeded && overload.limit() > 0)
+      outage.close(now()); // the receiver was full, and has a free slot now
     if (sign.probe && !succeeded) {
-      if (sign.concurrency == 1)
-        overload = {}; // a lone request cannot overload the receiver
+      overload.probe_failed(sign.concurrency);
     } else if ((succeeded || throttled
                 || sign.effect == health_effect::transient)
                && overload.record(sign.concurrency, !succeeded,

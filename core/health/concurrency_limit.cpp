@@ -13,6 +13,8 @@ constexpr int max_hold = 256;
 // G-test statistic; random failures reach it about once in 15,000 samples.
 constexpr double significant = 16;
 constexpr double min_share_increase = 0.5;
+// Taking back an increase needs only this part of that evidence.
+constexpr double evidence_to_revert = 0.4;
 
 double log_likelihood(double failed, double total) {
   const auto term = [total](double part) {
@@ -24,6 +26,8 @@ double log_likelihood(double failed, double total) {
 } // namespace
 
 bool concurrency_limit::record(int concurrency, bool failed, int maximum) {
+  if (!failed)
+    lone_failures_ = 0;
   if (limit_ > 0 && concurrency > limit_) { // began before the reduction
     if (!failed)
       ++limit_;
@@ -34,7 +38,7 @@ bool concurrency_limit::record(int concurrency, bool failed, int maximum) {
   samples_.push_back({concurrency, failed});
   if (const int threshold = find_threshold(); threshold > 0) {
     hold_ = limit_ > 0 ? std::min(hold_ * 2, max_hold) : min_hold;
-    limit_ = threshold;
+    limit_ = threshold_ = threshold;
     step_ = 1;
     until_raise_ = std::max(hold_, limit_);
     std::erase_if(samples_, [threshold](const sample& one) {
@@ -48,6 +52,11 @@ bool concurrency_limit::record(int concurrency, bool failed, int maximum) {
     until_raise_ = std::max(min_hold, limit_);
   }
   return false;
+}
+
+void concurrency_limit::probe_failed(int concurrency) {
+  if (concurrency == 1 && ++lone_failures_ == 3)
+    *this = {};
 }
 
 int concurrency_limit::failures() const {
@@ -67,22 +76,24 @@ int concurrency_limit::find_threshold() const {
   });
   const auto total = static_cast<double>(sorted.size());
   int threshold = 0;
-  double best = significant;
+  double best = 0;
   double failed_below = 0;
   for (std::size_t i = 1; i < sorted.size(); ++i) {
     failed_below += sorted[i - 1].failed ? 1 : 0;
     const auto below = static_cast<double>(i);
     const auto above = total - below;
     const auto failed_above = failed - failed_below;
-    if (sorted[i].concurrency == sorted[i - 1].concurrency
-        || failed_above / above - failed_below / below < min_share_increase)
+    const int level = sorted[i - 1].concurrency;
+    const auto needed = limit_ > 0 && level >= threshold_ ? evidence_to_revert : 1;
+    if (sorted[i].concurrency == level
+        || failed_above / above - failed_below / below < needed * min_share_increase)
       continue;
     const auto gain = log_likelihood(failed_below, below)
                       + log_likelihood(failed_above, above)
                       - log_likelihood(failed, total);
-    if (2 * gain > best) {
+    if (2 * gain > std::max(best, needed * significant)) {
       best = 2 * gain;
-      threshold = sorted[i - 1].concurrency;
+      threshold = level;
     }
   }
   return threshold;

@@ -14,6 +14,9 @@ public:
   /// Returns true if overload explains the recent failures, so that they are
   /// no reason to open the circuit.
   bool record(int concurrency, bool failed, int maximum);
+  /// Probes that keep failing with nothing else in flight show an outage, not
+  /// overload, and remove the limit.
+  void probe_failed(int concurrency);
 
   /// 0 if there is none.
   int limit() const { return limit_; }
@@ -31,6 +34,8 @@ private:
 
   std::vector<sample> samples_; ///< the latest, oldest first
   int limit_ = 0;
+  int threshold_ = 0; ///< the limit after the last reduction
+  int lone_failures_ = 0;
   int step_ = 1;
   int hold_ = 0;        ///< successes between a reduction and the first step
   int until_raise_ = 0; ///< successes

@@ -14,10 +14,13 @@ constexpr std::chrono::seconds longest_ramp_window{3};
 constexpr double min_window_samples = 10;
 constexpr double unlimited_rate = 10'000;
 constexpr double headroom = 0.9;
-// First step after a reduction; each further step is twice as large. Finding
-// the limit again costs a whole pause if the receiver sends Retry-After.
+// First step after a reduction; each further step is twice as large.
 constexpr double growth_after_overload = 0.05;
-constexpr double growth_after_pause = 0.002;
+// With Retry-After, finding the limit again costs a whole pause, so each pause
+// keeps the rate steady for longer.
+constexpr double growth_after_pause = 0.01;
+constexpr int steady_seconds_per_pause = 5;
+constexpr int max_steady_seconds = 20;
 // A larger failure share is never tolerated as steady.
 constexpr double max_steady_share = 0.6;
 
@@ -69,7 +72,10 @@ void ramp::retry_after(time_point started, time_point now,
   if (started < reduced_at_)
     return;
   const auto sustained = std::max({accepted_, window_.succeeded, rate_ / 2});
-  reduce(headroom * std::min(rate_, sustained), growth_after_pause, now);
+  reduce(std::min(headroom * rate_, 0.98 * sustained), growth_after_pause, now);
+  steady_until_ = now + pause + std::chrono::seconds{steady_seconds_};
+  steady_seconds_ =
+      std::min(steady_seconds_ + steady_seconds_per_pause, max_steady_seconds);
   window_ = {};
   window_start_ = now + pause;
   // Sending at full speed between the pauses delivered more than this.
@@ -95,6 +101,8 @@ void ramp::evaluate(double seconds, time_point now) {
     baseline_.succeeded += window_.succeeded;
     baseline_.errors += window_.errors;
   }
+  if (window_start_ <= steady_until_)
+    return;
   rate_ = std::max(rate_ * (1 + growth_), resume);
   growth_ = std::min(growth_ * 2, 1.0);
   done_ = rate_ > std::max(unlimited_rate, 2 * accepted_);

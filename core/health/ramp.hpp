@@ -61,6 +61,8 @@ private:
   counts baseline_; ///< of the windows without overload
   time_point window_start_;
   time_point reduced_at_;
+  time_point steady_until_ = time_point::min();
+  int steady_seconds_ = 0;
   std::optional<reduction> unconfirmed_;
   bool awaiting_success_ = false;
   bool done_ = false;
