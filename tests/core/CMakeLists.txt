@@ -53,6 +53,8 @@ postrider_test(core_test UNITE LABEL unit
     uuid_test.cpp
     wire_test.cpp withdrawal_test.cpp tally_test.cpp
     daily_intake_test.cpp intake_limits_test.cpp turns_test.cpp
+    health/circuit_test.cpp health/concurrency_limit_test.cpp
+    health/ramp_test.cpp ordering/retry_share_test.cpp
   LIBRARIES postrider_core ${RE2_LIBRARY} ${RAPIDCHECK_LIBRARY} CURL::libcurl)
 # Thousands of random histories: worth the optimizer's time.
 set_source_files_properties(read_window_history.cpp

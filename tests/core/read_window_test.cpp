@@ -257,7 +257,7 @@ TEST(ReadWindow, KeepsAnEndpointsDueRowsInMindThatGotRoomMeanwhile) {
   window.asking();
   window.leave(1);
   window.take_due({}, noon + second, noon + second);
-  EXPECT_LT(window.due_after(), from + 2);
+  EXPECT_LT(window.next_due_shares().at(0).after, from + 2);
 }
 
 TEST(ReadWindow, ReadsARetryAgainThatWasDueBeforeItsOutcomeWasKnown) {

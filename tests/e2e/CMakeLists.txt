@@ -17,6 +17,7 @@ foreach(source IN ITEMS main_job_test.cpp order_test.cpp late_commit_test.cpp
     manual_retry_test.cpp fairness_test.cpp exact_bytes_test.cpp
     chaos_test.cpp clock_test.cpp odd_responses_test.cpp secrets_test.cpp
     database_cases_test.cpp repeats_test.cpp health_test.cpp health_cases_test.cpp
+    circuit_breaker_test.cpp
     reload_test.cpp replay_test.cpp retention_test.cpp sample_test.cpp
     stats_test.cpp tenant_removal_test.cpp wait_test.cpp withdrawal_test.cpp
     wrong_key_test.cpp egress_test.cpp daily_bytes_test.cpp)

@@ -1,4 +1,4 @@
-postrider_test(simulation_test UNITE LABEL unit
+postrider_test(simulation_test UNITE LABEL simulation
   SOURCES
     fleet.cpp
     mischief.cpp
@@ -15,6 +15,8 @@ postrider_test(simulation_test UNITE LABEL unit
     simulation.cpp
     simulation_test.cpp
     store_link.cpp
+    traffic_run.cpp
+    receivers_test.cpp
   LIBRARIES postrider_actors postrider_ledgers CAF::core fmt::fmt
   HEADERS <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/send.hpp>
     <caf/stateful_actor.hpp> <caf/typed_event_based_actor.hpp>

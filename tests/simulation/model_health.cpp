@@ -9,8 +9,6 @@ using std::chrono::milliseconds;
 
 namespace {
 
-constexpr int chunk = 5; // small, so that there are several
-
 std::int64_t micros(milliseconds span) {
   return span.count() * 1'000;
 }

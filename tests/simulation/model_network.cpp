@@ -53,7 +53,9 @@ void model_network::send(const std::shared_ptr<node_link>& from,
   if (offline || refused)
     unreached_.push_back({one.line, offline});
   open_.emplace(number, std::move(one));
-  if (offline)
+  if (receiver)
+    ask_receiver(number);
+  else if (offline)
     finish_at(in_.time.now() + job.request.connect_timeout, number,
               broken_by(attempt_error::connect_timeout));
   else if (refused)
@@ -61,6 +63,19 @@ void model_network::send(const std::shared_ptr<node_link>& from,
               broken_by(attempt_error::connect_refused));
   else
     in_.time.in(trip(), [this, number] { arrive(number); });
+}
+
+void model_network::ask_receiver(std::int64_t number) {
+  const auto& one = open_.at(number);
+  const auto got = receiver(one.line);
+  if (got.status == 0)
+    return finish_at(one.deadline, number,
+                     broken_by(attempt_error::timeout_response));
+  attempt_result how;
+  how.status = got.status;
+  if (got.retry_after > 0)
+    how.headers.push_back({"Retry-After", std::to_string(got.retry_after)});
+  finish_at(in_.time.now() + got.latency, number, how);
 }
 
 bool model_network::is_sick(std::int64_t endpoint) const {

@@ -7,6 +7,7 @@
 
 #include <caf/fwd.hpp>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -26,6 +27,14 @@ public:
   /// The receiver of this endpoint answers badly until then.
   void fall_ill(std::int64_t endpoint, nanos until, bool silently);
   void heal() { sick_.clear(); }
+
+  struct response {
+    int status = 204; ///< 0: none, the request times out
+    nanos latency{0};
+    int retry_after = 0; ///< seconds; 0: no header
+  };
+  /// If set, it answers every request, and the network adds no delay or fault.
+  std::function<response(const arrival_line&)> receiver;
 
   /// A request that never arrived, as if it had when it was sent.
   struct lost_request {
@@ -50,6 +59,7 @@ private:
     bool silently = false;
   };
 
+  void ask_receiver(std::int64_t number);
   void arrive(std::int64_t number);
   void answer(const request& one, int status, const std::string& rest);
   void decide(const arrival_line& on, const char* did, int status);

@@ -4,6 +4,7 @@
 #include "tests/faults/check.hpp"
 #include "tests/simulation/mischief.hpp"
 #include "tests/simulation/producers.hpp"
+#include "tests/simulation/run_world.hpp"
 
 #include <algorithm>
 #include <set>
@@ -84,40 +85,8 @@ private:
 
   template <class Done>
   bool run_until(nanos end, Done done) {
-    while (in_.time.now() < end) {
-      if (nodes_.run_one()) {
-        ++out_.messages;
-        in_.time.pass(std::chrono::microseconds{in_.by.upto(1, 30)});
-      }
-      move_on(end);
-      if (done())
-        return true;
-    }
+    out_.messages += run_world(in_, nodes_, end, done);
     return done();
-  }
-
-  /// What is due by now happens; where nothing is and no actor has anything to
-  /// do, time jumps.
-  void move_on(nanos end) {
-    const bool idle = !has_job();
-    const auto event = in_.time.next();
-    const auto timer = nodes_.next_timer();
-    const auto limit = idle ? end : in_.time.now();
-    if (event && *event <= limit && (!timer || *event <= *timer))
-      return in_.time.run_next();
-    if (timer && *timer <= limit) {
-      in_.time.move_to(*timer);
-      return nodes_.catch_up();
-    }
-    if (idle)
-      in_.time.move_to(end);
-  }
-
-  bool has_job() {
-    for (std::size_t i = 0; i < nodes_.size(); ++i)
-      if (nodes_.runs(i) && nodes_.at(i)->has_job())
-        return true;
-    return false;
   }
 
   void judge(bool drained) {

@@ -1,0 +1,69 @@
+#include "core/lines.hpp"
+#include "tests/core/read_window_rows.hpp"
+
+#include <gtest/gtest.h>
+
+namespace postrider {
+namespace {
+
+constexpr std::int64_t database_now = 1'000'000'000;
+
+std::vector<delivery> rows_between(std::int64_t first, std::int64_t last,
+                                   bool retries) {
+  std::vector<delivery> out;
+  for (auto id = first; id <= last; ++id) {
+    out.push_back(testing::row(id));
+    out.back().attempts = retries ? 1 : 0;
+    out.back().due = retries ? database_now - 1 : 0;
+  }
+  return out;
+}
+
+TEST(RetryShare, GrowsEvenIfEveryBatchLeavesAtOnce) {
+  auto window = testing::started({}, 1'000);
+  auto taken = window.take_due(rows_between(1, 1'000, true), database_now,
+                               database_now);
+  for (const std::size_t expected : {24U, 72U}) {
+    for (const auto& one : taken)
+      window.leave(one.id);
+    const auto shares = window.next_due_shares();
+    const auto last = taken.back().id;
+    taken = window.take_due_shares(
+        shares, rows_between(last + 1, last + shares.at(0).limit, true),
+        database_now);
+    ASSERT_EQ(taken.size(), expected);
+  }
+}
+
+TEST(RetryShare, AFreePlaceGoesToTheKindThatHasNone) {
+  for (const bool retries_first : {true, false}) {
+    auto window = testing::started({100, 1'000, 8}, 40);
+    for (const bool retries : {retries_first, !retries_first}) {
+      if (retries)
+        window.take_due(rows_between(1, 20, true), database_now, database_now);
+      else
+        testing::take(window, rows_between(21, 40, false));
+    }
+    window.leave(retries_first ? 1 : 21);
+    EXPECT_EQ(window.next_due_shares().empty(), retries_first);
+    EXPECT_NE(window.next_shares().empty(), retries_first);
+  }
+}
+
+TEST(RetryShare, AProbePassesOverDueRetries) {
+  lines queues;
+  queues.configure(1, ordering::fifo, 32);
+  queues.prefer(1, lines::pick::unattempted_only);
+  queues.add(rows_between(1, 1, true)[0]);
+  EXPECT_FALSE(queues.take());
+  queues.add(testing::row(2));
+  queues.add(testing::row(3));
+  for (const std::int64_t expected : {2, 3, 1}) {
+    EXPECT_EQ(queues.take().value().id, expected);
+    queues.prefer(1, lines::pick::unattempted_first);
+    queues.finish(1, 0);
+  }
+}
+
+} // namespace
+} // namespace postrider
