@@ -8,6 +8,8 @@ add_library(postrider_net STATIC
   client/connection.cpp
   client/dial.cpp
   client/dial_proxy.cpp
+  client/dns_cache.cpp
+  client/dns_lookup.cpp
   client/exchange.cpp
   client/idle_set.cpp
   client/pool.cpp
@@ -33,7 +35,7 @@ add_library(postrider_net STATIC
 target_link_libraries(postrider_net
   PUBLIC postrider_flags postrider_core
   PRIVATE OpenSSL::SSL OpenSSL::Crypto Boost::headers Boost::url
-          nlohmann_json::nlohmann_json)
+          nlohmann_json::nlohmann_json PkgConfig::CARES)
 postrider_precompile(postrider_net LIKE postrider_core)
 # Instrumented, Beast's optionals look to GCC as if they were read unset.
 if(POSTRIDER_SANITIZE)

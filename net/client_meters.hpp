@@ -14,8 +14,8 @@ inline constexpr std::array<std::string_view, 7> guard_words{
     "private",  "loopback", "link_local", "metadata",
     "reserved", "denied",   "port"};
 
-/// What one loop of the HTTP client records, on its own thread but for the
-/// lookups; read from any thread.
+/// What one loop of the HTTP client records, on its own thread; read from any
+/// thread.
 struct alignas(64) http_client_meters {
   count opened; ///< connections
   count reused; ///< requests on a connection that was there
@@ -27,7 +27,8 @@ struct alignas(64) http_client_meters {
   std::array<count, guard_words.size()> blocked;
   loop_meters loop;
 
-  alignas(64) count lookups;
+  count lookups;
+  count cached_lookups;
   count failed_lookups;
   request_times lookup; ///< as the resolver takes for it
 

@@ -51,8 +51,10 @@ void add_client(page& to, const sources& from) {
                  request_times::bounds(), sum(loops, which), nanoseconds,
                  {{"phase", name}});
   constexpr auto lookups = "postrider_dns_lookups_total";
-  to.counter(lookups,
-             "Lookups of names; none is kept, so that there is no hit.",
+  to.counter(lookups, "DNS lookups: cache hits, cache misses and failures.",
+             sum(loops, &http_client_meters::cached_lookups),
+             {{"result", "hit"}});
+  to.counter(lookups, "",
              sum(loops, &http_client_meters::lookups), {{"result", "miss"}});
   to.counter(lookups, "", sum(loops, &http_client_meters::failed_lookups),
              {{"result", "failure"}});

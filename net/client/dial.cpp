@@ -105,15 +105,9 @@ void dial::look_up(const url& of, found_names then) {
     });
     return;
   }
-  // The answer may come when nobody waits any more, but the loop outlives the
-  // resolver and so the post is safe.
-  tools_.names.resolve(of.host, [&io = tools_.io, self = weak_from_this(),
-                                 then](const lookup_result& found) {
-    asio::post(io, [self, then, found] {
-      if (auto alive = self.lock())
-        ((*alive).*then)(found);
-    });
-  });
+  tools_.names.resolve(
+      of.host, weak_from_this(),
+      [this, then](const lookup_result& found) { (this->*then)(found); });
 }
 
 void dial::resolved(const lookup_result& found) {
@@ -151,8 +145,10 @@ void dial::judge(const std::vector<ip_address>& found) {
     else
       allowed.push_back(each);
   }
-  if (allowed.empty())
+  if (allowed.empty()) {
+    tools_.names.invalidate(where_.host); // pick up a corrected record at once
     return refused(refusal);
+  }
   if (proxy())
     return find_proxy(std::move(allowed));
   connect_to(allowed);
@@ -295,6 +291,10 @@ void dial::cancel() {
 }
 
 void dial::fail(attempt_error error, std::string detail) {
+  // The host may have moved, or the cached response may lack the address
+  // family whose query failed.
+  if (phase_ == phase::connecting || phase_ == phase::tunnelling)
+    tools_.names.invalidate(reaches_for_proxy() ? proxy()->host : where_.host);
   if (reaches_for_proxy() && error != attempt_error::local_resources) {
     error = attempt_error::proxy_failure;
     detail = "the proxy can't be reached: " + detail;

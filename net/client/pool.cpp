@@ -21,7 +21,7 @@ pool::pool(boost::asio::io_context& io, http_client_settings settings,
     : io_{io},
       settings_{std::move(settings)},
       meters_{std::move(meters)},
-      names_{settings_->options.names, meters_},
+      names_{io, settings_->options.names, *meters_},
       scratch_(scratch_size),
       ready_{io},
       timer_{io} {}

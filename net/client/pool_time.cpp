@@ -36,6 +36,7 @@ void pool::tick() {
     const auto connecting = (each++)->connecting;
     connecting->tick(now);
   }
+  names_.tick();
   tick_waiting(now);
   // One that has just become idle is about to be used again under load:
   // opening another costs more than ten requests.
@@ -94,6 +95,7 @@ void pool::shut_down() {
     else
       each->cancel();
   }
+  names_.cancel_all();
   ready_.stop();
   count();
 }

@@ -1,48 +1,64 @@
 #pragma once
 
-#include "core/address.hpp"
-#include "core/attempt.hpp"
+#include "net/client/dns_cache.hpp"
+#include "net/client/dns_lookup.hpp"
 #include "net/client_meters.hpp"
-#include "net/name_server.hpp"
 
-#include <functional>
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 namespace postrider::net::client {
 
-struct lookup_result {
-  std::vector<ip_address> addresses; ///< in the order to try them
-  std::string fault;                 ///< why there is none
-  /// When there is none: `dns_failure`, `dns_unavailable`, or
-  /// `local_resources` if this node lacked the means to ask.
-  attempt_error error = attempt_error::dns_failure;
-};
-
-/// Looks names up on at most four threads of its own, each name once at a
-/// time for all who ask. Names are absolute: no search domain and no hosts
-/// file applies. `localhost` and what is below it are this host's loopback
-/// addresses (RFC 6761). Nothing is kept: an answer serves those who wait.
+/// Resolves names from the cache, or with one lookup for all concurrent
+/// callers. `localhost` and its subdomains are loopback (RFC 6761).
+///
+/// Lookups never queue. One lives only while a dial waits for it, so
+/// `max_connections` bounds their number, and a tenant's concurrency limit
+/// bounds that tenant's share. Lives on the loop's thread.
 class resolver {
 public:
-  /// Asks `server`, or the system's name servers when there is none.
-  resolver(const std::optional<name_server>& server,
-           std::shared_ptr<http_client_meters> meters);
-  /// Forgets who waits. A thread that is inside a lookup ends by itself.
-  ~resolver();
-  resolver(const resolver&) = delete;
-  resolver& operator=(const resolver&) = delete;
+  /// Queries `server`, or the system's name servers if there is none.
+  resolver(boost::asio::io_context& io,
+           const std::optional<name_server>& server,
+           http_client_meters& meters);
 
-  /// Called once, under a lock and on a foreign thread or within `resolve`: it
-  /// must only pass the result on. How long to wait is the caller's business.
-  using callback = std::function<void(const lookup_result&)>;
-  void resolve(const std::string& name, callback done);
+  /// Calls `done` later on the loop, unless `caller` has expired by then. The
+  /// caller is kept alive during the call and enforces its own deadline.
+  void resolve(const std::string& name, std::weak_ptr<void> caller,
+               dns_lookup::callback done);
+  /// Drops a name from the cache.
+  void invalidate(const std::string& name) { cache_.erase(name); }
+  /// Drives timeouts and cancels lookups whose callers are all gone.
+  void tick();
+  /// Cancels all lookups without calling back.
+  void cancel_all() { pending_.clear(); }
 
 private:
-  struct shared;
-  std::shared_ptr<shared> shared_;
+  struct waiter {
+    std::weak_ptr<void> caller;
+    dns_lookup::callback done;
+
+    void notify(const lookup_result& result) const;
+  };
+  struct pending {
+    std::shared_ptr<dns_lookup> lookup;
+    std::chrono::steady_clock::time_point started;
+    std::vector<waiter> waiters;
+  };
+
+  void notify_later(waiter who, const lookup_result& result);
+  void completed(const std::string& name, const lookup_result& result);
+  void record(const pending& ended, bool succeeded);
+
+  boost::asio::io_context& io_;
+  std::optional<name_server> server_;
+  http_client_meters& meters_;
+  dns_cache cache_;
+  std::unordered_map<std::string, pending> pending_;
 };
 
 } // namespace postrider::net::client

@@ -247,14 +247,13 @@ void replace(const char* file, const std::string& text) {
   std::filesystem::remove(name);
 }
 
-// J-06: names are absolute, and what this machine calls them is no matter.
-TEST_F(Egress, AsksTheNameServerAndNothingElse) {
+TEST_F(Egress, ChecksHostsFileAddressesAndUsesNoSearchDomain) {
   const auto shop = outside(always(answer(200)));
   const auto body = [&] {
     ASSERT_EQ(unshare(CLONE_NEWNS), 0);
     ASSERT_EQ(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), 0);
-    replace("/etc/hosts", "10.0.0.5 shop.bench.example shop\n"
-                          "10.0.0.5 gone.bench.example\n");
+    replace("/etc/hosts", std::string{trap_network::public_v4}
+                              + " pinned.example\n10.0.0.5 private.example\n");
     replace("/etc/resolv.conf", "search inner.example\noptions ndots:5\n");
     std::mutex mutex;
     std::set<std::string> asked;
@@ -265,9 +264,9 @@ TEST_F(Egress, AsksTheNameServerAndNothingElse) {
         return std::nullopt;
       return addresses{trap_network::public_v4};
     }};
-    auto options = asking(names);
-    options.guard.allow = {parse_network("10.0.0.0/8").value()};
-    http_client client{options};
+    http_client client{asking(names)};
+    EXPECT_EQ(post(client, "http://pinned.example/").status, 200);
+    EXPECT_EQ(post(client, "http://private.example/").detail, "private");
     EXPECT_EQ(post(client, "http://shop.bench.example/").status, 200);
     for (const auto* name : {"gone.bench.example", "shop", "a.b"})
       EXPECT_EQ(post(client, "http://" + std::string{name} + "/").error,
