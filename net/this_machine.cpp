@@ -72,4 +72,17 @@ std::optional<bool> is_this_machine(const ip_address& address) {
   return known && same_address(there, here);
 }
 
+bool lacks_source_address(const ip_address& address) {
+  auto there = place_of(address);
+  const int probe =
+      ::socket(there.bytes.ss_family, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  if (probe < 0)
+    return false;
+  // A UDP connect selects a source address without needing a TCP port.
+  const bool lacks =
+      ::connect(probe, there.raw(), there.size) != 0 && errno != EAGAIN;
+  ::close(probe);
+  return lacks;
+}
+
 } // namespace postrider::net

@@ -11,4 +11,8 @@ namespace postrider::net {
 /// to find out with.
 std::optional<bool> is_this_machine(const ip_address& address);
 
+/// Whether this machine has no address from which to reach `address`, as with
+/// IPv6 on an IPv4-only host. Sends nothing.
+bool lacks_source_address(const ip_address& address);
+
 } // namespace postrider::net

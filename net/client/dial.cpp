@@ -32,7 +32,7 @@ asio::ip::tcp::endpoint endpoint_of(const ip_address& address,
   return {asio::ip::address_v6{address.bytes}, port};
 }
 
-attempt_error explain_connect(const error_code& fault) {
+attempt_error explain_connect(const error_code& fault, const ip_address& to) {
   switch (fault.value()) {
   case ECONNREFUSED:
     return attempt_error::connect_refused;
@@ -40,12 +40,15 @@ attempt_error explain_connect(const error_code& fault) {
     return attempt_error::connect_timeout;
   case ENETUNREACH:
   case ENETDOWN:
+  case EAFNOSUPPORT:
     return attempt_error::network_unreachable;
+  case EADDRNOTAVAIL: // no source address, or no free source port
+    return lacks_source_address(to) ? attempt_error::network_unreachable
+                                    : attempt_error::local_resources;
   case EMFILE:
   case ENFILE:
   case ENOBUFS:
   case ENOMEM:
-  case EADDRNOTAVAIL:
   case EAGAIN:
     return attempt_error::local_resources;
   default:
@@ -178,21 +181,22 @@ void dial::connect_next() {
     socket.set_option(asio::ip::tcp::no_delay{true}, fault);
   ++connecting_;
   const auto index = candidates_.size() - 1;
-  const auto ended = [self = shared_from_this(), index,
+  const auto ended = [self = shared_from_this(), index, address,
                       round = round_](error_code how) {
-    self->connected(round, index, how);
+    self->connected(round, index, address, how);
   };
   if (fault)
     return asio::post(tools_.io, [ended, fault] { ended(fault); });
   socket.async_connect(endpoint, ended);
 }
 
-void dial::connected(int round, std::size_t index, error_code fault) {
+void dial::connected(int round, std::size_t index, const ip_address& address,
+                     error_code fault) {
   if (phase_ != phase::connecting || round != round_)
     return;
   --connecting_;
   if (fault)
-    return candidate_failed(explain_connect(fault), fault.message());
+    return candidate_failed(explain_connect(fault, address), fault.message());
   result_.link.emplace(std::move(candidates_[index]));
   candidates_.clear();
   if (proxy())
@@ -212,7 +216,8 @@ void dial::reached() {
 void dial::candidate_failed(attempt_error error, std::string detail) {
   // What the peer did says more than that this node lacks, say, IPv6.
   if (result_.error == attempt_error::none
-      || result_.error == attempt_error::local_resources
+      || (result_.error == attempt_error::local_resources
+          && error != attempt_error::network_unreachable)
       || result_.error == attempt_error::network_unreachable) {
     result_.error = error;
     result_.detail = std::move(detail);

@@ -74,7 +74,8 @@ private:
   void judge(const std::vector<ip_address>& found);
   void connect_to(const std::vector<ip_address>& found);
   void connect_next();
-  void connected(int round, std::size_t index, boost::system::error_code fault);
+  void connected(int round, std::size_t index, const ip_address& address,
+                 boost::system::error_code fault);
   void candidate_failed(attempt_error error, std::string detail);
   const std::optional<url>& proxy() const;
   bool reaches_for_proxy() const;
