@@ -89,8 +89,8 @@ struct http_client_gauges {
 /// before the first byte of a response gets one fresh connection (and no
 /// further one), uncounted. A connection with unread, surplus or malformed
 /// bytes is never used again. As soon as a complete status line was read it is
-/// the result's status, whatever happens afterwards; a 2xx body that does not
-/// end is cut off within a short grace and the connection closed.
+/// the result's status, whatever happens afterwards; a response that is not
+/// complete one second later is cut off and the connection closed.
 class http_client {
 public:
   /// Throws `std::runtime_error` when the CA file can't be used.

@@ -12,7 +12,7 @@ namespace postrider::net::client {
 
 namespace {
 
-// For a body after the status has decided the attempt.
+// For the headers and body, once the status line has decided the attempt.
 constexpr std::chrono::seconds body_grace{1};
 // Below this, one TLS record for head and body costs less than two.
 constexpr std::size_t joined_body = 12 * 1024;
@@ -113,7 +113,7 @@ void connection::take(std::string_view bytes) {
     POSTRIDER_FAILPOINT("client.status_read");
   if (reader_->finished())
     return complete();
-  if (reader_->in_body() && body_deadline_ == steady::time_point::max())
+  if (reader_->has_status() && body_deadline_ == steady::time_point::max())
     body_deadline_ = std::min(work_->deadline, steady::now() + body_grace);
 }
 
@@ -178,7 +178,7 @@ bool connection::nothing_to_read() {
 }
 
 void connection::tick(steady::time_point now) {
-  if (now >= work_->deadline && !reader_->in_body())
+  if (now >= std::min(work_->deadline, body_deadline_) && !reader_->in_body())
     give_up(written() ? attempt_error::timeout_response
                       : attempt_error::write_timeout);
   else if (now >= body_deadline_)
