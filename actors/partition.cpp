@@ -86,10 +86,6 @@ void partition_state::pump() {
 
 void partition_state::begin_all(http_job_list& jobs) {
   while (!draining && now() < good_until) {
-    if (const auto until = options.ours->closed(now())) {
-      pump_in(*until - now());
-      break;
-    }
     const auto next = waiting.take();
     if (!next)
       break;
@@ -109,15 +105,16 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
     return true;
   }
   auto& of = guard_of(open.what.to);
-  if (!opens(*open.what.to) || !tenant_lets(of, open)) {
+  if (const auto until = options.ours->backoff_until(row.endpoint, now())) {
+    waiting.block(row.endpoint, true);
+    paced.insert(row.endpoint);
+    pump_in(*until - now());
     waiting.put_back(row);
     return true;
   }
-  if (!options.ours->admit(now())) {
-    stop_running(open);
+  if (!opens(*open.what.to) || !tenant_lets(of, open)) {
     waiting.put_back(row);
-    pump_in(options.defer);
-    return false;
+    return true;
   }
   POSTRIDER_FAILPOINT("partition.begin." + open.what.event->type);
   // May fail, and nothing has begun then.

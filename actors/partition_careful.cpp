@@ -31,10 +31,6 @@ void partition_state::pump_carefully() {
   end_turn();
   if (draining || now() >= good_until || !entered)
     return;
-  if (const auto until = options.ours->closed(now())) {
-    pump_in(*until - now());
-    return;
-  }
   if (waiting.waiting() > 0
       && !options.flights->take_turn(options.lease.partition)) {
     pump_in(until_its_turn);

@@ -90,7 +90,7 @@ bool partition_state::is_ours(const open_attempt& open,
                               const settlement_plan& plan) {
   if (plan.state == delivery_state::queued) {
     if (sign_of(result) == network_sign::ours) {
-      options.ours->short_of_resources(now());
+      options.ours->short_of_resources(open.what.row.endpoint, now());
       meters().deferred_resources.add();
     } else {
       meters().deferred_stopping.add();
@@ -115,7 +115,8 @@ void partition_state::defer(std::int64_t id) {
   waiting.put_back(works.at(id).what.row);
   if (const auto& of = guard_of(works.at(id).what.to); of.word.circuit_open)
     set_lane(of);
-  const auto until = options.ours->closed(now());
+  const auto until =
+      options.ours->backoff_until(works.at(id).what.row.endpoint, now());
   pump_in(until ? *until - now() : nanoseconds{options.defer});
 }
 

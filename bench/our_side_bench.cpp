@@ -16,8 +16,7 @@ void ask_about_an_attempt(benchmark::State& state) {
   our_side::time_point now{};
   for (auto step : state) {
     now += 10us;
-    benchmark::DoNotOptimize(ours.closed(now));
-    benchmark::DoNotOptimize(ours.admit(now));
+    benchmark::DoNotOptimize(ours.backoff_until(1, now));
     benchmark::DoNotOptimize(ours.is_ours(1, result, now));
   }
 }

@@ -24,7 +24,7 @@ bool our_side::is_ours(std::int64_t endpoint, const attempt_result& result,
     return ours;
   }
   case network_sign::ours:
-    short_of_resources(now);
+    short_of_resources(endpoint, now);
     return true;
   case network_sign::none:
     break;
@@ -34,27 +34,19 @@ bool our_side::is_ours(std::int64_t endpoint, const attempt_result& result,
   return false;
 }
 
-void our_side::short_of_resources(time_point now) {
+void our_side::short_of_resources(std::int64_t endpoint, time_point now) {
   const std::lock_guard lock{mutex_};
   catch_up();
-  rules_.short_of_resources(now);
+  rules_.short_of_resources(endpoint, now);
   publish();
 }
 
-std::optional<our_side::time_point> our_side::closed(time_point now) const {
+std::optional<our_side::time_point>
+our_side::backoff_until(std::int64_t endpoint, time_point now) const {
   if (!in_force_.load(std::memory_order_relaxed))
     return std::nullopt;
   const std::lock_guard lock{mutex_};
-  return rules_.closed(now);
-}
-
-bool our_side::admit(time_point now) {
-  if (!in_force_.load(std::memory_order_relaxed))
-    return true;
-  const std::lock_guard lock{mutex_};
-  const bool may = rules_.admit(now);
-  publish();
-  return may;
+  return rules_.backoff_until(endpoint, now);
 }
 
 void our_side::answered(time_point at) {

@@ -17,12 +17,11 @@ public:
   /// endpoint. Of a success it takes note at most once a millisecond.
   bool is_ours(std::int64_t endpoint, const attempt_result& result,
                time_point now);
-  void short_of_resources(time_point now);
+  void short_of_resources(std::int64_t endpoint, time_point now);
 
-  /// Until when no attempt may begin; nothing if one may now.
-  std::optional<time_point> closed(time_point now) const;
-  /// Asked once for each attempt that begins.
-  bool admit(time_point now);
+  /// When the endpoint's backoff ends; nothing if it may send now.
+  std::optional<time_point> backoff_until(std::int64_t endpoint,
+                                          time_point now) const;
 
 private:
   void answered(time_point at);

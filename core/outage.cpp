@@ -63,7 +63,7 @@ void outage::answered(time_point at) {
     if (each.at && *each.at <= at)
       each.at.reset();
   if (began_ && at >= *began_)
-    began_.reset();
+    end();
 }
 
 bool outage::suspect(std::int64_t endpoint, time_point now) {
@@ -72,34 +72,23 @@ bool outage::suspect(std::int64_t endpoint, time_point now) {
   if (!began_ && all_fresh(now) && !(answered_ && now - *answered_ < silence))
     begin(now);
   if (began_)
-    failed_at_ = std::max(failed_at_, now);
+    back_off(endpoint, now);
   return in_force();
 }
 
-void outage::short_of_resources(time_point now) {
+void outage::short_of_resources(std::int64_t endpoint, time_point now) {
   lapse(now);
   if (!began_)
     begin(now);
-  failed_at_ = std::max(failed_at_, now);
+  back_off(endpoint, now);
 }
 
-std::optional<outage::time_point> outage::closed(time_point now) const {
-  if (!began_ || now >= closed_until_)
+std::optional<outage::time_point> outage::backoff_until(std::int64_t endpoint,
+                                                        time_point now) const {
+  const auto found = backoffs_.find(endpoint);
+  if (found == backoffs_.end() || now >= found->second.until)
     return std::nullopt;
-  return closed_until_;
-}
-
-bool outage::admit(time_point now) {
-  lapse(now);
-  if (!began_)
-    return true;
-  if (now < closed_until_)
-    return false;
-  // The next pause begins with the last of them and not with its failure,
-  // which may take as long as a connect may.
-  if (--probes_left_ == 0)
-    pause(now);
-  return true;
+  return found->second.until;
 }
 
 void outage::note(std::int64_t endpoint, time_point now) {
@@ -121,20 +110,28 @@ bool outage::all_fresh(time_point now) const {
 // What was true before an idle time need not be true after it.
 void outage::lapse(time_point now) {
   if (began_ && now - failed_at_ > lapses_after)
-    began_.reset();
+    end();
 }
 
 void outage::begin(time_point now) {
   began_ = now;
   failed_at_ = now;
-  pause_ = 0ms;
-  pause(now);
 }
 
-void outage::pause(time_point now) {
-  pause_ = std::clamp(2 * pause_, first_pause, longest_pause);
-  closed_until_ = now + pause_;
-  probes_left_ = probes;
+void outage::end() {
+  began_.reset();
+  backoffs_.clear();
+}
+
+void outage::back_off(std::int64_t endpoint, time_point now) {
+  failed_at_ = std::max(failed_at_, now);
+  if (backoffs_.size() == max_backoffs)
+    backoffs_.clear();
+  auto& [until, delay] = backoffs_[endpoint];
+  if (now < until) // this request was already in flight
+    return;
+  delay = std::clamp(2 * delay, first_pause, longest_pause);
+  until = now + delay;
 }
 
 } // namespace postrider

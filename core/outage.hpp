@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <unordered_map>
 
 namespace postrider {
 
@@ -23,8 +24,8 @@ network_sign sign_of(const attempt_result& result);
 std::optional<std::chrono::milliseconds>
 connected_ago(const attempt_result& result);
 
-/// Tells an outage on this node's side from receivers that don't answer
-/// (C-17, C-20), and says when attempts may begin in one. An outage begins
+/// Tells an outage on this node's side from receivers that don't answer.
+/// Failures during an outage consume no attempt. An outage begins
 ///
 /// - when at least five endpoints have failed with `suspect` in the last 30 s,
 ///   nothing has come back since the first of them and nothing in the last
@@ -32,26 +33,26 @@ connected_ago(const attempt_result& result);
 /// - or with `short_of_resources`.
 ///
 /// It ends with whatever comes back, or when nothing has failed for two
-/// minutes. Until then four attempts may begin after each pause, which grows
-/// from 100 ms to 5 s.
+/// minutes. Until then each endpoint that fails backs off by itself, from 100
+/// ms to 5 s. Other endpoints are never held back: on a quiet node, a few dead
+/// receivers look exactly like an outage.
 class outage {
 public:
   using time_point = std::chrono::steady_clock::time_point;
 
   static constexpr std::size_t least_endpoints = 5;
-  static constexpr int probes = 4;
+  /// At this many endpoints in backoff, all start again at the shortest delay.
+  static constexpr std::size_t max_backoffs = 100'000;
 
   /// Something came back at this time, which may lie in the past.
   void answered(time_point at);
   /// An attempt failed with `suspect`: whether it is to be laid on this node.
   bool suspect(std::int64_t endpoint, time_point now);
-  void short_of_resources(time_point now);
+  void short_of_resources(std::int64_t endpoint, time_point now);
 
-  /// Until when no attempt may begin; nothing if one may now.
-  std::optional<time_point> closed(time_point now) const;
-  /// Whether an attempt may begin now. In an outage it counts as one of the
-  /// four, so it is asked once for each attempt that does begin.
-  bool admit(time_point now);
+  /// When the endpoint's backoff ends; nothing if it may send now.
+  std::optional<time_point> backoff_until(std::int64_t endpoint,
+                                          time_point now) const;
 
   bool in_force() const { return began_.has_value(); }
 
@@ -60,12 +61,17 @@ private:
     std::int64_t endpoint = 0;
     std::optional<time_point> at;
   };
+  struct backoff {
+    time_point until = time_point::min();
+    std::chrono::milliseconds delay{0};
+  };
 
   void note(std::int64_t endpoint, time_point now);
   bool all_fresh(time_point now) const;
   void lapse(time_point now);
   void begin(time_point now);
-  void pause(time_point now);
+  void end();
+  void back_off(std::int64_t endpoint, time_point now);
 
   std::optional<time_point> answered_;
   /// The latest failure of those endpoints that failed last.
@@ -73,9 +79,7 @@ private:
 
   std::optional<time_point> began_;
   time_point failed_at_{};
-  time_point closed_until_{};
-  std::chrono::milliseconds pause_{0};
-  int probes_left_ = 0;
+  std::unordered_map<std::int64_t, backoff> backoffs_;
 };
 
 } // namespace postrider

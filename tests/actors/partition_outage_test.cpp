@@ -69,5 +69,13 @@ TEST_F(PartitionOutage, IsNoneWhileAnybodyAnswers) {
   EXPECT_EQ(record_.settled.size(), std::size_t{endpoints});
 }
 
+TEST_F(PartitionOutage, DoesNotDelayAnEndpointThatHasNotFailed) {
+  all_end(broken(attempt_error::connect_timeout));
+  const auto before = jobs_.size();
+  endpoint_ = sample_endpoint(99);
+  claim({sample_row(99, 99)});
+  EXPECT_EQ(jobs_.size(), before + 1);
+}
+
 } // namespace
 } // namespace postrider

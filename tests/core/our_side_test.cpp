@@ -34,10 +34,8 @@ TEST(OurSide, LaysAnOutageOnThisNode) {
   our_side side;
   for (int i = 0; i < 4; ++i)
     EXPECT_FALSE(times_out(side, i, start));
-  EXPECT_TRUE(side.admit(start));
   EXPECT_TRUE(times_out(side, 4, start));
-  EXPECT_EQ(side.closed(start), start + 100ms);
-  EXPECT_FALSE(side.admit(start));
+  EXPECT_EQ(side.backoff_until(4, start), start + 100ms);
 }
 
 TEST(OurSide, OpensWithTheFirstAnswer) {
@@ -45,8 +43,7 @@ TEST(OurSide, OpensWithTheFirstAnswer) {
   for (int i = 0; i < 5; ++i)
     times_out(side, i, start);
   EXPECT_FALSE(side.is_ours(9, replied(500), start));
-  EXPECT_EQ(side.closed(start), std::nullopt);
-  EXPECT_TRUE(side.admit(start));
+  EXPECT_EQ(side.backoff_until(4, start), std::nullopt);
 }
 
 TEST(OurSide, RemembersAnswersThatCameBeforeAnyFailure) {
@@ -73,19 +70,19 @@ TEST(OurSide, MissesNoAnswerOfAQuickSuccession) {
 TEST(OurSide, IsNotEndedByTheAnswerThatCameBeforeIt) {
   our_side side;
   side.is_ours(9, replied(200), start);
-  side.short_of_resources(start);
+  side.short_of_resources(4, start);
   EXPECT_TRUE(
-      side.is_ours(1, failed_by(attempt_error::local_resources), start));
+      side.is_ours(4, failed_by(attempt_error::local_resources), start));
   EXPECT_TRUE(times_out(side, 2, start));
-  EXPECT_EQ(side.closed(start), start + 100ms);
+  EXPECT_EQ(side.backoff_until(4, start), start + 100ms);
 }
 
 TEST(OurSide, AlwaysTakesAShortageForItsOwn) {
   our_side side;
   side.is_ours(9, replied(200), start);
   EXPECT_TRUE(
-      side.is_ours(1, failed_by(attempt_error::local_resources), start));
-  EXPECT_EQ(side.closed(start), start + 100ms);
+      side.is_ours(4, failed_by(attempt_error::local_resources), start));
+  EXPECT_EQ(side.backoff_until(4, start), start + 100ms);
 }
 
 // Black holes that accept show that the network works.
@@ -118,23 +115,7 @@ TEST(OurSide, JudgesNothingByWhatSaysNothing) {
          {attempt_error::dns_failure, attempt_error::internal,
           attempt_error::connect_failed, attempt_error::address_blocked})
       EXPECT_FALSE(side.is_ours(i, failed_by(error), start));
-  EXPECT_EQ(side.closed(start), std::nullopt);
-}
-
-TEST(OurSide, HandsOutEachProbeOnceToManyThreads) {
-  our_side side;
-  for (int i = 0; i < 5; ++i)
-    times_out(side, i, start);
-  std::atomic<int> admitted{0};
-  std::vector<std::thread> threads;
-  for (int t = 0; t < 4; ++t)
-    threads.emplace_back([&] {
-      for (int i = 0; i < 1'000; ++i)
-        admitted += side.admit(start + 100ms);
-    });
-  for (auto& each : threads)
-    each.join();
-  EXPECT_EQ(admitted, outage::probes);
+  EXPECT_EQ(side.backoff_until(4, start), std::nullopt);
 }
 
 TEST(OurSide, BlamesNobodyWrongWhileAnswersAndFailuresRace) {

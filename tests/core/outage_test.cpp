@@ -4,9 +4,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include <deque>
 #include <map>
-#include <vector>
 
 namespace postrider {
 namespace {
@@ -29,9 +27,9 @@ TEST(Outage, BeginsWhenTheFifthEndpointFails) {
   outage rules;
   for (int i = 0; i < 4; ++i)
     EXPECT_FALSE(rules.suspect(i, start + i * 1s));
-  EXPECT_EQ(rules.closed(start + 3s), std::nullopt);
+  EXPECT_EQ(rules.backoff_until(4, start + 3s), std::nullopt);
   EXPECT_TRUE(rules.suspect(4, start + 4s));
-  EXPECT_EQ(rules.closed(start + 4s), start + 4100ms);
+  EXPECT_EQ(rules.backoff_until(4, start + 4s), start + 4100ms);
   EXPECT_TRUE(rules.suspect(0, start + 4s));
 }
 
@@ -39,7 +37,7 @@ TEST(Outage, IsNeverConcludedFromFourEndpoints) {
   outage rules;
   for (int i = 0; i < 10'000; ++i)
     EXPECT_FALSE(rules.suspect(i % 4, start + i * 10ms));
-  EXPECT_TRUE(rules.admit(start + 100s));
+  EXPECT_FALSE(rules.in_force());
 }
 
 TEST(Outage, ForgetsFailuresOfLongAgo) {
@@ -80,12 +78,10 @@ TEST(Outage, IsNotConcludedWithinTwoSecondsOfAnAnswer) {
 
 TEST(Outage, EndsAtOnceWithTheFirstAnswer) {
   auto rules = begun();
-  EXPECT_FALSE(rules.admit(start));
+  EXPECT_TRUE(rules.backoff_until(4, start));
   rules.answered(start + 1ms);
   EXPECT_FALSE(rules.in_force());
-  EXPECT_EQ(rules.closed(start + 1ms), std::nullopt);
-  for (int i = 0; i < 100; ++i)
-    EXPECT_TRUE(rules.admit(start + 1ms));
+  EXPECT_EQ(rules.backoff_until(4, start + 1ms), std::nullopt);
   // And all is forgotten.
   for (int i = 0; i < 4; ++i)
     EXPECT_FALSE(rules.suspect(i, start + 10s));
@@ -102,25 +98,21 @@ TEST(Outage, PausesTwiceAsLongEachTimeUpToFiveSeconds) {
   auto now = start;
   for (auto pause :
        {100ms, 200ms, 400ms, 800ms, 1600ms, 3200ms, 5000ms, 5000ms}) {
-    EXPECT_EQ(rules.closed(now), now + pause);
-    EXPECT_FALSE(rules.admit(now + pause - 1ms));
+    EXPECT_EQ(rules.backoff_until(4, now), now + pause);
     now += pause;
-    EXPECT_EQ(rules.closed(now), std::nullopt);
-    for (int i = 0; i < outage::probes; ++i)
-      EXPECT_TRUE(rules.admit(now));
-    EXPECT_FALSE(rules.admit(now));
+    EXPECT_EQ(rules.backoff_until(4, now), std::nullopt);
+    rules.suspect(4, now);
   }
 }
 
 TEST(Outage, BeginsWithAShortPauseAgainAfterAnAnswer) {
   auto rules = begun();
   auto now = start + 100ms;
-  for (int i = 0; i < outage::probes; ++i)
-    rules.admit(now);
+  rules.suspect(4, now);
   rules.answered(now);
   for (int i = 0; i < 5; ++i)
     rules.suspect(i, now + 3s);
-  EXPECT_EQ(rules.closed(now + 3s), now + 3100ms);
+  EXPECT_EQ(rules.backoff_until(4, now + 3s), now + 3100ms);
 }
 
 // Few probes at a time: of few endpoints, by chance.
@@ -134,7 +126,7 @@ TEST(Outage, IsNotProlongedByFailuresOfThoseInFlight) {
   auto rules = begun();
   for (int i = 0; i < 1'000; ++i)
     rules.suspect(i, start + 50ms);
-  EXPECT_EQ(rules.closed(start + 50ms), start + 100ms);
+  EXPECT_EQ(rules.backoff_until(4, start + 50ms), start + 100ms);
 }
 
 TEST(Outage, LapsesWhenNothingFailsForTwoMinutes) {
@@ -147,72 +139,43 @@ TEST(Outage, LapsesWhenNothingFailsForTwoMinutes) {
 TEST(Outage, BeginsWhenThisNodeRunsShort) {
   outage rules;
   rules.answered(start);
-  rules.short_of_resources(start);
-  EXPECT_EQ(rules.closed(start), start + 100ms);
+  rules.short_of_resources(4, start);
+  EXPECT_EQ(rules.backoff_until(4, start), start + 100ms);
   for (int i = 0; i < 100; ++i) // all that were in flight
-    rules.short_of_resources(start + 1ms);
-  EXPECT_EQ(rules.closed(start + 1ms), start + 100ms);
+    rules.short_of_resources(4, start + 1ms);
+  EXPECT_EQ(rules.backoff_until(4, start + 1ms), start + 100ms);
   rules.answered(start + 2ms);
-  EXPECT_EQ(rules.closed(start + 2ms), std::nullopt);
+  EXPECT_EQ(rules.backoff_until(4, start + 2ms), std::nullopt);
 }
 
-// C-20: the way out is cut for ten minutes, and a connect takes 10 s to fail.
+// Twenty endpoints have no route for ten minutes.
 TEST(Outage, BurnsFewAttemptsInALongOne) {
-  constexpr auto timeout = 10s;
   outage rules;
-  std::map<int, int> burnt;
-  std::deque<std::pair<time_point, int>> in_flight;
-  int turn = 0;
-  std::size_t most = 0;
-  for (auto now = start; now < start + 10min; now += 10ms) {
-    while (!in_flight.empty() && in_flight.front().first <= now) {
-      auto endpoint = in_flight.front().second;
-      in_flight.pop_front();
-      if (!rules.suspect(endpoint, now))
-        ++burnt[endpoint];
-    }
-    // Twenty endpoints with one attempt each at a time.
-    if (now < start + timeout ? in_flight.size() < 20
-                              : !rules.closed(now) && rules.admit(now))
-      in_flight.emplace_back(now + timeout, turn++ % 20);
-    if (now > start + 1min)
-      most = std::max(most, in_flight.size());
-  }
-  int all = 0;
-  for (auto [endpoint, many] : burnt) {
-    EXPECT_LE(many, 1) << endpoint;
-    all += many;
-  }
-  EXPECT_EQ(all, 4);
-  EXPECT_LE(most, 12u);
+  int counted = 0;
+  int requests = 0;
+  for (auto now = start; now < start + 10min; now += 100ms)
+    for (int endpoint = 0; endpoint < 20; ++endpoint)
+      if (!rules.backoff_until(endpoint, now)) {
+        ++requests;
+        counted += !rules.suspect(endpoint, now);
+      }
+  EXPECT_EQ(counted, 4);
+  EXPECT_NEAR(requests / 20.0, 125, 1); // every 5 s, after the shorter delays
 }
 
-RC_GTEST_PROP(Outage, LetsNoMoreBeginThanFourAfterEachPause, ()) {
+RC_GTEST_PROP(Outage, DelaysAnEndpointOnlyForItsOwnFailures, ()) {
   auto rules = begun();
   auto now = start;
-  std::vector<time_point> begun_at;
   for (int i = 0; i < 200; ++i) {
     now += milliseconds{*rc::gen::inRange(0, 2'000)};
     if (*rc::gen::arbitrary<bool>())
       rules.suspect(*rc::gen::inRange(0, 50), now);
-    bool open = !rules.closed(now);
-    bool may = rules.admit(now);
-    RC_ASSERT(may == open);
-    if (may)
-      begun_at.push_back(now);
+    else
+      rules.short_of_resources(*rc::gen::inRange(0, 50), now);
+    RC_ASSERT(!rules.backoff_until(50, now));
   }
-  // The pauses so far, if each began as early as it could.
-  auto bound = [](std::chrono::nanoseconds span) {
-    int pauses = 0;
-    milliseconds pause{100};
-    for (std::chrono::nanoseconds left = span; left >= pause; ++pauses) {
-      left -= pause;
-      pause = std::min(2 * pause, milliseconds{5'000});
-    }
-    return static_cast<std::size_t>(4 * pauses);
-  };
-  for (std::size_t i = 0; i < begun_at.size(); ++i)
-    RC_ASSERT(i + 1 <= bound(begun_at[i] - start));
+  rules.suspect(50, now);
+  RC_ASSERT(!rules.backoff_until(50, now + 100ms));
 }
 
 RC_GTEST_PROP(Outage, NeedsFiveEndpointsAndSilence, ()) {
