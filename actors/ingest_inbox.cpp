@@ -13,7 +13,13 @@ void ingest_inbox::put(ingest_call_ptr call) {
     call->finish(ingest_call::verdict::unavailable, {});
     return;
   }
+  if (bytes_ >= max_bytes) {
+    lock.unlock();
+    call->finish(ingest_call::verdict::overloaded, {});
+    return;
+  }
   events_ += call->count();
+  bytes_ += call->bytes();
   waiting_.push_back(std::move(call));
   if (events_ < tell_at_)
     return;
@@ -36,6 +42,7 @@ void ingest_inbox::close() {
     const std::lock_guard lock{mutex_};
     taker_.reset();
     events_ = 0;
+    bytes_ = 0;
     left.swap(waiting_);
   }
   for (const auto& call : left)
@@ -51,13 +58,20 @@ ingest_batch ingest_inbox::take(std::size_t most) {
   const std::lock_guard lock{mutex_};
   ingest_batch out;
   std::size_t taken = 0;
-  while (!waiting_.empty()
-         && (out.empty() || taken + waiting_.front()->count() <= most)) {
-    taken += waiting_.front()->count();
+  std::size_t bytes = 0;
+  while (!waiting_.empty()) {
+    const auto& next = *waiting_.front();
+    const bool fits =
+        taken + next.count() <= most && bytes + next.bytes() <= max_batch_bytes;
+    if (!fits && !out.empty())
+      break;
+    taken += next.count();
+    bytes += next.bytes();
     out.push_back(std::move(waiting_.front()));
     waiting_.pop_front();
   }
   events_ -= taken;
+  bytes_ -= bytes;
   return out;
 }
 

@@ -12,9 +12,15 @@ namespace postrider::actors {
 /// Ingest calls on their way to the ingester. It is told when there is
 /// something to begin with, not of each call: where many come at once, few
 /// messages are sent and few threads woken. Outlives that actor; callable from
-/// any thread. Its bound is its caller's (`api.queue_limit`).
+/// any thread. The caller bounds the number of events (`api.queue_limit`).
 class ingest_inbox {
 public:
+  /// Payload bytes waiting, at which further calls are `overloaded`.
+  static constexpr std::size_t max_bytes = 256 << 20;
+  /// Payload bytes per commit. Encoding and sending a batch copies it several
+  /// times, and libpq never shrinks its buffer.
+  static constexpr std::size_t max_batch_bytes = 2 << 20;
+
   /// Keeps a call until it is taken. Answers it as `unavailable` while nobody
   /// takes any.
   void put(ingest_call_ptr call);
@@ -26,7 +32,8 @@ public:
 
   /// Events that wait.
   std::size_t events() const;
-  /// The oldest calls, of so many events at most; a larger one goes alone.
+  /// The oldest calls, up to `most` events and `max_batch_bytes`; a larger call
+  /// goes alone.
   ingest_batch take(std::size_t most);
   /// Sends `ingest` when so many events wait, and again whenever that has
   /// doubled. False when they do already: nothing is sent then.
@@ -36,6 +43,7 @@ private:
   mutable std::mutex mutex_;
   std::deque<ingest_call_ptr> waiting_;
   std::size_t events_ = 0;
+  std::size_t bytes_ = 0;
   std::size_t tell_at_ = 1;
   std::optional<ingester_actor> taker_;
 };

@@ -68,6 +68,12 @@ struct sweep_query {
 struct content_query {
   std::vector<uuid> events;
   std::vector<std::int64_t> endpoints;
+  std::vector<std::int32_t> sizes = {}; ///< payload size of each of `events`
+
+  void add_event(const delivery& row) {
+    events.push_back(row.event);
+    sizes.push_back(row.size);
+  }
 };
 
 struct contents {
@@ -177,13 +183,18 @@ public:
   ingest_call(std::vector<new_event> events, answer done)
       : events_{std::move(events)},
         count_{events_.size()},
-        done_{std::move(done)} {}
+        done_{std::move(done)} {
+    for (const auto& event : events_)
+      bytes_ += event.payload.size();
+  }
   ~ingest_call() { finish(verdict::unavailable, {}); }
   ingest_call(const ingest_call&) = delete;
   ingest_call& operator=(const ingest_call&) = delete;
 
   /// How many events the call brought.
   std::size_t count() const noexcept { return count_; }
+  /// The total size of their payloads.
+  std::size_t bytes() const noexcept { return bytes_; }
   /// Since when it waits for its commit.
   time_point since() const noexcept { return since_; }
   /// It needs no other answer.
@@ -200,6 +211,7 @@ public:
 private:
   std::vector<new_event> events_;
   std::size_t count_;
+  std::size_t bytes_ = 0;
   answer done_;
   time_point since_ = std::chrono::steady_clock::now();
   std::atomic<bool> answered_{false};

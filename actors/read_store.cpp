@@ -12,6 +12,8 @@ namespace {
 
 // The others come with the next question.
 constexpr int most_notices = 1'000;
+// A result set is a second copy of its payloads, so each one is kept small.
+constexpr std::int64_t payload_bytes_per_query = 2 << 20;
 
 struct read_store_state {
   static constexpr const char* name = "read_store";
@@ -26,7 +28,17 @@ struct read_store_state {
 
   contents content(const content_query& asked) {
     contents out;
-    out.events = reader->events(asked.events);
+    const std::span ids{asked.events};
+    for (std::size_t from = 0, to = 0; from < ids.size(); from = to) {
+      std::int64_t bytes = 0;
+      while (to < ids.size() && bytes < payload_bytes_per_query)
+        bytes += asked.sizes.at(to++);
+      auto part = reader->events(ids.subspan(from, to - from));
+      if (from == 0)
+        out.events = std::move(part);
+      else
+        out.events.merge(part);
+    }
     if (!asked.endpoints.empty())
       out.endpoints = reader->endpoints(asked.endpoints);
     return out;

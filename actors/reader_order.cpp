@@ -92,7 +92,7 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
       if (auto known = recent.find(row.event))
         here.events.emplace(row.event, std::move(known));
       else
-        query.events.push_back(row.event);
+        query.add_event(row);
     }
     if (!cache.find(row.endpoint) && unknown.insert(row.endpoint).second)
       query.endpoints.push_back(row.endpoint);

@@ -162,6 +162,7 @@ void post_batch(call_ptr request) {
     read.refused.push_back(
         read_item(text, read.refused.size(), *request, read.events));
   auto events = std::move(read.events);
+  std::string{}.swap(request->request.body); // not needed during the commit
   if (events.empty())
     return finish(*request, {}, std::move(read));
   request->on->engine.ingest(

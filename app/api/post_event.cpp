@@ -108,7 +108,7 @@ void post_event(call_ptr request) {
   auto key = event.key;
   std::vector<new_event> events;
   events.push_back(std::move(event));
-  request->request.body.clear();
+  std::string{}.swap(request->request.body); // clear() would keep the memory
   request->on->engine.ingest(
       std::move(events),
       [request, source, wait, key = std::move(key)](const ingest_answer& said) {
