@@ -23,6 +23,7 @@ add_library(postrider_core STATIC
   json_tree.cpp
   late_watch.cpp
   lines.cpp
+  ordering/read_window_bytes.cpp
   ordering/read_window_retries.cpp
   our_side.cpp
   outage.cpp

@@ -314,8 +314,10 @@ void read_window::hold(const delivery& row) {
   if (of.rows++ == 0)
     of.left = earned_by(row.endpoint);
   of.retries += row.due != 0;
-  if (const auto group = groups_.find(row.endpoint); group != groups_.end())
+  if (const auto group = groups_.find(row.endpoint); group != groups_.end()) {
     ++group_rows_[group->second];
+    group_bytes_[group->second] += static_cast<std::size_t>(size);
+  }
   of.bytes += static_cast<std::size_t>(size);
   bytes_ += static_cast<std::size_t>(size);
 }
@@ -325,8 +327,11 @@ void read_window::release(const held& row) {
   ++of->second.left;
   if (const auto group = groups_.find(row.endpoint); group != groups_.end()) {
     const auto rows = group_rows_.find(group->second);
-    if (--rows->second == 0)
+    group_bytes_[group->second] -= static_cast<std::size_t>(row.size);
+    if (--rows->second == 0) {
       group_rows_.erase(rows);
+      group_bytes_.erase(group->second);
+    }
   }
   bytes_ -= static_cast<std::size_t>(row.size);
   of->second.bytes -= static_cast<std::size_t>(row.size);
@@ -348,7 +353,7 @@ bool read_window::take_one(const delivery& row, std::vector<delivery>& out) {
     return true; // will be read by itself
   if (room() == 0)
     return false;
-  if (fills_share(row.endpoint)) {
+  if (!has_room(row)) {
     fall_behind(row);
     return true;
   }

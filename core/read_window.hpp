@@ -269,7 +269,11 @@ private:
   std::vector<const std::pair<const std::int64_t, lag>*> next_lagging() const;
   void note_given(std::span<const read_share> asked);
   bool is_known(std::int64_t id) const;
-  bool has_room(const delivery& row) const;
+  bool has_room(const delivery& row);
+  bool payload_fits(std::int64_t endpoint, std::size_t size) const;
+  bool admit_payload(const delivery& row);
+  bool awaits_bytes(std::int64_t endpoint) const;
+  void prune_oversized();
   bool fills_share(std::int64_t endpoint) const;
   bool has_half_share(std::int64_t endpoint) const;
   int refill_limit(std::int64_t endpoint, bool retries) const;
@@ -322,6 +326,9 @@ private:
   std::uint64_t gates_ = 0;  ///< that were set so far
   std::unordered_map<std::int64_t, std::uint64_t> groups_;
   std::unordered_map<std::uint64_t, std::size_t> group_rows_;
+  std::unordered_map<std::uint64_t, std::size_t> group_bytes_;
+  /// The size of the payload that did not fit, per endpoint, until it does.
+  std::unordered_map<std::int64_t, std::size_t> oversized_;
   std::int64_t share_turn_ = 0; ///< the endpoint that was read by itself last
   std::uint64_t fewest_given_ = 0; ///< of those that were asked for last
   std::vector<std::int64_t> skipped_;

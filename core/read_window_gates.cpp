@@ -115,8 +115,12 @@ std::size_t read_window::assign(std::int64_t endpoint, std::uint64_t group) {
         groups_, [&](const auto& one) { return !totals_.contains(one.first); });
   if (!groups_.try_emplace(endpoint, group).second)
     return std::numeric_limits<std::size_t>::max();
-  const auto keep = group_share(endpoint);
-  group_rows_[group] += held_by(endpoint).rows;
+  const auto has = held_by(endpoint);
+  const bool fits = has.rows == 0 || group_bytes_[group] == 0
+                    || payload_fits(endpoint, has.bytes / has.rows);
+  const auto keep = fits ? group_share(endpoint) : 0;
+  group_rows_[group] += has.rows;
+  group_bytes_[group] += has.bytes;
   return keep;
 }
 

@@ -79,7 +79,7 @@ std::vector<read_share> read_window::next_shares() const {
   auto left = share_batch();
   // Few, and one row each: whatever the shares are.
   for (const auto& [endpoint, probe] : trials_)
-    if (left > 0 && out.size() < most_shares) {
+    if (left > 0 && out.size() < most_shares && !awaits_bytes(endpoint)) {
       out.push_back(
           {probe.partition, endpoint, 0, 1, true, true, 0, probe.unattempted});
       --left;
@@ -143,7 +143,7 @@ read_window::take_shares(std::span<const read_share> asked,
       // One that is here already is no trial: it is asked for again later.
       if (is_known(row.id) || !found.insert(row.endpoint).second)
         continue;
-      if (room() == 0) { // others of this answer were large
+      if (room() == 0 || !admit_payload(row)) {
         trials_.emplace(row.endpoint,
                         probe_read{row.partition, row.attempts == 0});
         continue;
@@ -223,8 +223,8 @@ void read_window::note_given(std::span<const read_share> asked) {
       place->second.given = std::max(place->second.given, fewest_given_);
 }
 
-bool read_window::has_room(const delivery& row) const {
-  return room() > 0 && !fills_share(row.endpoint);
+bool read_window::has_room(const delivery& row) {
+  return room() > 0 && !fills_share(row.endpoint) && admit_payload(row);
 }
 
 /// The whole share while half of the window is free; then less, with the cube
@@ -241,6 +241,8 @@ std::size_t read_window::share(std::size_t coming) const {
 /// One that gets nothing done holds little: its share grows with what leaves.
 std::size_t read_window::share_of(std::int64_t endpoint, const total& has,
                                   std::size_t coming) const {
+  if (awaits_bytes(endpoint))
+    return 0;
   return std::min({share(coming), group_share(endpoint, coming),
                    first_share + 2 * has.left});
 }

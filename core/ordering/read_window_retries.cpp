@@ -50,6 +50,7 @@ std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
     out.push_back(row);
   }
   due_after_ = next;
+  prune_oversized();
   return out;
 }
 
