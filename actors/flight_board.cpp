@@ -36,11 +36,25 @@ void flight_board::leave(const store::lease& under, flights left,
   suspicious_ = true;
 }
 
+std::shared_ptr<const std::atomic<std::int64_t>>
+flight_board::extend(const store::lease& under, time_point until) {
+  const std::lock_guard lock{mutex_};
+  auto& here = places_[under.partition];
+  if (!here.begin_before || here.extended != under.epoch)
+    here.begin_before = std::make_shared<std::atomic<std::int64_t>>(0);
+  here.extended = under.epoch;
+  const std::chrono::nanoseconds deadline = until.time_since_epoch();
+  *here.begin_before = std::max(here.begin_before->load(), deadline.count());
+  return here.begin_before;
+}
+
 void flight_board::abandon(const store::lease& lost) {
   const std::lock_guard lock{mutex_};
   auto& here = places_[lost.partition];
   here.abandoned = lost.epoch;
   here.left.reset();
+  if (const auto deadline = std::exchange(here.begin_before, nullptr))
+    *deadline = 0;
 }
 
 bool flight_board::in_use() const {

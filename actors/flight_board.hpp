@@ -41,7 +41,13 @@ public:
   /// failed; 0: none.
   void leave(const store::lease& under, flights left, std::int64_t handled);
 
-  /// The lease is lost: what its driver has in flight is nobody's any more.
+  /// Lets requests under this lease begin until `until`, and returns their
+  /// shared `net::http_request::begin_before`. It is kept here so that renewals
+  /// still reach them after the supervisor has restarted.
+  std::shared_ptr<const std::atomic<std::int64_t>>
+  extend(const store::lease& under, time_point until);
+
+  /// The lease is lost: its requests are aborted and their results dropped.
   void abandon(const store::lease& lost);
 
   /// Whether a driver is at work, or what one had in flight waits for its
@@ -74,6 +80,8 @@ private:
     std::int64_t epoch = 0; ///< of what is left
     std::int64_t abandoned = 0;
     std::optional<flights> left;
+    std::shared_ptr<std::atomic<std::int64_t>> begin_before;
+    std::int64_t extended = 0; ///< the epoch of `begin_before`
   };
 
   mutable std::mutex mutex_;

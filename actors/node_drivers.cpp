@@ -14,7 +14,9 @@ namespace postrider::actors {
 void node_state::drive(const store::lease& lease) {
   auto what = options.partition;
   what.lease = lease;
-  what.begin_before = begin_before;
+  what.begin_before = what.flights->extend(lease, good_until);
+  // Half way from `good_until` to the end of the lease.
+  what.abort_after = options.lease_time / 10;
   auto driver = spawn_partition(
       self->system(), std::move(what),
       {workers[lease.partition % workers.size()], reader, self, health, store});

@@ -104,9 +104,8 @@ void node_state::good_since(time_point asked) {
   // A margin before its end nothing new is begun, so that a node that can't
   // renew stops before another one starts.
   good_until = std::max(good_until, asked + options.lease_time * 4 / 5);
-  begin_before->store(
-      std::chrono::nanoseconds{good_until.time_since_epoch()}.count(),
-      std::memory_order_relaxed);
+  for (const auto& [partition, one] : mine)
+    options.partition.flights->extend(one.lease, good_until);
 }
 
 lease_meters& node_state::meters() {

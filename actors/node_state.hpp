@@ -103,9 +103,6 @@ struct node_state {
   time_point good_until{};
   time_point in_touch{};     ///< with the database, the last time
   time_point acquire_from{}; ///< no lease is taken before
-  /// The same, for requests that are on their way to their first byte.
-  std::shared_ptr<std::atomic<std::int64_t>> begin_before =
-      std::make_shared<std::atomic<std::int64_t>>(0);
   restarts failures;
   std::vector<caf::typed_response_promise<bool>> stopped;
   std::optional<bool> gone; ///< left, and whether cleanly

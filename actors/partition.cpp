@@ -131,7 +131,7 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   const auto& [ignored, event, to, read_at] = open.what;
   jobs.push_back({{*to->target, std::move(headers), event->payload,
                    connect_timeout_of(*to), timeout_of(*to), "POST",
-                   options.begin_before, to->extras},
+                   options.begin_before, to->extras, options.abort_after},
                   std::make_shared<attempt_ticket>(inbox, open.ticket)});
   return true;
 }

@@ -50,6 +50,8 @@ struct partition_options {
   counters_ptr counters;
   /// Past it no request begins any more (`net::http_request`).
   std::shared_ptr<const std::atomic<std::int64_t>> begin_before = {};
+  /// Requests still in flight this much later are aborted.
+  std::chrono::milliseconds abort_after{0};
 };
 
 /// Whom the driver of a partition deals with.

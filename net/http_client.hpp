@@ -73,6 +73,9 @@ struct http_request {
   /// Of its endpoint, for a certificate of ours and a token; mostly null.
   /// Connections are shared only by those who show the same certificate.
   std::shared_ptr<const endpoint_extras> extras = {};
+  /// This long after `begin_before`, unless that has moved on, a request in
+  /// flight is aborted. Without a status line its result is `cancelled`.
+  std::chrono::milliseconds abort_after{0};
   bool whole_answer = false; ///< keeps up to 64 KiB of the response body
 };
 

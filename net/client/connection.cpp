@@ -17,9 +17,9 @@ constexpr std::chrono::seconds body_grace{1};
 // Below this, one TLS record for head and body costs less than two.
 constexpr std::size_t joined_body = 12 * 1024;
 
-bool too_late(const http_request& request) {
+bool too_late(const http_request& request, steady::time_point at) {
   return request.begin_before
-         && steady::now().time_since_epoch().count()
+         && at.time_since_epoch().count()
                 >= request.begin_before->load(std::memory_order_relaxed);
 }
 
@@ -48,7 +48,7 @@ void connection::start(exchange_ptr work) {
   reader_.emplace(request.whole_answer ? settings_->whole : settings_->limits);
   body_deadline_ = steady::time_point::max();
   POSTRIDER_FAILPOINT("client.begins");
-  if (too_late(request))
+  if (too_late(request, steady::now()))
     return give_up_soon();
   POSTRIDER_FAILPOINT("client.connected");
   POSTRIDER_IF_FAILS(
@@ -183,13 +183,16 @@ void connection::tick(steady::time_point now) {
                       : attempt_error::write_timeout);
   else if (now >= body_deadline_)
     complete();
+  else if (too_late(work_->request, now - work_->request.abort_after))
+    cancel();
 }
 
 void connection::cancel() {
   if (reader_->has_status())
-    complete();
-  else
-    give_up(attempt_error::cancelled);
+    return complete();
+  // The request must not reach the receiver after another node has taken over.
+  link_.discard_unsent();
+  give_up(attempt_error::cancelled);
 }
 
 void connection::close() {

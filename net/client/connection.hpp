@@ -44,7 +44,7 @@ public:
   const origin& where() const { return where_; }
   /// Those under which it was opened.
   const http_client_settings& settings() const { return settings_; }
-  /// Ends the request if its time is over.
+  /// Ends the request at its timeout, or when its lease is about to expire.
   void tick(steady::time_point now);
   /// Ends the request by the status it has or as cancelled, and closes.
   void cancel();

@@ -95,6 +95,11 @@ int transport::take_over() {
   return handle_;
 }
 
+void transport::discard_unsent() {
+  const linger at_once{1, 0};
+  ::setsockopt(handle_, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+}
+
 void transport::close() {
   if (handle_ < 0)
     return;

@@ -56,6 +56,8 @@ public:
   int take_over();
   /// Ends TLS in order as far as that is possible at once, and closes.
   void close();
+  /// Makes `close` reset the connection and drop what the kernel has queued.
+  void discard_unsent();
 
 private:
   outcome of_tls(int result);

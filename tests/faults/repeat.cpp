@@ -45,6 +45,21 @@ bool too_late(const reception& before, const attempt_line& stored) {
   return before.decisions.back().did == "reset";
 }
 
+/// A node without its database aborts slow requests before its lease expires.
+/// Tests mark an outage when it is over.
+bool aborted(const history& of, const reception& before,
+             const reception& again) {
+  constexpr std::int64_t never_aborted_within = 50'000;
+  const auto* sent = before.status();
+  if (sent && sent->at < before.arrival.at + never_aborted_within)
+    return false;
+  return std::any_of(of.marks.begin(), of.marks.end(), [&](const auto& one) {
+    return one.did == "database" && one.until == 0
+           && one.at >= before.arrival.at
+           && one.at <= again.arrival.at + leeway;
+  });
+}
+
 repeat next_attempt(const history& of, const reception& before,
                     const reception& again) {
   const auto* stored = of.attempt(before.arrival.id, before.arrival.attempt);
@@ -80,6 +95,8 @@ repeat same_attempt(const history& of, const reception& before,
     return {kind::u2, ""};
   if (happened(of, before, again, {"failover"}))
     return {kind::u3, ""};
+  if (aborted(of, before, again))
+    return {kind::u4, ""};
   if (!before.first_on_connection && before.silent()
       && again.first_on_connection)
     return {kind::stale, ""};

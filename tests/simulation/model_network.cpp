@@ -29,6 +29,9 @@ void model_network::send(const std::shared_ptr<node_link>& from,
                          const actors::http_job& job) {
   if (!from->alive)
     return;
+  if (in_.time.now() + from->clock_ahead
+      >= nanos{job.request.begin_before->load()})
+    return job.reply_to->deliver(broken_by(attempt_error::cancelled));
   const auto text = job.request.headers.text();
   const auto number = ++numbers_;
   request one;
@@ -36,6 +39,8 @@ void model_network::send(const std::shared_ptr<node_link>& from,
   one.reply_to = job.reply_to;
   one.endpoint = std::stoll(job.request.target.target.substr(1));
   one.deadline = in_.time.now() + job.request.timeout;
+  one.begin_before = job.request.begin_before;
+  one.abort_after = job.request.abort_after;
   one.line.number = number;
   one.line.endpoint = of_.public_name(one.endpoint);
   one.line.id = field(text, "webhook-id");
@@ -78,6 +83,26 @@ void model_network::ask_receiver(std::int64_t number) {
   finish_at(in_.time.now() + got.latency, number, how);
 }
 
+/// Aborts the request if its lease is not renewed, as the HTTP client does.
+void model_network::enforce_lease(std::int64_t number) {
+  const auto found = open_.find(number);
+  if (found == open_.end() || !found->second.reply_to)
+    return;
+  auto& one = found->second;
+  const auto abort_at = std::max(one.from->paused_until,
+                                 nanos{one.begin_before->load()}
+                                     + one.abort_after - one.from->clock_ahead);
+  if (abort_at > in_.time.now()) {
+    if (abort_at < one.deadline)
+      in_.time.at(abort_at, [this, number] { enforce_lease(number); });
+    return;
+  }
+  in_.rare("request aborted before its lease expired");
+  in_.write(mark_line{"cut", one.from->name, in_.now(), 0, 0});
+  std::exchange(one.reply_to, nullptr)
+      ->deliver(broken_by(attempt_error::cancelled));
+}
+
 bool model_network::is_sick(std::int64_t endpoint) const {
   const auto place = sick_.find(endpoint);
   return place != sick_.end() && place->second.until > in_.time.now();
@@ -101,6 +126,7 @@ void model_network::arrive(std::int64_t number) {
                               + std::to_string(one.endpoint));
   const bool faults = !in_.healed;
   const auto& p = in_.playing;
+  enforce_lease(number);
   const bool sick = is_sick(one.endpoint);
   if (sick ? sick_.at(one.endpoint).silently
            : faults && in_.by.chance(p.silent)) {

@@ -51,6 +51,8 @@ private:
     arrival_line line;
     std::int64_t endpoint = 0;
     nanos deadline{0};
+    std::shared_ptr<const std::atomic<std::int64_t>> begin_before;
+    nanos abort_after{0};
     std::optional<attempt_result> said;
     bool stood_still = false; ///< at the deadline
   };
@@ -60,6 +62,7 @@ private:
   };
 
   void ask_receiver(std::int64_t number);
+  void enforce_lease(std::int64_t number);
   void arrive(std::int64_t number);
   void answer(const request& one, int status, const std::string& rest);
   void decide(const arrival_line& on, const char* did, int status);

@@ -77,6 +77,7 @@ sim_node::sim_node(world& in, model_database& database, model_network& network,
   link_->name = std::move(name);
   who_ = {in.some_id(), link_->name, p.lease,
           std::chrono::hours{in.by.upto(1, 10'000)}};
+  link_->clock_ahead = who_.ahead;
   site_ = {&in, &database, who_, link_};
   scheduler_.clock().current_time = who_.clock(in.time.now());
   if (in.seen.loud())

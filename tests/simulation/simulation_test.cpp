@@ -121,6 +121,21 @@ TEST(Simulation, HoldsForEachSeedAndReachesEveryRarePath) {
     EXPECT_TRUE(all.reached.contains(path)) << path;
 }
 
+TEST(Simulation, HoldsWhenRequestsAreAbortedForTheirLease) {
+  tally all;
+  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+    auto hanging = make_plan(seed);
+    hanging.lease = std::chrono::milliseconds{1'500};
+    hanging.heartbeat = hanging.lease / 10;
+    hanging.silent = 0.3;
+    hanging.node_cut_off = 10;
+    hanging.database_away = 10;
+    all.add(simulate(seed, hanging, {}, false));
+  }
+  all.print();
+  EXPECT_TRUE(all.reached.contains("request aborted before its lease expired"));
+}
+
 TEST(Simulation, IsTheSameRunForTheSameSeed) {
   std::uint64_t before = 0;
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {

@@ -19,6 +19,7 @@ class store_link;
 struct node_link {
   std::string name;
   bool alive = true;
+  nanos clock_ahead{0};   ///< its steady clock minus model time
   nanos cut_until{0};     ///< it alone has no database
   nanos paused_until{0};  ///< nothing of it runs
   nanos offline_until{0}; ///< it alone reaches no receiver
