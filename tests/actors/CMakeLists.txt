@@ -1,6 +1,7 @@
 postrider_test(actors_test UNITE LABEL unit
   SOURCES
     breaker_test.cpp breaker_trial_test.cpp breaker_limits_test.cpp
+    flight_board_test.cpp
     http_worker_test.cpp
     ingester_test.cpp
     meters_test.cpp

@@ -303,5 +303,24 @@ TEST_F(Ingester, AnswersWhatWaitsAndWhatComesWhenItsInboxIsClosed) {
   EXPECT_EQ(answers_[2], (answer_list{{verdict::unavailable, 0}}));
 }
 
+TEST_F(Ingester, LimitsThePayloadBytesOfTheQueueAndOfEachCommit) {
+  const auto overloaded = std::make_shared<int>(0);
+  const auto put_one_mib = [&] {
+    std::vector<new_event> events(1);
+    events[0].payload.resize(1 << 20);
+    inbox_->put(std::make_shared<actors::ingest_call>(
+        std::move(events), [overloaded](verdict how, const auto&) {
+          *overloaded += how == verdict::overloaded;
+        }));
+  };
+  for (int i = 0; i < 257; ++i)
+    put_one_mib();
+  EXPECT_EQ(*overloaded, 1);
+  settle();
+  EXPECT_EQ(script_.commits, (std::vector<std::size_t>{2}));
+  put_one_mib();
+  EXPECT_EQ(*overloaded, 1);
+}
+
 } // namespace
 } // namespace postrider

@@ -25,6 +25,7 @@ postrider_test(core_test UNITE LABEL unit
     outage_test.cpp
     portable_pattern_test.cpp
     public_id_test.cpp
+    read_window_bytes_test.cpp
     read_window_handover_test.cpp
     read_window_history.cpp
     read_window_history_drivers.cpp

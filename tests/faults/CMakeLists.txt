@@ -114,6 +114,7 @@ postrider_test(faults_database_test UNITE LABEL e2e
     deadlocks_test.cpp
     disk_full_test.cpp
     failover_test.cpp
+    lease_abort_test.cpp
     locked_tables_test.cpp
     server_hang_test.cpp
     sql_errors_test.cpp

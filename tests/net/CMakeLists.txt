@@ -1,6 +1,8 @@
 postrider_test(net_client_test UNITE LABEL unit
   SOURCES
+    dns_cache_test.cpp
     http_client_access_test.cpp
+    http_client_deadline_test.cpp http_client_isolation_test.cpp
     http_client_cases_test.cpp http_client_dns_test.cpp
     http_client_guard_test.cpp
     http_client_pool_test.cpp http_client_proxy_test.cpp http_client_settings_test.cpp

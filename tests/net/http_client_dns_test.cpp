@@ -184,5 +184,51 @@ TEST_F(HttpClientDns, AsksAgainForEveryConnection) {
   EXPECT_EQ(post(client, url_of("m.bench.example")).status, 201);
 }
 
+TEST_F(HttpClientDns, AppliesTheSsrfCheckToCachedAddresses) {
+  dns_server names{
+      [](const dns_question&) { return addresses{public_address}; }};
+  names.set_ttl(300);
+  auto options = asking(names);
+  options.max_connection_age = 0ms;
+  http_client client{options};
+  for (int i = 0; i < 2; ++i)
+    EXPECT_EQ(post(client, url_of("a.bench.example")).status, 200);
+  options.guard.allow.clear();
+  client.apply(make_settings(options));
+  EXPECT_EQ(post(client, url_of("a.bench.example")).error,
+            attempt_error::address_blocked);
+  EXPECT_EQ(client.meters().cached_lookups.value(), 2U);
+  EXPECT_EQ(there_.connections(), 2);
+}
+
+TEST_F(HttpClientDns, DropsACachedAddressThatCannotBeReached) {
+  std::atomic<bool> moved{false};
+  dns_server names{[&](const dns_question&) {
+    return addresses{moved ? public_address : "127.0.0.10"};
+  }};
+  names.set_ttl(300);
+  auto options = asking(names);
+  options.guard.allow.push_back(parse_network("127.0.0.10").value());
+  http_client client{options};
+  EXPECT_EQ(post(client, url_of("a.bench.example")).error,
+            attempt_error::connect_refused);
+  moved = true;
+  EXPECT_EQ(post(client, url_of("a.bench.example")).status, 200);
+}
+
+TEST_F(HttpClientDns, SharesALookupAndCancelsItWithItsLastRequest) {
+  dns_server names{
+      [](const dns_question&) { return addresses{public_address}; }};
+  std::atomic<int> ended{0};
+  http_client client{asking(names)};
+  auto request = request_to(url_of("a.hang.example"));
+  request.connect_timeout = 100ms;
+  const http_client::callback done = [&](const attempt_result&) { ++ended; };
+  client.send(std::vector(5, std::pair{request, done}));
+  ASSERT_TRUE(eventually([&] { return ended == 5; }));
+  client.stop();
+  EXPECT_EQ(client.meters().failed_lookups.value(), 1U);
+}
+
 } // namespace
 } // namespace postrider::net

@@ -23,7 +23,7 @@ void add_16(std::string& to, int value) {
 }
 
 // An address record for the name of the question, at offset 12.
-void add_record(std::string& to, const std::string& address, bool v6) {
+void add_record(std::string& to, const std::string& address, bool v6, int ttl) {
   char raw[16];
   if (inet_pton(v6 ? AF_INET6 : AF_INET, address.c_str(), raw) != 1)
     throw std::logic_error{"no such address: " + address};
@@ -31,7 +31,7 @@ void add_record(std::string& to, const std::string& address, bool v6) {
   add_16(to, v6 ? type_aaaa : type_a);
   add_16(to, 1); // IN
   add_16(to, 0); // time to live, high and low
-  add_16(to, 0);
+  add_16(to, ttl);
   add_16(to, v6 ? 16 : 4);
   to.append(raw, v6 ? 16 : 4);
 }
@@ -72,6 +72,8 @@ void dns_server::serve() {
       continue;
     const auto reply =
         answer(std::string{buffer, static_cast<std::size_t>(got)});
+    if (reply.empty())
+      continue;
     sendto(socket_, reply.data(), reply.size(), 0,
            reinterpret_cast<sockaddr*>(&from), size);
   }
@@ -90,6 +92,8 @@ std::string dns_server::answer(const std::string& query) {
   std::transform(
       question.name.begin(), question.name.end(), question.name.begin(),
       [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  if (question.name.ends_with(".hang.example"))
+    return {};
   const int type = at + 2 < query.size() ? query[at + 2] : 0;
   question.v6 = type == type_aaaa;
   const auto kind = question.name + (question.v6 ? " AAAA" : " A");
@@ -106,7 +110,7 @@ std::string dns_server::answer(const std::string& query) {
     const bool v6 = each.find(':') != std::string::npos;
     if (v6 != question.v6)
       continue;
-    add_record(records, each, v6);
+    add_record(records, each, v6, ttl_);
     ++count;
   }
   auto reply = query.substr(0, 2);

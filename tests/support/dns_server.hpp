@@ -18,7 +18,8 @@ struct dns_question {
 };
 
 /// A DNS server on 127.0.0.1 (UDP, any free port) that answers by script, with
-/// a time to live of 0.
+/// a TTL of 0 unless `set_ttl` is called. Names under `hang.example` get no
+/// response.
 class dns_server {
 public:
   /// Addresses as text; nothing for a name that does not exist. Called on the
@@ -34,6 +35,7 @@ public:
   /// How it takes questions from now on.
   enum class mood { answering, failing /* SERVFAIL */, silent };
   void be(mood now) { mood_ = now; }
+  void set_ttl(std::uint16_t seconds) { ttl_ = seconds; }
 
   std::uint16_t port() const { return port_; }
   /// Questions for A records so far: one for each lookup.
@@ -48,6 +50,7 @@ private:
   std::uint16_t port_ = 0;
   std::vector<std::string> asked_;
   std::atomic<int> lookups_{0};
+  std::atomic<std::uint16_t> ttl_{0};
   std::atomic<mood> mood_{mood::answering};
   std::atomic<bool> stopped_{false};
   std::thread thread_;
