@@ -87,6 +87,7 @@ add_executable(postrider
   commands/bench_isolation.cpp
   commands/bench_options.cpp
   commands/bench_parts.cpp
+  commands/bench_realistic.cpp
   commands/check_config.cpp
   commands/client_command.cpp
   commands/completion.cpp

@@ -140,6 +140,25 @@ workbench::stored workbench::since(endpoint_ids endpoints,
   });
 }
 
+std::vector<workbench::undelivered_event>
+workbench::undelivered(endpoint_ids endpoints) {
+  return impl_->link().run([&](pqxx::work& work) {
+    std::vector<undelivered_event> all;
+    for (const auto& row : work.exec_params(
+             R"(select (select encode(substring(payload for 64), 'escape')
+                        from postrider.event where id = d.event), pending
+                from (select endpoint, event, true as pending
+                      from postrider.delivery
+                      union all
+                      select endpoint, event, false from postrider.attempt
+                      where final and outcome <> 'succeeded') as d
+                where endpoint = any ($1::bigint[]))",
+             number_array(endpoints)))
+      all.push_back({row[0].c_str(), row[1].as<bool>()});
+    return all;
+  });
+}
+
 workbench::health_moves workbench::moves(const std::string& tenant) {
   return impl_->link().run([&](pqxx::work& work) {
     const auto row = work.exec_params1(

@@ -50,6 +50,13 @@ public:
   };
   stored since(endpoint_ids endpoints, std::int64_t delivery);
 
+  struct undelivered_event {
+    std::string payload_start; ///< the first 64 bytes
+    bool pending = false;      ///< false: dead-lettered or cancelled
+  };
+  /// One entry for each delivery to these endpoints that has not succeeded.
+  std::vector<undelivered_event> undelivered(endpoint_ids endpoints);
+
   /// Changes of the health of endpoints of a tenant that were told so far.
   struct health_moves {
     std::int64_t down = 0; ///< for the worse

@@ -30,13 +30,18 @@ add_library(postrider_bench STATIC
   machine.cpp
   measured_work.cpp
   meter.cpp
+  model_server.cpp
   neighbour.cpp
   node_handle.cpp
   nodes.cpp
   payload.cpp
   process_usage.cpp
   progress.cpp
+  realistic.cpp
+  realistic_plan.cpp
+  realistic_tally.cpp
   receiver_handle.cpp
+  receiver_model.cpp
   receiver_process.cpp
   report_json.cpp
   report_text.cpp

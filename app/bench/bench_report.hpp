@@ -1,5 +1,6 @@
 #pragma once
 
+#include "app/bench/kind_result.hpp"
 #include "app/bench/log_histogram.hpp"
 #include "app/bench/meter.hpp"
 
@@ -53,6 +54,7 @@ struct bench_report {
   std::vector<std::pair<std::string, std::string>> settings;
   std::map<std::string, std::string> postgresql;
   std::vector<bench_phase> phases;
+  std::vector<kind_result> kinds; ///< of `realistic` only
   /// What makes the run a failure: losses, duplicates, inversions, ….
   std::vector<std::string> faults;
   std::vector<bench_verdict> verdicts;

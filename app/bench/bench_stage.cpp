@@ -71,7 +71,8 @@ bench_stage::bench_stage(const stage_options& options)
   receiver.fan_out = options_.fan_out;
   receiver_ = std::make_unique<receiver_handle>(
       receiver, (folder_.path() / "receiver.log").string());
-  make_endpoints();
+  remove_endpoints();
+  add_endpoints(options_.groups);
 }
 
 bench_stage::~bench_stage() {
@@ -123,12 +124,15 @@ void bench_stage::open_database() {
   first_delivery_ = database_->last_delivery();
 }
 
-void bench_stage::make_endpoints() {
-  remove_endpoints();
+void bench_stage::add_endpoints(const std::vector<endpoint_group>& groups) {
+  auto at = targets_.size();
+  options_.endpoints = at;
+  for (const auto& group : groups)
+    options_.endpoints += group.count;
   store::catalog catalog{url_};
   catalog.use_secret_key(secret_key_);
   progress bar{"endpoints", options_.endpoints};
-  for (const auto& group : options_.groups) {
+  for (const auto& group : groups) {
     catalog.put_tenant(group.tenant, "Benchmark");
     for (std::size_t i = 0; i < group.count; ++i) {
       make_endpoint(catalog, group);
@@ -138,8 +142,7 @@ void bench_stage::make_endpoints() {
     }
   }
   all_ = database_->endpoints(tenants());
-  std::size_t at = 0;
-  for (const auto& group : options_.groups)
+  for (const auto& group : groups)
     for (std::size_t i = 0; i < group.count; ++i)
       (group.black_hole ? sick_ : answered_).push_back(all_.at(at++));
 }
@@ -154,8 +157,10 @@ void bench_stage::make_endpoint(store::catalog& catalog,
   store::endpoint_fields fields;
   fields.url = group.black_hole ? receiver_->black_hole_url(number)
                                 : receiver_->url(number);
+  if (!group.url.empty())
+    fields.url = group.url;
   fields.types = {to.type};
-  fields.ordering = "fifo";
+  fields.ordering = group.fifo ? "fifo" : "none";
   if (group.rate > 0)
     fields.rate = group.rate;
   if (!group.retry.empty())
@@ -163,6 +168,7 @@ void bench_stage::make_endpoint(store::catalog& catalog,
   catalog.create_endpoint(to.tenant, fmt::format("bench-{}", number), fields,
                           {key});
   receiver_->key(number, key.text());
+  keys_.push_back(key);
   targets_.push_back(to);
 }
 

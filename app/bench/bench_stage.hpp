@@ -9,6 +9,7 @@
 #include "app/embedded_postgres.hpp"
 #include "app/stop_signals.hpp"
 #include "app/work_folder.hpp"
+#include "core/signature.hpp"
 #include "store/catalog.hpp"
 #include "store/workbench.hpp"
 
@@ -31,6 +32,8 @@ struct endpoint_group {
   double rate = 0;         ///< attempts a second; 0: any
   std::string type = {};   ///< that all of them want; empty: each its own
   std::string retry = {};  ///< policy; empty: the usual one
+  std::string url = {};    ///< empty: the stage's receiver
+  bool fifo = true;
 };
 
 struct stage_options {
@@ -93,6 +96,14 @@ public:
   receiver_handle& receiver() noexcept { return *receiver_; }
   node_handle& node() noexcept { return *node_; }
 
+  /// Creates endpoints, numbered after the existing ones. The stage's receiver
+  /// knows only those of `stage_options`, so others need a `url`.
+  void add_endpoints(const std::vector<endpoint_group>& groups);
+  /// By endpoint number.
+  const std::vector<signing_key>& signing_keys() const noexcept {
+    return keys_;
+  }
+
   /// Builds the node; it waits for its `go`.
   void start_node();
   /// Lets it end politely, with what is under way, and the others too; throws
@@ -146,7 +157,6 @@ private:
   std::uint64_t out_of_order(const tallies& from);
   static void stop(node_handle& one);
   void open_database();
-  void make_endpoints();
   void make_endpoint(store::catalog& catalog, const endpoint_group& group);
   void remove_endpoints();
 
@@ -160,6 +170,7 @@ private:
   std::unique_ptr<store::workbench> database_;
   std::int64_t first_delivery_ = 0;
   load_targets targets_; ///< by number of the endpoint
+  std::vector<signing_key> keys_;
   std::vector<std::int64_t> all_;
   std::vector<std::int64_t> sick_;
   std::vector<std::int64_t> answered_; ///< the others

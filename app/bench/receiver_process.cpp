@@ -185,7 +185,8 @@ void bench_receiver::obey_answer(const std::string& verb,
   }
 }
 
-/// As many connections as the system lets us have.
+} // namespace
+
 void raise_file_limit() {
   rlimit files{};
   if (::getrlimit(RLIMIT_NOFILE, &files) == 0) {
@@ -193,8 +194,6 @@ void raise_file_limit() {
     ::setrlimit(RLIMIT_NOFILE, &files);
   }
 }
-
-} // namespace
 
 int run_bench_receiver(const bench_receiver_options& options) {
   raise_file_limit();

@@ -40,4 +40,7 @@ struct bench_receiver_options {
 /// Ends with its input. Returns the exit code.
 int run_bench_receiver(const bench_receiver_options& options);
 
+/// Lets this process open as many connections as the system allows.
+void raise_file_limit();
+
 } // namespace postrider::app

@@ -45,6 +45,26 @@ json phase_json(const bench_phase& phase) {
           {"facts", facts}};
 }
 
+json kind_json(const kind_result& one) {
+  const auto microseconds = [](const auto& time) {
+    return time ? json(time->count()) : json(nullptr);
+  };
+  return {{"endpoints", one.endpoints},
+          {"events", one.events},
+          {"on_time", one.on_time},
+          {"on_time_percent", one.on_time_percent()},
+          {"unattempted", one.unattempted},
+          {"requests", one.requests},
+          {"failed_requests", one.failed_requests},
+          {"delivered", one.delivered},
+          {"pending", one.pending},
+          {"good_dead_lettered", one.good_dead_lettered},
+          {"bad_dead_lettered", one.bad_dead_lettered},
+          {"lost", one.lost},
+          {"resume_us", microseconds(one.resume)},
+          {"recovery_us", microseconds(one.recovery)}};
+}
+
 } // namespace
 
 std::string to_json(const bench_report& report) {
@@ -70,7 +90,7 @@ std::string to_json(const bench_report& report) {
                         {"ratio", one.ratio}});
   const auto now =
       std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
-  const json whole{
+  json whole{
       {"scenario", report.scenario},
       {"version", version()},
       {"commit", commit()},
@@ -86,6 +106,8 @@ std::string to_json(const bench_report& report) {
       {"settings", settings},
       {"postgresql", report.postgresql},
       {"phases", phases}};
+  for (const auto& one : report.kinds)
+    whole["kinds"][one.kind] = kind_json(one);
   return whole.dump(2) + "\n";
 }
 

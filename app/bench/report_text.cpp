@@ -49,6 +49,26 @@ std::string phase_text(const bench_phase& phase) {
   return text;
 }
 
+std::string kinds_text(const std::vector<kind_result>& kinds) {
+  constexpr auto row = "{:<12} {:>7} {:>10} {:>8} {:>9} {:>8} {:>8} {:>10}\n";
+  const auto seconds = [](const auto& time, bool lower_bound) {
+    return time ? fmt::format("{}{:.2f} s", lower_bound ? ">" : "",
+                              std::chrono::duration<double>(*time).count())
+                : "-";
+  };
+  std::string text = "\n";
+  text += fmt::format(row, "", "", "sent", "", "", "failed", "", "good dead-");
+  text += fmt::format(row, "kind", "events", "within 2 s", "resume", "recovery",
+                      "requests", "pending", "lettered");
+  for (const auto& one : kinds)
+    text += fmt::format(
+        row, one.kind, one.events,
+        one.events > 0 ? fmt::format("{:.2f} %", one.on_time_percent()) : "-",
+        seconds(one.resume, false), seconds(one.recovery, one.unattempted > 0),
+        one.failed_requests, one.pending, one.good_dead_lettered);
+  return text;
+}
+
 } // namespace
 
 std::string to_text(const bench_report& report) {
@@ -75,6 +95,8 @@ std::string to_text(const bench_report& report) {
   list("postgresql", report.postgresql);
   for (const auto& phase : report.phases)
     text += phase_text(phase);
+  if (!report.kinds.empty())
+    text += kinds_text(report.kinds);
   if (!report.compared.empty())
     text += "\nbeside the base\n";
   for (const auto& one : report.compared)

@@ -156,6 +156,7 @@ void add_bench(CLI::App& root, action& chosen) {
   add_deliver(*command, chosen);
   add_ingest(*command, chosen);
   add_e2e(*command, chosen);
+  add_bench_realistic(*command, chosen);
   add_bench_isolation(*command, chosen);
   add_bench_extremes(*command, chosen);
   add_bench_parts(*command, chosen);

@@ -15,6 +15,9 @@ namespace postrider::app {
 void add_bench_options(CLI::App& command, bench_options& into,
                        bool with_endpoints = true);
 
+/// Slow, failing and limited receivers: `realistic`.
+void add_bench_realistic(CLI::App& bench, action& chosen);
+
 /// What others may do to an endpoint: `sick`, `neighbour`, `skew`, `comeback`.
 void add_bench_isolation(CLI::App& bench, action& chosen);
 

@@ -1,7 +1,7 @@
 postrider_test(bench_parts_test UNITE LABEL unit
   SOURCES arrival_ledger_test.cpp arrival_pace_test.cpp assertion_test.cpp
           comparison_test.cpp load_plan_test.cpp log_histogram_test.cpp
-          payload_test.cpp
+          payload_test.cpp realistic_parts_test.cpp
   LIBRARIES postrider_bench nlohmann_json::nlohmann_json)
 
 postrider_test(bench_command_test UNITE LABEL pg
@@ -12,7 +12,7 @@ target_compile_definitions(bench_command_test PRIVATE
 add_dependencies(bench_command_test postrider)
 
 postrider_test(bench_isolation_test UNITE LABEL pg
-  SOURCES bench_isolation_test.cpp
+  SOURCES bench_isolation_test.cpp bench_realistic_test.cpp
   LIBRARIES postrider_bench postrider_test_postgres nlohmann_json::nlohmann_json)
 target_compile_definitions(bench_isolation_test PRIVATE
   POSTRIDER_BINARY="$<TARGET_FILE:postrider>")
