@@ -22,6 +22,8 @@ void add_dev(CLI::App& root, action& chosen) {
       ->capture_default_str();
   add_duration_option(*command, "--for", all->duration,
                       "End by itself, with a report");
+  add_duration_option(*command, "--drain", all->options.drain,
+                      "Longest wait for deliveries at the end (default 10s)");
   command
       ->add_option("--dir", all->options.folder,
                    "Keep the database here (else it is temporary)")
@@ -34,15 +36,16 @@ void add_dev(CLI::App& root, action& chosen) {
       ->check(CLI::IsMember({"debug", "info", "warn", "error"}))
       ->capture_default_str();
   command->footer(
-      "Ctrl-C stops the traffic, waits until everything is delivered and\n"
-      "reports; a second one ends at once. Exit code 8 when anything was "
-      "lost,\n"
-      "out of order or badly signed.\n\n"
+      "Ctrl-C stops the traffic, waits up to --drain for pending deliveries\n"
+      "and reports; a second one ends at once. Exit code 8 when anything is\n"
+      "undelivered, out of order or badly signed.\n\n"
       "EXAMPLES\n"
       "  postrider dev\n"
       "  postrider dev --rate 1000 --for 30s\n"
       "  postrider dev --dir ./demo --port 8080 --rate 0");
   command->callback([&chosen, all] {
+    if (all->options.drain > std::chrono::hours{1})
+      throw CLI::ValidationError{"--drain must be at most 1h"};
     chosen = [all] {
       if (all->duration.count() > 0)
         all->options.duration = all->duration;

@@ -46,6 +46,24 @@ std::string block(const screen_facts& now, double rate) {
           : fmt::format("   sent again {}: {:.60}", now.resent, now.trouble));
 }
 
+std::string failure_lines(const demo_result& end) {
+  std::string lines;
+  const auto add = [&](const std::string& reason) {
+    lines += fmt::format("  FAILED       {}\n", reason);
+  };
+  if (!end.all_accepted)
+    add("the API did not accept every generated event in time");
+  if (end.totals.pending() != 0)
+    add(fmt::format("{} of {} undelivered", end.totals.pending(),
+                    end.totals.expected));
+  if (end.pending != 0)
+    add(fmt::format("{} still queued, retrying or held; --drain sets the wait",
+                    end.pending));
+  if (!end.clean_shutdown)
+    add("the node did not shut down gracefully");
+  return lines;
+}
+
 } // namespace
 
 demo_screen::demo_screen()
@@ -81,7 +99,7 @@ void demo_screen::show(const screen_facts& now) {
   before_ = now.totals;
 }
 
-std::string final_report(const screen_facts& end, bool complete) {
+std::string final_report(const demo_result& end) {
   const auto& t = end.totals;
   return fmt::format(
       "\nreport\n"
@@ -91,13 +109,11 @@ std::string final_report(const screen_facts& end, bool complete) {
       "  duplicates   {}\n"
       "  in order     {}\n"
       "  signatures   {}\n"
-      "  latency      p50 {}, p99 {} from sending to the first attempt\n",
+      "  latency      p50 {}, p99 {} from sending to the first attempt\n{}",
       t.accepted, t.expected, t.delivered,
-      t.pending() == 0 ? std::string{", nothing lost"}
-      : complete       ? fmt::format(", {} LOST", t.pending())
-                       : fmt::format(", {} not yet when it ended", t.pending()),
-      t.first, t.retried, t.duplicates, order_word(t), signature_word(t),
-      milliseconds_of(t.p50), milliseconds_of(t.p99));
+      end.all_delivered() ? ", nothing lost" : "", t.first, t.retried,
+      t.duplicates, order_word(t), signature_word(t), milliseconds_of(t.p50),
+      milliseconds_of(t.p99), failure_lines(end));
 }
 
 } // namespace postrider::app

@@ -31,7 +31,22 @@ private:
   std::chrono::steady_clock::time_point last_;
 };
 
+struct demo_result {
+  ledger_totals totals; ///< of the generated events
+  /// Deliveries left in the database, including those of the user's events.
+  std::int64_t pending = 0;
+  bool all_accepted = true;
+  bool clean_shutdown = true;
+
+  bool all_delivered() const {
+    return all_accepted && pending == 0 && totals.pending() == 0;
+  }
+  bool passed() const {
+    return all_delivered() && clean_shutdown && totals.clean();
+  }
+};
+
 /// What stays on the screen at the end.
-std::string final_report(const screen_facts& end, bool complete);
+std::string final_report(const demo_result& end);
 
 } // namespace postrider::app

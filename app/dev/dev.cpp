@@ -16,8 +16,8 @@
 #include "app/work_folder.hpp"
 #include "core/base64.hpp"
 #include "core/signature.hpp"
-#include "store/catalog.hpp"
 #include "store/migrator.hpp"
+#include "store/workbench.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -35,8 +35,6 @@ using namespace std::chrono_literals;
 using clock = std::chrono::steady_clock;
 
 constexpr auto loopback = "127.0.0.1";
-/// The longest ladder of the demonstration is some seven seconds.
-constexpr auto longest_wait = 60s;
 
 void say(const std::string& text) {
   fmt::print("{}\n", text);
@@ -56,8 +54,7 @@ private:
   void wait_until_ready();
   void introduce() const;
   void observe();
-  bool wait_for_deliveries();
-  bool nothing_open() const;
+  demo_result finish();
   screen_facts facts() const;
 
   dev_options options_;
@@ -171,27 +168,22 @@ void demonstration::observe() {
   }
 }
 
-/// The receiver has everything, and so says the database.
-bool demonstration::wait_for_deliveries() {
-  const auto end = clock::now() + longest_wait;
-  while (ledger_.totals().pending() != 0 || !nothing_open()) {
-    if (clock::now() > end || node_.fatal() != 0)
-      return false;
+/// Stops the traffic, waits for pending deliveries and stops the node.
+demo_result demonstration::finish() {
+  const auto deadline = clock::now() + options_.drain;
+  demo_result result;
+  result.all_accepted = !traffic_ || traffic_->stop(options_.drain);
+  store::workbench database{config_.storage.url};
+  const std::vector<std::string> tenants{demo_tenant};
+  const auto endpoints = database.endpoints(tenants);
+  while (database.anything_open(endpoints) && clock::now() < deadline
+         && node_.fatal() == 0)
     std::this_thread::sleep_for(50ms);
-  }
-  return true;
-}
-
-bool demonstration::nothing_open() const {
-  store::catalog catalog{config_.storage.url};
-  for (const auto state : {delivery_state::queued, delivery_state::retrying}) {
-    store::delivery_filter open;
-    open.tenant = demo_tenant;
-    open.state = state;
-    if (!catalog.deliveries(open, {0, 1}).rows.empty())
-      return false;
-  }
-  return true;
+  // Requests in flight finish during shutdown, so count afterwards.
+  result.clean_shutdown = node_.stop();
+  result.pending = database.open(endpoints);
+  result.totals = ledger_.totals();
+  return result;
 }
 
 int demonstration::run() {
@@ -210,20 +202,19 @@ int demonstration::run() {
         traffic_options{options_.rate, run_}, api, psql, ledger_);
   observe();
   const hard_stop second_signal{postgres_.pid(), folder_};
-  say("stopping: waiting until everything is delivered (Ctrl-C: at once)");
-  bool complete = !traffic_ || traffic_->stop(20s);
-  complete = wait_for_deliveries() && complete;
-  const auto end = facts();
+  say(fmt::format("stopping: waiting up to {:g} s for pending deliveries "
+                  "(Ctrl-C: stop at once)",
+                  std::chrono::duration<double>(options_.drain).count()));
+  const auto result = finish();
   traffic_.reset();
-  const bool polite = node_.stop();
   receiver_.stop();
   postgres_.stop();
-  fmt::print("{}", final_report(end, complete));
+  fmt::print("{}", final_report(result));
   if (!folder_.temporary())
     say(fmt::format("  kept in      {}", folder_.path().string()));
   if (node_.fatal() != 0)
     return node_.fatal();
-  return complete && polite && end.totals.clean() ? exit_done : exit_not_met;
+  return result.passed() ? exit_done : exit_not_met;
 }
 
 } // namespace

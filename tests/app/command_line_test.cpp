@@ -55,6 +55,7 @@ TEST(CommandLine, RefusesWrongUseWithCodeTwo) {
         {"send"},
         {"send", "a.b"},
         {"dev", "--for", "soon"},
+        {"dev", "--drain", "2h"},
         {"dev", "--rate", "-1"},
         {"listen", "nowhere"},
         {"listen", "--status", "99"},

@@ -1,7 +1,10 @@
 #include "app/api_client.hpp"
 #include "app/child.hpp"
+#include "app/dev/demo_screen.hpp"
 #include "app/exit_code.hpp"
+#include "app/json_text.hpp"
 #include "tests/app/program.hpp"
+#include "tests/support/eventually.hpp"
 
 #include <gtest/gtest.h>
 
@@ -19,7 +22,8 @@ std::string content(const std::filesystem::path& file) {
 
 // The whole of the first command in the README, without the building.
 TEST(Dev, DeliversEverythingInOrderAndReports) {
-  const auto done = testing::postrider({"dev", "--for", "3s", "--rate", "100"});
+  const auto done = testing::postrider(
+      {"dev", "--for", "3s", "--rate", "100", "--drain", "60s"});
   EXPECT_EQ(done.status, app::exit_done) << done.output;
   EXPECT_NE(done.output.find("nothing lost"), std::string::npos);
   EXPECT_NE(done.output.find("in order     yes"), std::string::npos);
@@ -29,8 +33,8 @@ TEST(Dev, DeliversEverythingInOrderAndReports) {
 TEST(Dev, ReportsAndRemovesItsFolderAtTheFirstSignal) {
   const temporary_folder here;
   const auto log = here.path() / "log";
-  app::child running{
-      {.arguments = {POSTRIDER_BINARY, "dev"}, .log = log.string()}};
+  app::child running{{.arguments = {POSTRIDER_BINARY, "dev", "--drain", "60s"},
+                      .log = log.string()}};
   const auto end = std::chrono::steady_clock::now() + 60s;
   while (content(log).find("Ctrl-C ends it") == std::string::npos) {
     ASSERT_LT(std::chrono::steady_clock::now(), end) << content(log);
@@ -44,6 +48,48 @@ TEST(Dev, ReportsAndRemovesItsFolderAtTheFirstSignal) {
   const std::filesystem::path key{text.substr(at, text.find('\n', at) - at)};
   EXPECT_EQ(key.filename(), "api.key");
   EXPECT_FALSE(std::filesystem::exists(key.parent_path()));
+}
+
+TEST(Dev, FailsWhenADeliveryIsStillHeldAtTheEnd) {
+  const temporary_folder here;
+  const auto log = here.path() / "log";
+  app::child running{
+      {.arguments = {POSTRIDER_BINARY, "dev", "--rate", "0", "--drain", "1s"},
+       .log = log.string()}};
+  const auto printed = [&](const char* text) {
+    return content(log).find(text) != std::string::npos;
+  };
+  ASSERT_TRUE(testing::eventually([&] { return printed("Ctrl-C ends"); }, 60s));
+  const auto word_after = [text = content(log)](const std::string& label) {
+    const auto at =
+        text.find_first_not_of(' ', text.find(label) + label.size());
+    return text.substr(at, text.find_first_of(" \n", at) - at);
+  };
+  std::string key;
+  std::ifstream{word_after("bearer key in")} >> key;
+  app::api_client api{word_after("  API"), key};
+  const auto created =
+      api.post("/v1/endpoints", R"({"tenant":"demo","types":["*"],"url":")"
+                                    + word_after("  receiver") + "\"}");
+  const auto id = app::json_member(created.body, "id");
+  ASSERT_EQ(api.post("/v1/endpoints/" + id + "/pause", "{}").status, 200);
+  const auto* event = R"({"tenant":"demo","type":"a.b","payload":1})";
+  ASSERT_EQ(api.post("/v1/events", event).status, 201);
+  running.signal(SIGINT);
+  EXPECT_EQ(running.wait(), app::exit_not_met) << content(log);
+  EXPECT_TRUE(printed("still queued, retrying or held"));
+  EXPECT_FALSE(printed("nothing lost"));
+}
+
+TEST(Dev, ReportsWhyARunFailed) {
+  const std::pair<app::demo_result, const char*> cases[] = {
+      {{.totals = {.expected = 9, .delivered = 7}}, "2 of 9 undelivered"},
+      {{.totals = {}, .all_accepted = false}, "did not accept"},
+      {{.totals = {}, .clean_shutdown = false}, "did not shut down"}};
+  for (const auto& [result, reason] : cases) {
+    EXPECT_FALSE(result.passed()) << reason;
+    EXPECT_NE(app::final_report(result).find(reason), std::string::npos);
+  }
 }
 
 } // namespace postrider
