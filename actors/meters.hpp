@@ -155,6 +155,7 @@ struct alignas(64) backlog_gauges {
   std::atomic<std::int64_t> paused{0};
   std::atomic<std::int64_t> oldest_queued_ms{0};
   std::atomic<std::int64_t> oldest_retrying_ms{0};
+  std::atomic<std::int64_t> oldest_held_ms{0};
   std::atomic<std::int64_t> event_days{0};
   std::atomic<std::int64_t> attempt_days{0};
 };

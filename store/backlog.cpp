@@ -42,6 +42,8 @@ public:
 
   backlog_sample take(bool oldest) {
     auto out = look();
+    if (out.held > 0)
+      out.oldest_held = oldest_held();
     if (!oldest)
       return out;
     if (samples_++ % forget_after == 0)
@@ -88,6 +90,14 @@ private:
     out.retained_wal = rows.int8(0, 13);
     out.attempt_days = rows.null(0, 6) ? 0 : rows.int4(0, 6);
     return out;
+  }
+
+  std::optional<milliseconds> oldest_held() {
+    const auto rows = link_.run(statements::backlog_held, pg::params{});
+    if (rows.size() == 0)
+      return std::nullopt;
+    const auto accepted = time_of(rows.id(0, 0)).time_since_epoch();
+    return std::max(milliseconds{0}, as_milliseconds(now_) - accepted);
   }
 
   std::optional<milliseconds> oldest_queued() {

@@ -24,6 +24,9 @@ struct backlog_sample {
   std::optional<std::chrono::milliseconds> oldest_queued;
   /// Since the oldest retry became due; nothing when none is due.
   std::optional<std::chrono::milliseconds> oldest_retrying;
+  /// Since the acceptance of the oldest held delivery of an endpoint that is
+  /// not paused.
+  std::optional<std::chrono::milliseconds> oldest_held;
   /// Days from today on that have a time partition.
   int event_days = 0;
   int attempt_days = 0;

@@ -38,6 +38,20 @@ from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where paused) as paused
       from postrider.endpoint_health) as sick)"};
 
+/// The oldest event that is first in line among an endpoint's held deliveries.
+/// One index lookup for each of at most 10 000 failing or recovering endpoints,
+/// those longest in their state first.
+inline constexpr pg::statement backlog_held{"backlog_held", R"(
+select head.event
+from (select endpoint from postrider.endpoint_health
+      where not paused and (intake = 'held' or state = 'suspended' or releasing)
+      order by since limit 10000) h
+cross join lateral (
+  select d.event from postrider.delivery d
+  where d.endpoint = h.endpoint and d.due_at = 'infinity'
+  order by d.id + 0 limit 1) head
+order by head.event limit 1)"};
+
 /// From each partition its first rows behind an id: the first queued one of
 /// them, the last of them, and whether there may be more. A lateral join from
 /// an array, as `read_lagging`.

@@ -46,6 +46,10 @@ void add_backlog(page& to, const sources& from) {
            {{"state", "queued"}});
   to.gauge(oldest, "", static_cast<double>(sampled.oldest_retrying_ms) / 1e3,
            {{"state", "retrying"}});
+  to.gauge("postrider_delivery_oldest_held_age_seconds",
+           "Age of the oldest held delivery, excluding paused endpoints; "
+           "reported by one node.",
+           static_cast<double>(sampled.oldest_held_ms) / 1e3);
   to.gauge("postrider_database_retained_wal_bytes",
            "WAL that replication slots keep, told by one node.",
            static_cast<double>(sampled.retained_wal));

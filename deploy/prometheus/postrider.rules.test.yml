@@ -24,6 +24,28 @@ tests:
         alertname: PostriderBacklogUnknown
         exp_alerts: []
 
+  - name: a receiver is down for ten minutes, then its endpoint is paused
+    interval: 1m
+    input_series:
+      - series: 'postrider_delivery_oldest_held_age_seconds{job="postrider",instance="a"}'
+        values: '0+60x10 0x10'
+      - series: 'postrider_deliveries{job="postrider",instance="a",state="held"}'
+        values: '0+1000x20'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: PostriderDeliveriesHeld
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: PostriderDeliveriesHeld
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider}
+            exp_annotations:
+              summary: "The oldest delivery held for a failing or recovering endpoint is 10m 0s old"
+              runbook: docs/runbook.md#deliveries-held
+      - eval_time: 20m
+        alertname: PostriderDeliveriesHeld
+        exp_alerts: []
+
   - name: nobody samples the backlog
     interval: 1m
     input_series:

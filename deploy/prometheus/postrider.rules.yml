@@ -12,6 +12,15 @@ groups:
         annotations:
           summary: "The oldest delivery that could go out has been waiting for {{ $value | humanizeDuration }}"
           runbook: docs/runbook.md#delivery-stalled
+      - alert: PostriderDeliveriesHeld
+        expr: |
+            max by (job) (postrider_delivery_oldest_held_age_seconds) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The oldest delivery held for a failing or recovering endpoint is {{ $value | humanizeDuration }} old"
+          runbook: docs/runbook.md#deliveries-held
       - alert: PostriderBacklogUnknown
         expr: |
             absent(postrider_delivery_oldest_due_age_seconds) and on () count(postrider_build_info) > 0

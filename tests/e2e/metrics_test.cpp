@@ -231,6 +231,23 @@ TEST_F(Metrics, AreThereForEveryRule) {
     EXPECT_TRUE(there.contains(name)) << name;
 }
 
+TEST(HeldAge, RisesDuringAnOutageAndClearsWhenTheEndpointIsPaused) {
+  receiver down{[](const arrival&) { return answer(503); }};
+  platform here;
+  auto& node = here.start({{"HEALTH__COOLDOWNS", "1h"}});
+  here.tenant();
+  const auto id = here.endpoint(down.url());
+  for (int i = 0; i < 30; ++i)
+    here.send("a.b", "{}");
+  const auto age = [&] {
+    return sum_of(read_metrics(here.call(node, "READY", "/metrics").body),
+                  "postrider_delivery_oldest_held_age_seconds");
+  };
+  ASSERT_TRUE(eventually([&] { return age() > 0; }, 60s));
+  here.call("POST", "/v1/endpoints/" + id + "/pause", "{}");
+  EXPECT_TRUE(eventually([&] { return age() == 0; }, 60s));
+}
+
 TEST(Rules, ArePleasantToPromtoolAndFireWhenTheyShould) {
   if (std::string{POSTRIDER_PROMTOOL}.empty())
     GTEST_SKIP() << "no promtool: see deploy/packages.txt";

@@ -60,6 +60,31 @@ TEST_F(BacklogSample, CountsAndFindsTheOldest) {
   EXPECT_GE(got.attempt_days, 1);
 }
 
+TEST_F(BacklogSample, ReportsTheAgeOfHeldDeliveriesUnlessPaused) {
+  endpoint({"*"});
+  endpoint({"*"});
+  db("insert into postrider.endpoint_health (endpoint, partition, state) "
+     "select id, partition, 'degraded' from postrider.endpoint");
+  EXPECT_FALSE(take().oldest_held);
+  publish(3);
+  const std::string last =
+      "endpoint = (select max(id) from postrider.endpoint)";
+  age("1 h", "true");
+  age("3 h", last);
+  publish(1);
+  const auto held_for = [&] {
+    return std::chrono::round<std::chrono::hours>(take().oldest_held.value());
+  };
+  EXPECT_EQ(held_for(), 3h);
+  db("update postrider.endpoint_health set paused = true where " + last);
+  EXPECT_EQ(held_for(), 1h);
+  db("update postrider.endpoint_health set state = 'healthy', releasing = "
+     "true");
+  EXPECT_EQ(held_for(), 1h) << "recovered, but not caught up";
+  db("update postrider.endpoint_health set paused = true");
+  EXPECT_FALSE(take().oldest_held);
+}
+
 TEST_F(BacklogSample, StepsOverRetriesThatStandBeforeTheFirstQueued) {
   endpoint({"*"});
   publish(300);
