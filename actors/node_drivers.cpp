@@ -3,6 +3,7 @@
 #include "actors/ending.hpp"
 #include "actors/keeper.hpp"
 #include "core/caution.hpp"
+#include "core/lease_spread.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -17,9 +18,10 @@ void node_state::drive(const store::lease& lease) {
   what.begin_before = what.flights->extend(lease, good_until);
   // Half way from `good_until` to the end of the lease.
   what.abort_after = options.lease_time / 10;
-  auto driver = spawn_partition(
-      self->system(), std::move(what),
-      {workers[lease.partition % workers.size()], reader, self, health, store});
+  const auto& worker =
+      workers[worker_for_partition(lease.partition, workers.size())];
+  auto driver = spawn_partition(self->system(), std::move(what),
+                                {worker, reader, self, health, store});
   if (lease.crashes >= careful_after)
     options.partition.log(
         level::warn, name,

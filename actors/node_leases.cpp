@@ -3,6 +3,7 @@
 #include "actors/keeper.hpp"
 #include "core/caution.hpp"
 #include "core/fair_share.hpp"
+#include "core/lease_spread.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -196,9 +197,10 @@ void node_state::balance(const store::heartbeat& got) {
   }
   const auto change =
       fair_share_change(got.partitions, got.live_nodes, got.rank, active());
-  if (change > 0 && got.free > 0)
-    acquire(std::min(change, got.free));
-  if (!std::exchange(hungry, change > got.free) && hungry)
+  const auto available = acquire_limit(got.free, active(), got.held_by_others);
+  if (change > 0 && available > 0)
+    acquire(std::min(change, available));
+  if (!std::exchange(hungry, change > available) && hungry)
     plan_beat();
   shed(-change);
   // One that has had its share stays ready while there is more to be had: when
@@ -214,12 +216,13 @@ int node_state::active() const {
 }
 
 void node_state::shed(int count) {
-  for (auto place = mine.rbegin(); count > 0 && place != mine.rend(); ++place)
-    if (!place->second.draining) {
-      place->second.draining = true;
-      self->send(place->second.driver, atom::drain_v);
+  const int total = active();
+  int index = 0;
+  for (auto& [partition, one] : mine)
+    if (!one.draining && !is_evenly_spaced(index++, total - count, total)) {
+      one.draining = true;
+      self->send(one.driver, atom::drain_v);
       changed = true; // nothing more is read for it
-      --count;
     }
 }
 

@@ -60,8 +60,8 @@ struct node_state {
   void acquire(int count);
   void good_since(time_point asked);
   void reaches_store(bool yes);
-  /// Gives so many back once what is in flight for them has ended, the last
-  /// ones first.
+  /// Releases `count` partitions, if positive, once their requests have ended.
+  /// Those it keeps are evenly spaced.
   void shed(int count);
   int active() const;
 

@@ -9,6 +9,7 @@ add_library(postrider_core STATIC
   daily_intake.cpp
   decimal.cpp
   fair_share.cpp
+  lease_spread.cpp
   handover.cpp
   header.cpp
   header_lines.cpp

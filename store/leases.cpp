@@ -5,6 +5,7 @@
 #include "store/session.hpp"
 
 #include <algorithm>
+#include <sstream>
 #include <utility>
 
 namespace postrider::store {
@@ -45,23 +46,37 @@ with me as (
                           or owner <> $1::uuid and expires_at <= now()) as free
   from postrider.partition
 ), others as (
-  select count(*) as live, count(*) filter (where id < $1::uuid) as before
+  select count(*) as live, count(*) filter (where id < $1::uuid) as before,
+         string_agg(coalesce(held, 0)::text, ' ') as held_by_others
   from postrider.node
+  left join (select owner, count(*) as held from postrider.partition
+             where expires_at > now() group by owner) as o on owner = id
   where id <> $1::uuid and role <> 'api' and standing = 'working' and not drain
     and heartbeat_at > now() - $3::int8 * interval '1 ms'
 )
 select partitions, free, live, before, drain, id, epoch, crashes, culprit,
+       held_by_others,
        (extract(epoch from clock_timestamp()) * 1000)::int8 as clock
 from counted cross join others cross join me left join renewed on true)";
 
 // A row that another node renews or takes at this moment is passed over; one
 // that was renewed before the lock is looked at again and found taken. What
 // this node let expire itself is renewed by its next beat.
+//
+// The order puts evenly spaced partitions first (`is_evenly_spaced`), followed
+// by their neighbours, so that concurrent callers also get interleaved sets.
+// `free` repeats the condition because only it is rechecked under the lock.
 constexpr const char* acquire_sql = R"(
-with free as (
-  select id, owner is not null as crashed from postrider.partition
+with spaced as materialized (
+  select id, (row_number() over (order by id) - 1) * $3::int4
+             % count(*) over () as place
+  from postrider.partition
   where owner is null or owner <> $1::uuid and expires_at <= now()
-  order by id limit $3::int4 for update skip locked
+), free as (
+  select id, owner is not null as crashed
+  from postrider.partition f join spaced using (id)
+  where owner is null or owner <> $1::uuid and expires_at <= now()
+  order by place, id limit $3::int4 for update of f skip locked
 )
 update postrider.partition p
 set owner = $1::uuid, epoch = p.epoch + 1,
@@ -184,6 +199,9 @@ heartbeat leases::beat(standing how) {
     out.free = rows[0]["free"].as<int>();
     out.live_nodes = rows[0]["live"].as<int>() + 1;
     out.rank = rows[0]["before"].as<int>();
+    std::istringstream counts{rows[0]["held_by_others"].c_str()};
+    for (int count = 0; counts >> count;)
+      out.held_by_others.push_back(count);
     out.drain = rows[0]["drain"].as<bool>();
     for (const auto& row : rows) {
       if (!row["id"].is_null())

@@ -44,6 +44,8 @@ struct heartbeat {
   bool drain = false; ///< an operator wants this node to hold none
   int partitions = 0; ///< how many there are in all
   int free = 0;       ///< unowned or expired
+  /// The lease count of each other live node.
+  std::vector<int> held_by_others;
   /// This node's wall clock less the database's, as far as the time that the
   /// answer took lets it be known.
   std::chrono::milliseconds clock_ahead{0};
@@ -63,7 +65,7 @@ public:
   heartbeat beat(standing how = standing::working);
 
   /// Takes up to `count` free or expired partitions (`SKIP LOCKED`), each
-  /// under a new epoch.
+  /// under a new epoch. They are evenly spaced among those available.
   std::vector<lease> acquire(int count);
 
   /// Gives these back, if still held under the same epoch.

@@ -30,7 +30,7 @@ TEST_F(NodeSupervisor, TakesEverythingWhenAlone) {
 TEST_F(NodeSupervisor, GivesItsSurplusBackWhenANodeJoins) {
   world_.live_nodes = 2;
   pass(2'100ms);
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
   EXPECT_EQ(world_.released, 2);
   pass(10s);
   EXPECT_EQ(world_.held.size(), 2u);
@@ -46,15 +46,15 @@ TEST_F(NodeSupervisor, TakesWhatADeadNodeLeavesBehind) {
 }
 
 TEST_F(NodeSupervisor, FinishesWhatIsInFlightBeforeItGivesBack) {
-  start_attempt(2);
+  start_attempt(1);
   start_attempt(3);
   world_.live_nodes = 2;
   pass(2'100ms);
   // Nothing more is read for them, and they are still this node's.
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
   EXPECT_EQ(world_.released, 0);
   finish_attempt(0);
-  EXPECT_FALSE(world_.held.contains(2));
+  EXPECT_FALSE(world_.held.contains(1));
   EXPECT_TRUE(world_.held.contains(3));
   EXPECT_EQ(record_.settled.size(), 1u);
 }
@@ -86,7 +86,7 @@ TEST_F(NodeSupervisor, DoesNotDriveAgainWhatIsBeingReleased) {
   pass(2'000ms);     // this heartbeat still lists 3 …
   finish_attempt(0); // … which is given back meanwhile
   tell(store_, atom::free_v);
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
 }
 
 // RELIABILITY A-12: what it has told may have been lost.
@@ -122,10 +122,10 @@ TEST_F(NodeSupervisor, LetsItsDriversStopWhenItCannotRenew) {
 TEST_F(NodeSupervisor, LeavesTimeToThoseWhoComeBackFromTheSameOutage) {
   come_back_before_the_other();
   pass(4s);
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
   world_.live_nodes = 2;
   pass(10s);
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
 }
 
 TEST_F(NodeSupervisor, LeavesThemTheirTimeAlsoBetweenTwoOutages) {
@@ -135,7 +135,7 @@ TEST_F(NodeSupervisor, LeavesThemTheirTimeAlsoBetweenTwoOutages) {
   pass(6s);
   world_.away = false;
   pass(3s);
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
 }
 
 TEST_F(NodeSupervisor, TakesWhatNobodyComesBackForAfterAnOutage) {
@@ -196,7 +196,7 @@ TEST_F(NodeSupervisor, StaysReadyWhileOthersAreAboutToGive) {
   pass(2'100ms);
   world_.live_nodes = 1; // the other's have not expired yet
   pass(4'000ms);
-  EXPECT_EQ(read(), (partitions{0, 1}));
+  EXPECT_EQ(read(), (partitions{0, 2}));
   EXPECT_TRUE(counters_->leased);
 }
 

@@ -12,6 +12,7 @@ postrider_test(core_test UNITE LABEL unit
     decimal_test.cpp
     ed25519_test.cpp
     fair_share_test.cpp
+    lease_spread_test.cpp
     header_lines_test.cpp
     header_test.cpp
     health_property_test.cpp

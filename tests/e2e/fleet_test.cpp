@@ -48,6 +48,38 @@ TEST(Fleet, ThreeNodesShareThePartitionsAndDeliverOnce) {
       << "several nodes had a part in it";
 }
 
+TEST(Fleet, ExistingEndpointsSpreadOverNodesThatJoinAndLeave) {
+  receiver shop{[](const arrival&) { return answer(204); }};
+  platform here;
+  here.start(fleet_settings());
+  here.tenant();
+  for (int i = 0; i < 40; ++i)
+    here.endpoint(shop.url(fmt::format("/{}", i)));
+  const auto expect_spread_over = [&](int nodes) {
+    ASSERT_TRUE(eventually(
+        [&] {
+          return here.sql(fmt::format(
+                     "select count(*) = {} and max(n) - min(n) <= 1 and sum(n) "
+                     "= 256 from (select count(*) as n from postrider.partition"
+                     " where owner is not null group by owner) as s",
+                     nodes))
+                 == "t";
+        },
+        30s));
+    const auto fewest =
+        here.sql("select count(e.id) from postrider.partition p left join "
+                 "postrider.endpoint e on e.partition = p.id group by owner "
+                 "order by 1 limit 1");
+    EXPECT_GE(std::stoi(fewest), 40 / nodes / 2) << nodes << " nodes";
+  };
+  for (int nodes = 2; nodes <= 4; ++nodes) {
+    here.start(fleet_settings());
+    expect_spread_over(nodes);
+  }
+  here.nodes()[0]->signal(SIGTERM);
+  expect_spread_over(3);
+}
+
 // Partitions change hands while work flows: order holds, nothing repeats.
 TEST(Fleet, PartitionsChangeHandsWithoutReorderingOrRepeating) {
   receiver shop{[](const arrival&) { return answer(204); }};

@@ -1,5 +1,6 @@
 // The lease table (store/leases.cpp), and what a change of hands means.
 #include "core/caution.hpp"
+#include "core/lease_spread.hpp"
 #include "tests/simulation/model_database.hpp"
 
 #include <algorithm>
@@ -42,6 +43,9 @@ store::heartbeat model_database::beat(const asker& by, store::standing how) {
         && row.heartbeat > now() - in_micros(by.lease)) {
       ++out.live_nodes;
       out.rank += id < by.node;
+      auto& held = out.held_by_others.emplace_back();
+      for (const auto& one : leases_)
+        held += !one.name.empty() && one.owner == id && one.expires > now();
     }
   return out;
 }
@@ -49,12 +53,17 @@ store::heartbeat model_database::beat(const asker& by, store::standing how) {
 actors::lease_list model_database::acquire(const asker& by, int count) {
   tick();
   actors::lease_list out;
-  for (std::size_t i = 0; i < leases_.size() && std::ssize(out) < count; ++i) {
+  const auto is_free = [&](const auto& one) {
+    return one.name.empty() || (one.owner != by.node && one.expires <= now());
+  };
+  const auto total =
+      static_cast<int>(std::count_if(leases_.begin(), leases_.end(), is_free));
+  int index = 0;
+  for (std::size_t i = 0; i < leases_.size(); ++i) {
     auto& one = leases_[i];
-    const bool expired =
-        !one.name.empty() && one.owner != by.node && one.expires <= now();
-    if (!one.name.empty() && !expired)
+    if (!is_free(one) || !is_evenly_spaced(index++, count, total))
       continue;
+    const bool expired = !one.name.empty();
     const auto partition = static_cast<std::uint16_t>(i);
     if (expired) {
       lost_by_expiry(by, partition, one);

@@ -1,3 +1,4 @@
+#include "core/lease_spread.hpp"
 #include "store/leases.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -44,6 +45,29 @@ TEST_F(Leases, CountsNodesAndFreePartitions) {
   EXPECT_EQ(second.live_nodes, 2);
   EXPECT_EQ(second.free, 246);
   EXPECT_EQ(one.beat().held.size(), 10u);
+}
+
+TEST_F(Leases, ReportsTheLeaseCountsOfOtherLiveNodes) {
+  EXPECT_TRUE(one.beat().held_by_others.empty());
+  one.acquire(10);
+  EXPECT_EQ(two.beat().held_by_others, std::vector{10});
+  EXPECT_EQ(one.beat().held_by_others, std::vector{0});
+  one.beat(store::standing::leaving);
+  EXPECT_TRUE(two.beat().held_by_others.empty());
+}
+
+TEST_F(Leases, AcquiresEvenlySpacedPartitions) {
+  std::set<int> taken;
+  for (const int count : {64, 85, 1, 7, 200}) {
+    auto expected = taken;
+    const int total = 256 - static_cast<int>(taken.size());
+    for (int partition = 0, index = 0; partition < 256; ++partition)
+      if (!taken.contains(partition) && is_evenly_spaced(index++, count, total))
+        expected.insert(partition);
+    for (const auto& got : one.acquire(count))
+      taken.insert(got.partition);
+    ASSERT_EQ(taken, expected) << count;
+  }
 }
 
 // TIME-03: the database's clock is this machine's here.
