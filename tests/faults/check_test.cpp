@@ -153,6 +153,18 @@ TEST_F(Checker, I2CountsACrashBetweenThemAsU1) {
   good("U1", 1);
 }
 
+TEST_F(Checker, I2CountsARequestReadLongAfterItsSenderWasKilledAsU1) {
+  arrive(4, "d2", "e2", 1, 2'000 * ms, 200);
+  add(mark_line{"kill", "n1", 50 * ms, 0, 0});
+  broken("I2"); // the killed node sent both
+  change<arrival_line>([](auto& one) {
+    if (one.number == 4)
+      one.node = "n2";
+    return true;
+  });
+  good("U1", 1);
+}
+
 TEST_F(Checker, I2CountsAPauseBetweenThemAsU2) {
   arrive(4, "d1", "e1", 0, 2'450 * ms, 200);
   add(mark_line{"pause", "n1", 250 * ms, 2'000 * ms, 0});

@@ -17,9 +17,12 @@ bool happened(const history& of, const reception& before,
   const auto from = before.arrival.at - leeway;
   return std::any_of(
       of.marks.begin(), of.marks.end(), [&](const mark_line& one) {
+        // A killed node sends nothing more, however late a busy receiver
+        // reads its last requests.
+        const bool gone = one.did == "kill" && one.node != again.arrival.node;
         return std::find(what.begin(), what.end(), one.did) != what.end()
                && one.node == before.arrival.node && one.at <= again.arrival.at
-               && std::max(one.at, one.until) >= from;
+               && (gone || std::max(one.at, one.until) >= from);
       });
 }
 
