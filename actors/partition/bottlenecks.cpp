@@ -12,6 +12,8 @@ bottleneck partition_state::bottleneck_of(const guard& of) const {
   if (permitted == bottleneck::retry_after
       || permitted == bottleneck::circuit_breaker)
     return permitted;
+  if (options.ours->backoff_until(endpoint, now()))
+    return bottleneck::circuit_breaker;
   // A rate limit is the cause even if its latest request is in flight now.
   if (of.delayed_by != bottleneck::none)
     return of.delayed_by;
