@@ -112,7 +112,8 @@ permit breaker_state::word() const {
   else if (out.circuit_open)
     out.limited_by = bottleneck::circuit_breaker;
   else if (out.metered)
-    out.limited_by = pace.ramp_is_slower() ? bottleneck::ramp : bottleneck::rate;
+    out.limited_by =
+        pace.ramp_is_slower() ? bottleneck::ramp : bottleneck::rate;
   return out;
 }
 
@@ -130,8 +131,7 @@ void breaker_state::decide() {
       remind_at = now() + reminded_after;
       wake_in(reminded_after);
     }
-  } else if (next.what != permit::mode::wait
-             && std::exchange(reopening, false)
+  } else if (next.what != permit::mode::wait && std::exchange(reopening, false)
              && next.what != permit::mode::park) {
     pace.level();
   }

@@ -110,8 +110,9 @@ health_store(health_store_state::pointer self, store_options options,
       },
       [&st](atom::tick) { st.upkeep(); },
       [&st](atom::again) {
- st.store_bottlenecks();
- st.read_limits(); },
+        st.store_bottlenecks();
+        st.read_limits();
+      },
   };
 }
 

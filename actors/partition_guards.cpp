@@ -190,10 +190,9 @@ void partition_state::set_lane(const guard& of, int tokens) {
   waiting.prefer(endpoint, !word.circuit_open ? lines::pick::by_id
                            : word.unattempted ? lines::pick::unattempted_only
                                               : lines::pick::unattempted_first);
-  waiting.limit(endpoint,
-                word.max_in_flight > 0
-                    ? std::min(word.max_in_flight, of.to->max_in_flight)
-                    : of.to->max_in_flight);
+  waiting.limit(endpoint, word.max_in_flight > 0 ? std::min(
+                              word.max_in_flight, of.to->max_in_flight)
+                                                 : of.to->max_in_flight);
   if (crowded.contains(endpoint) || paced.contains(endpoint))
     waiting.block(endpoint, true);
 }
@@ -295,7 +294,8 @@ void partition_state::send_gate(guard& of) {
   at_gates.erase(of.to->id);
   self->send(with.reader, atom::gate_v,
              gate_change{options.lease.partition, of.to->id, of.gate,
-                         std::exchange(of.given_back, {}), of.word.unattempted});
+                         std::exchange(of.given_back, {}),
+                         of.word.unattempted});
 }
 
 void partition_state::gate_set(std::int64_t endpoint) {

@@ -143,8 +143,8 @@ bool reader_state::ask_shares() {
   share_query query;
   query.upto = window.cursor();
   for (const auto& one : shares)
-    query.wanted.push_back(
-        {one.partition, one.endpoint, one.after, one.limit, one.held, one.unattempted});
+    query.wanted.push_back({one.partition, one.endpoint, one.after, one.limit,
+                            one.held, one.unattempted});
   ask(atom::share_v, std::move(query))
       .then(
           [this, shares = std::move(shares)](const delivery_list& rows) {

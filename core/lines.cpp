@@ -96,7 +96,8 @@ bottleneck lines::bottleneck_of(std::int64_t endpoint) const {
     return bottleneck::none;
   const auto& of = found->second;
   if (!of.ready.empty())
-    return of.in_flight >= of.limit ? bottleneck::concurrency : bottleneck::none;
+    return of.in_flight >= of.limit ? bottleneck::concurrency
+                                    : bottleneck::none;
   const bool behind =
       std::any_of(of.streams.begin(), of.streams.end(),
                   [](const auto& one) { return !one.second.waiting.empty(); });

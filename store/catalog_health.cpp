@@ -59,7 +59,8 @@ std::chrono::milliseconds lag_of(const pqxx::row& row) {
   std::int64_t age = 0;
   if (!row["head_event"].is_null()) {
     const time_ms accepted = postrider::time_of(id_of(row["head_event"]));
-    age = row["now_ms"].as<std::int64_t>() - accepted.time_since_epoch().count();
+    age =
+        row["now_ms"].as<std::int64_t>() - accepted.time_since_epoch().count();
     // A replayed delivery is younger than its event. Its deadline shows by how
     // much, unless the retry policy has changed since.
     if (const auto own = row["head_age_ms"].as<std::int64_t>(); own >= 0)

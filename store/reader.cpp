@@ -177,7 +177,7 @@ std::vector<delivery> reader::read_lagging(std::span<const lagging> wanted,
                                                     .add(room)
                                                     .int8(upto)
                                                     .add(held)
-.add(unattempted));
+                                                    .add(unattempted));
   impl_->expect_the_same();
   return all_of(found);
 }

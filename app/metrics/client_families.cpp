@@ -54,8 +54,8 @@ void add_client(page& to, const sources& from) {
   to.counter(lookups, "DNS lookups: cache hits, cache misses and failures.",
              sum(loops, &http_client_meters::cached_lookups),
              {{"result", "hit"}});
-  to.counter(lookups, "",
-             sum(loops, &http_client_meters::lookups), {{"result", "miss"}});
+  to.counter(lookups, "", sum(loops, &http_client_meters::lookups),
+             {{"result", "miss"}});
   to.counter(lookups, "", sum(loops, &http_client_meters::failed_lookups),
              {{"result", "failure"}});
   to.histogram("postrider_dns_lookup_duration_seconds",

@@ -84,9 +84,11 @@ int concurrency_limit::find_threshold() const {
     const auto above = total - below;
     const auto failed_above = failed - failed_below;
     const int level = sorted[i - 1].concurrency;
-    const auto needed = limit_ > 0 && level >= threshold_ ? evidence_to_revert : 1;
+    const auto needed =
+        limit_ > 0 && level >= threshold_ ? evidence_to_revert : 1;
     if (sorted[i].concurrency == level
-        || failed_above / above - failed_below / below < needed * min_share_increase)
+        || failed_above / above - failed_below / below
+               < needed * min_share_increase)
       continue;
     const auto gain = log_likelihood(failed_below, below)
                       + log_likelihood(failed_above, above)

@@ -20,8 +20,9 @@ enum class bottleneck : std::uint8_t {
 };
 
 inline constexpr std::array<std::string_view, 9> bottleneck_names{
-    "",     "circuit_breaker", "ramp",         "retry_after",
-    "rate", "concurrency",     "tenant_limit", "ordering", "paused"};
+    "",      "circuit_breaker", "ramp",         "retry_after",
+    "rate",  "concurrency",     "tenant_limit", "ordering",
+    "paused"};
 
 inline std::string_view to_string(bottleneck which) {
   return bottleneck_names[static_cast<std::size_t>(which)];

@@ -203,8 +203,9 @@ inline std::vector<delivery> share(const model_table::view& from,
     auto left = one.limit;
     for (const auto& row : from.rows)
       if (left > 0 && row.due == 0 && (one.held || !row.held)
-          && (row.attempts == 0 || !one.unattempted) && row.id > one.after && row.id <= upto
-          && row.partition == one.partition && row.endpoint == one.endpoint) {
+          && (row.attempts == 0 || !one.unattempted) && row.id > one.after
+          && row.id <= upto && row.partition == one.partition
+          && row.endpoint == one.endpoint) {
         out.push_back(row);
         --left;
       }

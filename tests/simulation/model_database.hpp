@@ -106,7 +106,8 @@ public:
   void dump();
   /// While it is away every question fails.
   bool away = false;
-  /// Rows per statement that holds deliveries; small, so that there are several.
+  /// Rows per statement that holds deliveries; small, so that there are
+  /// several.
   int chunk = 5;
 
 private:

@@ -45,8 +45,8 @@ protected:
   static void expect_no_stall(const model_receiver& receiver) {
     for (const double rate : {5, 200, 1'000}) {
       SCOPED_TRACE(rate);
-      const auto got = run_traffic({rate, rate > 5 ? 7.0 : 60.0, 3, GetParam()},
-                                   receiver);
+      const auto got =
+          run_traffic({rate, rate > 5 ? 7.0 : 60.0, 3, GetParam()}, receiver);
       EXPECT_GE(got.share_within(2), 0.99);
       EXPECT_EQ(got.dead_letters, 0);
       EXPECT_FALSE(got.reached.contains("health: degraded"));
@@ -75,8 +75,8 @@ TEST_P(Receivers, AShortAuthFailureDoesNotStall) {
 }
 
 TEST_P(Receivers, FailingRetriesDoNotDelayNewEvents) {
-  const auto got = run_traffic({200, 12, 3, GetParam(), "1s attempts=5"},
-                               bad_payloads(500));
+  const auto got =
+      run_traffic({200, 12, 3, GetParam(), "1s attempts=5"}, bad_payloads(500));
   EXPECT_GE(got.share_within(2), 0.99);
 }
 

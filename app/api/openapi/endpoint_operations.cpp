@@ -131,8 +131,9 @@ std::vector<member> health_and_backlog() {
               {"held_at_least", a_count, ""},
               {"oldest_held_at", a_time, ""}});
   out.push_back({"lag_seconds", a_number,
-       "How long the oldest due delivery has waited.", always});
-  out.push_back({"limited_by",
+                 "How long the oldest due delivery has waited.", always});
+  out.push_back(
+      {"limited_by",
        or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
        "What keeps deliveries waiting, sampled each second.", always});
   out.push_back({"remedy", a_text, "What to do about `limited_by`."});

@@ -21,9 +21,10 @@ std::vector<double> drive_ramp(ramp& subject, std::chrono::seconds length,
   std::vector<double> rates;
   for (auto now = testing::start;
        now < testing::start + length && !subject.done();
-       now += std::chrono::ceil<std::chrono::nanoseconds>(1.0s / subject.rate())) {
-    const bool failed =
-        std::uniform_real_distribution<double>{}(random) < fails(subject.rate());
+       now +=
+       std::chrono::ceil<std::chrono::nanoseconds>(1.0s / subject.rate())) {
+    const bool failed = std::uniform_real_distribution<double>{}(random)
+                        < fails(subject.rate());
     subject.record(
         {.effect = failed ? failure : health_effect::clears, .started = now},
         now);

@@ -21,8 +21,8 @@ std::vector<delivery> rows_between(std::int64_t first, std::int64_t last,
 
 TEST(RetryShare, GrowsEvenIfEveryBatchLeavesAtOnce) {
   auto window = testing::started({}, 1'000);
-  auto taken = window.take_due(rows_between(1, 1'000, true), database_now,
-                               database_now);
+  auto taken =
+      window.take_due(rows_between(1, 1'000, true), database_now, database_now);
   for (const std::size_t expected : {24U, 72U}) {
     for (const auto& one : taken)
       window.leave(one.id);
