@@ -165,6 +165,19 @@ TEST_F(Checker, I2CountsARequestReadLongAfterItsSenderWasKilledAsU1) {
   good("U1", 1);
 }
 
+TEST_F(Checker, I2CountsAKilledNodesRequestReadAfterItsSuccessorsAsU1) {
+  arrive(4, "d2", "e2", 1, 2'000 * ms, 200);
+  change<arrival_line>([](auto& one) {
+    if (one.number == 4)
+      one.node = "n2";
+    return true;
+  });
+  add(mark_line{"kill", "n2", 1'000 * ms, 0, 0});
+  broken("I2"); // still alive when the other node sent it
+  lines_.back() = mark_line{"kill", "n2", 450 * ms, 0, 0};
+  good("U1", 1);
+}
+
 TEST_F(Checker, I2CountsAPauseBetweenThemAsU2) {
   arrive(4, "d1", "e1", 0, 2'450 * ms, 200);
   add(mark_line{"pause", "n1", 250 * ms, 2'000 * ms, 0});

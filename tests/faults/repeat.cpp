@@ -94,6 +94,10 @@ repeat same_attempt(const history& of, const reception& before,
                     const reception& again) {
   if (happened(of, before, again, {"kill", "crash", "cut"}))
     return {kind::u1, ""};
+  // A killed node's request may even be read after its successor's.
+  if (before.arrival.node != again.arrival.node
+      && happened(of, again, before, {"kill"}))
+    return {kind::u1, ""};
   if (happened(of, before, again, {"pause"}) || went_on(of, before, again))
     return {kind::u2, ""};
   if (happened(of, before, again, {"failover"}))
