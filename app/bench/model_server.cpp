@@ -69,9 +69,7 @@ bool model_server::drained() const {
 
 run_record model_server::record() const {
   const std::lock_guard guard{mutex_};
-  auto copy = run_;
-  copy.end = run_time{monotonic_now() - origin_};
-  return copy;
+  return run_;
 }
 
 model_response model_server::handle(const net::server_request& request) {

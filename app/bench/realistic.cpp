@@ -149,11 +149,12 @@ bench_report bench_realistic(bench_stage& stage,
   steady_load load{stage, planned_load(stage, plan, options)};
   server.start(load.measured(), stage.signing_keys());
   wait_for_drain(stage, load, server, options.drain);
-  const auto used =
-      usage.stop(static_cast<double>(monotonic_now() - load.measured()) / 1e6);
+  const run_time end{monotonic_now() - load.measured()};
+  const auto used = usage.stop(std::chrono::duration<double>(end).count());
   stage.stop_node();
 
   auto run = server.record();
+  run.end = end;
   record_publishing(load, options.rate, run);
   record_undelivered(stage, run);
   auto& phase = report.phases.emplace_back(overall_phase(run, load.tally()));

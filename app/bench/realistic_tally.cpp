@@ -83,9 +83,9 @@ std::vector<kind_result> tally_by_kind(const run_record& run) {
   }
   for (std::size_t i = 0; i < run.receivers.size(); ++i) {
     auto& events = by_endpoint[i];
-    std::stable_sort(events.begin(), events.end(), [&](auto* a, auto* b) {
-      return a->first_attempt.value_or(run.end)
-             < b->first_attempt.value_or(run.end);
+    std::stable_sort(events.begin(), events.end(), [](auto* a, auto* b) {
+      return a->first_attempt.value_or(run_time::max())
+             < b->first_attempt.value_or(run_time::max());
     });
     const auto& receiver = run.receivers[i];
     auto& result = result_of(receiver);
