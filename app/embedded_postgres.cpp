@@ -62,7 +62,7 @@ void give_to(const fs::path& path, const std::optional<unix_user>& user) {
 
 } // namespace
 
-embedded_postgres::embedded_postgres(fs::path folder)
+embedded_postgres::embedded_postgres(fs::path folder, bool temporary)
     : folder_{fs::absolute(std::move(folder))},
       data_{folder_ / "data"},
       socket_folder_{folder_ / "run"},
@@ -79,7 +79,7 @@ embedded_postgres::embedded_postgres(fs::path folder)
   try {
     clear_leftovers();
     if (!fs::exists(data_))
-      make_cluster();
+      make_cluster(temporary);
     start();
   } catch (...) {
     ::close(lock_);
@@ -140,20 +140,24 @@ void embedded_postgres::lock() {
   }
 }
 
-void embedded_postgres::make_cluster() {
+void embedded_postgres::make_cluster(bool temporary) {
   // Made aside and renamed at the end: what is called `data` is complete.
   const auto unfinished = folder_ / "data.new";
   fs::remove_all(unfinished);
-  const auto made =
-      run({{(programs_ / "initdb").string(), "--pgdata", unfinished.string(),
-            "--username", std::string{owner}, "--auth", "trust", "--encoding",
-            "UTF8", "--locale", "C.UTF-8", "--data-checksums"},
-           user_});
+  child_options initdb{{(programs_ / "initdb").string(), "--pgdata",
+                        unfinished.string(), "--username", std::string{owner},
+                        "--auth", "trust", "--encoding", "UTF8", "--locale",
+                        "C.UTF-8", "--data-checksums"},
+                       user_};
+  if (temporary)
+    initdb.arguments.emplace_back("--no-sync");
+  const auto made = run(initdb);
   if (made.status != 0)
     throw std::runtime_error{fmt::format("initdb failed:\n{}", made.output)};
   std::ofstream{unfinished / "postgresql.conf", std::ios::app} << settings;
   const auto created = run({{(programs_ / "postgres").string(), "--single",
-                             "-D", unfinished.string(), "postgres"},
+                             "-c", temporary ? "fsync=off" : "fsync=on", "-D",
+                             unfinished.string(), "postgres"},
                             user_},
                            "create database postrider\n");
   if (created.status != 0)

@@ -19,7 +19,9 @@ public:
   /// Makes, recovers and starts it, and waits until it takes connections.
   /// Throws `std::runtime_error` that says what to do. Call it on the main
   /// thread.
-  explicit embedded_postgres(std::filesystem::path folder);
+  /// A `temporary` cluster is created without syncing its files to disk.
+  explicit embedded_postgres(std::filesystem::path folder,
+                             bool temporary = false);
   /// Stops it.
   ~embedded_postgres();
   embedded_postgres(const embedded_postgres&) = delete;
@@ -43,7 +45,7 @@ public:
 private:
   void lock();
   void prepare_folder();
-  void make_cluster();
+  void make_cluster(bool temporary);
   void clear_leftovers();
   void start();
   void launch(const std::filesystem::path& log);

@@ -74,7 +74,7 @@ private:
 demonstration::demonstration(const dev_options& options)
     : options_{options},
       folder_{options.folder, "dev"},
-      postgres_{folder_.path()},
+      postgres_{folder_.path(), folder_.temporary()},
       config_{configure()},
       receiver_{loopback, 0, [this](const arrival& here) { arrived(here); }},
       node_{config_, STDERR_FILENO} {}
@@ -208,7 +208,10 @@ int demonstration::run() {
   const auto result = finish();
   traffic_.reset();
   receiver_.stop();
-  postgres_.stop();
+  if (folder_.temporary())
+    postgres_.stop_at_once(); // no checkpoint for data about to be deleted
+  else
+    postgres_.stop();
   fmt::print("{}", final_report(result));
   if (!folder_.temporary())
     say(fmt::format("  kept in      {}", folder_.path().string()));
