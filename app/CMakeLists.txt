@@ -139,6 +139,7 @@ target_link_libraries(postrider PRIVATE postrider_bench postrider_app
   fmt::fmt)
 if(TARGET PkgConfig::JEMALLOC)
   target_link_libraries(postrider PRIVATE PkgConfig::JEMALLOC)
+  target_sources(postrider PRIVATE allocator.cpp)
 endif()
 postrider_precompile(postrider HEADERS <CLI/CLI.hpp> <fmt/format.h>)
 postrider_unite(postrider BATCH 12)
