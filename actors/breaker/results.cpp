@@ -29,7 +29,7 @@ health breaker_state::judge_adaptive(const health_report& what) {
   if (sign.trial || sign.probe)
     meters().trials.add();
   if (what.successes > 0)
-    outage.note_success(what.last_success);
+    outage.note_successes(what.successes, what.last_success);
   const bool succeeded = sign.effect == health_effect::clears;
   const bool throttled = sign.effect == health_effect::rate_limited;
   if (of.state == health_state::healthy && sign.effect != health_effect::none) {

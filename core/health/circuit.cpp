@@ -1,6 +1,7 @@
 #include "core/health/circuit.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 namespace postrider {
@@ -13,6 +14,10 @@ constexpr std::chrono::minutes max_suspended_interval{60};
 constexpr int max_round_size = 64;
 // Failures separated by more idle time than this are separate outages.
 constexpr std::chrono::seconds max_idle_gap{3};
+constexpr double error_share_weight = 1.0 / 200;
+// A streak opens the circuit only if steady errors cause it this rarely.
+constexpr double chance_streak = 1e-5;
+constexpr double max_chance_streak = 20;
 
 health_policy::span total_cooldown(const health_policy& policy) {
   return std::accumulate(policy.cooldowns.begin(), policy.cooldowns.end(),
@@ -72,7 +77,7 @@ health circuit::record_healthy(const health& current,
     // A request accepted before the failures began does not disprove them.
     if (open_ && result.started >= *since_)
       close(now);
-    note_success(now);
+    note_successes(1, now);
     return current;
   }
   if (result.started < changed_at_ || (open_ && !result.probe))
@@ -92,7 +97,8 @@ health circuit::record_healthy(const health& current,
   }
   count_failure(result, now);
   if (!open_) {
-    if (transient_ < policy.degraded_after && auth_ < policy.auth_after)
+    error_share_ += (1 - error_share_) * error_share_weight;
+    if (transient_ < streak_to_open(policy) && auth_ < policy.auth_after)
       return current;
     open(now);
   }
@@ -149,7 +155,18 @@ void circuit::count_failure(const health_sign& result, time_point now) {
   }
 }
 
-void circuit::note_success(time_point at) {
+int circuit::streak_to_open(const health_policy& policy) const {
+  if (steady_share_ < 0.1)
+    return policy.degraded_after;
+  const auto by_chance = std::log(chance_streak) / std::log(steady_share_);
+  return std::max(policy.degraded_after,
+                  static_cast<int>(std::min(by_chance, max_chance_streak)));
+}
+
+void circuit::note_successes(int count, time_point at) {
+  error_share_ *= std::pow(1 - error_share_weight, count);
+  if (count > 0)
+    steady_share_ = error_share_;
   last_success_ = std::max(last_success_, at);
   if (open_)
     return;
@@ -173,7 +190,7 @@ void circuit::close(time_point now) {
     changed_at_ = now;
   open_ = false;
   observed_until_ = now;
-  note_success(now);
+  note_successes(0, now);
 }
 
 void circuit::close_idle(const health_policy& policy, time_point now) {
@@ -181,7 +198,7 @@ void circuit::close_idle(const health_policy& policy, time_point now) {
     close(now);
   open_ = false;
   changed_at_ = now;
-  transient_ = policy.degraded_after - 1;
+  transient_ = streak_to_open(policy) - 1;
 }
 
 void circuit::end_round() {

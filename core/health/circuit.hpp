@@ -26,8 +26,8 @@ public:
   /// [0, 1).
   health record(const health& current, const health_policy& policy,
                 const health_sign& result, time_point now, double random);
-  /// A success that was not passed to `record`.
-  void note_success(time_point at);
+  /// Successes that were not passed to `record`, the last one at `at`.
+  void note_successes(int count, time_point at);
   /// The receiver asked for no requests until then, so that gap is part of
   /// the outage.
   void note_retry_after(time_point until);
@@ -60,6 +60,7 @@ private:
   health record_held(health current, const health_policy& policy,
                      const health_sign& result, time_point now);
   void count_failure(const health_sign& result, time_point now);
+  int streak_to_open(const health_policy& policy) const;
   void open(time_point now);
   void schedule(const health_sign& failure, time_point next);
   time_point next_round(health_state state, const health_sign& failure,
@@ -71,6 +72,10 @@ private:
   bool open_ = false;
   int transient_ = 0;
   int auth_ = 0;
+  /// Moving average of the failure share while the circuit is closed, and its
+  /// value at the last success.
+  double error_share_ = 0;
+  double steady_share_ = 0;
   time_point changed_at_ = time_point::min();
   time_point last_success_ = time_point::min();
   /// Start of the outage, and of its trailing run of 401s and 403s.

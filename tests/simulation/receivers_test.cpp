@@ -66,6 +66,12 @@ TEST_P(Receivers, FrequentErrorsDoNotStall) {
   expect_no_stall(with_errors(outage_of(204, 0), 0.25));
 }
 
+TEST_P(Receivers, HalfOfAllRequestsFailingDoesNotStall) {
+  const auto got =
+      run_traffic({600, 8, 3, GetParam()}, with_errors(outage_of(204, 0), 0.5));
+  EXPECT_GE(got.share_within(2), 0.99);
+}
+
 TEST_P(Receivers, BadPayloadsDoNotStall) {
   expect_no_stall(bad_payloads(6));
 }

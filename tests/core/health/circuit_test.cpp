@@ -45,7 +45,7 @@ protected:
 };
 
 TEST_F(Circuit, OpensOnlyForConsecutiveFailuresOfFirstAttempts) {
-  for (int i = 1; i <= 104; ++i) {
+  for (int i = 1; i <= 14; ++i) {
     send({i % 5 == 0 ? health_effect::clears : health_effect::transient});
     send({health_effect::transient, false});
     send({health_effect::rate_limited});
@@ -55,6 +55,18 @@ TEST_F(Circuit, OpensOnlyForConsecutiveFailuresOfFirstAttempts) {
   EXPECT_TRUE(circuit_.is_open());
   EXPECT_EQ(health_.state, health_state::healthy);
   EXPECT_EQ(wait(), 100ms);
+}
+
+TEST_F(Circuit, NeedsALongerStreakAmidSteadyErrors) {
+  for (int i = 1; i <= 1'000; ++i)
+    send({i % 2 == 0 ? health_effect::clears : health_effect::transient});
+  int streak = 0;
+  for (; streak < 100 && !circuit_.is_open(); ++streak)
+    send({health_effect::transient});
+  EXPECT_EQ(streak, 16);
+  probe({health_effect::clears});
+  circuit_.note_successes(1'000, now_);
+  open();
 }
 
 TEST_F(Circuit, BacksOffByAQuarterOfTheOutageUpToItsCaps) {
@@ -121,7 +133,7 @@ TEST_F(Circuit, IgnoresResultsThatAreOlderThanItsState) {
 
 TEST_F(Circuit, TimeoutsBesideSuccessesAreNoLongOutage) {
   now_ += 15s;
-  circuit_.note_success(now_ - 5ms);
+  circuit_.note_successes(1, now_ - 5ms);
   for (int i = 0; i < 5; ++i)
     record({.effect = health_effect::transient, .started = testing::start});
   EXPECT_EQ(health_.state, health_state::healthy);
