@@ -266,11 +266,12 @@ select coalesce(string_agg(a.status || ':' || a.outcome || ':' || a.final
 from postrider.attempt a
 where (a.outcome, a.final, coalesce(a.reason, '')) is distinct from (
   case when a.status between 200 and 299 then 'succeeded' else 'failed' end,
-  a.status not in (404, 408, 425, 429) and a.status < 500,
+  a.status not in (401, 403, 404, 408, 425, 429) and a.status < 500,
   case when a.status between 200 and 299 then ''
        when a.status between 300 and 399 then 'redirected'
        when a.status = 410 then 'gone'
-       when a.status in (404, 408, 425, 429) or a.status >= 500 then ''
+       when a.status in (401, 403, 404, 408, 425, 429)
+         or a.status >= 500 then ''
        else 'rejected' end))");
   EXPECT_EQ(wrong, "");
   for (const auto& one : shop.arrivals())

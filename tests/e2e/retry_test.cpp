@@ -59,8 +59,10 @@ TEST(Retry, WhatNoRetryCanMendFailsAtOnceWithItsReason) {
   EXPECT_EQ(seen.size(), reasons.size()) << "no redirect was followed";
   for (const auto& [status, reason] : reasons) {
     const auto path = fmt::format("/{}", status);
-    EXPECT_EQ(seen.at(path), 1) << path;
-    EXPECT_EQ(final_of(here, path), "failed:" + reason + ":0");
+    const int retries = status == 401 || status == 403 ? 1 : 0;
+    EXPECT_EQ(seen.at(path), 1 + retries) << path;
+    EXPECT_EQ(final_of(here, path),
+              fmt::format("failed:{}:{}", reason, retries));
   }
 }
 

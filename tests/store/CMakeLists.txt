@@ -5,6 +5,7 @@ postrider_test(store_test UNITE LABEL pg
     publish_test.cpp publish_refusal_test.cpp publish_schema_test.cpp publish_key_test.cpp
     publish_batch_test.cpp producer_role_test.cpp
     ingest_told_test.cpp ingester_test.cpp delivery_status_test.cpp
+    upgrade_test.cpp
   LIBRARIES postrider_store postrider_test_postgres
     PkgConfig::PQXX PkgConfig::PQ)
 

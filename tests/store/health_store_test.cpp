@@ -266,6 +266,19 @@ TEST_F(HealthStore, CancelsTheOldestAboveTheCap) {
   EXPECT_EQ(noted(), "cancelled:evicted cancelled:evicted");
 }
 
+TEST_F(HealthStore, DoesNotEvictAProbeThatMayBeInFlight) {
+  auto one = to(health_state::degraded);
+  one.held_max = 1;
+  one.trial_in = 0ms;
+  ASSERT_TRUE(keeper.move(one));
+  pile_up(5, "'held', 'infinity'");
+  db("update postrider.delivery set attempts = 1 where id <= 2");
+  keeper.upkeep();
+  EXPECT_EQ(db.one("select string_agg(id::text, ' ' order by id) "
+                   "from postrider.delivery"),
+            "1 3 5");
+}
+
 // -- what becomes of a new delivery ------------------------------------------
 
 TEST_F(HealthStore, KeepsNewDeliveriesAsTheStateSays) {
