@@ -37,8 +37,7 @@ void add_health(page& to, const sources& from) {
                health.entered[i],
                {{"to", std::string{postrider::to_string(
                            static_cast<health_state>(i))}}});
-  to.counter("postrider_endpoint_trials_total",
-             "Held deliveries that were sent to see how their endpoint is.",
+  to.counter("postrider_endpoint_trials_total", "Circuit breaker probes.",
              health.trials);
   to.counter("postrider_endpoint_pauses_total",
              "Answers whose Retry-After paused the whole endpoint.",
