@@ -96,6 +96,7 @@ realistic_plan plan_realistic(const realistic_options& options) {
                  "--drain must be between 2s and 1h");
   require_option(options.kinds.size() <= options.endpoints,
                  "--kinds names more kinds than there are --endpoints");
+  require_option(std::isfinite(options.rate), "--rate must be a number");
   const auto events = std::llround(
       options.rate * std::chrono::duration<double>(options.duration).count());
   require_option(

@@ -16,7 +16,8 @@ void add_receiver_model_options(CLI::App& command, realistic_options& into) {
             for (const auto& name : names)
               into.kinds.push_back(parse_receiver_kind(name).value());
           },
-          "Receiver kinds, assigned round-robin (default: all)")
+          "Receiver kinds, assigned round-robin (default: every other "
+          "endpoint is healthy, so all kinds take 24 endpoints)")
       ->delimiter(',')
       ->check(one_of({receiver_kind_names.begin(), receiver_kind_names.end()})
                   .description(""))
