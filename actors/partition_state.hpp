@@ -58,6 +58,7 @@ struct partition_state {
     /// Its place in the line of its tenant.
     std::optional<tenant_limits::waiter> seat;
     success_rate recent;
+    bool failing = false;     ///< its last attempt was a transient failure
     std::uint64_t probed = 0; ///< the last `permit::probe` that was used
     bottleneck delayed_by = bottleneck::none; ///< since the last sample
   };

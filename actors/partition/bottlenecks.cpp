@@ -20,6 +20,10 @@ bottleneck partition_state::bottleneck_of(const guard& of) const {
   if (crowded.contains(endpoint) || paced.contains(endpoint))
     return bottleneck::tenant_limit;
   const auto queued = waiting.bottleneck_of(endpoint);
+  // Timeouts take long to open the circuit; more parallelism is no remedy.
+  if (queued != bottleneck::none && of.failing
+      && now() - of.recent.last() >= options.health.min_outage)
+    return bottleneck::circuit_breaker;
   if (queued == bottleneck::concurrency && of.running < of.to->max_in_flight)
     return bottleneck::ramp;
   if (queued == bottleneck::none && of.asked)

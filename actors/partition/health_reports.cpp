@@ -60,6 +60,7 @@ void partition_state::judge(guard& of, const open_attempt& open,
     }
   }
   const bool succeeded = plan.effect == health_effect::clears;
+  of.failing = plan.effect == health_effect::transient;
   if (succeeded)
     of.recent.add(of.used);
   if (!trial && !open.probe) {

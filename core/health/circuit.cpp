@@ -85,16 +85,17 @@ health circuit::record_healthy(const health& current,
   ++probe_number_;
   if (open_ && result.effect == health_effect::rate_limited)
     close(now); // the receiver is up; the ramp slows sending
-  const bool counts =
-      result.effect == health_effect::auth
-      || (result.effect == health_effect::transient && (open_ || result.first));
+  // Retries that time out count too: they can occupy a stream indefinitely.
+  const bool counts = result.effect == health_effect::auth
+                      || (result.effect == health_effect::transient
+                          && (open_ || result.first || result.timed_out));
   if (!counts)
     return current;
 
-  if (result.started > observed_until_ + max_idle_gap) {
+  // A run of 401s outlasts idle time, or sparse events would all be
+  // dead-lettered.
+  if (result.started > observed_until_ + max_idle_gap)
     since_.reset();
-    auth_since_.reset();
-  }
   count_failure(result, now);
   if (!open_) {
     error_share_ += (1 - error_share_) * error_share_weight;
@@ -103,7 +104,8 @@ health circuit::record_healthy(const health& current,
     open(now);
   }
   const auto next = next_round(current.state, result, now);
-  if (const auto stored_at = *since_ + policy.min_outage; now < stored_at) {
+  if (const auto stored_at = *since_ + policy.min_outage;
+      now < stored_at && !auth_outage(policy, now)) {
     schedule(result,
              std::min(next, std::max(stored_at, now + min_probe_interval)));
     return current;

@@ -10,11 +10,14 @@ namespace {
 
 constexpr std::chrono::seconds ramp_window{1};
 // A window with overloads is extended up to this long to collect samples.
-constexpr std::chrono::seconds longest_ramp_window{3};
-constexpr double min_window_samples = 10;
+constexpr std::chrono::seconds longest_ramp_window{5};
+constexpr double min_window_samples = 16;
+// So few overloads prove nothing, unless they are most of the window.
+constexpr double few_overloads = 8;
 constexpr double unlimited_rate = 10'000;
 constexpr double headroom = 0.9;
-// First step after a reduction; each further step is twice as large.
+// First step after a reduction; each further step is twice as large. A small
+// sample gives an uncertain estimate and a larger first step.
 constexpr double growth_after_overload = 0.05;
 // With Retry-After, finding the limit again costs a whole pause, so each pause
 // keeps the rate steady for longer.
@@ -92,7 +95,9 @@ void ramp::evaluate(double seconds, time_point now) {
       // Nearly total rejection shows an exhausted quota, not the capacity.
       const bool rejected = window_.failure_share() > max_steady_share;
       reduce(headroom * window_.succeeded / seconds,
-             rejected ? 1 : growth_after_overload, now);
+             rejected ? 1
+                      : std::max(growth_after_overload, 3 / window_.total()),
+             now);
       return;
     }
     if (after_rejection)
@@ -105,7 +110,7 @@ void ramp::evaluate(double seconds, time_point now) {
     return;
   rate_ = std::max(rate_ * (1 + growth_), resume);
   growth_ = std::min(growth_ * 2, 1.0);
-  done_ = rate_ > std::max(unlimited_rate, 2 * accepted_);
+  done_ = rate_ > unlimited_rate && growth_ == 1;
 }
 
 bool ramp::undo_useless_reduction() {
@@ -115,7 +120,11 @@ bool ramp::undo_useless_reduction() {
   unconfirmed_.reset();
   const auto share = window_.failure_share();
   const auto overloads = window_.overloads / window_.total();
-  if (share > max_steady_share || share < before.cause.failure_share() / 2) {
+  const auto& cause = before.cause;
+  const bool helped = cause.overloads > 0
+                          ? overloads < cause.overloads / cause.total() / 4
+                          : share < cause.failure_share() / 2;
+  if (helped || share > max_steady_share) {
     tolerated_overloads_ = std::min(tolerated_overloads_, overloads);
     return false;
   }
@@ -130,7 +139,9 @@ bool ramp::undo_useless_reduction() {
 bool ramp::overloaded() const {
   const auto total = window_.total();
   const auto expected = tolerated_overloads_ * total;
-  if (window_.overloads > expected + 3 * std::sqrt(expected) + 1)
+  if (window_.overloads
+      > std::max(expected + 3 * std::sqrt(expected) + 1,
+                 std::min(few_overloads, total * max_steady_share)))
     return true;
   const auto before = baseline_.total();
   if (before == 0)

@@ -104,11 +104,14 @@ TEST_F(CircuitBreaker, ANodeThatDoesNotDeliverNamesEachBottleneck) {
     if (got.target == "/ramp")
       return answer(429);
     auto slow = answer(204);
-    slow.insert(slow.begin(), {step::kind::pause, "", 200ms});
+    slow.insert(slow.begin(),
+                {step::kind::pause, "",
+                 got.target == "/circuit_breaker" ? 5000ms : 200ms});
     return slow;
   });
   const std::map<std::string, std::string> cases{
       {"ordering", ""},
+      {"circuit_breaker", R"("timeout_seconds":1)"},
       {"concurrency", R"("ordering":"none","max_in_flight":2)"},
       {"rate", R"("rate":2)"},
       {"retry_after", ""},

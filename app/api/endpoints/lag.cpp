@@ -24,7 +24,8 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of) {
     break;
   case bottleneck::circuit_breaker:
     return "The receiver is failing; its attempts show how. Delivery resumes "
-           "when a probe succeeds, or at once if you enable the endpoint.";
+           "when a probe succeeds. Once the receiver is fixed, enabling the "
+           "endpoint skips the wait.";
   case bottleneck::ramp:
     return "Sending is slowed after an outage, 429 responses or overload. It "
            "speeds up by itself as the receiver accepts more.";
