@@ -9,7 +9,11 @@ void breaker_state::report(const health_report& what) {
   const auto& sign = what.sign;
   if (sign.trial)
     trial_out = letting_in = retry_probe = nothing_found = false;
-  if (!sign.trial && !sign.probe)
+  // A failure that the concurrency limit handles must not also cut the rate.
+  const bool too_many = sign.effect != health_effect::clears
+                        && what.pause.count() == 0
+                        && overload.exceeds_known(sign.concurrency);
+  if (!sign.trial && !sign.probe && !too_many)
     pace.record(sign, what.pause, now());
   if (what.pause.count() > 0)
     pause(what.pause);

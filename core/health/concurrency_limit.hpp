@@ -20,6 +20,10 @@ public:
 
   /// 0 if there is none.
   int limit() const { return limit_; }
+  /// Whether a request tests more concurrency than is known to work.
+  bool exceeds_known(int concurrency) const {
+    return limit_ > 0 && concurrency > threshold_;
+  }
   /// Whether it needs to see successes.
   bool active() const { return limit_ > 0 || failures() > 0; }
 
