@@ -54,6 +54,8 @@ TEST_F(api_catalog_health, ShowsANewEndpointAsHealthy) {
   EXPECT_EQ(health_of(path), expected);
   expected["open"] = 0;
   expected["held"] = 0;
+  expected["lag_seconds"] = 0;
+  expected["limited_by"] = nullptr;
   EXPECT_EQ(json_of(get(path + "/health")), expected);
   EXPECT_EQ(get("/v1/endpoints/ep_1/health").status, 404);
 }
