@@ -49,7 +49,9 @@ TEST(LostCommit, OfAnIngestIsUnknownAndItsRepeatIsTheSameEvent) {
     rule.lossy(faulty);
     for (int i = 0; i < events; ++i) {
       const auto key = fmt::format("{}{}", faulty ? "lossy" : "twin", i);
+      const auto lost_before = between.lost();
       const auto status = bench.send(key);
+      EXPECT_EQ(status == 503, between.lost() > lost_before) << key;
       const auto expected =
           faulty ? status == 201 || status == 503 : status == 201;
       EXPECT_TRUE(expected) << status;
@@ -59,7 +61,6 @@ TEST(LostCommit, OfAnIngestIsUnknownAndItsRepeatIsTheSameEvent) {
       }
     }
   }
-  EXPECT_GE(unknown, between.lost() / 2);
   EXPECT_GT(between.lost(), 0);
   rule.lossy(false);
   ASSERT_TRUE(bench.drained());
