@@ -2,7 +2,7 @@
 
 #include "actors/log.hpp"
 #include "actors/messages.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 
 #include <chrono>
 

@@ -4,7 +4,7 @@
 #include "actors/metered.hpp"
 #include "core/health/circuit.hpp"
 #include "core/health/concurrency_limit.hpp"
-#include "core/pacing.hpp"
+#include "core/limits/pacing.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
@@ -17,7 +17,7 @@ namespace postrider::actors {
 struct breaker_state;
 using breaker_ptr = metered_pointer<breaker_actor, breaker_state>;
 
-/// What a breaker knows of its endpoint. The rules are core/health.hpp's; here
+/// What a breaker knows of its endpoint. The rules are core/health/health.hpp's; here
 /// is when they are asked, who is told, and how it comes on record.
 struct breaker_state {
   static constexpr const char* name = "breaker";

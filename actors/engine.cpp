@@ -4,7 +4,7 @@
 #include "actors/metered.hpp"
 #include "actors/progress.hpp"
 #include "actors/root_supervisor.hpp"
-#include "core/seats.hpp"
+#include "core/limits/seats.hpp"
 #include "core/wire.hpp"
 
 #include <caf/actor_system.hpp>

@@ -2,7 +2,7 @@
 
 #include "actors/attempt_inbox.hpp"
 #include "actors/open_attempt.hpp"
-#include "core/suspects.hpp"
+#include "core/supervision/suspects.hpp"
 #include "store/leases.hpp"
 
 #include <atomic>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "core/asker.hpp"
-#include "core/handover.hpp"
 #include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
-#include "core/read_window.hpp"
+#include "core/ordering/handover.hpp"
+#include "core/ordering/read_window.hpp"
 #include "net/http_client.hpp"
 #include "store/catalog.hpp"
 #include "store/error.hpp"

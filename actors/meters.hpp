@@ -2,7 +2,7 @@
 
 #include "core/metering.hpp"
 #include "core/model.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 #include "store/error.hpp"
 #include "store/settler.hpp"
 

@@ -2,8 +2,8 @@
 
 #include "actors/ending.hpp"
 #include "actors/keeper.hpp"
-#include "core/caution.hpp"
-#include "core/lease_spread.hpp"
+#include "core/supervision/caution.hpp"
+#include "core/supervision/lease_spread.hpp"
 
 #include <caf/actor_system.hpp>
 

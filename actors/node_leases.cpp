@@ -1,9 +1,9 @@
 #include "actors/node_state.hpp"
 
 #include "actors/keeper.hpp"
-#include "core/caution.hpp"
-#include "core/fair_share.hpp"
-#include "core/lease_spread.hpp"
+#include "core/supervision/caution.hpp"
+#include "core/supervision/fair_share.hpp"
+#include "core/supervision/lease_spread.hpp"
 
 #include <algorithm>
 #include <utility>

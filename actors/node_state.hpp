@@ -2,8 +2,8 @@
 
 #include "actors/metered.hpp"
 #include "actors/node_supervisor.hpp"
-#include "core/clock_skew.hpp"
-#include "core/restarts.hpp"
+#include "core/supervision/clock_skew.hpp"
+#include "core/supervision/restarts.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

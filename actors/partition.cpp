@@ -1,10 +1,10 @@
 #include "actors/partition.hpp"
 
 #include "actors/partition_state.hpp"
-#include "core/caution.hpp"
 #include "core/failpoint.hpp"
+#include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
-#include "core/withdrawal.hpp"
+#include "core/supervision/caution.hpp"
 
 #include <caf/actor_system.hpp>
 

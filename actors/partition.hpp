@@ -5,8 +5,8 @@
 #include "actors/log.hpp"
 #include "actors/outcome_box.hpp"
 #include "actors/protocol.hpp"
-#include "core/our_side.hpp"
-#include "core/tenant_limits.hpp"
+#include "core/health/our_side.hpp"
+#include "core/limits/tenant_limits.hpp"
 #include "core/wire.hpp"
 
 #include <caf/fwd.hpp>

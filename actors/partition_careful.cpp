@@ -1,10 +1,10 @@
 #include "actors/partition_state.hpp"
-#include "core/caution.hpp"
+#include "core/supervision/caution.hpp"
 
 #include <utility>
 
 // A partition that was taken over from one crashed holder after the other (see
-// core/caution.hpp).
+// core/supervision/caution.hpp).
 
 namespace postrider::actors {
 

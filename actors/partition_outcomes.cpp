@@ -1,7 +1,7 @@
 #include "actors/attempt_log.hpp"
 #include "actors/partition_state.hpp"
-#include "core/redaction.hpp"
-#include "core/withdrawal.hpp"
+#include "core/crypto/redaction.hpp"
+#include "core/ordering/withdrawal.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -5,8 +5,8 @@
 #include "actors/open_attempt.hpp"
 #include "actors/partition.hpp"
 #include "core/health/success_rate.hpp"
-#include "core/lines.hpp"
-#include "core/restarts.hpp"
+#include "core/ordering/lines.hpp"
+#include "core/supervision/restarts.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/protocol.hpp"
-#include "core/turns.hpp"
+#include "core/limits/turns.hpp"
 
 #include <cstddef>
 #include <deque>

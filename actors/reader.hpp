@@ -4,7 +4,7 @@
 #include "actors/flight_board.hpp"
 #include "actors/log.hpp"
 #include "actors/protocol.hpp"
-#include "core/read_window.hpp"
+#include "core/ordering/read_window.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -1,6 +1,6 @@
 #include "actors/reader_state.hpp"
 
-#include "core/spread.hpp"
+#include "core/retry/spread.hpp"
 
 namespace postrider::actors {
 

@@ -1,7 +1,7 @@
 #include "actors/reader_state.hpp"
 #include "core/failpoint.hpp"
+#include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
-#include "core/withdrawal.hpp"
 
 namespace postrider::actors {
 

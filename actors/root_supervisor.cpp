@@ -8,7 +8,7 @@
 #include "actors/replay_store.hpp"
 #include "actors/sampler.hpp"
 #include "actors/tally_store.hpp"
-#include "core/restarts.hpp"
+#include "core/supervision/restarts.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>

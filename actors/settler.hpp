@@ -5,7 +5,7 @@
 #include "actors/outcome_box.hpp"
 #include "actors/protocol.hpp"
 #include "actors/tally_board.hpp"
-#include "core/outcome_watch.hpp"
+#include "core/retry/outcome_watch.hpp"
 
 #include <caf/fwd.hpp>
 

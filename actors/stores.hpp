@@ -4,9 +4,9 @@
 #include "actors/log.hpp"
 #include "actors/protocol.hpp"
 
+#include "core/crypto/secret_keys.hpp"
+#include "core/limits/tenant_limits.hpp"
 #include "core/retention.hpp"
-#include "core/secret_keys.hpp"
-#include "core/tenant_limits.hpp"
 #include "store/database.hpp"
 
 #include <caf/fwd.hpp>

@@ -1,7 +1,7 @@
 #include "app/engine_settings.hpp"
 
 #include "app/version.hpp"
-#include "core/url.hpp"
+#include "core/http/url.hpp"
 #include "store/hosts.hpp"
 
 #include <algorithm>

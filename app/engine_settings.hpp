@@ -2,7 +2,7 @@
 
 #include "actors/engine.hpp"
 #include "config/config.hpp"
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 #include "core/retention.hpp"
 
 namespace postrider::app {

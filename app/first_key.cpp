@@ -2,7 +2,7 @@
 
 #include "app/api/auth.hpp"
 #include "app/secret_file.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/catalog.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/url.hpp"
+#include "core/http/url.hpp"
 #include "net/http_client.hpp"
 #include "net/http_server.hpp"
 

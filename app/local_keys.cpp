@@ -2,8 +2,8 @@
 
 #include "app/secret_file.hpp"
 #include "config/secret.hpp"
-#include "core/base64.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "app/readiness.hpp"
 
-#include "core/clock_skew.hpp"
+#include "core/supervision/clock_skew.hpp"
 #include "store/database_facts.hpp"
 
 #include <chrono>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/delay_line.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "net/http_server.hpp"
 
 #include <chrono>

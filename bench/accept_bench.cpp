@@ -4,8 +4,8 @@
 #include "app/api/json_writer.hpp"
 #include "app/api/rfc3339.hpp"
 #include "bench/samples.hpp"
+#include "core/crypto/signature.hpp"
 #include "core/public_id.hpp"
-#include "core/signature.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -1,5 +1,5 @@
-#include "core/address.hpp"
-#include "core/url.hpp"
+#include "core/http/address.hpp"
+#include "core/http/url.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -1,4 +1,4 @@
-#include "core/fair_share.hpp"
+#include "core/supervision/fair_share.hpp"
 
 #include <benchmark/benchmark.h>
 

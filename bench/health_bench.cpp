@@ -1,4 +1,4 @@
-#include "core/health.hpp"
+#include "core/health/health.hpp"
 
 #include <benchmark/benchmark.h>
 

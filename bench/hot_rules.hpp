@@ -1,9 +1,9 @@
 #pragma once
 
 #include "bench/samples.hpp"
-#include "core/lines.hpp"
-#include "core/outcome.hpp"
-#include "core/read_window.hpp"
+#include "core/ordering/lines.hpp"
+#include "core/ordering/read_window.hpp"
+#include "core/retry/outcome.hpp"
 #include "core/wire.hpp"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "core/our_side.hpp"
+#include "core/health/our_side.hpp"
 
 #include <benchmark/benchmark.h>
 

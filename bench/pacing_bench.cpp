@@ -1,4 +1,4 @@
-#include "core/pacing.hpp"
+#include "core/limits/pacing.hpp"
 
 #include <benchmark/benchmark.h>
 

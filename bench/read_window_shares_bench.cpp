@@ -1,5 +1,5 @@
 #include "bench/samples.hpp"
-#include "core/read_window.hpp"
+#include "core/ordering/read_window.hpp"
 
 #include <benchmark/benchmark.h>
 

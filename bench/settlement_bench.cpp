@@ -1,5 +1,5 @@
 #include "bench/hot_rules.hpp"
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 
 #include <benchmark/benchmark.h>
 

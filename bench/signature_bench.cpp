@@ -1,5 +1,5 @@
 #include "bench/hot_rules.hpp"
-#include "core/ed25519.hpp"
+#include "core/crypto/ed25519.hpp"
 
 #include <benchmark/benchmark.h>
 

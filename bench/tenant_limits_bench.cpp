@@ -1,4 +1,4 @@
-#include "core/tenant_limits.hpp"
+#include "core/limits/tenant_limits.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -1,7 +1,7 @@
 #include "config/advice.hpp"
 
-#include "core/address.hpp"
 #include "core/ascii.hpp"
+#include "core/http/address.hpp"
 
 #include <fmt/format.h>
 

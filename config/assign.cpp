@@ -4,8 +4,8 @@
 #include "config/nearest.hpp"
 #include "config/render.hpp"
 #include "config/size.hpp"
-#include "core/address.hpp"
-#include "core/retry.hpp"
+#include "core/http/address.hpp"
+#include "core/retry/retry.hpp"
 
 #include <fmt/format.h>
 

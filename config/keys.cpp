@@ -1,7 +1,7 @@
 #include "config/keys.hpp"
 
 #include "config/secret.hpp"
-#include "core/url.hpp"
+#include "core/http/url.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "config/secret.hpp"
 
-#include "core/base64.hpp"
-#include "core/secret_box.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/secret_box.hpp"
 
 #include <algorithm>
 #include <cerrno>

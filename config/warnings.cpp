@@ -1,7 +1,7 @@
 #include "config/warnings.hpp"
 
 #include "config/size.hpp"
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 
 #include <fmt/format.h>
 

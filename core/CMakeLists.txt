@@ -1,67 +1,67 @@
 add_library(postrider_core STATIC
   access.cpp
-  address.cpp
-  address_guard.cpp
+  http/address.cpp
+  http/address_guard.cpp
   attempt.cpp
-  base64.cpp
-  client_identity.cpp
-  ed25519.cpp
-  daily_intake.cpp
-  decimal.cpp
-  fair_share.cpp
-  lease_spread.cpp
-  handover.cpp
-  header.cpp
-  header_lines.cpp
-  header_names.cpp
-  health.cpp
+  crypto/base64.cpp
+  crypto/client_identity.cpp
+  crypto/ed25519.cpp
+  limits/daily_intake.cpp
+  schema/decimal.cpp
+  supervision/fair_share.cpp
+  supervision/lease_spread.cpp
+  ordering/handover.cpp
+  http/header.cpp
+  http/header_lines.cpp
+  http/header_names.cpp
+  health/health.cpp
   health/circuit.cpp
   health/concurrency_limit.cpp
   health/ramp.cpp
-  hmac.cpp
-  http_date.cpp
-  intake_limits.cpp
-  json_tree.cpp
-  late_watch.cpp
-  lines.cpp
+  crypto/hmac.cpp
+  http/http_date.cpp
+  limits/intake_limits.cpp
+  json/json_tree.cpp
+  ordering/late_watch.cpp
+  ordering/lines.cpp
   ordering/read_window_bytes.cpp
   ordering/read_window_retries.cpp
-  our_side.cpp
-  outage.cpp
-  outcome.cpp
-  pacing.cpp
-  payload_checks.cpp
-  payload_rules.cpp
-  portable_pattern.cpp
+  health/our_side.cpp
+  health/outage.cpp
+  retry/outcome.cpp
+  limits/pacing.cpp
+  schema/payload_checks.cpp
+  schema/payload_rules.cpp
+  schema/portable_pattern.cpp
   public_id.cpp
-  read_window.cpp
-  read_window_gates.cpp
-  read_window_shares.cpp
-  receiver_auth.cpp
-  redaction.cpp
-  restarts.cpp
+  ordering/read_window.cpp
+  ordering/read_window_gates.cpp
+  ordering/read_window_shares.cpp
+  http/receiver_auth.cpp
+  crypto/redaction.cpp
+  supervision/restarts.cpp
   retention.cpp
-  retry.cpp
+  retry/retry.cpp
   retry/rejections.cpp
-  retry_after.cpp
-  retry_statuses.cpp
-  retry_text.cpp
-  secret_box.cpp
-  signature.cpp
-  signature_scheme.cpp
-  suspects.cpp
+  retry/retry_after.cpp
+  retry/retry_statuses.cpp
+  retry/retry_text.cpp
+  crypto/secret_box.cpp
+  crypto/signature.cpp
+  crypto/signature_scheme.cpp
+  supervision/suspects.cpp
   tally.cpp
-  tenant_limits.cpp
-  token_bucket.cpp
-  url.cpp
+  limits/tenant_limits.cpp
+  limits/token_bucket.cpp
+  http/url.cpp
   utf8.cpp
   uuid.cpp
   wire.cpp
-  withdrawal.cpp)
+  ordering/withdrawal.cpp)
 target_link_libraries(postrider_core
   PUBLIC postrider_flags
   PRIVATE OpenSSL::Crypto Boost::url PkgConfig::IDN2 ${RE2_LIBRARY})
 postrider_precompile(postrider_core)
 postrider_failpoints(postrider_core
-  read_window.cpp)
+  ordering/read_window.cpp)
 postrider_unite(postrider_core)

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/client_identity.hpp"
-#include "core/ed25519.hpp"
-#include "core/signature_scheme.hpp"
-#include "core/url.hpp"
+#include "core/crypto/client_identity.hpp"
+#include "core/crypto/ed25519.hpp"
+#include "core/crypto/signature_scheme.hpp"
+#include "core/http/url.hpp"
 
 #include <memory>
 #include <string>

@@ -1,13 +1,13 @@
 #pragma once
 
-#include "core/header.hpp"
-#include "core/health.hpp"
-#include "core/outcome.hpp"
-#include "core/payload_rules.hpp"
-#include "core/retry.hpp"
-#include "core/retry_statuses.hpp"
-#include "core/signature.hpp"
-#include "core/url.hpp"
+#include "core/crypto/signature.hpp"
+#include "core/health/health.hpp"
+#include "core/http/header.hpp"
+#include "core/http/url.hpp"
+#include "core/retry/outcome.hpp"
+#include "core/retry/retry.hpp"
+#include "core/retry/retry_statuses.hpp"
+#include "core/schema/payload_rules.hpp"
 #include "core/uuid.hpp"
 
 #include <chrono>

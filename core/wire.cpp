@@ -1,7 +1,7 @@
 #include "core/wire.hpp"
 
 #include "core/endpoint_extras.hpp"
-#include "core/header_names.hpp"
+#include "core/http/header_names.hpp"
 #include "core/public_id.hpp"
 
 #include <algorithm>

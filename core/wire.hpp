@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/header_lines.hpp"
+#include "core/http/header_lines.hpp"
 #include "core/model.hpp"
 
 #include <chrono>

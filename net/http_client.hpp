@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/address.hpp"
 #include "core/attempt.hpp"
-#include "core/header_lines.hpp"
+#include "core/http/address.hpp"
+#include "core/http/header_lines.hpp"
+#include "core/http/url.hpp"
 #include "core/model.hpp"
-#include "core/url.hpp"
 #include "net/client_meters.hpp"
 #include "net/name_server.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 
 #include <optional>
 

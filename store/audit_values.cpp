@@ -1,7 +1,7 @@
 #include "store/audit_values.hpp"
 
-#include "core/header_names.hpp"
-#include "core/url.hpp"
+#include "core/http/header_names.hpp"
+#include "core/http/url.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,7 +1,7 @@
 #include "store/bench_rows.hpp"
 
+#include "core/crypto/signature.hpp"
 #include "core/public_id.hpp"
-#include "core/signature.hpp"
 #include "store/error.hpp"
 #include "store/sealing.hpp"
 #include "store/session.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/daily_intake.hpp"
+#include "core/limits/daily_intake.hpp"
 #include "core/model.hpp"
 #include "core/public_id.hpp"
 #include "store/api_keys.hpp"

@@ -1,4 +1,4 @@
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 #include "core/uuid.hpp"
 #include "store/catalog_audit.hpp"
 #include "store/catalog_endpoints.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 #include "core/uuid.hpp"
 #include "store/dead_letters.hpp"
 

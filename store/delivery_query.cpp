@@ -1,6 +1,6 @@
 #include "store/delivery_query.hpp"
 
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 #include "store/error.hpp"
 
 #include <fmt/core.h>

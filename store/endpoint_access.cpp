@@ -1,6 +1,6 @@
 #include "store/endpoint_access.hpp"
 
-#include "core/header_names.hpp"
+#include "core/http/header_names.hpp"
 #include "store/error.hpp"
 #include "store/member_json.hpp"
 

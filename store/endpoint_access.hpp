@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/header.hpp"
+#include "core/http/header.hpp"
 #include "core/uuid.hpp"
 #include "store/endpoints.hpp"
 #include "store/sealed_kinds.hpp"

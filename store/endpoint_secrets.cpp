@@ -1,7 +1,7 @@
 #include "store/endpoint_secrets.hpp"
 
-#include "core/header_names.hpp"
-#include "core/receiver_auth.hpp"
+#include "core/http/header_names.hpp"
+#include "core/http/receiver_auth.hpp"
 #include "store/sealed_kinds.hpp"
 
 #include <utility>
@@ -23,7 +23,7 @@ void add_to(std::vector<Key>& keys, Key key, std::optional<sys_seconds> until) {
 
 /// Shorter than anything that was ever sealed: no master key will open it.
 bool is_scrap(std::string_view sealed) {
-  constexpr std::size_t around = 1 + 4 + 12 + 16; // as core/secret_box.hpp says
+  constexpr std::size_t around = 1 + 4 + 12 + 16; // as core/crypto/secret_box.hpp says
   return sealed.size() <= around;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "core/crypto/secret_box.hpp"
 #include "core/endpoint_extras.hpp"
 #include "core/model.hpp"
-#include "core/secret_box.hpp"
 #include "store/member_json.hpp"
 
 #include <chrono>

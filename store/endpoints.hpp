@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/header.hpp"
-#include "core/receiver_auth.hpp"
+#include "core/http/header.hpp"
+#include "core/http/receiver_auth.hpp"
 #include "core/uuid.hpp"
 #include "store/health_view.hpp"
 #include "store/history.hpp"

@@ -1,6 +1,6 @@
 #include "store/fresh_id.hpp"
 
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/health.hpp"
+#include "core/health/health.hpp"
 #include "core/limits/bottleneck.hpp"
 #include "store/history.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/outcome.hpp"
 #include "core/public_id.hpp"
+#include "core/retry/outcome.hpp"
 #include "core/uuid.hpp"
 
 #include <chrono>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/handover.hpp"
 #include "core/model.hpp"
+#include "core/ordering/handover.hpp"
 #include "store/database.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/header.hpp"
+#include "core/http/header.hpp"
 
 #include <chrono>
 #include <string>

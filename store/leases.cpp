@@ -1,7 +1,7 @@
 #include "store/leases.hpp"
 
-#include "core/caution.hpp"
 #include "core/failpoint.hpp"
+#include "core/supervision/caution.hpp"
 #include "store/session.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/receiver_auth.hpp"
+#include "core/http/receiver_auth.hpp"
 
 #include <string>
 #include <string_view>

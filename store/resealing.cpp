@@ -1,6 +1,6 @@
 #include "store/resealing.hpp"
 
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 #include "store/catalog_impl.hpp"
 #include "store/error.hpp"
 #include "store/kept_answer.hpp"

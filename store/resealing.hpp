@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/secret_box.hpp"
+#include "core/crypto/secret_box.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/ed25519.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/ed25519.hpp"
+#include "core/crypto/signature.hpp"
 #include "core/uuid.hpp"
 
 #include <optional>

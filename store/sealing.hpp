@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/secret_keys.hpp"
+#include "core/crypto/secret_keys.hpp"
 
 #include <memory>
 #include <string_view>

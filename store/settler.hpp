@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/model.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 #include "store/database.hpp"
 
 #include <chrono>

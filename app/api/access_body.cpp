@@ -1,7 +1,7 @@
 #include "app/api/access_body.hpp"
 
 #include "app/api/target_url.hpp"
-#include "core/header_names.hpp"
+#include "core/http/header_names.hpp"
 
 #include <algorithm>
 

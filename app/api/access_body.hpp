@@ -2,7 +2,7 @@
 
 #include "app/api/object_reader.hpp"
 #include "app/api/problem.hpp"
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 #include "store/endpoints.hpp"
 
 #include <optional>

@@ -10,7 +10,7 @@
 #include "app/api/routes.hpp"
 #include "app/api/stranger_watch.hpp"
 #include "app/api/waiting_room.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <algorithm>
 #include <atomic>

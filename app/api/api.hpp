@@ -2,7 +2,7 @@
 
 #include "app/api/meters.hpp"
 #include "app/api/ports.hpp"
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 #include "net/http_server.hpp"
 
 #include <cstddef>

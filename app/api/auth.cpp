@@ -2,8 +2,8 @@
 
 #include "app/api/key_directory.hpp"
 #include "app/api/stranger_watch.hpp"
-#include "core/base64.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <algorithm>
 #include <variant>

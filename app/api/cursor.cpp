@@ -1,7 +1,7 @@
 #include "app/api/cursor.hpp"
 
-#include "core/base64.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 
 namespace postrider::api {
 

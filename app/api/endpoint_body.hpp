@@ -2,8 +2,8 @@
 
 #include "app/api/faults.hpp"
 #include "app/api/json_text.hpp"
-#include "core/address.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
+#include "core/http/address.hpp"
 #include "store/endpoints.hpp"
 
 #include <optional>

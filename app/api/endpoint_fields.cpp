@@ -5,8 +5,8 @@
 #include "app/api/retry_body.hpp"
 #include "app/api/target_url.hpp"
 #include "config/nearest.hpp"
-#include "core/health.hpp"
-#include "core/retry_statuses.hpp"
+#include "core/health/health.hpp"
+#include "core/retry/retry_statuses.hpp"
 
 namespace postrider::api {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/object_reader.hpp"
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 #include "store/endpoints.hpp"
 
 namespace postrider::api {

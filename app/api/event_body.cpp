@@ -5,7 +5,7 @@
 #include "app/api/object_reader.hpp"
 #include "app/api/openapi/bodies.hpp"
 #include "app/api/rfc3339.hpp"
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 
 namespace postrider::api {
 

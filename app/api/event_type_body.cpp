@@ -3,7 +3,7 @@
 #include "app/api/object_reader.hpp"
 #include "app/api/openapi/bodies.hpp"
 #include "app/api/schema_rules.hpp"
-#include "core/payload_rules.hpp"
+#include "core/schema/payload_rules.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 #include "app/api/event_body.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <algorithm>
 

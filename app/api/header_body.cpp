@@ -1,7 +1,7 @@
 #include "app/api/header_body.hpp"
 
 #include "app/api/object_reader.hpp"
-#include "core/header_names.hpp"
+#include "core/http/header_names.hpp"
 
 #include <algorithm>
 

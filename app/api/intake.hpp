@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/api/call.hpp"
-#include "core/daily_intake.hpp"
-#include "core/intake_limits.hpp"
+#include "core/limits/daily_intake.hpp"
+#include "core/limits/intake_limits.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/ports.hpp"
-#include "core/payload_rules.hpp"
+#include "core/schema/payload_rules.hpp"
 
 #include <optional>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "app/api/key_directory.hpp"
 
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <cstring>
 

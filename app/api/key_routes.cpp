@@ -7,7 +7,7 @@
 #include "app/api/openapi/bodies.hpp"
 #include "app/api/routes.hpp"
 #include "config/nearest.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 namespace postrider::api {
 

@@ -2,7 +2,7 @@
 
 #include "app/api/faults.hpp"
 #include "app/api/json_text.hpp"
-#include "core/header.hpp"
+#include "core/http/header.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -3,7 +3,7 @@
 #include "app/api/config_ports.hpp"
 #include "core/asker.hpp"
 #include "core/model.hpp"
-#include "core/outcome_watch.hpp"
+#include "core/retry/outcome_watch.hpp"
 #include "store/catalog.hpp"
 #include "store/error.hpp"
 

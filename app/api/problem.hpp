@@ -3,7 +3,7 @@
 #include "app/api/faults.hpp"
 #include "app/api/json_text.hpp"
 #include "app/api/json_writer.hpp"
-#include "core/header.hpp"
+#include "core/http/header.hpp"
 #include "net/http_server.hpp"
 
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "app/api/names.hpp"
 #include "app/api/svix/routes.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <utility>
 

@@ -1,6 +1,6 @@
 #include "app/api/retry_body.hpp"
 
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 
 namespace postrider::api {
 

@@ -2,7 +2,7 @@
 
 #include "app/api/json_writer.hpp"
 #include "app/api/schema_rules.hpp"
-#include "core/json_tree.hpp"
+#include "core/json/json_tree.hpp"
 
 #include <set>
 #include <span>

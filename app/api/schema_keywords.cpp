@@ -1,7 +1,7 @@
 #include "app/api/schema_compiler.hpp"
 #include "app/api/schema_formats.hpp"
-#include "core/decimal.hpp"
-#include "core/portable_pattern.hpp"
+#include "core/schema/decimal.hpp"
+#include "core/schema/portable_pattern.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 #include "app/api/schema_compiler.hpp"
-#include "core/portable_pattern.hpp"
+#include "core/schema/portable_pattern.hpp"
 
 // The keywords that hold schemas or speak of members.
 

@@ -2,7 +2,7 @@
 
 #include "app/api/call.hpp"
 #include "app/api/object_reader.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/endpoints.hpp"
 #include "store/sealed_kinds.hpp"
 

@@ -3,7 +3,7 @@
 #include "app/api/query.hpp"
 #include "app/api/routes.hpp"
 #include "config/nearest.hpp"
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 #include "app/api/openapi/outcomes.hpp"
 #include "config/nearest.hpp"
 #include "core/attempt.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 
 #include <fmt/format.h>
 

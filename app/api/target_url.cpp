@@ -1,6 +1,6 @@
 #include "app/api/target_url.hpp"
 
-#include "core/url.hpp"
+#include "core/http/url.hpp"
 #include "net/this_machine.hpp"
 
 namespace postrider::api {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/payload_rules.hpp"
+#include "core/schema/payload_rules.hpp"
 #include "store/catalog.hpp"
 
 #include <atomic>

@@ -2,8 +2,8 @@
 
 #include "app/api/header_body.hpp"
 #include "app/api/rfc3339.hpp"
-#include "core/header_names.hpp"
-#include "core/url.hpp"
+#include "core/http/header_names.hpp"
+#include "core/http/url.hpp"
 
 namespace postrider::api {
 

@@ -3,7 +3,7 @@
 #include "app/api/query.hpp"
 #include "app/api/views.hpp"
 #include "app/api/waiting_room.hpp"
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 
 #include <algorithm>
 #include <limits>

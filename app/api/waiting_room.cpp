@@ -1,6 +1,6 @@
 #include "app/api/waiting_room.hpp"
 
-#include "core/seats.hpp"
+#include "core/limits/seats.hpp"
 
 #include <condition_variable>
 #include <deque>

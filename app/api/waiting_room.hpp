@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/ports.hpp"
-#include "core/outcome_watch.hpp"
+#include "core/retry/outcome_watch.hpp"
 
 #include <chrono>
 #include <functional>

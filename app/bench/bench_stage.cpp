@@ -5,7 +5,7 @@
 #include "app/bench/progress.hpp"
 #include "app/local_keys.hpp"
 #include "config/secret.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/migrator.hpp"
 
 #include <fmt/format.h>

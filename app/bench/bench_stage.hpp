@@ -9,7 +9,7 @@
 #include "app/embedded_postgres.hpp"
 #include "app/stop_signals.hpp"
 #include "app/work_folder.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/catalog.hpp"
 #include "store/workbench.hpp"
 

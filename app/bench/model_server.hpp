@@ -3,7 +3,7 @@
 #include "app/bench/realistic_plan.hpp"
 #include "app/bench/realistic_tally.hpp"
 #include "app/delay_line.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "net/http_server.hpp"
 
 #include <mutex>

@@ -2,7 +2,7 @@
 
 #include "app/bench/payload.hpp"
 #include "app/exit_code.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "net/sink.hpp"
 
 #include <fmt/format.h>

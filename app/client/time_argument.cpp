@@ -2,7 +2,7 @@
 
 #include "app/api/rfc3339.hpp"
 #include "app/client/failure.hpp"
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 #include "app/api/json_writer.hpp"
 #include "app/api/utf8.hpp"
 #include "app/printable.hpp"
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 #include "config/load.hpp"
 #include "config/nearest.hpp"
 #include "config/size.hpp"
-#include "core/retry.hpp"
+#include "core/retry/retry.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

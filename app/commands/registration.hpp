@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/client/api_session.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <string>
 #include <vector>

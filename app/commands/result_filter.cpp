@@ -1,7 +1,7 @@
 #include "app/commands/result_filter.hpp"
 
 #include "app/commands/options.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 
 namespace postrider::app {
 

@@ -2,7 +2,7 @@
 #include "app/commands/send_options.hpp"
 #include "app/json_text.hpp"
 #include "app/whole_input.hpp"
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 
 namespace postrider::app {
 

@@ -4,8 +4,8 @@
 #include "app/commands/signing_secret.hpp"
 #include "app/json_text.hpp"
 #include "app/whole_input.hpp"
-#include "core/ed25519.hpp"
-#include "core/header.hpp"
+#include "core/crypto/ed25519.hpp"
+#include "core/http/header.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

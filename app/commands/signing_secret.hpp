@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <string>
 

@@ -14,8 +14,8 @@
 #include "app/receiver.hpp"
 #include "app/stop_signals.hpp"
 #include "app/work_folder.hpp"
-#include "core/base64.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/migrator.hpp"
 #include "store/workbench.hpp"
 

@@ -1,5 +1,5 @@
 #include "app/metrics/families.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 
 namespace postrider::app::metrics {
 

@@ -1,5 +1,5 @@
 #include "app/metrics/families.hpp"
-#include "core/health.hpp"
+#include "core/health/health.hpp"
 
 namespace postrider::app::metrics {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/health.hpp"
+#include "core/health/health.hpp"
 
 #include <chrono>
 #include <cstdint>

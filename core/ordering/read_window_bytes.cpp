@@ -1,5 +1,5 @@
 // Keeps large payloads for slow endpoints from filling the prefetch buffer.
-#include "core/read_window.hpp"
+#include "core/ordering/read_window.hpp"
 
 #include <algorithm>
 

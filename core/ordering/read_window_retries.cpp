@@ -1,4 +1,4 @@
-#include "core/read_window.hpp"
+#include "core/ordering/read_window.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/address.hpp"
 #include "core/attempt.hpp"
+#include "core/http/address.hpp"
 #include "net/client/resolver.hpp"
 #include "net/client/transport.hpp"
 #include "net/client/tunnel.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/address.hpp"
 #include "core/attempt.hpp"
+#include "core/http/address.hpp"
 
 #include <chrono>
 #include <string>

@@ -1,6 +1,6 @@
 #include "net/client/tls.hpp"
 
-#include "core/address.hpp"
+#include "core/http/address.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/err.h>

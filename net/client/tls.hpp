@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/client_identity.hpp"
-#include "core/url.hpp"
+#include "core/crypto/client_identity.hpp"
+#include "core/http/url.hpp"
 
 #include <memory>
 #include <string>

@@ -1,7 +1,7 @@
 #include "net/client/token_answer.hpp"
 
-#include "core/base64.hpp"
-#include "core/header.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/http/header.hpp"
 
 #include <nlohmann/json.hpp>
 

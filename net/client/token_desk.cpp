@@ -1,6 +1,6 @@
 #include "net/client/token_desk.hpp"
 
-#include "core/redaction.hpp"
+#include "core/crypto/redaction.hpp"
 #include "net/client/token_answer.hpp"
 
 #include <boost/asio/post.hpp>

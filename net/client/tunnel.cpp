@@ -1,6 +1,6 @@
 #include "net/client/tunnel.hpp"
 
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 
 namespace postrider::net::client {
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/address.hpp"
 #include "core/attempt.hpp"
+#include "core/http/address.hpp"
 #include "net/client/response_head.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/actors/fakes.hpp"
-#include "tests/core/read_window_table.hpp"
+#include "tests/core/ordering/read_window_table.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "core/caution.hpp"
+#include "core/supervision/caution.hpp"
 #include "tests/actors/partition_fixture.hpp"
 
 namespace postrider {

@@ -1,6 +1,6 @@
 #include "app/exit_code.hpp"
 #include "config/secret.hpp"
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 #include "store/bench_rows.hpp"
 #include "store/reader.hpp"
 #include "tests/app/program.hpp"

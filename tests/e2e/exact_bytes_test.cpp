@@ -1,7 +1,7 @@
 #include "tests/e2e/platform.hpp"
 
-#include "core/base64.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>

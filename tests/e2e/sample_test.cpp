@@ -1,6 +1,6 @@
 #include "tests/e2e/platform.hpp"
 
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>

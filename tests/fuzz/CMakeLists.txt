@@ -20,20 +20,20 @@ add_library(fuzzed STATIC
   ${CMAKE_SOURCE_DIR}/app/api/rfc3339.cpp
   ${CMAKE_SOURCE_DIR}/app/api/utf8.cpp
   ${CMAKE_SOURCE_DIR}/config/nearest.cpp
-  ${CMAKE_SOURCE_DIR}/core/address.cpp
-  ${CMAKE_SOURCE_DIR}/core/address_guard.cpp
+  ${CMAKE_SOURCE_DIR}/core/http/address.cpp
+  ${CMAKE_SOURCE_DIR}/core/http/address_guard.cpp
   ${CMAKE_SOURCE_DIR}/core/attempt.cpp
-  ${CMAKE_SOURCE_DIR}/core/base64.cpp
-  ${CMAKE_SOURCE_DIR}/core/header.cpp
-  ${CMAKE_SOURCE_DIR}/core/header_names.cpp
-  ${CMAKE_SOURCE_DIR}/core/hmac.cpp
-  ${CMAKE_SOURCE_DIR}/core/http_date.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry_after.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry_statuses.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry_text.cpp
-  ${CMAKE_SOURCE_DIR}/core/signature.cpp
-  ${CMAKE_SOURCE_DIR}/core/url.cpp
+  ${CMAKE_SOURCE_DIR}/core/crypto/base64.cpp
+  ${CMAKE_SOURCE_DIR}/core/http/header.cpp
+  ${CMAKE_SOURCE_DIR}/core/http/header_names.cpp
+  ${CMAKE_SOURCE_DIR}/core/crypto/hmac.cpp
+  ${CMAKE_SOURCE_DIR}/core/http/http_date.cpp
+  ${CMAKE_SOURCE_DIR}/core/retry/retry.cpp
+  ${CMAKE_SOURCE_DIR}/core/retry/retry_after.cpp
+  ${CMAKE_SOURCE_DIR}/core/retry/retry_statuses.cpp
+  ${CMAKE_SOURCE_DIR}/core/retry/retry_text.cpp
+  ${CMAKE_SOURCE_DIR}/core/crypto/signature.cpp
+  ${CMAKE_SOURCE_DIR}/core/http/url.cpp
   ${CMAKE_SOURCE_DIR}/net/client/chunked_body.cpp
   ${CMAKE_SOURCE_DIR}/net/client/response_framing.cpp
   ${CMAKE_SOURCE_DIR}/net/client/response_head.cpp

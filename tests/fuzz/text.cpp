@@ -2,12 +2,12 @@
 // read can be written and read again (M-05).
 #include "app/api/cursor.hpp"
 #include "app/api/rfc3339.hpp"
-#include "core/address.hpp"
-#include "core/base64.hpp"
-#include "core/outcome.hpp"
-#include "core/retry.hpp"
-#include "core/retry_statuses.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
+#include "core/http/address.hpp"
+#include "core/retry/outcome.hpp"
+#include "core/retry/retry.hpp"
+#include "core/retry/retry_statuses.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 using namespace postrider;

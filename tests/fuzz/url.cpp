@@ -1,7 +1,7 @@
 // An accepted URL means one place, whoever reads it, and never one that the
 // guard refuses unless it is well formed (M-04).
-#include "core/url.hpp"
-#include "core/address.hpp"
+#include "core/http/address.hpp"
+#include "core/http/url.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 #include <string>

@@ -1,4 +1,4 @@
-#include "core/receiver_auth.hpp"
+#include "core/http/receiver_auth.hpp"
 #include "tests/net/http_client_fixture.hpp"
 #include "tests/support/certificates.hpp"
 

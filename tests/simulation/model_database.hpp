@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/protocol.hpp"
-#include "tests/core/read_window_table.hpp"
+#include "tests/core/ordering/read_window_table.hpp"
 #include "tests/simulation/world.hpp"
 
 #include <map>

@@ -1,6 +1,6 @@
 // The lease table (store/leases.cpp), and what a change of hands means.
-#include "core/caution.hpp"
-#include "core/lease_spread.hpp"
+#include "core/supervision/caution.hpp"
+#include "core/supervision/lease_spread.hpp"
 #include "tests/simulation/model_database.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/health.hpp"
-#include "core/read_window.hpp"
+#include "core/health/health.hpp"
+#include "core/ordering/read_window.hpp"
 #include "tests/simulation/agenda.hpp"
 #include "tests/simulation/dice.hpp"
 

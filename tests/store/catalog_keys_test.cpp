@@ -1,4 +1,4 @@
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/catalog.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"

@@ -1,4 +1,4 @@
-#include "core/lease_spread.hpp"
+#include "core/supervision/lease_spread.hpp"
 #include "store/leases.hpp"
 #include "tests/store/backlog.hpp"
 

@@ -2,7 +2,7 @@
 #include "app/api/openapi/operation.hpp"
 #include "app/api/openapi/outcomes.hpp"
 #include "app/api/routes.hpp"
-#include "core/outcome.hpp"
+#include "core/retry/outcome.hpp"
 
 #include <limits>
 

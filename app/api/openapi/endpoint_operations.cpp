@@ -1,7 +1,7 @@
 #include "app/api/openapi/bodies.hpp"
 #include "app/api/openapi/operation.hpp"
 #include "app/api/routes.hpp"
-#include "core/health.hpp"
+#include "core/health/health.hpp"
 #include "core/limits/bottleneck.hpp"
 
 namespace postrider::api {

@@ -5,8 +5,8 @@
 #include "app/api/svix/routes.hpp"
 #include "app/api/svix/views.hpp"
 #include "app/api/tenant_list.hpp"
-#include "core/base64.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 
 #include <algorithm>
 

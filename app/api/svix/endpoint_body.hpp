@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/call.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "store/endpoints.hpp"
 
 #include <cstdint>

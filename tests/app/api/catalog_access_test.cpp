@@ -1,5 +1,5 @@
-#include "core/base64.hpp"
-#include "core/ed25519.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/ed25519.hpp"
 #include "core/endpoint_extras.hpp"
 #include "store/reader.hpp"
 #include "tests/app/api/keyed_catalog.hpp"

@@ -1,4 +1,4 @@
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 #include "tests/app/api/catalog_fixture.hpp"
 
 namespace postrider {

@@ -1,4 +1,4 @@
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "tests/app/api/catalog_fixture.hpp"
 
 namespace postrider {

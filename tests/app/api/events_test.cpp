@@ -1,4 +1,4 @@
-#include "core/base64.hpp"
+#include "core/crypto/base64.hpp"
 #include "core/public_id.hpp"
 #include "tests/app/api/fixture.hpp"
 

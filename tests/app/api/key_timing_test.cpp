@@ -1,7 +1,7 @@
 // L-05: how long a wrong key takes says nothing of how much of it is right.
 #include "app/api/auth.hpp"
 #include "app/api/key_directory.hpp"
-#include "core/signature.hpp"
+#include "core/crypto/signature.hpp"
 #include "tests/app/api/keyed_catalog.hpp"
 #include "tests/support/time_difference.hpp"
 

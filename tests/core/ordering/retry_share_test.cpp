@@ -1,5 +1,5 @@
-#include "core/lines.hpp"
-#include "tests/core/read_window_rows.hpp"
+#include "core/ordering/lines.hpp"
+#include "tests/core/ordering/read_window_rows.hpp"
 
 #include <gtest/gtest.h>
 

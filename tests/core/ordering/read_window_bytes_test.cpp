@@ -1,0 +1,64 @@
+#include "tests/core/ordering/read_window_rows.hpp"
+
+#include <gtest/gtest.h>
+
+namespace postrider {
+namespace {
+
+class ReadWindowBytes : public ::testing::Test {
+protected:
+  static constexpr std::int32_t mib = 1 << 20;
+
+  /// The only row of a new endpoint.
+  delivery next_row(std::uint64_t tenant, std::int32_t size) {
+    ++last_;
+    window_.assign(last_, tenant);
+    auto row = testing::row(last_, last_);
+    row.size = size;
+    return row;
+  }
+  bool offer(std::uint64_t tenant, std::int32_t size) {
+    const std::vector rows{next_row(tenant, size)};
+    return !window_.take({last_ - 1, last_, 1}, rows).empty();
+  }
+  void fill_share_of(std::uint64_t tenant) {
+    for (int i = 0; i < 100; ++i)
+      offer(tenant, mib);
+  }
+
+  read_window window_ = testing::started({}, 100'000);
+  std::int64_t last_ = 0;
+};
+
+TEST_F(ReadWindowBytes, OneTenantLeavesRoomForLargePayloadsOfAnother) {
+  fill_share_of(1);
+  EXPECT_TRUE(offer(2, mib));
+  EXPECT_TRUE(offer(1, 1'000));
+}
+
+TEST_F(ReadWindowBytes, ManyTenantsLeaveRoomForSmallerPayloads) {
+  for (std::uint64_t tenant = 1; tenant < 20; ++tenant)
+    fill_share_of(tenant);
+  EXPECT_TRUE(offer(20, mib / 4));
+}
+
+TEST_F(ReadWindowBytes, QueriesARefusedRowOnlyOnceItFits) {
+  fill_share_of(1);
+  EXPECT_TRUE(window_.next_shares().empty());
+  window_.leave(1);
+  EXPECT_FALSE(window_.next_shares().empty());
+}
+
+TEST_F(ReadWindowBytes, ResumesARefusedRetryWhenAnotherEndpointMakesRoom) {
+  constexpr std::int64_t now = 100'000'000;
+  fill_share_of(1);
+  std::vector retry{next_row(1, mib)};
+  retry[0].due = 5;
+  EXPECT_TRUE(window_.take_due(retry, now, now).empty());
+  EXPECT_TRUE(window_.next_due_shares().empty());
+  window_.leave(1);
+  EXPECT_EQ(window_.next_due_shares().size(), 1U);
+}
+
+} // namespace
+} // namespace postrider
