@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/stores.hpp"
-#include "store/retention.hpp"
+#include "store/maintenance/retention.hpp"
 
 #include <chrono>
 #include <deque>

@@ -9,7 +9,7 @@
 #include "core/retention.hpp"
 #include "core/retry/outcome_watch.hpp"
 #include "net/http_client.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/error.hpp"
 
 #include <chrono>

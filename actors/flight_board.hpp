@@ -3,7 +3,7 @@
 #include "actors/attempt_inbox.hpp"
 #include "actors/open_attempt.hpp"
 #include "core/supervision/suspects.hpp"
-#include "store/leases.hpp"
+#include "store/queue/leases.hpp"
 
 #include <atomic>
 #include <cstdint>

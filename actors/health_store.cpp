@@ -2,7 +2,7 @@
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
 #include "core/limits/tenant_limits.hpp"
-#include "store/health_store.hpp"
+#include "store/queue/health_store.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>

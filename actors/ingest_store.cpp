@@ -7,7 +7,7 @@
 #include <caf/typed_event_based_actor.hpp>
 
 #include "core/failpoint.hpp"
-#include "store/ingester.hpp"
+#include "store/ingest/ingester.hpp"
 
 #include <algorithm>
 #include <chrono>

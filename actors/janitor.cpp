@@ -4,8 +4,8 @@
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
 
-#include "store/database_facts.hpp"
-#include "store/inspection.hpp"
+#include "store/maintenance/database_facts.hpp"
+#include "store/maintenance/inspection.hpp"
 #include "store/migrator.hpp"
 
 #include <caf/actor_system.hpp>

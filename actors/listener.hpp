@@ -2,7 +2,7 @@
 
 #include "actors/protocol.hpp"
 #include "actors/stores.hpp"
-#include "store/listener.hpp"
+#include "store/queue/listener.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -6,12 +6,12 @@
 #include "core/ordering/handover.hpp"
 #include "core/ordering/read_window.hpp"
 #include "net/http_client.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/error.hpp"
-#include "store/health_store.hpp"
-#include "store/leases.hpp"
-#include "store/reader.hpp"
-#include "store/settler.hpp"
+#include "store/queue/health_store.hpp"
+#include "store/queue/leases.hpp"
+#include "store/queue/reader.hpp"
+#include "store/queue/settler.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -4,7 +4,7 @@
 #include "core/model.hpp"
 #include "core/retry/outcome.hpp"
 #include "store/error.hpp"
-#include "store/settler.hpp"
+#include "store/queue/settler.hpp"
 
 #include <array>
 #include <atomic>

@@ -3,7 +3,7 @@
 #include "actors/metered.hpp"
 #include "actors/store_watch.hpp"
 #include "core/public_id.hpp"
-#include "store/replayer.hpp"
+#include "store/maintenance/replayer.hpp"
 
 #include <caf/actor_system.hpp>
 

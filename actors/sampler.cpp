@@ -2,7 +2,7 @@
 
 #include "actors/metered.hpp"
 #include "actors/store_watch.hpp"
-#include "store/backlog.hpp"
+#include "store/queue/backlog.hpp"
 
 namespace postrider::actors {
 

@@ -2,7 +2,7 @@
 
 #include "actors/metered.hpp"
 #include "actors/store_watch.hpp"
-#include "store/tallies.hpp"
+#include "store/maintenance/tallies.hpp"
 
 #include <caf/actor_system.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "config/config.hpp"
-#include "store/inspection.hpp"
+#include "store/maintenance/inspection.hpp"
 
 #include <vector>
 

@@ -2,7 +2,7 @@
 
 #include "app/version.hpp"
 #include "core/http/url.hpp"
-#include "store/hosts.hpp"
+#include "store/pg/hosts.hpp"
 
 #include <algorithm>
 #include <stdexcept>

@@ -3,7 +3,7 @@
 #include "app/api/auth.hpp"
 #include "app/secret_file.hpp"
 #include "core/crypto/signature.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <fmt/format.h>
 

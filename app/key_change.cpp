@@ -1,7 +1,7 @@
 #include "app/key_change.hpp"
 
-#include "store/inspection.hpp"
-#include "store/sealing.hpp"
+#include "store/maintenance/inspection.hpp"
+#include "store/secrets/sealing.hpp"
 
 #include <stdexcept>
 

@@ -1,7 +1,7 @@
 #include "app/readiness.hpp"
 
 #include "core/supervision/clock_skew.hpp"
-#include "store/database_facts.hpp"
+#include "store/maintenance/database_facts.hpp"
 
 #include <chrono>
 #include <cstdlib>

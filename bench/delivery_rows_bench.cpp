@@ -1,5 +1,5 @@
 #include "bench/samples.hpp"
-#include "store/reader_impl.hpp"
+#include "store/queue/reader_impl.hpp"
 
 #include <benchmark/benchmark.h>
 #include <libpq-fe.h>

@@ -1,4 +1,4 @@
-#include "store/header_json.hpp"
+#include "store/pg/header_json.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -1,6 +1,6 @@
 #include "bench/samples.hpp"
-#include "store/ingest_parameters.hpp"
-#include "store/settle_parameters.hpp"
+#include "store/ingest/ingest_parameters.hpp"
+#include "store/queue/settle_parameters.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -50,46 +50,46 @@ add_custom_command(OUTPUT "${embedded}"
 
 add_library(postrider_store STATIC
   "${embedded}"
-  backlog.cpp
-  bench_rows.cpp
-  endpoint_access.cpp
-  endpoint_secrets.cpp
-  exchange.cpp
-  fresh_id.cpp
-  hosts.cpp
-  known_server.cpp
-  link.cpp
-  member_json.cpp
-  listener.cpp
-  socket_guard.cpp
+  queue/backlog.cpp
+  bench/bench_rows.cpp
+  secrets/endpoint_access.cpp
+  secrets/endpoint_secrets.cpp
+  pg/exchange.cpp
+  catalog/fresh_id.cpp
+  pg/hosts.cpp
+  pg/known_server.cpp
+  pg/link.cpp
+  pg/member_json.cpp
+  queue/listener.cpp
+  pg/socket_guard.cpp
   migrator.cpp
-  ingest_parameters.cpp
-  ingester.cpp
-  inspection.cpp
-  header_json.cpp
-  health_rows.cpp
-  health_store.cpp
-  pg.cpp pg_params.cpp pg_rows.cpp sqlstate.cpp
-  reader.cpp reader_contents.cpp resealing.cpp retention.cpp response_text.cpp
-  sealed_kinds.cpp sealing.cpp
-  settle_parameters.cpp settler.cpp snapshot.cpp
-  session.cpp leases.cpp producer.cpp workbench.cpp
-  audit_values.cpp catalog.cpp catalog_audit.cpp catalog_tenants.cpp
-  catalog_endpoints.cpp
-  catalog_endpoint_changes.cpp catalog_endpoint_deletion.cpp
-  catalog_answers.cpp catalog_event_types.cpp
-  catalog_events.cpp catalog_health.cpp catalog_intake.cpp catalog_keys.cpp
-  catalog_secrets.cpp
-  catalog_deliveries.cpp catalog_retry.cpp delivery_conditions.cpp
-  delivery_query.cpp delivery_walk.cpp
-  catalog_attempts.cpp catalog_dead_letters.cpp catalog_nodes.cpp
-  catalog_operations.cpp catalog_samples.cpp catalog_tallies.cpp tallies.cpp
-  catalog_withdrawals.cpp withdrawal.cpp replay_query.cpp replayer.cpp
-  database_facts.cpp dead_letter_chunk.cpp dead_letter_query.cpp)
+  ingest/ingest_parameters.cpp
+  ingest/ingester.cpp
+  maintenance/inspection.cpp
+  pg/header_json.cpp
+  queue/health_rows.cpp
+  queue/health_store.cpp
+  pg/pg.cpp pg/pg_params.cpp pg/pg_rows.cpp pg/sqlstate.cpp
+  queue/reader.cpp queue/reader_contents.cpp maintenance/resealing.cpp maintenance/retention.cpp queue/response_text.cpp
+  secrets/sealed_kinds.cpp secrets/sealing.cpp
+  queue/settle_parameters.cpp queue/settler.cpp pg/snapshot.cpp
+  pg/session.cpp queue/leases.cpp ingest/producer.cpp bench/workbench.cpp
+  catalog/audit_values.cpp catalog/catalog.cpp catalog/catalog_audit.cpp catalog/catalog_tenants.cpp
+  catalog/catalog_endpoints.cpp
+  catalog/catalog_endpoint_changes.cpp catalog/catalog_endpoint_deletion.cpp
+  catalog/catalog_answers.cpp catalog/catalog_event_types.cpp
+  catalog/catalog_events.cpp catalog/catalog_health.cpp catalog/catalog_intake.cpp catalog/catalog_keys.cpp
+  catalog/catalog_secrets.cpp
+  catalog/catalog_deliveries.cpp catalog/catalog_retry.cpp catalog/delivery_conditions.cpp
+  catalog/delivery_query.cpp catalog/delivery_walk.cpp
+  catalog/catalog_attempts.cpp catalog/catalog_dead_letters.cpp catalog/catalog_nodes.cpp
+  catalog/catalog_operations.cpp catalog/catalog_samples.cpp catalog/catalog_tallies.cpp maintenance/tallies.cpp
+  catalog/catalog_withdrawals.cpp catalog/withdrawal.cpp maintenance/replay_query.cpp maintenance/replayer.cpp
+  maintenance/database_facts.cpp catalog/dead_letter_chunk.cpp catalog/dead_letter_query.cpp)
 target_link_libraries(postrider_store
   PUBLIC postrider_flags postrider_core
   PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ)
 postrider_precompile(postrider_store HEADERS <fmt/format.h>)
 postrider_failpoints(postrider_store
-  leases.cpp pg.cpp reader_contents.cpp replayer.cpp retention.cpp settler.cpp)
+  queue/leases.cpp pg/pg.cpp queue/reader_contents.cpp maintenance/replayer.cpp maintenance/retention.cpp queue/settler.cpp)
 postrider_unite(postrider_store)

@@ -2,8 +2,8 @@
 
 #include "store/error.hpp"
 #include "store/migrations.hpp"
-#include "store/session.hpp"
-#include "store/sqlstate.hpp"
+#include "store/pg/session.hpp"
+#include "store/pg/sqlstate.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -3,7 +3,7 @@
 #include "app/api/object_reader.hpp"
 #include "app/api/problem.hpp"
 #include "core/http/address.hpp"
-#include "store/endpoints.hpp"
+#include "store/catalog/endpoints.hpp"
 
 #include <optional>
 #include <string_view>

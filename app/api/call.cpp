@@ -3,7 +3,7 @@
 #include "app/api/repeats.hpp"
 #include "app/api/request_id.hpp"
 #include "app/api/svix/routes.hpp"
-#include "store/foreign.hpp"
+#include "store/catalog/foreign.hpp"
 
 namespace postrider::api {
 

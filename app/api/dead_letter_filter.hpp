@@ -3,7 +3,7 @@
 #include "app/api/faults.hpp"
 #include "app/api/object_reader.hpp"
 #include "app/api/query.hpp"
-#include "store/dead_letters.hpp"
+#include "store/catalog/dead_letters.hpp"
 
 #include <variant>
 

@@ -2,7 +2,7 @@
 
 #include "app/api/call.hpp"
 #include "app/api/missing.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <optional>
 #include <string>

@@ -4,7 +4,7 @@
 #include "app/api/json_text.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/http/address.hpp"
-#include "store/endpoints.hpp"
+#include "store/catalog/endpoints.hpp"
 
 #include <optional>
 #include <string>

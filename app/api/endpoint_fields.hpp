@@ -2,7 +2,7 @@
 
 #include "app/api/object_reader.hpp"
 #include "core/http/address.hpp"
-#include "store/endpoints.hpp"
+#include "store/catalog/endpoints.hpp"
 
 namespace postrider::api {
 

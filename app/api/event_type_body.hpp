@@ -2,7 +2,7 @@
 
 #include "app/api/faults.hpp"
 #include "app/api/json_text.hpp"
-#include "store/event_types.hpp"
+#include "store/catalog/event_types.hpp"
 
 namespace postrider::api {
 

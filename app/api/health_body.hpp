@@ -2,7 +2,7 @@
 
 #include "app/api/call.hpp"
 #include "app/api/query.hpp"
-#include "store/health_view.hpp"
+#include "store/catalog/health_view.hpp"
 
 #include <optional>
 #include <string>

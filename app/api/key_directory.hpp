@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/access.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -4,7 +4,7 @@
 #include "core/asker.hpp"
 #include "core/model.hpp"
 #include "core/retry/outcome_watch.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/error.hpp"
 
 #include <functional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/call.hpp"
-#include "store/operations.hpp"
+#include "store/catalog/operations.hpp"
 
 #include <variant>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/problem.hpp"
-#include "store/deliveries.hpp"
+#include "store/catalog/deliveries.hpp"
 
 #include <optional>
 

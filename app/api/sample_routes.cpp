@@ -6,7 +6,7 @@
 #include "app/api/rfc3339.hpp"
 #include "app/api/routes.hpp"
 #include "core/wire.hpp"
-#include "store/fresh_id.hpp"
+#include "store/catalog/fresh_id.hpp"
 
 namespace postrider::api {
 

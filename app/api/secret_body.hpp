@@ -3,8 +3,8 @@
 #include "app/api/call.hpp"
 #include "app/api/object_reader.hpp"
 #include "core/crypto/signature.hpp"
-#include "store/endpoints.hpp"
-#include "store/sealed_kinds.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/secrets/sealed_kinds.hpp"
 
 #include <chrono>
 #include <optional>

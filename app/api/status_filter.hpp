@@ -2,7 +2,7 @@
 
 #include "app/api/openapi/shape.hpp"
 #include "app/api/query.hpp"
-#include "store/history.hpp"
+#include "store/catalog/history.hpp"
 
 #include <optional>
 #include <variant>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/schema/payload_rules.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,13 +1,13 @@
 #pragma once
 
 #include "app/api/json_writer.hpp"
-#include "store/deliveries.hpp"
-#include "store/endpoints.hpp"
-#include "store/events.hpp"
-#include "store/health_view.hpp"
-#include "store/history.hpp"
-#include "store/operations.hpp"
-#include "store/tenants.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/health_view.hpp"
+#include "store/catalog/history.hpp"
+#include "store/catalog/operations.hpp"
+#include "store/catalog/tenants.hpp"
 
 #include <string_view>
 

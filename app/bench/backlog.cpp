@@ -2,7 +2,7 @@
 
 #include "app/bench/payload.hpp"
 #include "app/bench/progress.hpp"
-#include "store/producer.hpp"
+#include "store/ingest/producer.hpp"
 
 #include <vector>
 

@@ -10,8 +10,8 @@
 #include "app/stop_signals.hpp"
 #include "app/work_folder.hpp"
 #include "core/crypto/signature.hpp"
-#include "store/catalog.hpp"
-#include "store/workbench.hpp"
+#include "store/bench/workbench.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -3,7 +3,7 @@
 #include "app/bench/payload.hpp"
 #include "app/bench/progress.hpp"
 #include "app/bench/scenarios.hpp"
-#include "store/bench_rows.hpp"
+#include "store/bench/bench_rows.hpp"
 
 #include <fmt/format.h>
 

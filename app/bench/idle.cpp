@@ -1,7 +1,7 @@
 #include "app/bench/isolation.hpp"
 #include "app/bench/process_usage.hpp"
 #include "app/bench/steady_load.hpp"
-#include "store/bench_rows.hpp"
+#include "store/bench/bench_rows.hpp"
 
 #include <fmt/format.h>
 

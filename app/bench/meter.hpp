@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/workbench.hpp"
+#include "store/bench/workbench.hpp"
 
 #include <cstdint>
 #include <string>

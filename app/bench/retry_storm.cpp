@@ -1,7 +1,7 @@
 #include "app/bench/backlog.hpp"
 #include "app/bench/measured_work.hpp"
 #include "app/bench/scenarios.hpp"
-#include "store/bench_rows.hpp"
+#include "store/bench/bench_rows.hpp"
 
 #include <fmt/format.h>
 

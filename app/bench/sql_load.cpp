@@ -1,6 +1,6 @@
 #include "app/bench/load_maker.hpp"
 #include "store/error.hpp"
-#include "store/producer.hpp"
+#include "store/ingest/producer.hpp"
 
 namespace postrider::app {
 

@@ -2,8 +2,8 @@
 #include "app/client/work_progress.hpp"
 #include "app/commands/client_command.hpp"
 #include "store/error.hpp"
-#include "store/resealing.hpp"
-#include "store/sealing.hpp"
+#include "store/maintenance/resealing.hpp"
+#include "store/secrets/sealing.hpp"
 
 #include <algorithm>
 #include <numeric>

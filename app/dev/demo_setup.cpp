@@ -2,7 +2,7 @@
 
 #include "app/dev/demo_event.hpp"
 #include "app/json_text.hpp"
-#include "store/catalog.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <fmt/format.h>
 

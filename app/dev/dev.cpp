@@ -16,8 +16,8 @@
 #include "app/work_folder.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "store/bench/workbench.hpp"
 #include "store/migrator.hpp"
-#include "store/workbench.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

@@ -1,10 +1,10 @@
 #include "app/doctor/database.hpp"
 
-#include "store/database_facts.hpp"
 #include "store/error.hpp"
+#include "store/maintenance/database_facts.hpp"
+#include "store/maintenance/resealing.hpp"
 #include "store/migrator.hpp"
-#include "store/resealing.hpp"
-#include "store/sealing.hpp"
+#include "store/secrets/sealing.hpp"
 
 #include <fmt/format.h>
 

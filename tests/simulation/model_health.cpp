@@ -1,4 +1,4 @@
-// The health of endpoints (store/health_store.cpp and its SQL functions).
+// The health of endpoints (store/queue/health_store.cpp and its SQL functions).
 #include "tests/simulation/model_database.hpp"
 
 #include <algorithm>

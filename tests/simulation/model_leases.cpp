@@ -1,4 +1,4 @@
-// The lease table (store/leases.cpp), and what a change of hands means.
+// The lease table (store/queue/leases.cpp), and what a change of hands means.
 #include "core/supervision/caution.hpp"
 #include "core/supervision/lease_spread.hpp"
 #include "tests/simulation/model_database.hpp"

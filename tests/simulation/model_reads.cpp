@@ -1,4 +1,4 @@
-// What the reader asks (store/reader.cpp).
+// What the reader asks (store/queue/reader.cpp).
 #include "tests/actors/fake_read_store.hpp"
 #include "tests/simulation/model_database.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "core/public_id.hpp"
 #include "core/uuid.hpp"
-#include "store/settler.hpp"
+#include "store/queue/settler.hpp"
 #include "tests/store/tenancy.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/postgres.hpp"

@@ -1,7 +1,7 @@
 #include "store/error.hpp"
-#include "store/header_json.hpp"
-#include "store/response_text.hpp"
-#include "store/snapshot.hpp"
+#include "store/pg/header_json.hpp"
+#include "store/pg/snapshot.hpp"
+#include "store/queue/response_text.hpp"
 
 #include <gtest/gtest.h>
 

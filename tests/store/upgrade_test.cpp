@@ -1,6 +1,6 @@
 #include "store/migrations.hpp"
 #include "store/migrator.hpp"
-#include "store/reader.hpp"
+#include "store/queue/reader.hpp"
 #include "tests/store/tenancy.hpp"
 #include "tests/support/postgres.hpp"
 

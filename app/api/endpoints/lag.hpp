@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/api/json_writer.hpp"
-#include "store/endpoints.hpp"
+#include "store/catalog/endpoints.hpp"
 
 namespace postrider::api {
 

@@ -1,7 +1,7 @@
 #include "app/api/openapi/bodies.hpp"
 #include "app/api/openapi/operation.hpp"
 #include "app/api/routes.hpp"
-#include "store/operations.hpp"
+#include "store/catalog/operations.hpp"
 
 namespace postrider::api {
 

@@ -1,7 +1,7 @@
 #include "app/api/openapi/bodies.hpp"
 #include "app/api/openapi/operation.hpp"
 #include "app/api/routes.hpp"
-#include "store/quota.hpp"
+#include "store/catalog/quota.hpp"
 
 namespace postrider::api {
 

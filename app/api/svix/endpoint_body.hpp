@@ -2,7 +2,7 @@
 
 #include "app/api/call.hpp"
 #include "core/crypto/signature.hpp"
-#include "store/endpoints.hpp"
+#include "store/catalog/endpoints.hpp"
 
 #include <cstdint>
 #include <optional>

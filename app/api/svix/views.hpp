@@ -1,10 +1,10 @@
 #pragma once
 
 #include "app/api/json_writer.hpp"
-#include "store/endpoints.hpp"
-#include "store/events.hpp"
-#include "store/history.hpp"
-#include "store/tenants.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/history.hpp"
+#include "store/catalog/tenants.hpp"
 
 #include <optional>
 #include <string_view>

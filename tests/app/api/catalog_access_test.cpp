@@ -1,7 +1,7 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/ed25519.hpp"
 #include "core/endpoint_extras.hpp"
-#include "store/reader.hpp"
+#include "store/queue/reader.hpp"
 #include "tests/app/api/keyed_catalog.hpp"
 #include "tests/support/certificates.hpp"
 

@@ -1,5 +1,5 @@
 #include "core/crypto/signature.hpp"
-#include "store/reader.hpp"
+#include "store/queue/reader.hpp"
 #include "tests/app/api/catalog_fixture.hpp"
 
 namespace postrider {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/api/judged_ingest.hpp"
-#include "store/catalog.hpp"
-#include "store/ingester.hpp"
+#include "store/catalog/catalog.hpp"
+#include "store/ingest/ingester.hpp"
 #include "tests/app/api/fixture.hpp"
 #include "tests/store/sql.hpp"
 #include "tests/support/postgres.hpp"

@@ -1,4 +1,4 @@
-#include "store/replayer.hpp"
+#include "store/maintenance/replayer.hpp"
 #include "tests/app/api/keyed_catalog.hpp"
 
 namespace postrider {

@@ -1,4 +1,4 @@
-#include "store/tallies.hpp"
+#include "store/maintenance/tallies.hpp"
 #include "tests/app/api/keyed_catalog.hpp"
 
 namespace postrider {

@@ -1,6 +1,6 @@
 // The layer that Svix's clients call. What those make of it is proved by
 // `tests/clients/svix.test.js`; here stands what they never send.
-#include "store/tallies.hpp"
+#include "store/maintenance/tallies.hpp"
 #include "tests/app/api/keyed_catalog.hpp"
 
 namespace postrider {

@@ -1,5 +1,5 @@
-#include "store/catalog.hpp"
-#include "store/producer.hpp"
+#include "store/catalog/catalog.hpp"
+#include "store/ingest/producer.hpp"
 #include "tests/app/bench/bench_run.hpp"
 #include "tests/support/eventually.hpp"
 

@@ -1,0 +1,111 @@
+#include "core/public_id.hpp"
+#include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/dead_letter_chunk.hpp"
+#include "store/catalog/dead_letter_query.hpp"
+
+#include <fmt/core.h>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr int most_groups = 250;
+
+constexpr int chunks_at_once = 10;
+
+dead_letter_group read_group(const pqxx::row& row) {
+  return {id_of(row["endpoint"]), text_of(row["tenant"]),
+          text_of(row["error"]),  row["n"].as<std::int64_t>(),
+          time_of(row["oldest"]), time_of(row["newest"])};
+}
+
+void note_treated(pqxx::work& work, const author& by, dead_letter_action action,
+                  const dead_letter_filter& filter, std::int64_t count) {
+  note(work, by,
+       action == dead_letter_action::retry ? "dead_letters.retried"
+                                           : "dead_letters.purged",
+       filter.endpoint ? endpoint_public_id(*filter.endpoint) : "",
+       filter.tenant.value_or(""),
+       {"", fmt::format(R"({{"count":{}}})", count)});
+}
+
+} // namespace
+
+dead_letter_summary catalog::dead_letters(const dead_letter_filter& filter) {
+  const dead_letter_query those{filter};
+  const auto rows = impl_->link.run([&](pqxx::work& work) {
+    work.exec0("set local jit = off");
+    return those.run(
+        work,
+        fmt::format(
+            "with groups as (select a.endpoint, "
+            "postrider.failure(a.status, a.error, a.reason) as error, "
+            "count(*) as n, min(a.at) as oldest, max(a.at) as newest "
+            "from postrider.attempt a where {} group by 1, 2) "
+            "select g.n, g.error, e.public_id as endpoint, e.tenant, "
+            "floor(extract(epoch from g.oldest) * 1000)::int8 as oldest, "
+            "floor(extract(epoch from g.newest) * 1000)::int8 as newest, "
+            "(select sum(n) from groups)::int8 as total, "
+            "(select count(*) from groups) as groups "
+            "from groups g join postrider.endpoint e on e.id = g.endpoint "
+            "order by g.n desc, e.id, g.error limit {}",
+            those.condition(), most_groups));
+  });
+  dead_letter_summary out;
+  for (const auto& row : rows) {
+    out.count = row["total"].as<std::int64_t>();
+    out.groups = row["groups"].as<std::int64_t>();
+    out.first.push_back(read_group(row));
+  }
+  return out;
+}
+
+std::optional<dead_letter_place>
+catalog::count_dead_letters(const dead_letter_filter& filter,
+                            std::int64_t expected, std::int64_t& found) {
+  const dead_letter_query those{filter};
+  const auto row = impl_->link.run([&](pqxx::work& work) {
+    work.exec0("set local jit = off");
+    return those.run(
+        work, fmt::format("select count(*) as n, "
+                          "(extract(epoch from now()) * 1000000)::int8 as at "
+                          "from postrider.attempt a where {}",
+                          those.condition()))[0];
+  });
+  found = row["n"].as<std::int64_t>();
+  if (found != expected)
+    return std::nullopt;
+  return dead_letter_place{row["at"].as<std::int64_t>(), 0};
+}
+
+dead_letter_place catalog::all_dead_letters() {
+  return impl_->link.run([](pqxx::work& work) {
+    return dead_letter_place{
+        work.exec1("select (extract(epoch from now()) * 1000000)::int8")[0]
+            .as<std::int64_t>(),
+        0};
+  });
+}
+
+dead_letter_progress
+catalog::treat_dead_letters(dead_letter_action action,
+                            const dead_letter_filter& filter,
+                            const dead_letter_place& from) {
+  dead_letter_progress out;
+  out.next = from;
+  for (int round = 0; round < chunks_at_once && out.next; ++round)
+    impl_->link.run([&](pqxx::work& work) {
+      const auto chunk = treat_chunk(work, action, filter, *out.next);
+      out.done += chunk.done;
+      out.skipped += chunk.looked - chunk.done;
+      if (chunk.done > 0)
+        note_treated(work, impl_->by, action, filter, chunk.done);
+      if (chunk.looked < dead_letter_chunk::most)
+        out.next.reset();
+      else
+        out.next->delivery = chunk.last;
+    });
+  return out;
+}
+
+} // namespace postrider::store

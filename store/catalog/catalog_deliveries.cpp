@@ -1,0 +1,72 @@
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/delivery_query.hpp"
+#include "store/catalog/delivery_walk.hpp"
+
+#include <unordered_map>
+
+namespace postrider::store {
+
+std::optional<delivery_row> catalog::delivery(const delivery_ref& id) {
+  const auto rows = impl_->link.run(
+      [&](pqxx::work& work) { return delivery_query{id}.run(work); });
+  if (rows.empty())
+    return std::nullopt;
+  auto out = read_delivery_row(rows[0]);
+  // The salt tells a guess, or an id from before a backup was restored.
+  if (out.id != id)
+    return std::nullopt;
+  return out;
+}
+
+catalog::delivery_page catalog::deliveries(const delivery_filter& filter,
+                                           const page& where) {
+  if (needs_walk(filter)) {
+    auto found = impl_->link.run(
+        [&](pqxx::work& work) { return walk_deliveries(work, filter, where); });
+    complete(found.rows, filter);
+    return found;
+  }
+  const auto rows = impl_->link.run([&](pqxx::work& work) {
+    return delivery_query{filter, where}.run(work);
+  });
+  delivery_page out;
+  for (const auto& row : rows) {
+    if (std::ssize(out.rows) == bounded_limit(where)) {
+      out.next = out.rows.back().id.id;
+      break;
+    }
+    out.rows.push_back(read_delivery_row(row));
+  }
+  complete(out.rows, filter);
+  return out;
+}
+
+void catalog::complete(std::vector<delivery_row>& rows,
+                       const delivery_filter& by) {
+  if (by.with_event) {
+    std::vector<uuid> ids;
+    for (const auto& row : rows)
+      ids.push_back(row.event);
+    std::unordered_map<uuid, event_row> found;
+    for (auto& event : events(ids))
+      found.emplace(event.id, std::move(event));
+    for (auto& row : rows)
+      if (const auto place = found.find(row.event); place != found.end())
+        row.brings = place->second;
+  }
+  if (!by.with_attempts)
+    return;
+  std::unordered_map<std::int64_t, delivery_row*> places;
+  std::vector<std::int64_t> ids;
+  for (auto& row : rows) {
+    row.tried.emplace();
+    places.emplace(row.id.id, &row);
+    ids.push_back(row.id.id);
+  }
+  for (auto& one : last_attempts(ids))
+    if (const auto place = places.find(one.delivery.id);
+        place != places.end() && place->second->id == one.delivery)
+      place->second->tried->push_back(std::move(one));
+}
+
+} // namespace postrider::store

@@ -1,0 +1,178 @@
+#include "core/retry/retry.hpp"
+#include "core/uuid.hpp"
+#include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/fresh_id.hpp"
+#include "store/error.hpp"
+#include "store/pg/header_json.hpp"
+#include "store/secrets/endpoint_access.hpp"
+
+#include <fmt/core.h>
+
+namespace postrider::store {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+// Of two creations with one uid the second waits for the first to commit and
+// then inserts nothing. Dense ids spread evenly over the partitions.
+constexpr const char* create_sql = R"(
+insert into postrider.endpoint (id, public_id, tenant, uid, url, partition)
+overriding system value
+select fresh.id, $1::uuid, $2, nullif($3, ''), $4,
+       fresh.id % (select count(*) from postrider.partition)
+from (select nextval(pg_get_serial_sequence('postrider.endpoint', 'id')) as id)
+       as fresh
+on conflict (tenant, uid) where deleted_at is null do nothing
+returning id)";
+
+constexpr const char* change_sql = R"(
+update postrider.endpoint
+set url = coalesce($2, url),
+    description = coalesce($3, description),
+    ordering = coalesce($4, ordering),
+    ordering_key = coalesce($5, ordering_key),
+    retry = coalesce($6, retry),
+    max_age = coalesce($7::int8 * interval '1 ms', max_age),
+    headers = coalesce($8::jsonb, headers),
+    max_in_flight = coalesce($9::int4, max_in_flight),
+    timeout_ms = nullif(coalesce($10::int4, timeout_ms), 0),
+    connect_timeout_ms = nullif(coalesce($11::int4, connect_timeout_ms), 0),
+    rate = nullif(coalesce($12::float8, rate), 0),
+    retry_statuses = nullif(coalesce($13, retry_statuses), ''),
+    health_policy = coalesce($14, health_policy)
+where id = $1::int8)";
+
+// nullptr stands for null, as pqxx takes it.
+const char* or_null(const std::optional<std::string>& text) {
+  return text ? text->c_str() : nullptr;
+}
+
+template <class From, class To>
+std::optional<std::string> text_if(const std::optional<From>& value, To to) {
+  if (!value)
+    return std::nullopt;
+  return to(*value);
+}
+
+std::string milliseconds_text(milliseconds span) {
+  return fmt::format("{}", span.count());
+}
+
+milliseconds max_age_of(const std::string& retry) {
+  const auto read = read_retry_policy(retry);
+  if (const auto* fault = std::get_if<retry_fault>(&read))
+    throw error{error::kind::conflict, "retry: " + fault->what};
+  return std::get<retry_policy>(read).max_age;
+}
+
+void write_fields(const sealing_place& at, const endpoint_fields& to) {
+  auto& work = at.work;
+  const auto key = at.endpoint;
+  write_access(at, to);
+  const auto max_age = text_if(to.retry, [](const std::string& retry) {
+    return milliseconds_text(max_age_of(retry));
+  });
+  const auto headers = text_if(to.headers, [&](const auto& list) {
+    return format_headers(seal_headers(at, list));
+  });
+  const auto in_flight = text_if(
+      to.max_in_flight, [](int count) { return fmt::format("{}", count); });
+  const auto rate =
+      text_if(to.rate, [](double number) { return fmt::format("{}", number); });
+  const auto timeout = text_if(to.timeout, milliseconds_text);
+  const auto connect = text_if(to.connect_timeout, milliseconds_text);
+  work.exec_params0(change_sql, key, or_null(to.url), or_null(to.description),
+                    or_null(to.ordering), or_null(to.ordering_key),
+                    or_null(to.retry), or_null(max_age), or_null(headers),
+                    or_null(in_flight), or_null(timeout), or_null(connect),
+                    or_null(rate), or_null(to.retry_statuses),
+                    or_null(to.health_policy));
+  if (!to.types)
+    return;
+  work.exec_params0("delete from postrider.subscription where endpoint = $1",
+                    key);
+  work.exec_params0("insert into postrider.subscription (tenant, pattern, "
+                    "endpoint) select distinct e.tenant, p.pattern, e.id "
+                    "from postrider.endpoint e, unnest($2::text[]) "
+                    "as p(pattern) where e.id = $1::int8",
+                    key, text_array(*to.types));
+}
+
+} // namespace
+
+std::optional<endpoint_row>
+catalog::create_endpoint(const std::string& tenant, const std::string& uid,
+                         const endpoint_fields& fields,
+                         const std::vector<signing_key>& keys,
+                         first_state state) {
+  return impl_->link.run([&](pqxx::work& work) -> std::optional<endpoint_row> {
+    // Held until the endpoint is there: a removal of the tenant sees it.
+    // Of two at once the second counts the first.
+    if (work.exec_params("select from postrider.tenant where id = $1 "
+                         "for no key update",
+                         tenant)
+            .empty())
+      return std::nullopt;
+    const auto most = impl_->quota.endpoints;
+    if (most > 0
+        && work.exec_params1("select count(*) from (select from "
+                             "postrider.endpoint where tenant = $1 and "
+                             "deleted_at is null limit $2) as e",
+                             tenant, most)[0]
+                   .as<int>()
+               >= most)
+      throw quota_reached{most, "endpoints"};
+    const auto id = fresh_id();
+    const auto made = work.exec_params(create_sql, to_string(id), tenant, uid,
+                                       or_null(fields.url));
+    if (made.empty())
+      throw error{error::kind::conflict,
+                  fmt::format("uid: `{}` is taken by another endpoint of this "
+                              "tenant",
+                              uid)};
+    const auto key = made[0][0].as<std::int64_t>();
+    const sealing_place at{work, impl_->keys, key, id};
+    write_fields(at, fields);
+    // The highest id is the newest secret.
+    for (auto secret = keys.rbegin(); secret != keys.rend(); ++secret)
+      add_signing_key(at, *secret);
+    if (state == first_state::disabled)
+      operate_endpoint(work, key, id, health_action::disable, "");
+    auto out = find_endpoint(work, id);
+    note_endpoint(work, impl_->by, "endpoint.created", {}, out);
+    return out;
+  });
+}
+
+std::optional<endpoint_row>
+catalog::change_endpoint(const uuid& id, const endpoint_fields& fields,
+                         std::optional<std::int64_t> expected) {
+  return impl_->link.run([&](pqxx::work& work) -> std::optional<endpoint_row> {
+    // Locked, so that of two changes with one If-Match the second fails.
+    const auto found = work.exec_params(
+        "select id, version from postrider.endpoint "
+        "where public_id = $1::uuid and deleted_at is null for update",
+        to_string(id));
+    if (found.empty())
+      return std::nullopt;
+    const auto version = found[0]["version"].as<std::int64_t>();
+    if (expected && *expected != version)
+      throw error{
+          error::kind::conflict,
+          fmt::format("version: it is {} now, not {}", version, *expected)};
+    const auto was = find_endpoint(work, id);
+    write_fields({work, impl_->keys, found[0]["id"].as<std::int64_t>(), id},
+                 fields);
+    auto out = find_endpoint(work, id);
+    note_endpoint(work, impl_->by, "endpoint.changed", was, out);
+    // A password in the place of another shows in no difference.
+    if (fields.auth || fields.certificate)
+      note(work, impl_->by, "endpoint.credentials_changed",
+           endpoint_public_id(id), out->tenant, {});
+    return out;
+  });
+}
+
+} // namespace postrider::store

@@ -1,0 +1,169 @@
+#include "store/catalog/catalog_audit.hpp"
+#include "store/error.hpp"
+
+#include <fmt/format.h>
+
+namespace postrider::store {
+
+namespace {
+
+// One change at a time, so that the bound and If-Match are certain.
+constexpr const char* lock_types_sql =
+    "select generation from postrider.event_type_generation for update";
+
+constexpr const char* select_type = R"(
+select name, description, validate, version, schema, sample,
+       array_to_string(unchecked, ' ') as unchecked,
+       floor(extract(epoch from created_at) * 1000)::int8 as created_at,
+       floor(extract(epoch from updated_at) * 1000)::int8 as updated_at
+from postrider.event_type where name = $1)";
+
+constexpr const char* list_types = R"(
+select name, description, validate, version, null as schema, null as sample,
+       array_to_string(unchecked, ' ') as unchecked,
+       floor(extract(epoch from created_at) * 1000)::int8 as created_at,
+       floor(extract(epoch from updated_at) * 1000)::int8 as updated_at
+from postrider.event_type where name > $1 order by name limit $2)";
+
+constexpr const char* put_type = R"(
+insert into postrider.event_type
+  (name, description, validate, schema, rules, unchecked, sample, version)
+values ($1, $2, $3, nullif($4, '')::json, nullif($5, '')::jsonb,
+        string_to_array($6, ' '), nullif($7, '')::json, 0)
+on conflict (name) do update
+set description = excluded.description, validate = excluded.validate,
+    schema = excluded.schema, rules = excluded.rules,
+    unchecked = excluded.unchecked, sample = excluded.sample)";
+
+constexpr std::string_view validations[] = {"off", "warn", "reject"};
+
+validation validation_of(std::string_view word) {
+  return word == "reject" ? validation::reject
+         : word == "warn" ? validation::warn
+                          : validation::off;
+}
+
+event_type_row read_type(const pqxx::row& row) {
+  event_type_row out;
+  out.name = text_of(row["name"]);
+  out.fields.description = text_of(row["description"]);
+  out.fields.validate = validation_of(row["validate"].c_str());
+  out.fields.schema = text_of(row["schema"]);
+  out.fields.sample = text_of(row["sample"]);
+  std::string_view unchecked = row["unchecked"].c_str();
+  while (!unchecked.empty()) {
+    const auto end = std::min(unchecked.find(' '), unchecked.size());
+    out.fields.unchecked.emplace_back(unchecked.substr(0, end));
+    unchecked.remove_prefix(std::min(end + 1, unchecked.size()));
+  }
+  out.version = row["version"].as<std::int64_t>();
+  out.created_at = time_of(row["created_at"]);
+  out.updated_at = time_of(row["updated_at"]);
+  return out;
+}
+
+std::optional<event_type_row> find_type(pqxx::work& work,
+                                        const std::string& name) {
+  const auto rows = work.exec_params(select_type, name);
+  if (rows.empty())
+    return std::nullopt;
+  return read_type(rows[0]);
+}
+
+/// As it stands, until this transaction ends; `conflict` when it is not the
+/// version that the caller knows.
+std::optional<event_type_row> hold_type(pqxx::work& work,
+                                        const std::string& name,
+                                        std::optional<std::int64_t> expected) {
+  work.exec1(lock_types_sql);
+  auto found = find_type(work, name);
+  if (expected && (!found || found->version != *expected))
+    throw error{error::kind::conflict, "the event type has another version"};
+  return found;
+}
+
+} // namespace
+
+std::string_view to_string(validation what) {
+  return validations[static_cast<std::size_t>(what)];
+}
+
+event_type_change
+catalog::put_event_type(const std::string& name,
+                        const event_type_fields& fields,
+                        std::optional<std::int64_t> expected) {
+  return impl_->link.run([&](pqxx::work& work) {
+    event_type_change out;
+    out.made = !hold_type(work, name, expected);
+    if (out.made
+        && work.exec1("select count(*) from postrider.event_type")[0].as<int>()
+               >= event_type_row::most)
+      return out;
+    work.exec_params0(
+        put_type, name, fields.description,
+        std::string{to_string(fields.validate)}, fields.schema, fields.rules,
+        fmt::format("{}", fmt::join(fields.unchecked, " ")), fields.sample);
+    out.row = find_type(work, name);
+    note(work, impl_->by,
+         out.made ? "event_type.created" : "event_type.changed", name, "",
+         {"",
+          fmt::format(R"({{"validate":"{}"}})", to_string(fields.validate))});
+    return out;
+  });
+}
+
+std::optional<event_type_row> catalog::event_type(const std::string& name) {
+  return impl_->link.run(
+      [&](pqxx::work& work) { return find_type(work, name); });
+}
+
+std::vector<event_type_row> catalog::event_types(const std::string& after,
+                                                 int limit) {
+  return impl_->link.run([&](pqxx::work& work) {
+    std::vector<event_type_row> out;
+    for (const auto& row :
+         work.exec_params(list_types, after, bounded_limit(limit) + 1))
+      out.push_back(read_type(row));
+    return out;
+  });
+}
+
+bool catalog::delete_event_type(const std::string& name,
+                                std::optional<std::int64_t> expected) {
+  return impl_->link.run([&](pqxx::work& work) {
+    if (!hold_type(work, name, expected))
+      return false;
+    work.exec_params0("delete from postrider.event_type where name = $1", name);
+    note(work, impl_->by, "event_type.deleted", name, "", {});
+    return true;
+  });
+}
+
+std::optional<judged_types>
+catalog::judged_event_types(std::int64_t known_generation) {
+  return impl_->link.run([&](pqxx::work& work) -> std::optional<judged_types> {
+    judged_types out;
+    // First the generation: what changes behind it is read again next time.
+    out.generation =
+        work.exec1("select generation from postrider.event_type_generation")[0]
+            .as<std::int64_t>();
+    if (out.generation == known_generation)
+      return std::nullopt;
+    for (const auto& row :
+         work.exec_params("select name, version, validate, "
+                          "case when version > $1 then rules end as rules "
+                          "from postrider.event_type where validate <> 'off'",
+                          known_generation)) {
+      judged_type one{text_of(row["name"]),
+                      row["version"].as<std::int64_t>(),
+                      validation_of(row["validate"].c_str()),
+                      {}};
+      if (!row["rules"].is_null())
+        one.rules = text_of(row["rules"]);
+      out.types.push_back(std::move(one));
+    }
+    return out;
+  });
+}
+
+} // namespace postrider::store

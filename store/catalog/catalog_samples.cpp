@@ -1,0 +1,27 @@
+#include "store/catalog/catalog_impl.hpp"
+#include "store/queue/reader.hpp"
+
+#include <array>
+
+namespace postrider::store {
+
+// As the holder of its partition reads it, on a connection for the moment.
+std::optional<catalog::sample_target> catalog::aim(const uuid& id) {
+  const auto found = impl_->link.run([&](pqxx::work& work) {
+    return work.exec_params(
+        "select id, nextval('postrider.delivery_id') as number "
+        "from postrider.endpoint "
+        "where public_id = $1::uuid and deleted_at is null",
+        to_string(id));
+  });
+  if (found.empty())
+    return std::nullopt;
+  reader rows{impl_->where};
+  rows.use_secret_keys(impl_->keys);
+  const auto to = rows.endpoints(std::array{found[0]["id"].as<std::int64_t>()});
+  if (to.empty())
+    return std::nullopt;
+  return sample_target{to.front(), found[0]["number"].as<std::int64_t>()};
+}
+
+} // namespace postrider::store

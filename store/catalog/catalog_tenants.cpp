@@ -1,0 +1,180 @@
+#include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/catalog_endpoints.hpp"
+#include "store/error.hpp"
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* select_tenant =
+    "select id, name, floor(extract(epoch from created_at) * 1000)::int8, "
+    "max_in_flight, rate, version, ingest_rate, daily_bytes "
+    "from postrider.tenant ";
+
+tenant_row read_tenant(const pqxx::row& row) {
+  tenant_row out{text_of(row[0]), text_of(row[1]), time_of(row[2]), {}};
+  out.limits.max_in_flight = optional_int_of(row[3]);
+  if (!row[4].is_null())
+    out.limits.rate = row[4].as<double>();
+  out.version = row[5].as<std::int64_t>();
+  if (!row[6].is_null())
+    out.limits.ingest_rate = row[6].as<double>();
+  if (!row[7].is_null())
+    out.limits.daily_bytes = row[7].as<std::int64_t>();
+  return out;
+}
+
+std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
+                                      const char* lock = "") {
+  const auto rows =
+      work.exec_params(std::string{select_tenant} + "where id = $1" + lock, id);
+  if (rows.empty())
+    return std::nullopt;
+  return read_tenant(rows[0]);
+}
+
+/// Holds the tenant until the end; nothing when there is none.
+std::optional<tenant_row> hold(pqxx::work& work, const std::string& id,
+                               std::optional<std::int64_t> expected) {
+  auto row = find_tenant(work, id, " for update");
+  if (row && expected && *expected != row->version)
+    throw error{error::kind::conflict, "the tenant has another version"};
+  return row;
+}
+
+void note_tenant(pqxx::work& work, const author& by,
+                 const std::optional<tenant_row>& before,
+                 const std::optional<tenant_row>& after) {
+  const auto what = difference_of(before, after);
+  const auto& id = before ? before->id : after.value().id;
+  if (!what.none())
+    note(work, by,
+         !before  ? "tenant.created"
+         : !after ? "tenant.deleted"
+                  : "tenant.changed",
+         id, id, what);
+}
+
+void note_deleted(pqxx::work& work, const author& by, const std::string& tenant,
+                  const std::vector<deleted_endpoint>& endpoints) {
+  std::vector<std::string> ids;
+  for (const auto& one : endpoints)
+    ids.push_back(endpoint_public_id(one.id));
+  if (!ids.empty())
+    note_all(work, by, "endpoint.deleted", ids, tenant, {});
+}
+
+} // namespace
+
+bool catalog::put_tenant(const std::string& id, const std::string& name,
+                         const tenant_limits& limits,
+                         std::optional<std::int64_t> expected) {
+  return impl_->link.run([&](pqxx::work& work) {
+    const auto was = hold(work, id, expected);
+    if (expected && !was)
+      throw error{error::kind::conflict, "there is no such tenant"};
+    // A row that this statement has inserted has no updater yet.
+    const bool made =
+        work.exec_params1("insert into postrider.tenant "
+                          "(id, name, max_in_flight, rate, ingest_rate, "
+                          "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
+                          "$5::float8, $6::int8) "
+                          "on conflict (id) do update "
+                          "set name = excluded.name, rate = excluded.rate, "
+                          "max_in_flight = excluded.max_in_flight, "
+                          "ingest_rate = excluded.ingest_rate, "
+                          "daily_bytes = excluded.daily_bytes, "
+                          "version = tenant.version + 1, updated_at = now() "
+                          "returning xmax = 0",
+                          id, name, limits.max_in_flight, limits.rate,
+                          limits.ingest_rate, limits.daily_bytes)[0]
+            .as<bool>();
+    note_tenant(work, impl_->by, was, find_tenant(work, id));
+    return made;
+  });
+}
+
+bool catalog::add_tenant(const std::string& id, const std::string& name,
+                         const tenant_limits& limits) {
+  return impl_->link.run([&](pqxx::work& work) {
+    if (work.exec_params("insert into postrider.tenant "
+                         "(id, name, max_in_flight, rate, ingest_rate, "
+                         "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
+                         "$5::float8, $6::int8) "
+                         "on conflict (id) do nothing",
+                         id, name, limits.max_in_flight, limits.rate,
+                         limits.ingest_rate, limits.daily_bytes)
+            .affected_rows()
+        == 0)
+      return false;
+    note_tenant(work, impl_->by, {}, find_tenant(work, id));
+    return true;
+  });
+}
+
+std::optional<tenant_row> catalog::tenant(const std::string& id) {
+  return impl_->link.run(
+      [&](pqxx::work& work) { return find_tenant(work, id); });
+}
+
+std::optional<tenant_row>
+catalog::change_tenant(const std::string& id, const tenant_change& to,
+                       std::optional<std::int64_t> expected) {
+  return impl_->link.run([&](pqxx::work& work) {
+    const auto was = hold(work, id, expected);
+    if (!was)
+      return was;
+    work.exec_params0(
+        "update postrider.tenant set name = coalesce($2, name), "
+        "max_in_flight = nullif(coalesce($3::int4, max_in_flight), 0), "
+        "rate = nullif(coalesce($4::float8, rate), 0), "
+        "ingest_rate = nullif(coalesce($5::float8, ingest_rate), 0), "
+        "daily_bytes = nullif(coalesce($6::int8, daily_bytes), 0), "
+        "version = version + 1, updated_at = now() "
+        "where id = $1",
+        id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes);
+    auto is = find_tenant(work, id);
+    note_tenant(work, impl_->by, was, is);
+    return is;
+  });
+}
+
+std::vector<tenant_row> catalog::tenants(const std::string& after, int limit) {
+  return impl_->link.run([&](pqxx::work& work) {
+    std::vector<tenant_row> out;
+    for (const auto& row : work.exec_params(
+             std::string{select_tenant} + "where id > $1 order by id limit $2",
+             after, bounded_limit(limit) + 1))
+      out.push_back(read_tenant(row));
+    return out;
+  });
+}
+
+removal catalog::delete_tenant(const std::string& id, bool with_endpoints,
+                               std::optional<std::int64_t> expected) {
+  if (id == operators_tenant)
+    return removal::reserved;
+  std::vector<deleted_endpoint> gone;
+  const auto out = impl_->link.run([&](pqxx::work& work) {
+    // A new endpoint that holds the tenant is waited for, and then seen.
+    const auto was = hold(work, id, expected);
+    if (!was)
+      return removal::not_found;
+    const auto used = work.exec_params("select id from postrider.endpoint "
+                                       "where tenant = $1 "
+                                       "and deleted_at is null",
+                                       id);
+    if (!used.empty() && !with_endpoints)
+      return removal::in_use;
+    gone = mark_deleted(work, used);
+    note_deleted(work, impl_->by, id, gone);
+    note_tenant(work, impl_->by, was, {});
+    work.exec_params0("delete from postrider.tenant where id = $1", id);
+    return removal::removed;
+  });
+  if (!gone.empty())
+    cancel_open(impl_->link, gone);
+  return out;
+}
+
+} // namespace postrider::store

@@ -1,0 +1,114 @@
+#include "store/catalog/withdrawal.hpp"
+
+#include "core/public_id.hpp"
+#include "store/catalog/catalog_audit.hpp"
+#include "store/error.hpp"
+
+namespace postrider::store {
+
+namespace {
+
+// Open, ended, or not there.
+constexpr const char* find_delivery_sql = R"(
+select f.event, f.open, e.tenant from (
+  select event, endpoint, true as open from postrider.delivery
+  where partition = $1::int2 and id = $2::int8
+  union all
+  select event, endpoint, false from postrider.attempt
+  where partition = $1::int2 and delivery = $2::int8 and final
+  order by open desc limit 1) f
+left join postrider.endpoint e on e.id = f.endpoint)";
+
+constexpr const char* erase_sql = R"(
+update postrider.event
+set payload = '', headers = null, erased_at = now()
+where id = $1::uuid and erased_at is null
+returning coalesce(first_delivery, 0) as first,
+          coalesce(last_delivery, 0) as last, tenant)";
+
+// Those that it was accepted with, and those that were made later.
+constexpr const char* open_sql = R"(
+select p.id as partition, d.id
+from postrider.partition p
+cross join lateral (
+  select id from postrider.delivery
+  where partition = p.id and id between $2::int8 and $3::int8
+    and event = $1::uuid
+  union all
+  select id from postrider.delivery
+  where partition = p.id
+    and id = any(array(select delivery from postrider.replayed
+                       where event = $1::uuid))
+    and event = $1::uuid) d)";
+
+// A receiver may have said it back.
+constexpr const char* responses_sql = R"(
+update postrider.attempt set response = null
+where delivery = any($1::int8[]) and response is not null)";
+
+constexpr const char* all_sql = R"(
+select delivery, endpoint from postrider.attempt
+where delivery between $2::int8 and $3::int8 and event = $1::uuid
+union
+select delivery, endpoint from postrider.replayed where event = $1::uuid)";
+
+// Whoever hears of the endpoint forgets the payloads that it has in memory.
+constexpr const char* mark_sql = R"(
+update postrider.endpoint set withdrawn = $2::int8 || withdrawn
+where id = $1::int8)";
+
+} // namespace
+
+withdrawal_answer catalog::cancel(const delivery_ref& id) {
+  return impl_->link.run([&](pqxx::work& work) {
+    const auto found =
+        work.exec_params(find_delivery_sql, int{id.partition}, id.id);
+    if (found.empty() || salt_of(id_of(found[0]["event"])) != id.salt)
+      return withdrawal_answer::not_found;
+    if (!found[0]["open"].as<bool>())
+      return withdrawal_answer::wrong_state;
+    const auto done =
+        withdraw(work, {id.partition}, {id.id}, end_reason::withdrawn);
+    if (done.ended + done.told > 0)
+      note(work, impl_->by, "delivery.cancelled", delivery_public_id(id),
+           text_of(found[0]["tenant"]), {});
+    return done.ended > 0  ? withdrawal_answer::done
+           : done.told > 0 ? withdrawal_answer::told
+                           : withdrawal_answer::wrong_state;
+  });
+}
+
+bool catalog::erase_payload(const uuid& event) {
+  const auto id = to_string(event);
+  return impl_->link.run([&](pqxx::work& work) {
+    work.exec0("set local enable_seqscan = off");
+    const auto erased = work.exec_params(erase_sql, id);
+    if (erased.empty())
+      return !work.exec_params("select from postrider.event "
+                               "where id = $1::uuid",
+                               id)
+                  .empty();
+    note(work, impl_->by, "event.payload_erased", event_public_id(event),
+         text_of(erased[0]["tenant"]), {});
+    const auto first = erased[0]["first"].as<std::int64_t>();
+    const auto last = erased[0]["last"].as<std::int64_t>();
+    std::vector<std::int64_t> partitions;
+    std::vector<std::int64_t> open;
+    for (const auto& row : work.exec_params(open_sql, id, first, last)) {
+      partitions.push_back(row["partition"].as<std::int64_t>());
+      open.push_back(row["id"].as<std::int64_t>());
+    }
+    withdraw(work, partitions, open, end_reason::payload_erased);
+    std::vector<std::int64_t> all;
+    const auto had = work.exec_params(all_sql, id, first, last);
+    for (const auto& row : had)
+      all.push_back(row["delivery"].as<std::int64_t>());
+    work.exec_params0(responses_sql, number_array(all));
+    if (!had.empty())
+      work.exec_params0(mark_sql, had[0]["endpoint"].as<std::int64_t>(),
+                        -all.front());
+    return true;
+  });
+}
+
+} // namespace postrider::store

@@ -1,0 +1,138 @@
+#include "store/catalog/delivery_walk.hpp"
+
+#include "store/catalog/delivery_query.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+
+namespace postrider::store {
+
+namespace {
+
+using clock = std::chrono::steady_clock;
+
+constexpr std::chrono::milliseconds patience{250};
+// Twice as many each time: ids of what is long gone cost nothing.
+constexpr std::int64_t first_range = 4'000;
+// Ids and the times of events rise together, but for what was written at the
+// same time, and by clocks that differ.
+constexpr std::chrono::minutes disorder{10};
+
+/// Of the filter what an index leads to.
+delivery_filter indexed(const delivery_filter& filter) {
+  delivery_filter out;
+  out.tenant = filter.tenant;
+  out.endpoint = filter.endpoint;
+  out.event = filter.event;
+  if (filter.state != delivery_state::queued)
+    out.state = filter.state;
+  return out;
+}
+
+class walk {
+public:
+  walk(pqxx::work& work, const delivery_filter& filter, const page& where)
+      : work_{work},
+        filter_{filter},
+        indexed_{indexed(filter)},
+        most_{bounded_limit(where)},
+        before_{where.before > 0 ? where.before
+                                 : std::numeric_limits<std::int64_t>::max()} {}
+
+  catalog::delivery_page run() {
+    if (filter_.until)
+      before_ = place_of(*filter_.until + disorder);
+    const auto end = clock::now() + patience;
+    for (auto range = first_range;; range *= 2) {
+      const auto top = newest(before_);
+      if (!top || (filter_.since && time_of(*top) < *filter_.since - disorder))
+        return std::move(out_);
+      before_ = top->id.id + 1;
+      if (look(std::max<std::int64_t>(before_ - range, 1)))
+        return std::move(out_);
+      if (clock::now() >= end) {
+        out_.next = before_;
+        return std::move(out_);
+      }
+    }
+  }
+
+private:
+  static time_ms time_of(const delivery_row& row) {
+    return postrider::time_of(row.event);
+  }
+
+  std::optional<delivery_row> newest(std::int64_t before) {
+    const auto rows = delivery_query{indexed_, {before, 1}}.run(work_);
+    return rows.empty() ? std::nullopt
+                        : std::optional{read_delivery_row(rows[0])};
+  }
+
+  /// An id above which everything is later than that.
+  std::int64_t place_of(time_ms when) {
+    const auto top = newest(before_);
+    if (!top || time_of(*top) <= when)
+      return before_;
+    std::int64_t low = 1;
+    auto high = top->id.id;
+    while (low < high) {
+      const auto middle = low + (high - low) / 2;
+      const auto row = newest(middle + 1);
+      if (row && time_of(*row) > when)
+        high = row->id.id;
+      else
+        low = middle + 1;
+    }
+    return high;
+  }
+
+  /// True when the page is full.
+  bool look(std::int64_t from) {
+    const auto wanted = most_ - static_cast<int>(std::ssize(out_.rows));
+    // By a number of attempts the server expects next to nothing, and would
+    // read the whole range to sort it.
+    if (filter_.attempts)
+      work_.exec0("set local enable_sort = off");
+    const auto found =
+        delivery_query{filter_, {before_, std::max(wanted, 1)}, from}.run(
+            work_);
+    if (filter_.attempts)
+      work_.exec0("set local enable_sort = on");
+    for (const auto& row : found) {
+      if (std::ssize(out_.rows) == most_) {
+        out_.next = out_.rows.back().id.id;
+        return true;
+      }
+      out_.rows.push_back(read_delivery_row(row));
+    }
+    before_ = from;
+    return false;
+  }
+
+  pqxx::work& work_;
+  const delivery_filter& filter_;
+  delivery_filter indexed_;
+  int most_;
+  std::int64_t before_;
+  catalog::delivery_page out_;
+};
+
+} // namespace
+
+bool needs_walk(const delivery_filter& filter) {
+  const auto& dead = filter.dead;
+  return filter.type || filter.status || filter.error || filter.attempts
+         || filter.since || filter.until || dead.error || dead.reason
+         || dead.since || dead.until || !filter.replayed
+         || filter.state == delivery_state::queued
+         || filter.state == delivery_state::retrying;
+}
+
+catalog::delivery_page walk_deliveries(pqxx::work& work,
+                                       const delivery_filter& filter,
+                                       const page& where) {
+  return walk{work, filter, where}.run();
+}
+
+} // namespace postrider::store

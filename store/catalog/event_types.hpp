@@ -1,0 +1,59 @@
+#pragma once
+
+#include "store/catalog/history.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace postrider::store {
+
+/// What becomes of an event whose payload breaks its type's schema.
+enum class validation : std::uint8_t { off, warn, reject };
+std::string_view to_string(validation what);
+
+/// What a caller may set of an event type.
+struct event_type_fields {
+  std::string description;
+  validation validate = validation::off;
+  std::string schema; ///< JSON as it was given; empty: none
+  std::string rules;  ///< `payload_rules` made of it; empty: none
+  std::vector<std::string> unchecked; ///< keywords that are passed by
+  std::string sample;                 ///< JSON; empty: none
+};
+
+struct event_type_row {
+  /// So many there are at most: each node knows them all.
+  static constexpr int most = 1'000;
+
+  std::string name;
+  event_type_fields fields; ///< in a list without schema and sample
+  std::int64_t version = 0; ///< rises with each change, over all types
+  time_ms created_at;
+  time_ms updated_at;
+};
+
+/// What came of a change: no row when there are too many already.
+struct event_type_change {
+  bool made = false; ///< it was not there
+  std::optional<event_type_row> row;
+};
+
+/// A type whose payloads are judged.
+struct judged_type {
+  std::string name;
+  std::int64_t version = 0;
+  validation validate = validation::warn;
+  /// Absent where the version is not above the one that was asked with.
+  std::optional<std::string> rules;
+};
+
+/// All of them. `generation` rises with each change.
+struct judged_types {
+  std::int64_t generation = 0;
+  std::vector<judged_type> types;
+};
+
+} // namespace postrider::store

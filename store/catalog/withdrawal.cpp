@@ -1,0 +1,88 @@
+#include "store/catalog/withdrawal.hpp"
+
+#include "store/error.hpp"
+
+#include <map>
+
+namespace postrider::store {
+
+namespace {
+
+// With nobody is what waits for longer than this takes, and what is held; but
+// of that the oldest may be a trial, and all of it may be on its way out. What
+// is locked is being settled: nobody waits here, and so never in a circle.
+constexpr const char* end_sql = R"(
+with idle as (
+  select d.partition, d.id
+  from postrider.delivery d
+  join postrider.partition p on p.id = d.partition
+  left join postrider.endpoint_health h on h.endpoint = d.endpoint
+  where d.partition = any($1::int2[]) and d.id = any($2::int8[])
+    and (p.owner is null or p.expires_at <= now()
+         or d.state = 'retrying' and d.due_at > now() + interval '1 s'
+         or d.state = 'held' and coalesce(h.intake <> 'queued', false)
+            and not h.releasing and not h.resuming
+            and (coalesce(h.trial_at > now() + interval '1 s', true)
+                 or exists (select from postrider.delivery o
+                            where o.endpoint = d.endpoint
+                              and o.due_at = 'infinity'
+                              and o.id + 0 < d.id + 0)))
+  for update of d skip locked
+), ended as (
+  delete from postrider.delivery d using idle i
+  where d.partition = i.partition and d.id = i.id
+  returning d.*
+)
+insert into postrider.attempt (
+  delivery, endpoint, event, duration_ms, partition, number, sent, final,
+  outcome, reason, started_at)
+select id, endpoint, event, 0, partition, attempts, false, true, 'cancelled',
+       $3, now()
+from ended)";
+
+constexpr const char* left_sql = R"(
+select id, endpoint from postrider.delivery
+where partition = any($1::int2[]) and id = any($2::int8[]))";
+
+// Those that have ended are taken out once there are many.
+constexpr const char* tell_sql = R"(
+update postrider.endpoint e
+set withdrawn = $2::int8[] || case
+  when cardinality(withdrawn) < 500 then withdrawn
+  else array(select w from unnest(withdrawn) as w
+             where exists (select from postrider.delivery d
+                           where d.partition = e.partition and d.id = abs(w)))
+  end
+where id = $1::int8 returning cardinality(withdrawn))";
+constexpr int most_told = 1'000;
+
+} // namespace
+
+withdrawn withdraw(pqxx::work& work,
+                   const std::vector<std::int64_t>& partitions,
+                   const std::vector<std::int64_t>& deliveries,
+                   end_reason why) {
+  withdrawn out;
+  const auto where = number_array(partitions);
+  const auto which = number_array(deliveries);
+  out.ended = static_cast<int>(
+      work.exec_params0(end_sql, where, which, std::string{to_string(why)})
+          .affected_rows());
+  std::map<std::int64_t, std::vector<std::int64_t>> told; // by endpoint
+  for (const auto& row : work.exec_params(left_sql, where, which)) {
+    const auto id = row["id"].as<std::int64_t>();
+    told[row["endpoint"].as<std::int64_t>()].push_back(
+        why == end_reason::payload_erased ? -id : id);
+  }
+  for (const auto& [endpoint, ids] : told) {
+    const auto many =
+        work.exec_params1(tell_sql, endpoint, number_array(ids))[0].as<int>();
+    if (many > most_told)
+      throw error{error::kind::conflict,
+                  "too many deliveries of this endpoint are being withdrawn"};
+    out.told += static_cast<int>(ids.size());
+  }
+  return out;
+}
+
+} // namespace postrider::store

@@ -1,0 +1,258 @@
+#include "store/maintenance/replay_query.hpp"
+
+#include <fmt/core.h>
+
+namespace postrider::store {
+
+namespace {
+
+// What `chosen` tells of each delivery to be made. The intake is null where
+// there is nothing to send or nobody to send it to.
+constexpr const char* made_of = R"(
+v.size, case when e.ordering_key = 'event' and v.ordering_key is not null
+     then hashtextextended(v.ordering_key, 0) else 0 end as stream,
+e.partition, e.max_age,
+case when e.deleted_at is null and v.id is not null
+     then coalesce(h.intake, 'queued') end as intake)";
+
+// The transaction has its id already: it has locked the operation. So the
+// reader takes these rows for late ones if need be.
+constexpr const char* make_sql = R"(, fresh as (
+  insert into postrider.delivery (endpoint, stream, deadline, event, size,
+                                  partition, state, due_at)
+  select endpoint, stream, now() + max_age, event, size, partition, intake,
+         case when intake = 'held' then 'infinity'::timestamptz end
+  from chosen where intake <> 'cancelled'
+  order by ordinal
+  returning event, endpoint, id
+), noted as (
+  insert into postrider.replayed (event, endpoint, delivery)
+  select event, endpoint, id from fresh
+  returning 1
+)
+select (select count(*) from chosen) as taken,
+       (select count(*) from noted) as made, place.*
+from place)";
+
+constexpr const char* count_sql = R"(
+select (select count(*) from chosen) as taken,
+       (select count(*) from chosen where intake <> 'cancelled') as made,
+       place.*
+from place)";
+
+} // namespace
+
+bool names_deliveries(replay_choice which) {
+  return which == replay_choice::failed || which == replay_choice::cancelled
+         || which == replay_choice::succeeded;
+}
+
+replay_query::replay_query(const replay_order& order, int looks, int takes)
+    : walks_deliveries_{names_deliveries(order.of.which)} {
+  if (walks_deliveries_)
+    by_delivery(order, looks, takes);
+  else
+    by_event(order, looks, takes);
+}
+
+// In the order of the deliveries that there were: what did not succeed, and
+// what ended at one endpoint, have indexes of their own.
+void replay_query::by_delivery(const replay_order& order, int looks,
+                               int takes) {
+  const auto& of = order.of;
+  const auto outcome = replay_choices[static_cast<std::size_t>(of.which)];
+  std::string looked;
+  std::string chosen;
+  if (of.which != replay_choice::succeeded)
+    looked += " and a.outcome <> 'succeeded'";
+  if (order.endpoints)
+    looked += fmt::format(" and a.endpoint = ({}::int8[])[1]",
+                          bind(*order.endpoints));
+  if (of.tenant)
+    chosen += " and e.tenant = " + bind(*of.tenant);
+  if (of.type)
+    chosen += fmt::format(" and {} = any(postrider.patterns_of(v.type))",
+                          bind(*of.type));
+  if (of.error)
+    chosen += " and postrider.failure(l.status, l.error, l.reason) = "
+              + bind(*of.error);
+  if (of.since) {
+    const auto since = bind(*of.since);
+    // An event is recorded as it is accepted, by another clock than its id.
+    looked += fmt::format(" and a.at >= {} - interval '1 min'", since);
+    chosen += fmt::format(" and l.event >= postrider.uuid_at({})", since);
+  }
+  if (of.until)
+    chosen +=
+        fmt::format(" and l.event < postrider.uuid_at({})", bind(*of.until));
+  parts_ = fmt::format(
+      R"(
+with looked as materialized (
+  select a.delivery, a.partition, a.endpoint, a.event, a.status, a.error,
+         a.reason
+  from postrider.attempt a
+  where a.final and a.outcome = '{}' and a.delivery > {}::int8
+    and a.delivery <= {}::int8
+    and a.at <= timestamptz 'epoch' + {}::int8 * interval '1 us' {}
+    and not exists (select from postrider.attempt n
+                    where n.endpoint = a.endpoint and n.delivery = a.delivery
+                      and n.final and n.number > a.number)
+  order by a.delivery limit {}
+), chosen as materialized (
+  select l.delivery as ordinal, l.event, l.endpoint, {}
+  from looked l
+  join postrider.endpoint e on e.id = l.endpoint
+  left join postrider.endpoint_health h on h.endpoint = e.id
+  left join lateral (select v.id, v.type, v.ordering_key,
+                            octet_length(v.payload) as size
+                     from postrider.event v where v.id = l.event
+                       and v.erased_at is null) v on true
+  where not exists (select from postrider.delivery o
+                    where o.partition = l.partition and o.id = l.delivery)
+    and not exists (select from postrider.replayed r
+                    where r.event = l.event and r.endpoint = l.endpoint
+                      and r.delivery > l.delivery) {}
+  order by l.delivery limit {}
+), place as (
+  select '00000000-0000-0000-0000-000000000000'::uuid as after_event,
+         case when c.n = {} then c.last else l.last end as after_delivery,
+         c.n = {} or l.n = {} as more
+  from (select count(*) as n, coalesce(max(ordinal), 0) as last
+        from chosen) c,
+       (select count(*) as n, coalesce(max(delivery), 0) as last
+        from looked) l
+))",
+      outcome, bind(std::to_string(order.after_delivery)),
+      bind(std::to_string(order.upto_delivery)),
+      bind(std::to_string(order.created_at)), looked, looks, made_of, chosen,
+      takes, takes, takes, looks);
+}
+
+// In the order of the events, each with all its receivers at once: so many of
+// them that `takes` is reached. Routes are looked up once for each type.
+void replay_query::by_event(const replay_order& order, int looks, int takes) {
+  const auto& of = order.of;
+  std::string looked;
+  std::string wanted;
+  std::string missing;
+  if (of.event)
+    looked += fmt::format(" and v.id = {}::uuid", bind(to_string(*of.event)));
+  else
+    looked += fmt::format(" and v.id < postrider.uuid_at(timestamptz 'epoch' "
+                          "+ {}::int8 * interval '1 us')",
+                          bind(std::to_string(order.created_at)));
+  if (of.since)
+    looked +=
+        fmt::format(" and v.id >= postrider.uuid_at({})", bind(*of.since));
+  if (of.until)
+    looked += fmt::format(" and v.id < postrider.uuid_at({})", bind(*of.until));
+  if (of.tenant)
+    wanted += " and tenant = " + bind(*of.tenant);
+  if (of.type)
+    wanted += fmt::format(" and {} = any(postrider.patterns_of(type))",
+                          bind(*of.type));
+  if (of.which == replay_choice::missing)
+    missing = R"(
+    and not exists (select from postrider.attempt a
+                    where a.endpoint = r.endpoint and a.final
+                      and a.delivery between v.first_delivery
+                                         and v.last_delivery
+                      and a.event = v.id)
+    and not exists (select from postrider.delivery d
+                    where d.endpoint = r.endpoint
+                      and d.id + 0 between v.first_delivery
+                                       and v.last_delivery
+                      and d.event = v.id)
+    and not exists (select from postrider.replayed p
+                    where p.event = v.id and p.endpoint = r.endpoint))";
+  const auto endpoints =
+      order.endpoints ? bind(*order.endpoints) + "::int8[]" : std::string{};
+  // Chosen for one event they get it, whatever they have subscribed to.
+  const auto route =
+      of.event && order.endpoints
+          ? fmt::format(
+              "select t.tenant, t.type, e.id as endpoint, "
+              "count(*) over (partition by t.tenant, t.type) as receivers "
+              "from (select distinct tenant, "
+              "type from asked) t join postrider.endpoint e "
+              "on e.tenant = t.tenant and e.id = any({})",
+              endpoints)
+          : fmt::format(
+              "select * from (select r.tenant, r.type, r.endpoint, count(*) "
+              "over (partition by r.tenant, r.type) as receivers "
+              "from postrider.receivers((select array_agg(tenant) from asked), "
+              "(select array_agg(type) from asked)) r "
+              "where r.endpoint is not null) r {}",
+              order.endpoints ? "where endpoint = any(" + endpoints + ")" : "");
+  parts_ = fmt::format(
+      R"(
+with looked as materialized (
+  select v.id, v.tenant, v.type, v.kind, v.ordering_key,
+         octet_length(v.payload) as size, v.first_delivery, v.last_delivery
+  from postrider.event v
+  where v.id > {}::uuid and v.erased_at is null {}
+  order by v.id limit {}
+), asked as materialized (
+  select distinct tenant, type from looked where true {}
+), route as materialized ({}
+), reach as (
+  select tenant, type, count(*) as n, min(receivers) as receivers
+  from route group by tenant, type
+), called as materialized (
+  select l.id, n, sum(n) over (order by l.id) as upto
+  from looked l join reach using (tenant, type)
+  where l.kind = 'event' or receivers = 1
+), chosen as materialized (
+  select row_number() over (order by v.id, r.endpoint) as ordinal,
+         v.id as event, r.endpoint, {}
+  from called c
+  join looked v on v.id = c.id
+  join route r on r.tenant = v.tenant and r.type = v.type
+  join postrider.endpoint e on e.id = r.endpoint
+  left join postrider.endpoint_health h on h.endpoint = e.id
+  where c.upto - c.n < {} {}
+), place as (
+  select case when cut.id is null then coalesce(l.last, '{}') else cut.id
+         end as after_event, 0::int8 as after_delivery,
+         cut.id is not null or l.n = {} as more
+  from (select count(*) as n, (array_agg(id order by id desc))[1] as last
+        from looked) l
+  left join (select (array_agg(id order by id desc)
+                     filter (where upto - n < {}))[1] as id
+             from called having max(upto - n) >= {}) cut on true
+))",
+      bind(order.after_event), looked, looks, wanted, route, made_of, takes,
+      missing, order.after_event, looks, takes, takes);
+}
+
+std::string replay_query::bind(std::string value) {
+  values_.push_back(std::move(value));
+  return fmt::format("${}", values_.size());
+}
+
+std::string replay_query::bind(time_ms when) {
+  return fmt::format("(timestamptz 'epoch' + {}::int8 * interval '1 ms')",
+                     bind(std::to_string(when.time_since_epoch().count())));
+}
+
+pqxx::row replay_query::run(pqxx::work& work, const std::string& rest) const {
+  // Tables that were empty a moment ago must not be read as a whole. One of
+  // the two is nothing but probes, the other joins what it has gathered.
+  work.exec0("set local enable_seqscan = off");
+  if (walks_deliveries_)
+    walk_only(work);
+  else
+    work.exec0("set local jit = off; set local search_path = postrider");
+  return work.exec_params1(parts_ + rest,
+                           pqxx::prepare::make_dynamic_params(values_));
+}
+
+pqxx::row replay_query::make(pqxx::work& work) const {
+  return run(work, make_sql);
+}
+
+pqxx::row replay_query::count(pqxx::work& work) const {
+  return run(work, count_sql);
+}
+
+} // namespace postrider::store

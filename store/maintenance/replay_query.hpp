@@ -1,0 +1,50 @@
+#pragma once
+
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/operations.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace postrider::store {
+
+/// A replay as its row has it, and where it stands.
+struct replay_order {
+  replay_filter of;                     ///< without its endpoints
+  std::optional<std::string> endpoints; ///< their keys, as an array
+  std::string after_event = "00000000-0000-0000-0000-000000000000";
+  std::int64_t after_delivery = 0;
+  std::int64_t upto_delivery = 0;
+  /// What ended or was accepted later is none of it: microseconds since 1970.
+  std::int64_t created_at = 0;
+};
+
+/// Finds the next part of what a replay has to make: walks an index from where
+/// it stands, looks at so many rows and takes so many of them.
+class replay_query {
+public:
+  replay_query(const replay_order& order, int looks, int takes);
+
+  /// Makes the deliveries and notes them; one row with `taken`, `made`,
+  /// `after_event`, `after_delivery` and `more`.
+  pqxx::row make(pqxx::work& work) const;
+  /// `made` is how many `make` would make.
+  pqxx::row count(pqxx::work& work) const;
+
+private:
+  void by_delivery(const replay_order& order, int looks, int takes);
+  void by_event(const replay_order& order, int looks, int takes);
+  std::string bind(std::string value);
+  std::string bind(time_ms when);
+  pqxx::row run(pqxx::work& work, const std::string& rest) const;
+
+  bool walks_deliveries_;
+  std::string parts_; ///< ends with `chosen` and `place`
+  std::vector<std::string> values_;
+};
+
+/// Whether `which` names deliveries that were made, not what events call for.
+bool names_deliveries(replay_choice which);
+
+} // namespace postrider::store

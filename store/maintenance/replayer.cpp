@@ -1,0 +1,224 @@
+#include "store/maintenance/replayer.hpp"
+
+#include "core/failpoint.hpp"
+#include "store/catalog/dead_letter_chunk.hpp"
+#include "store/maintenance/replay_query.hpp"
+#include "store/maintenance/retention_lock.hpp"
+#include "store/pg/session.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr int looks = 4'000;
+constexpr int most_at_once = 2'000;
+// Each plans a walk over all days that are kept, which takes its time.
+constexpr double steps_a_second = 2;
+constexpr int forgotten_at_once = 1'000;
+
+// Whoever has one locked is doing its step. Kinds that a newer version makes
+// are for its nodes. Which it is, is kept in `doing_` before anything can go
+// wrong.
+constexpr const char* take_sql = R"(
+select id, public_id, kind, tenant, which, endpoints, event, type, error, rate,
+       (select e.public_id from postrider.endpoint e where e.id = endpoints[1])
+         as endpoint,
+       floor(extract(epoch from since) * 1000)::int8 as since,
+       floor(extract(epoch from until) * 1000)::int8 as until,
+       (extract(epoch from created_at) * 1000000)::int8 as created_at,
+       after_event, after_delivery, upto_delivery
+from postrider.operation
+where state = 'running' and least(next_at, due_at) <= now()
+  and kind in ('replay', 'retry')
+order by least(next_at, due_at) limit 1 for update skip locked)";
+
+// A late step is not made up for: the rate is a bound.
+constexpr const char* move_sql = R"(
+update postrider.operation
+set after_event = $2::uuid, after_delivery = $3::int8, done = done + $4::int8,
+    skipped = skipped + $5::int8,
+    next_at = case when due_at is null
+                   then now() + $4::int8 / rate * interval '1 s'
+                   else next_at end,
+    due_at = case when due_at is not null
+                  then now() + $4::int8 / rate * interval '1 s' end,
+    state = case when $6::bool then 'running' else 'done' end,
+    ended_at = case when $6::bool then null else now() end
+where id = $1::int8)";
+
+constexpr const char* next_sql = R"(
+select greatest(ceil(extract(epoch from min(least(next_at, due_at)) - now())
+                     * 1000), 0)::int8
+from postrider.operation
+where state = 'running' and kind in ('replay', 'retry')
+having count(*) > 0)";
+
+constexpr const char* forget_operations_sql = R"(
+delete from postrider.operation
+where ctid = any(array(
+  select ctid from postrider.operation
+  where ended_at < now() - interval '30 days' limit $1::int4
+  for update skip locked)))";
+
+// Ids of events are in the order of their times, and whole days of them go. As
+// long as there are attempts, a dead letter that was replayed has to be known
+// as one; it may have ended some weeks after its event.
+constexpr const char* forget_notes_sql = R"(
+delete from postrider.replayed
+where ctid = any(array(
+  select ctid from postrider.replayed
+  where event < (select postrider.uuid_at(
+                          (min(to_date(right(c.relname, 8), 'YYYYMMDD')) - 30)
+                            ::timestamp at time zone 'UTC')
+                 from pg_inherits i join pg_class c on c.oid = i.inhrelid
+                 where i.inhparent in ('postrider.event'::regclass,
+                                       'postrider.attempt'::regclass))
+  order by event limit $1::int4 for update skip locked)))";
+
+std::optional<std::string> optional_text_of(const pqxx::field& field) {
+  if (field.is_null())
+    return std::nullopt;
+  return field.as<std::string>();
+}
+
+replay_order read_order(const pqxx::row& row) {
+  replay_order out;
+  for (std::size_t i = 0; i < replay_choices.size(); ++i)
+    if (replay_choices[i] == row["which"].c_str())
+      out.of.which = static_cast<replay_choice>(i);
+  out.of.tenant = optional_text_of(row["tenant"]);
+  if (!row["event"].is_null())
+    out.of.event = id_of(row["event"]);
+  out.of.type = optional_text_of(row["type"]);
+  out.of.error = optional_text_of(row["error"]);
+  out.of.since = optional_time_of(row["since"]);
+  out.of.until = optional_time_of(row["until"]);
+  out.endpoints = optional_text_of(row["endpoints"]);
+  out.after_event = text_of(row["after_event"]);
+  out.after_delivery = row["after_delivery"].as<std::int64_t>();
+  out.upto_delivery = row["upto_delivery"].as<std::int64_t>();
+  out.created_at = row["created_at"].as<std::int64_t>();
+  return out;
+}
+
+/// What a step has done, and where the next one begins.
+struct progress {
+  std::int64_t made = 0;
+  std::int64_t skipped = 0;
+  std::string after_event = to_string(uuid{});
+  std::int64_t after_delivery = 0;
+  bool more = false;
+};
+
+/// So many that some steps a second make the rate.
+int takes(double rate) {
+  return std::clamp(static_cast<int>(std::ceil(rate / steps_a_second)), 1,
+                    most_at_once);
+}
+
+progress make_again(pqxx::work& work, const pqxx::row& of) {
+  const auto did =
+      replay_query{read_order(of), looks, takes(of["rate"].as<double>())}.make(
+          work);
+  const auto made = did["made"].as<std::int64_t>();
+  return {made, did["taken"].as<std::int64_t>() - made,
+          text_of(did["after_event"]), did["after_delivery"].as<std::int64_t>(),
+          did["more"].as<bool>()};
+}
+
+progress put_back(pqxx::work& work, const pqxx::row& of) {
+  dead_letter_filter filter;
+  filter.endpoint = id_of(of["endpoint"]);
+  filter.since = optional_time_of(of["since"]);
+  filter.until = optional_time_of(of["until"]);
+  const auto most =
+      std::min(takes(of["rate"].as<double>()), dead_letter_chunk::most);
+  const auto chunk = treat_chunk(work, dead_letter_action::retry, filter,
+                                 {of["created_at"].as<std::int64_t>(),
+                                  of["after_delivery"].as<std::int64_t>()},
+                                 most);
+  progress out;
+  out.made = chunk.done;
+  out.skipped = chunk.looked - chunk.done;
+  out.after_delivery = chunk.last;
+  out.more = chunk.looked == most;
+  return out;
+}
+
+} // namespace
+
+class replayer::impl {
+public:
+  explicit impl(database where)
+      : link{std::move(where), "postrider replayer"} {}
+
+  std::optional<step> work(pqxx::work& work) {
+    doing.reset();
+    // A node that is stopped in between must not keep the others from it.
+    work.exec0("set local idle_in_transaction_session_timeout = '10s'");
+    const auto due = work.exec(take_sql);
+    if (due.empty())
+      return std::nullopt;
+    const auto& row = due[0];
+    const auto key = row["id"].as<std::int64_t>();
+    doing = key;
+    work.exec(share_retention_lock);
+    const auto did = text_of(row["kind"]) == "retry" ? put_back(work, row)
+                                                     : make_again(work, row);
+    POSTRIDER_FAILPOINT("replayer.made");
+    work.exec_params0(move_sql, key, did.after_event, did.after_delivery,
+                      did.made, did.skipped, did.more);
+    return step{id_of(row["public_id"]), did.made, !did.more};
+  }
+
+  session link;
+  std::optional<std::int64_t> doing;
+};
+
+replayer::replayer(database where)
+    : impl_{std::make_unique<impl>(std::move(where))} {}
+replayer::~replayer() = default;
+
+std::optional<replayer::step> replayer::work() {
+  auto out =
+      impl_->link.run([this](pqxx::work& work) { return impl_->work(work); });
+  impl_->doing.reset();
+  POSTRIDER_FAILPOINT("replayer.committed");
+  return out;
+}
+
+std::optional<std::chrono::milliseconds> replayer::next() {
+  return impl_->link.run(
+      [](pqxx::work& work) -> std::optional<std::chrono::milliseconds> {
+        const auto rows = work.exec(next_sql);
+        if (rows.empty())
+          return std::nullopt;
+        return std::chrono::milliseconds{rows[0][0].as<std::int64_t>()};
+      });
+}
+
+void replayer::fail() {
+  if (const auto which = std::exchange(impl_->doing, std::nullopt))
+    impl_->link.run([&](pqxx::work& work) {
+      work.exec_params0("update postrider.operation set state = 'failed', "
+                        "ended_at = now() where id = $1 and state = 'running'",
+                        *which);
+    });
+}
+
+bool replayer::forget() {
+  return impl_->link.run([](pqxx::work& work) {
+    const auto gone =
+        work.exec_params0(forget_operations_sql, forgotten_at_once)
+            .affected_rows()
+        + work.exec_params0(forget_notes_sql, forgotten_at_once)
+              .affected_rows();
+    return gone > 0;
+  });
+}
+
+} // namespace postrider::store

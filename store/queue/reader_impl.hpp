@@ -1,0 +1,39 @@
+#pragma once
+
+#include "store/pg/pg.hpp"
+#include "store/queue/reader.hpp"
+
+#include <chrono>
+#include <cstdint>
+#include <set>
+#include <string>
+
+namespace postrider::store {
+
+class reader::impl {
+public:
+  explicit impl(database where);
+
+  new_rows peek();
+  new_rows rows_seen(const pg::rows& found);
+  /// Throws when the connection is not the one of the last start.
+  void expect_the_same();
+
+  pg::connection link;
+  std::uint64_t opened = 0; ///< as of the last start
+
+  /// Builds endpoints of what a statement found, and notes which are locked.
+  std::vector<endpoint_ptr> take(const pg::rows& found);
+
+  secret_keys_ptr keys;          ///< may be null
+  std::set<std::int64_t> locked; ///< of what was read last
+  std::chrono::steady_clock::time_point look_at{};
+};
+
+/// Rows of `delivery` as the statements in `reader_statements.hpp` list them.
+delivery read_delivery(const pg::rows& from, int row);
+
+pg::array array_of(std::span<const std::int64_t> values);
+pg::array array_of(std::span<const std::uint16_t> partitions);
+
+} // namespace postrider::store

@@ -1,0 +1,130 @@
+#include "store/secrets/endpoint_access.hpp"
+
+#include "core/http/header_names.hpp"
+#include "store/error.hpp"
+#include "store/pg/member_json.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* add_kept_sql = R"(
+insert into postrider.endpoint_secret (endpoint, kind, sealed)
+values ($1::int8, $2, $3))";
+
+constexpr const char* forget_kept_sql = R"(
+delete from postrider.endpoint_secret where endpoint = $1::int8 and kind = $2)";
+
+constexpr const char* find_kept_sql = R"(
+select sealed from postrider.endpoint_secret
+where endpoint = $1::int8 and kind = $2)";
+
+constexpr const char* set_access_sql = R"(
+update postrider.endpoint
+set signature = coalesce($2, signature), auth = coalesce($3, auth),
+    certificate = coalesce($4, certificate)
+where id = $1::int8)";
+
+constexpr const char* lacks_key_sql = R"(
+select not exists (
+  select from postrider.endpoint_secret
+  where endpoint = $1::int8 and kind = 'v1a'
+    and (expires_at is null or expires_at > now())))";
+
+void add_kept(const sealing_place& at, std::string_view kind,
+              std::string_view bytes) {
+  const auto sealed =
+      box_in_force(at.keys)->seal(bytes, sealing_context(at.id, kind));
+  at.work.exec_params0(add_kept_sql, at.endpoint, std::string{kind},
+                       pqxx::binarystring{sealed});
+}
+
+/// The one of its kind; without bytes there is none any more.
+void replace_kept(const sealing_place& at, std::string_view kind,
+                  std::string_view bytes) {
+  at.work.exec_params0(forget_kept_sql, at.endpoint, std::string{kind});
+  if (!bytes.empty())
+    add_kept(at, kind, bytes);
+}
+
+text_members kept_headers(const sealing_place& at) {
+  const auto found = at.work.exec_params(find_kept_sql, at.endpoint,
+                                         std::string{kinds::headers});
+  if (found.empty())
+    return {};
+  const auto plain =
+      box_in_force(at.keys)->open(pqxx::binarystring{found[0][0]}.str(),
+                                  sealing_context(at.id, kinds::headers));
+  if (!plain)
+    throw error{error::kind::broken,
+                "headers: their secret values can't be opened; give all of "
+                "them anew"};
+  return parse_members(*plain);
+}
+
+const char* given(const std::optional<std::string>& text) {
+  return text ? text->c_str() : nullptr;
+}
+
+} // namespace
+
+void add_signing_key(const sealing_place& at, const any_signing_key& key) {
+  const auto [kind, bytes] = keep(key);
+  add_kept(at, kind, bytes);
+}
+
+void write_access(const sealing_place& at, const endpoint_fields& to) {
+  if (!to.signature && !to.auth && !to.certificate)
+    return;
+  std::optional<std::string> shown_auth;
+  if (to.auth) {
+    shown_auth = to.auth->empty() ? "" : format_members(masked(*to.auth));
+    replace_kept(at, kinds::auth,
+                 to.auth->empty() ? "" : format_members(*to.auth));
+  }
+  std::optional<std::string> shown_certificate;
+  if (to.certificate) {
+    shown_certificate = to.certificate->chain;
+    replace_kept(at, kinds::certificate, to.certificate->key);
+  }
+  at.work.exec_params0(set_access_sql, at.endpoint, given(to.signature),
+                       given(shown_auth), given(shown_certificate));
+  if (!to.signature)
+    return;
+  const auto read = parse_signature_scheme(*to.signature);
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  if (!scheme)
+    throw error{error::kind::conflict,
+                "signature: it " + std::get<std::string>(read)};
+  if (scheme->v1a
+      && at.work.exec_params1(lacks_key_sql, at.endpoint)[0].as<bool>())
+    add_signing_key(at, ed25519_key::make());
+}
+
+std::vector<header> seal_headers(const sealing_place& at,
+                                 std::vector<header> headers) {
+  const auto stays = [](const header& one) {
+    return one.value == masked_value && is_secret_header(one.name);
+  };
+  const auto before =
+      std::ranges::any_of(headers, stays) ? kept_headers(at) : text_members{};
+  text_members secret;
+  for (auto& one : headers) {
+    if (!is_secret_header(one.name))
+      continue;
+    const auto place = before.find(one.name);
+    if (!stays(one))
+      secret[one.name] = one.value;
+    else if (place != before.end())
+      secret[one.name] = place->second;
+    one.value = masked_value;
+  }
+  replace_kept(at, kinds::headers,
+               secret.empty() ? "" : format_members(secret));
+  return headers;
+}
+
+} // namespace postrider::store

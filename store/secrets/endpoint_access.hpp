@@ -1,0 +1,37 @@
+#pragma once
+
+#include "core/http/header.hpp"
+#include "core/uuid.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/secrets/sealed_kinds.hpp"
+#include "store/secrets/sealing.hpp"
+
+#include <pqxx/pqxx>
+
+#include <cstdint>
+#include <vector>
+
+namespace postrider::store {
+
+/// The endpoint that a transaction writes sealed rows for.
+struct sealing_place {
+  pqxx::work& work;
+  const secret_keys_ptr& keys;
+  std::int64_t endpoint = 0;
+  uuid id;
+};
+
+/// Adds a signing key, the newest of its endpoint.
+void add_signing_key(const sealing_place& at, const any_signing_key& key);
+
+/// The signature, credentials and certificate, as far as they are given. An
+/// endpoint that is to sign by `v1a` and has no such key is given one.
+void write_access(const sealing_place& at, const endpoint_fields& to);
+
+/// Seals the values of headers that let their reader in, and returns the list
+/// as its column holds it, with masks in their places. A mask that is given
+/// keeps the value that is there.
+std::vector<header> seal_headers(const sealing_place& at,
+                                 std::vector<header> headers);
+
+} // namespace postrider::store

@@ -1,0 +1,150 @@
+#include "store/secrets/endpoint_secrets.hpp"
+
+#include "core/http/header_names.hpp"
+#include "core/http/receiver_auth.hpp"
+#include "store/secrets/sealed_kinds.hpp"
+
+#include <utility>
+
+namespace postrider::store {
+
+using namespace std::chrono;
+
+namespace {
+
+constexpr std::string_view usual_signature = "v1";
+
+template <class Key>
+void add_to(std::vector<Key>& keys, Key key, std::optional<sys_seconds> until) {
+  if (until)
+    key.expire(*until);
+  keys.push_back(std::move(key));
+}
+
+/// Shorter than anything that was ever sealed: no master key will open it.
+bool is_scrap(std::string_view sealed) {
+  constexpr std::size_t around = 1 + 4 + 12 + 16; // as core/crypto/secret_box.hpp says
+  return sealed.size() <= around;
+}
+
+} // namespace
+
+endpoint_secrets::endpoint_secrets(std::shared_ptr<endpoint> of,
+                                   const secret_box* box)
+    : of_{std::move(of)}, box_{box} {}
+
+void endpoint_secrets::add(std::string_view kind, std::string_view sealed,
+                           std::optional<milliseconds> left) {
+  had_keys_ |= kind == kinds::v1 || kind == kinds::text;
+  if (left && *left <= 0ms)
+    return;
+  if (is_scrap(sealed))
+    return;
+  if (!box_ || !box_->knows(sealed)) {
+    of_->locked = true;
+    return;
+  }
+  std::optional<sys_seconds> until;
+  if (left) // on the clock that signs, whatever the database's shows
+    until = ceil<seconds>(system_clock::now() + *left);
+  if (auto bytes = box_->open(sealed, sealing_context(of_->public_id, kind)))
+    add_opened(kind, *std::move(bytes), until);
+}
+
+void endpoint_secrets::add_opened(std::string_view kind, std::string bytes,
+                                  std::optional<sys_seconds> until) {
+  if (kind == kinds::headers) {
+    headers_ = parse_members(bytes);
+    return;
+  }
+  if (kind == kinds::certificate) {
+    certificate_key_ = std::move(bytes);
+    return;
+  }
+  if (kind == kinds::v1 || kind == kinds::text) {
+    if (auto key = signing_key_of(kind, bytes))
+      add_to(of_->keys, std::get<signing_key>(*std::move(key)), until);
+    return;
+  }
+  if (!extras_)
+    extras_ = std::make_shared<endpoint_extras>();
+  if (kind == kinds::v1a) {
+    if (auto key = ed25519_key::from_seed(bytes))
+      add_to(extras_->asymmetric, *std::move(key), until);
+  } else if (const auto members = parse_members(bytes);
+             kind == kinds::auth && !refuse_auth(members)) {
+    use_auth(members, of_->tenant, *extras_);
+    for (const auto& [name, value] : members)
+      if (hides_value(name))
+        hide(value);
+    hide(extras_->authorization);
+  }
+}
+
+/// Also without what stands before it, as in `Bearer …`.
+void endpoint_secrets::hide(const std::string& value) {
+  of_->hidden.push_back(value.substr(value.rfind(' ') + 1));
+  if (of_->hidden.back().size() < value.size())
+    of_->hidden.push_back(value);
+}
+
+bool endpoint_secrets::fill_in_headers() {
+  for (auto& [name, value] : of_->headers) {
+    if (!is_secret_header(name))
+      continue;
+    // One that is older than the sealing of headers stands there itself.
+    const auto place = headers_.find(name);
+    if (value == masked_value && place == headers_.end())
+      return false;
+    if (value == masked_value)
+      value = place->second;
+    hide(value);
+  }
+  return true;
+}
+
+bool endpoint_secrets::choose(std::string_view signature) {
+  auto read = parse_signature_scheme(signature);
+  auto* scheme = std::get_if<signature_scheme>(&read);
+  if (!scheme)
+    return false;
+  if (!scheme->v1 && !scheme->other) {
+    of_->keys.clear();
+    had_keys_ = false;
+  }
+  if (scheme->other)
+    for (const auto& key : of_->keys)
+      extras_->spelled.push_back(key.spelled());
+  extras_->scheme = std::move(*scheme);
+  return !extras_->scheme.v1a || !extras_->asymmetric.empty();
+}
+
+bool endpoint_secrets::identify(std::string_view certificate) {
+  if (certificate.empty())
+    return true;
+  // Whether it is still valid is for the receiver to say.
+  auto read =
+      read_client_identity(certificate, certificate_key_, of_->tenant, {});
+  auto* identity = std::get_if<client_identity>(&read);
+  if (identity)
+    extras_->identity =
+        std::make_shared<const client_identity>(std::move(*identity));
+  return identity != nullptr;
+}
+
+void endpoint_secrets::finish(std::string_view signature,
+                              std::string_view certificate) {
+  bool good = fill_in_headers();
+  if (extras_ || signature != usual_signature || !certificate.empty()) {
+    if (!extras_)
+      extras_ = std::make_shared<endpoint_extras>();
+    good = choose(signature) && identify(certificate) && good;
+    of_->extras = std::move(extras_);
+  }
+  // Unsigned is worse than late: the receiver could not tell it from a forgery.
+  good = good && !(had_keys_ && of_->keys.empty());
+  if (!good && !of_->locked)
+    of_->target.reset();
+}
+
+} // namespace postrider::store

@@ -1,0 +1,239 @@
+#include "store/catalog/catalog.hpp"
+#include "store/catalog/delivery_query.hpp"
+#include "store/queue/settler.hpp"
+#include "tests/store/backlog.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <chrono>
+
+using namespace postrider;
+using namespace std::chrono_literals;
+using postrider::testing::backlog;
+using postrider::testing::node_of;
+using store::delivery_filter;
+
+namespace {
+
+using ids = std::vector<std::int64_t>;
+
+class CatalogFilters : public ::testing::Test, protected backlog {
+protected:
+  CatalogFilters() { own(1, 1); }
+
+  void settle(std::int64_t id, delivery_state state, int status,
+              attempt_error error = attempt_error::none) {
+    auto batch = settlements(state);
+    std::erase_if(batch, [&](const auto& one) { return one.delivery != id; });
+    batch.at(0).status = status;
+    if (status == 0)
+      batch[0].status.reset();
+    batch[0].error = error;
+    batch[0].wait = 1h;
+    if (state == delivery_state::failed)
+      batch[0].reason = end_reason::exhausted;
+    ASSERT_TRUE(writer.settle(batch).hit.at(0));
+  }
+  /// All pages of two rows.
+  ids listed(const delivery_filter& filter) {
+    ids out;
+    store::page where{0, 2};
+    do {
+      const auto page = calm.deliveries(filter, where);
+      EXPECT_LE(page.rows.size(), 2u);
+      for (const auto& row : page.rows)
+        out.push_back(row.id.id);
+      where.before = page.next;
+    } while (where.before != 0);
+    return out;
+  }
+  store::time_ms accepted(std::int64_t id) {
+    return time_of(calm.deliveries({}, {id + 1, 1}).rows.at(0).event);
+  }
+
+  store::settler writer{url, node_of(1), "first"};
+  store::catalog calm{url};
+};
+
+} // namespace
+
+TEST_F(CatalogFilters, FindDeliveriesByWhatBecameOfThem) {
+  endpoint({"*"});
+  publish(3, "order.new");  // 1 2 3
+  publish(3, "order.paid"); // 4 5 6
+  settle(1, delivery_state::succeeded, 204);
+  settle(2, delivery_state::retrying, 503);
+  settle(3, delivery_state::failed, 400);
+  settle(4, delivery_state::retrying, 0, attempt_error::timeout_response);
+  settle(5, delivery_state::retrying, 500);
+  settle(5, delivery_state::failed, 502);
+  delivery_filter by;
+  by.type = "order.paid";
+  EXPECT_EQ(listed(by), (ids{6, 5, 4}));
+  by = {};
+  by.status = {500, 599};
+  EXPECT_EQ(listed(by), (ids{5, 2}));
+  by.status = {204, 204};
+  EXPECT_EQ(listed(by), ids{1});
+  by = {};
+  by.error = "timeout_response";
+  EXPECT_EQ(listed(by), ids{4});
+  by.error = "http_5xx";
+  EXPECT_EQ(listed(by), (ids{5, 2}));
+  by.state = delivery_state::retrying;
+  EXPECT_EQ(listed(by), ids{2});
+  by.tenant = "t";
+  EXPECT_EQ(listed(by), ids{2});
+  by = {};
+  by.dead.reason = "exhausted";
+  EXPECT_EQ(listed(by), (ids{5, 3}));
+  by.state = delivery_state::queued;
+  EXPECT_EQ(listed(by), ids{});
+  by = {};
+  by.attempts = 2;
+  EXPECT_EQ(listed(by), ids{5});
+  by.attempts = 1;
+  EXPECT_EQ(listed(by), (ids{5, 4, 3, 2, 1}));
+  by.attempts = 0;
+  EXPECT_EQ(listed(by), (ids{6, 5, 4, 3, 2, 1}));
+}
+
+TEST_F(CatalogFilters, FindDeliveriesByTheTimeOfTheirEvents) {
+  endpoint({"*"});
+  publish(9);
+  // An hour between any two.
+  db("update postrider.delivery set event = (substr(postrider.uuid_at("
+     "now() - (10 - id) * interval '1 h')::text, 1, 14) || "
+     "substr(event::text, 15))::uuid");
+  delivery_filter by;
+  by.since = accepted(4);
+  EXPECT_EQ(listed(by), (ids{9, 8, 7, 6, 5, 4}));
+  by.until = accepted(7);
+  EXPECT_EQ(listed(by), (ids{6, 5, 4}));
+  by.since.reset();
+  EXPECT_EQ(listed(by), (ids{6, 5, 4, 3, 2, 1}));
+}
+
+// Whatever is asked for: an index leads there, and nothing reads a whole table.
+TEST_F(CatalogFilters, ScanNoTable) {
+  endpoint({"*"});
+  db("insert into postrider.delivery (endpoint, stream, deadline, event, size, "
+     "partition) select 1, 0, now(), gen_random_uuid(), 1, g % 256 "
+     "from generate_series(1, 60000) g");
+  db("vacuum analyze postrider.delivery");
+  const delivery_filter base;
+  std::vector<delivery_filter> all(12);
+  all[0].tenant = "t";
+  all[1].endpoint =
+      *parse_uuid(db.one("select public_id from postrider.endpoint"));
+  all[2].event =
+      *parse_uuid(db.one("select event from postrider.delivery limit 1"));
+  all[3].state = delivery_state::retrying;
+  all[4].state = delivery_state::failed;
+  all[5].state = delivery_state::held;
+  all[6].type = "order.paid";
+  all[7].status = {500, 599};
+  all[8].error = "http_5xx";
+  all[9].attempts = 3;
+  all[10].since = store::time_ms{};
+  all[11].until = store::time_ms{1h};
+  pqxx::connection link{url};
+  for (const auto& filter : all)
+    for (const std::int64_t from : {0, 50'000}) {
+      pqxx::work work{link};
+      std::string plan;
+      for (const auto& row :
+           store::delivery_query{filter, {60'000, 50}, from}.explain(work))
+        plan += row[0].as<std::string>() + "\n";
+      EXPECT_EQ(plan.find("Seq Scan on delivery"), std::string::npos) << plan;
+      EXPECT_EQ(plan.find("Seq Scan on attempt"), std::string::npos) << plan;
+      EXPECT_EQ(plan.find("Seq Scan on event"), std::string::npos) << plan;
+      EXPECT_EQ(plan.find("Bitmap"), std::string::npos) << plan;
+    }
+  // And the rows that are met are few, or time is.
+  for (const auto& filter : all) {
+    const auto asked = std::chrono::steady_clock::now();
+    calm.deliveries(filter, {});
+    EXPECT_LT(std::chrono::steady_clock::now() - asked, 1s);
+  }
+}
+
+TEST_F(CatalogFilters, FindAttemptsByWhatTheyCameTo) {
+  endpoint({"*"});
+  publish(4);
+  settle(1, delivery_state::succeeded, 200);
+  settle(2, delivery_state::retrying, 503);
+  settle(3, delivery_state::failed, 410);
+  settle(4, delivery_state::retrying, 0, attempt_error::connect_refused);
+  const auto found = [&](const store::attempt_filter& by) {
+    ids out;
+    std::optional<store::attempt_key> from;
+    do {
+      const auto page = calm.attempts(by, from, 1);
+      for (const auto& row : page.rows)
+        out.push_back(row.delivery.id);
+      from = page.next;
+    } while (from);
+    return out;
+  };
+  store::attempt_filter by;
+  by.status = {200, 299};
+  EXPECT_EQ(found(by), ids{1});
+  by.status = {400, 599};
+  EXPECT_EQ(found(by), (ids{3, 2}));
+  by = {};
+  by.error = "connect_refused";
+  EXPECT_EQ(found(by), ids{4});
+  by.tenant = "t";
+  EXPECT_EQ(found(by), ids{4});
+  by.tenant = "u";
+  EXPECT_EQ(found(by), ids{});
+  by = {};
+  by.tenant = "t";
+  EXPECT_EQ(found(by), (ids{4, 3, 2, 1}));
+  by.reason = "exhausted";
+  EXPECT_EQ(found(by), ids{3});
+  by = {};
+  by.type = "order.created";
+  EXPECT_EQ(found(by), (ids{4, 3, 2, 1}));
+  by.type = "order.paid";
+  EXPECT_EQ(found(by), ids{});
+}
+
+TEST_F(CatalogFilters, FindTheAttemptsOfAnEventWithThoseOfItsReplays) {
+  endpoint({"*"});
+  publish(3);
+  const auto event =
+      db.one("select event from postrider.delivery where id = 2");
+  db(fmt::format("with made as (insert into postrider.delivery (endpoint, "
+                 "stream, deadline, event, size, partition) select endpoint, "
+                 "stream, deadline, event, size, partition "
+                 "from postrider.delivery where event = '{}' returning *) "
+                 "insert into postrider.replayed "
+                 "select event, endpoint, id from made",
+                 event));
+  for (const auto id : {1, 2, 3, 4})
+    settle(id, delivery_state::succeeded, 200);
+  store::attempt_filter by;
+  by.event = parse_uuid(event);
+  ids out;
+  for (const auto& row : calm.attempts(by, {}, 10).rows)
+    out.push_back(row.delivery.id);
+  EXPECT_EQ(out, (ids{4, 2}));
+}
+
+// More than are looked at in one go lie in between.
+TEST_F(CatalogFilters, FindARareAttemptBehindManyOthers) {
+  const auto to = endpoint({"*"});
+  db("insert into postrider.attempt (at, delivery, endpoint, event, "
+     "duration_ms, partition, number, status, sent, final, outcome, "
+     "started_at) select now() - g * interval '1 ms', g, "
+     + to
+     + ", gen_random_uuid(), 5, 7, 0, case when g % 6000 = 0 then 202 else 200 "
+       "end, true, true, 'succeeded', now() from generate_series(1, 13000) g");
+  store::attempt_filter by;
+  by.status = {202, 202};
+  const auto page = calm.attempts(by, {}, 10);
+  EXPECT_EQ(page.rows.size(), 2u);
+}
