@@ -1,9 +1,9 @@
 #include "actors/engine.hpp"
 
-#include "actors/ending.hpp"
-#include "actors/metered.hpp"
-#include "actors/progress.hpp"
-#include "actors/root_supervisor.hpp"
+#include "actors/supervision/ending.hpp"
+#include "actors/supervision/metered.hpp"
+#include "actors/supervision/progress.hpp"
+#include "actors/supervision/root_supervisor.hpp"
 #include "core/limits/seats.hpp"
 #include "core/wire.hpp"
 

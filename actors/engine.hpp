@@ -3,7 +3,7 @@
 #include "actors/counters.hpp"
 #include "actors/live_options.hpp"
 #include "actors/log.hpp"
-#include "actors/pulse.hpp"
+#include "actors/supervision/pulse.hpp"
 #include "core/asker.hpp"
 #include "core/model.hpp"
 #include "core/retention.hpp"

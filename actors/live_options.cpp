@@ -1,11 +1,11 @@
 #include "actors/live_options.hpp"
 
-#include "actors/ingester.hpp"
-#include "actors/node_supervisor.hpp"
-#include "actors/partition.hpp"
-#include "actors/reader.hpp"
-#include "actors/root_supervisor.hpp"
-#include "actors/settler.hpp"
+#include "actors/ingest/ingester.hpp"
+#include "actors/leases/node_supervisor.hpp"
+#include "actors/partition/partition.hpp"
+#include "actors/reader/reader.hpp"
+#include "actors/settle/settler.hpp"
+#include "actors/supervision/root_supervisor.hpp"
 
 // What each actor takes of the options that may change while it runs.
 

@@ -1,7 +1,7 @@
 #include "app/node.hpp"
 
 #include "actors/engine.hpp"
-#include "actors/progress.hpp"
+#include "actors/supervision/progress.hpp"
 #include "app/api/api.hpp"
 #include "app/api/judged_ingest.hpp"
 #include "app/engine_settings.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/progress.hpp"
+#include "actors/supervision/progress.hpp"
 #include "app/api/ports.hpp"
 
 #include <chrono>

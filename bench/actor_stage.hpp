@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/messages.hpp"
-#include "actors/metered.hpp"
+#include "actors/supervision/metered.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/execution_unit.hpp>

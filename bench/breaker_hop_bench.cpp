@@ -1,4 +1,4 @@
-#include "actors/breaker.hpp"
+#include "actors/breaker/breaker.hpp"
 #include "bench/actor_stage.hpp"
 #include "bench/samples.hpp"
 #include "tests/actors/fakes.hpp"

@@ -1,5 +1,5 @@
-#include "actors/attempt_inbox.hpp"
-#include "actors/http_worker.hpp"
+#include "actors/partition/attempt_inbox.hpp"
+#include "actors/workers/http_worker.hpp"
 #include "bench/samples.hpp"
 #include "tests/actors/fakes.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/ingester.hpp"
+#include "actors/ingest/ingester.hpp"
 #include "bench/actor_ends.hpp"
 #include "bench/actor_stage.hpp"
 #include "tests/actors/fakes.hpp"

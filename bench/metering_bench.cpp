@@ -1,5 +1,5 @@
 #include "actors/meters.hpp"
-#include "actors/pulse.hpp"
+#include "actors/supervision/pulse.hpp"
 #include "core/uuid.hpp"
 #include "net/client_meters.hpp"
 

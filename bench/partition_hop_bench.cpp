@@ -1,4 +1,4 @@
-#include "actors/partition.hpp"
+#include "actors/partition/partition.hpp"
 #include "bench/actor_ends.hpp"
 #include "bench/actor_stage.hpp"
 #include "tests/actors/fakes.hpp"

@@ -1,4 +1,4 @@
-#include "actors/reader.hpp"
+#include "actors/reader/reader.hpp"
 #include "bench/actor_ends.hpp"
 #include "bench/actor_stage.hpp"
 #include "tests/actors/fakes.hpp"

@@ -1,4 +1,4 @@
-#include "actors/settler.hpp"
+#include "actors/settle/settler.hpp"
 #include "bench/actor_ends.hpp"
 #include "bench/actor_stage.hpp"
 #include "tests/actors/fakes.hpp"

@@ -1,4 +1,4 @@
-#include "actors/breaker_state.hpp"
+#include "actors/breaker/breaker_state.hpp"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "actors/breaker_state.hpp"
+#include "actors/breaker/breaker_state.hpp"
 
 // Passes the result of each attempt to the endpoint's circuit, ramp and
 // concurrency limit.

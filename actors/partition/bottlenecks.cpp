@@ -1,4 +1,4 @@
-#include "actors/partition_state.hpp"
+#include "actors/partition/partition_state.hpp"
 
 #include <utility>
 

@@ -2,8 +2,8 @@
 
 #include "actors/counters.hpp"
 #include "actors/log.hpp"
-#include "actors/outcome_box.hpp"
 #include "actors/protocol.hpp"
+#include "actors/settle/outcome_box.hpp"
 
 #include <caf/sec.hpp>
 #include <caf/stateful_actor.hpp>

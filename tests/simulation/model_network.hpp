@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/attempt_inbox.hpp"
+#include "actors/partition/attempt_inbox.hpp"
 #include "actors/protocol.hpp"
 #include "tests/simulation/model_database.hpp"
 #include "tests/simulation/store_link.hpp"

@@ -1,4 +1,4 @@
-// The outcome write (store/queue/settler.cpp, actors/settle_store.cpp).
+// The outcome write (store/queue/settler.cpp, actors/settle/settle_store.cpp).
 #include "core/public_id.hpp"
 #include "tests/simulation/model_database.hpp"
 

@@ -1,5 +1,5 @@
 // What the reader asks (store/queue/reader.cpp).
-#include "tests/actors/fake_read_store.hpp"
+#include "tests/actors/reader/fake_read_store.hpp"
 #include "tests/simulation/model_database.hpp"
 
 #include <algorithm>

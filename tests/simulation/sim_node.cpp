@@ -1,10 +1,10 @@
 #include "tests/simulation/sim_node.hpp"
 
-#include "actors/ending.hpp"
-#include "actors/ingester.hpp"
-#include "actors/node_supervisor.hpp"
-#include "actors/reader.hpp"
-#include "actors/settler.hpp"
+#include "actors/ingest/ingester.hpp"
+#include "actors/leases/node_supervisor.hpp"
+#include "actors/reader/reader.hpp"
+#include "actors/settle/settler.hpp"
+#include "actors/supervision/ending.hpp"
 #include "tests/actors/fakes.hpp"
 
 #include <caf/send.hpp>

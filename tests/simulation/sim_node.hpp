@@ -1,7 +1,7 @@
 #pragma once
 
-#include "actors/ingest_inbox.hpp"
-#include "actors/node_supervisor.hpp"
+#include "actors/ingest/ingest_inbox.hpp"
+#include "actors/leases/node_supervisor.hpp"
 #include "tests/simulation/model_network.hpp"
 #include "tests/simulation/model_stores.hpp"
 

@@ -10,7 +10,7 @@
 
 namespace postrider::testing {
 
-/// The protocol that actors/reader.cpp follows with its window, step by step:
+/// The protocol that actors/reader/reader.cpp follows with its window, step by step:
 /// a question is asked, executed some time later, and answered later still.
 class model_reader {
 public:

@@ -1,0 +1,131 @@
+#pragma once
+
+#include "actors/breaker/breaker.hpp"
+#include "actors/supervision/metered.hpp"
+#include "core/health/circuit.hpp"
+#include "core/health/concurrency_limit.hpp"
+#include "core/limits/pacing.hpp"
+
+#include <caf/stateful_actor.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+#include <optional>
+#include <random>
+
+namespace postrider::actors {
+
+struct breaker_state;
+using breaker_ptr = metered_pointer<breaker_actor, breaker_state>;
+
+/// What a breaker knows of its endpoint. The rules are core/health/health.hpp's; here
+/// is when they are asked, who is told, and how it comes on record.
+struct breaker_state {
+  static constexpr const char* name = "breaker";
+  /// A permit may be lost, so it is repeated until its effect is seen.
+  static constexpr std::chrono::seconds reminded_after{5};
+
+  explicit breaker_state(breaker_ptr owner) : self{owner} {}
+  time_point now() const { return self->clock().now(); }
+  health_meters& meters() { return options.counters->meters.health; }
+  bool holding() const { return holds(of.state); }
+
+  // -- what others say -------------------------------------------------------
+  void adopt(const endpoint_ptr& fresh);
+  void take_record(const health_record& record);
+  void reset_circuit();
+  void report(const health_report& what);
+  void pause(std::chrono::milliseconds by);
+  void want(int many);
+  void clock(bool held);
+  void read_all();
+  void stopped(const id_list& running);
+  void tick();
+
+  // -- what follows ----------------------------------------------------------
+  void turn_to(const health& next, bool by_receiver);
+  void log_move(health_state was);
+  permit word() const;
+  void decide();
+  void tell_reopening();
+  void tell(const permit& next);
+  std::chrono::milliseconds pause_left() const;
+  void wake_in(std::chrono::nanoseconds after);
+
+  // -- results (breaker/results.cpp) -----------------------------------------
+  health judge_adaptive(const health_report& what);
+  health judge_scheduled(const health_report& what);
+
+  // -- probes (breaker/probes.cpp) -------------------------------------------
+  bool open_in_memory() const {
+    return outage.is_open() && of.state == health_state::healthy;
+  }
+  bool probe_due() const;
+  bool may_search() const;
+  void permit_probe(permit& out) const;
+  void schedule_probe(const permit& sent);
+  void begin_trial();
+  void no_probe_found();
+  void become_idle();
+
+  // -- on record -------------------------------------------------------------
+  void look_up();
+  void save();
+  store::health_move as_move() const;
+  void saved(const moved& done);
+  void again();
+
+  // -- what is open for it ---------------------------------------------------
+  enum class flipping : std::uint8_t { none, hold, cancel };
+  flipping flip_wanted() const;
+  void begin_flip();
+  void next_chunk();
+  void chunk(const store::chunk_done& done);
+  void end_flip();
+
+  breaker_ptr self;
+  breaker_options options;
+  partition_actor driver;
+  health_store_actor store;
+
+  endpoint_ptr to;
+  health_policy policy;
+  health of;
+  failure_window failures;
+  circuit outage;             ///< adaptive policies only
+  concurrency_limit overload; ///< likewise
+  double recent_rate = 0;     ///< successes per second before the last failure
+  std::minstd_rand jitter;
+  pacing pace;
+  std::int64_t revision = 0;
+  bool paused = false;
+  bool releasing = false; ///< on record too
+  /// Of a policy that sheds: a trial is due and nothing is held for it, so the
+  /// next delivery is kept to be it.
+  bool letting_in = false;
+  std::optional<time_point> not_before;
+
+  permit told;
+  std::uint64_t spoken = 0; ///< words so far
+  int wanted = 0;           ///< tokens that the driver waits for
+  bool reopening = false;   ///< the reader has not read all yet
+  time_point remind_at{};   ///< the driver of that
+  bool delayed = false;     ///< the tokens were not there at once
+  bool trial_out = false;
+  bool retry_probe = false;   ///< the search for a probe includes retries
+  bool nothing_found = false; ///< search again at the next health clock
+  time_point trial_since{};
+  std::optional<time_point> timer;
+
+  bool looking_up = false; ///< what is on record is not known yet
+  bool saving = false;
+  bool unsaved = false;        ///< changed again meanwhile
+  bool unsaved_return = false; ///< healthy, but not on record yet
+  bool from_receiver = false;
+
+  std::optional<chunk_query> flip; ///< under way
+  flipping flips = flipping::none;
+  flipping flipped = flipping::none;
+  std::optional<id_list> in_flight; ///< when the driver had stopped
+};
+
+} // namespace postrider::actors

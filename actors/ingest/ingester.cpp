@@ -1,0 +1,174 @@
+#include "actors/ingest/ingester.hpp"
+
+#include "actors/keeper.hpp"
+#include "actors/supervision/metered.hpp"
+#include "actors/supervision/request_watch.hpp"
+#include "core/failpoint.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/stateful_actor.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+namespace postrider::actors {
+
+namespace {
+
+struct ingester_state;
+using ingester_ptr = metered_pointer<ingester_actor, ingester_state>;
+
+struct ingester_state {
+  static constexpr const char* name = "ingester";
+  using duration = time_point::duration;
+
+  explicit ingester_state(ingester_ptr owner) : self{owner} {}
+
+  void tick() {
+    if (timer && *timer <= self->clock().now())
+      timer.reset();
+    commit();
+  }
+
+  /// As long as no store is idle nobody has to tell of more calls.
+  void commit() {
+    POSTRIDER_FAILPOINT("ingester.commit");
+    while (!idle.empty()) {
+      const auto waiting = options.inbox->events();
+      if (waiting > 0 && !since)
+        since = self->clock().now();
+      const auto wait = waiting == 0 ? duration::max() : lingers(waiting);
+      if (wait <= duration{0})
+        commit_some();
+      else if (options.inbox->tell_at(waiting == 0 ? 1 : enough())) {
+        if (waiting > 0)
+          wake_in(wait);
+        return;
+      }
+    }
+  }
+
+  void commit_some() {
+    auto store = idle.back();
+    idle.pop_back();
+    options.counters->ingests = ++under_way;
+    auto batch = options.inbox->take(options.most);
+    since.reset();
+    const auto calls = batch;
+    const auto began = self->clock().now();
+    auto asked = watch.ask(self, options.patience, store, atom::ingest_v,
+                           std::move(batch));
+    const auto id = asked.id();
+    asked.then(
+        [this, store, id, began, calls](const fresh_ptr& made) {
+          watch.done(id);
+          remember(calls, self->clock().now() - began);
+          committed(store, made);
+        },
+        [this, store, calls, id](const caf::error& fault) {
+          watch.done(id);
+          failed(store, calls, fault);
+        });
+  }
+
+  /// How long what waits may wait for more.
+  duration lingers(std::size_t waiting) const {
+    if (waiting >= enough())
+      return duration{0};
+    return *since + (under_way > 0 ? options.linger : last_took / 2)
+           - self->clock().now();
+  }
+
+  /// So many events wait for no others.
+  std::size_t enough() const {
+    return under_way > 0 ? options.most
+                         : std::max<std::size_t>(1, last_events * 3 / 4);
+  }
+
+  void remember(const ingest_batch& calls, duration took) {
+    last_took = took;
+    last_events = 0;
+    for (const auto& call : calls)
+      last_events += call->count();
+    last_events = std::min(last_events, options.most);
+  }
+
+  void wake_in(duration wait) {
+    const auto at = self->clock().now() + wait;
+    if (timer && *timer <= at)
+      return;
+    timer = at;
+    self->delayed_send(self, wait, atom::tick_v);
+  }
+
+  void freed(const ingest_store_actor& store) {
+    options.counters->ingests = --under_way;
+    idle.push_back(store);
+  }
+
+  void committed(const ingest_store_actor& store, const fresh_ptr& made) {
+    options.counters->storage_up = true;
+    freed(store);
+    self->send(root, atom::fresh_v, made);
+    options.ring();
+    commit();
+  }
+
+  /// Whether it was stored is unknown: the callers repeat with their keys.
+  void failed(const ingest_store_actor& store, const ingest_batch& calls,
+              const caf::error& fault) {
+    options.log(level::warn, name, "a commit failed: " + text_of(fault));
+    for (const auto& call : calls)
+      call->finish(ingest_call::verdict::unavailable, {});
+    freed(store);
+    commit();
+  }
+
+  ingester_ptr self;
+  ingester_options options;
+  root_supervisor_actor root;
+  request_watch watch;
+  std::vector<ingest_store_actor> idle;
+  std::uint64_t under_way = 0;     ///< commits
+  std::size_t last_events = 0;     ///< of the last commit
+  duration last_took{0};           ///< the same
+  std::optional<time_point> since; ///< what waits was first seen
+  std::optional<time_point> timer;
+};
+
+ingester_actor::behavior_type ingester(ingester_ptr self,
+                                       ingester_options options,
+                                       std::vector<ingest_store_actor> stores,
+                                       root_supervisor_actor root) {
+  auto& st = self->state;
+  st.options = std::move(options);
+  st.idle = std::move(stores);
+  st.root = std::move(root);
+  st.options.counters->ingests = 0; // of the one before it
+  return {
+      [&st](atom::ingest) { st.commit(); },
+      [&st](atom::apply, const live_options_ptr& fresh) {
+        apply_live(*fresh, st.options);
+      },
+      [&st](atom::tick) { st.tick(); },
+      [&st](atom::again) { st.watch.look(st.self); },
+  };
+}
+
+} // namespace
+
+ingester_actor spawn_ingester(caf::actor_system& system,
+                              ingester_options options,
+                              std::vector<ingest_store_actor> stores,
+                              root_supervisor_actor root) {
+  const auto inbox = options.inbox;
+  auto out = system.spawn(ingester, std::move(options), std::move(stores),
+                          std::move(root));
+  inbox->open(out);
+  return out;
+}
+
+} // namespace postrider::actors

@@ -1,0 +1,144 @@
+#include "actors/store_watch.hpp"
+#include "actors/stores.hpp"
+#include "actors/supervision/metered.hpp"
+
+#include <caf/actor_system.hpp>
+#include <caf/stateful_actor.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+namespace postrider::actors {
+
+namespace {
+
+// The others come with the next question.
+constexpr int most_notices = 1'000;
+// A result set is a second copy of its payloads, so each one is kept small.
+constexpr std::int64_t payload_bytes_per_query = 2 << 20;
+
+struct read_store_state {
+  static constexpr const char* name = "read_store";
+
+  explicit read_store_state(
+      metered_pointer<read_store_actor, read_store_state>) {}
+
+  template <class T, class Call>
+  caf::result<T> run(store_query what, Call call) {
+    return watch.run<T>(what, std::move(call));
+  }
+
+  contents content(const content_query& asked) {
+    contents out;
+    const std::span ids{asked.events};
+    for (std::size_t from = 0, to = 0; from < ids.size(); from = to) {
+      std::int64_t bytes = 0;
+      while (to < ids.size() && bytes < payload_bytes_per_query)
+        bytes += asked.sizes.at(to++);
+      auto part = reader->events(ids.subspan(from, to - from));
+      if (from == 0)
+        out.events = std::move(part);
+      else
+        out.events.merge(part);
+    }
+    if (!asked.endpoints.empty())
+      out.endpoints = reader->endpoints(asked.endpoints);
+    return out;
+  }
+
+  endpoint_changes changes(std::int64_t version) {
+    if (version < 0)
+      return {{}, reader->endpoint_version()};
+    endpoint_changes out{reader->endpoints_since(version, 1'000), version};
+    for (const auto& one : out.changed)
+      out.version = std::max(out.version, one->version);
+    // Their versions say nothing of what else has changed.
+    for (auto& one : reader->unlocked())
+      out.changed.push_back(std::move(one));
+    tell_locked();
+    return out;
+  }
+
+  /// Said when there are some, and when there are none any more.
+  void tell_locked() {
+    const auto now = reader->locked();
+    const auto before = counters->locked_endpoints.exchange(now);
+    if (now > 0 && before == 0)
+      log(level::error, name,
+          "endpoints have secrets that no key of storage.secret_key_file "
+          "opens: their deliveries wait for it");
+    else if (now == 0 && before > 0)
+      log(level::info, name, "the secrets of all endpoints can be opened");
+  }
+
+  store_watch watch;
+  log_sink log;
+  counters_ptr counters;
+  std::unique_ptr<store::reader> reader;
+};
+
+read_store_actor::behavior_type
+read_store(metered_pointer<read_store_actor, read_store_state> self,
+           store_options options) {
+  auto& st = self->state;
+  st.reader = std::make_unique<store::reader>(options.database);
+  st.reader->use_secret_keys(options.keys);
+  st.watch = {read_store_state::name, options.log, options.counters};
+  st.log = options.log;
+  st.counters = options.counters;
+  return {
+      [&st](atom::peek) {
+        return st.run<store::new_rows>(store_query::peek,
+                                       [&] { return st.reader->peek(); });
+      },
+      [&st](atom::start, const partition_list& of) {
+        return st.run<std::int64_t>(store_query::claim,
+                                    [&] { return st.reader->start_of(of); });
+      },
+      [&st](atom::read, const read_query& q) {
+        return st.run<store::new_rows>(store_query::claim, [&] {
+          const auto& [after, upto, limit, leap] = q.range;
+          return leap ? st.reader->leap(q.partitions, after, upto, q.skip)
+                      : st.reader->read(q.partitions, after, upto, q.skip,
+                                        limit);
+        });
+      },
+      [&st](atom::share, const share_query& q) {
+        return st.run<delivery_list>(store_query::claim, [&] {
+          return st.reader->read_lagging(q.wanted, q.upto);
+        });
+      },
+      [&st](atom::due, const due_query& q) {
+        return st.run<store::due_rows>(store_query::claim, [&] {
+          if (!q.only.empty())
+            return st.reader->read_due(q.only);
+          return st.reader->read_due(q.partitions, q.after, q.skip, q.limit);
+        });
+      },
+      [&st](atom::sweep, const sweep_query& q) {
+        return st.run<store::swept_rows>(store_query::claim, [&] {
+          return st.reader->sweep(q.partition, q.after, q.limit);
+        });
+      },
+      [&st](atom::clock, const partition_list& of) {
+        return st.run<notice_list>(store_query::claim, [&] {
+          return st.reader->health_due(of, most_notices);
+        });
+      },
+      [&st](atom::content, const content_query& q) {
+        return st.run<contents>(store_query::content,
+                                [&] { return st.content(q); });
+      },
+      [&st](atom::changed, std::int64_t version) {
+        return st.run<endpoint_changes>(store_query::content,
+                                        [&] { return st.changes(version); });
+      },
+  };
+}
+
+} // namespace
+
+read_store_actor spawn_read_store(caf::actor_system& system,
+                                  store_options options) {
+  return system.spawn<caf::detached>(read_store, std::move(options));
+}
+
+} // namespace postrider::actors

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "actors/protocol.hpp"
+#include "actors/settle/tally_board.hpp"
+#include "actors/stores.hpp"
+
+#include <caf/fwd.hpp>
+
+#include <memory>
+
+namespace postrider::actors {
+
+/// Stores what is on the board now and then, on a connection and a thread of
+/// its own.
+using tally_store_actor = caf::typed_actor<
+    // Internal: the next round.
+    caf::reacts_to<atom::tick>>;
+
+/// Starts it: every 5 s, or less often when there is much to write. What a node
+/// has not stored when it ends is missing from the statistics, and nowhere
+/// else.
+tally_store_actor spawn_tally_store(caf::actor_system& system,
+                                    store_options options,
+                                    std::shared_ptr<tally_board> board);
+
+} // namespace postrider::actors
