@@ -18,50 +18,50 @@ endfunction()
 
 postrider_bench_program(core_bench
   SOURCES
-    address_guard_bench.cpp
-    fair_share_bench.cpp
-    health_bench.cpp
-    late_watch_bench.cpp
-    lines_bench.cpp
-    our_side_bench.cpp
-    pacing_bench.cpp
-    public_id_bench.cpp
-    read_window_bench.cpp
-    read_window_gates_bench.cpp
-    read_window_shares_bench.cpp
-    settlement_bench.cpp
-    signature_bench.cpp
-    tenant_limits_bench.cpp
-    wire_bench.cpp
+    microbench/address_guard_bench.cpp
+    microbench/fair_share_bench.cpp
+    microbench/health_bench.cpp
+    microbench/late_watch_bench.cpp
+    microbench/lines_bench.cpp
+    microbench/our_side_bench.cpp
+    microbench/pacing_bench.cpp
+    microbench/public_id_bench.cpp
+    microbench/read_window_bench.cpp
+    microbench/read_window_gates_bench.cpp
+    microbench/read_window_shares_bench.cpp
+    microbench/settlement_bench.cpp
+    microbench/signature_bench.cpp
+    microbench/tenant_limits_bench.cpp
+    microbench/wire_bench.cpp
   LIBRARIES postrider_core)
 postrider_bench_program(net_bench
   SOURCES
-    http_exchange_bench.cpp
-    request_head_bench.cpp
-    request_reader_bench.cpp
-    response_reader_bench.cpp
+    microbench/http_exchange_bench.cpp
+    microbench/request_head_bench.cpp
+    microbench/request_reader_bench.cpp
+    microbench/response_reader_bench.cpp
   LIBRARIES postrider_net Boost::headers)
 postrider_bench_program(store_bench
   SOURCES
-    delivery_rows_bench.cpp
-    header_json_bench.cpp
-    store_parameters_bench.cpp
+    microbench/delivery_rows_bench.cpp
+    microbench/header_json_bench.cpp
+    microbench/store_parameters_bench.cpp
   LIBRARIES postrider_store PkgConfig::PQ)
 postrider_bench_program(api_bench
   SOURCES
-    accept_bench.cpp
-    event_body_bench.cpp
+    microbench/accept_bench.cpp
+    microbench/event_body_bench.cpp
   LIBRARIES postrider_api)
 postrider_bench_program(actor_bench
   SOURCES
-    actor_hop_bench.cpp
-    breaker_hop_bench.cpp
-    inbox_bench.cpp
-    ingester_hop_bench.cpp
-    metering_bench.cpp
-    partition_hop_bench.cpp
-    reader_hop_bench.cpp
-    settler_hop_bench.cpp
+    microbench/actor_hop_bench.cpp
+    microbench/breaker_hop_bench.cpp
+    microbench/inbox_bench.cpp
+    microbench/ingester_hop_bench.cpp
+    microbench/metering_bench.cpp
+    microbench/partition_hop_bench.cpp
+    microbench/reader_hop_bench.cpp
+    microbench/settler_hop_bench.cpp
   LIBRARIES postrider_actors CAF::core)
 postrider_precompile(actor_bench HEADERS
   <caf/actor_system.hpp> <caf/actor_system_config.hpp> <caf/send.hpp>
@@ -69,5 +69,5 @@ postrider_precompile(actor_bench HEADERS
   <caf/typed_response_promise.hpp>)
 
 # What bench/instructions counts.
-add_executable(count_rule count_rule.cpp)
+add_executable(count_rule microbench/count_rule.cpp)
 target_link_libraries(count_rule PRIVATE postrider_core postrider_flags)

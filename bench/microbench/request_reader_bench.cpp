@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "net/server/request_reader.hpp"
 
 #include <benchmark/benchmark.h>

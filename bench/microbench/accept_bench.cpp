@@ -3,7 +3,7 @@
 #include "app/api/event_body.hpp"
 #include "app/api/json_writer.hpp"
 #include "app/api/rfc3339.hpp"
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/public_id.hpp"
 

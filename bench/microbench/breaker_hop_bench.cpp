@@ -1,6 +1,6 @@
 #include "actors/breaker/breaker.hpp"
-#include "bench/actor_stage.hpp"
-#include "bench/samples.hpp"
+#include "bench/microbench/actor_stage.hpp"
+#include "bench/microbench/samples.hpp"
 #include "tests/actors/fakes.hpp"
 
 #include <benchmark/benchmark.h>

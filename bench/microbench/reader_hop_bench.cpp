@@ -1,6 +1,6 @@
 #include "actors/reader/reader.hpp"
-#include "bench/actor_ends.hpp"
-#include "bench/actor_stage.hpp"
+#include "bench/microbench/actor_ends.hpp"
+#include "bench/microbench/actor_stage.hpp"
 #include "tests/actors/fakes.hpp"
 
 #include <benchmark/benchmark.h>

@@ -1,4 +1,4 @@
-#include "bench/hot_rules.hpp"
+#include "bench/microbench/hot_rules.hpp"
 
 #include <benchmark/benchmark.h>
 

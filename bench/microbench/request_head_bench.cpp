@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "core/wire.hpp"
 #include "net/client/request_head.hpp"
 

@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "store/queue/reader_impl.hpp"
 
 #include <benchmark/benchmark.h>

@@ -1,6 +1,6 @@
 #include "app/api/event_body.hpp"
 #include "app/api/json_text.hpp"
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 
 #include <benchmark/benchmark.h>
 

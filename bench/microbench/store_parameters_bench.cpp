@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "store/ingest/ingest_parameters.hpp"
 #include "store/queue/settle_parameters.hpp"
 

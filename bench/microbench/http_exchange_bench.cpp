@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "core/wire.hpp"
 #include "net/http_client.hpp"
 #include "net/sink.hpp"

@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "core/public_id.hpp"
 
 #include <benchmark/benchmark.h>

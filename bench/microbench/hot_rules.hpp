@@ -1,6 +1,6 @@
 #pragma once
 
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "core/ordering/lines.hpp"
 #include "core/ordering/read_window.hpp"
 #include "core/retry/outcome.hpp"

@@ -1,6 +1,6 @@
 #include "actors/partition/attempt_inbox.hpp"
 #include "actors/workers/http_worker.hpp"
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "tests/actors/fakes.hpp"
 
 #include <benchmark/benchmark.h>

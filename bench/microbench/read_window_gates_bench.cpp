@@ -1,4 +1,4 @@
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 #include "core/ordering/read_window.hpp"
 
 #include <benchmark/benchmark.h>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/protocol.hpp"
-#include "bench/samples.hpp"
+#include "bench/microbench/samples.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 
