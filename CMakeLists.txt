@@ -14,6 +14,7 @@ set(POSTRIDER_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them")
 
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3.0 REQUIRED)
+set(Boost_NO_WARN_NEW_VERSIONS ON)
 find_package(Boost 1.81 EXACT REQUIRED COMPONENTS url)
 find_package(PkgConfig REQUIRED)
 find_package(CAF 0.17.6 REQUIRED)
@@ -69,6 +70,7 @@ if(POSTRIDER_SANITIZE)
     -fsanitize=${POSTRIDER_SANITIZE})
 endif()
 
+include(cmake/library.cmake)
 include(cmake/precompile.cmake)
 include(cmake/unite.cmake)
 
@@ -77,15 +79,14 @@ add_custom_target(layers ALL
           -P ${CMAKE_SOURCE_DIR}/cmake/check_layers.cmake
   COMMENT "Checking that no include crosses a layer" VERBATIM)
 
-foreach(folder IN ITEMS core net store config actors app)
-  if(EXISTS "${CMAKE_SOURCE_DIR}/${folder}/CMakeLists.txt")
-    add_subdirectory(${folder})
-  endif()
+foreach(folder IN ITEMS core net store config ingest targets actors api node
+    bench/load cli app)
+  add_subdirectory(${folder})
 endforeach()
 if(POSTRIDER_TESTS)
   enable_testing()
   add_subdirectory(tests)
 endif()
-if(POSTRIDER_BENCH AND EXISTS "${CMAKE_SOURCE_DIR}/bench/CMakeLists.txt")
+if(POSTRIDER_BENCH)
   add_subdirectory(bench)
 endif()

@@ -5,7 +5,7 @@
 #include "actors/supervision/progress.hpp"
 #include "actors/supervision/root_supervisor.hpp"
 #include "core/limits/seats.hpp"
-#include "core/wire.hpp"
+#include "targets/http/wire.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/scoped_actor.hpp>

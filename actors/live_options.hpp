@@ -2,8 +2,8 @@
 
 #include "core/health/health.hpp"
 #include "core/ordering/read_window.hpp"
-#include "core/wire.hpp"
 #include "net/http_client.hpp"
+#include "targets/http/wire.hpp"
 
 #include <chrono>
 #include <cstddef>

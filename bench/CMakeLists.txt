@@ -33,14 +33,14 @@ postrider_bench_program(core_bench
     microbench/signature_bench.cpp
     microbench/tenant_limits_bench.cpp
     microbench/wire_bench.cpp
-  LIBRARIES postrider_core)
+  LIBRARIES postrider_targets)
 postrider_bench_program(net_bench
   SOURCES
     microbench/http_exchange_bench.cpp
     microbench/request_head_bench.cpp
     microbench/request_reader_bench.cpp
     microbench/response_reader_bench.cpp
-  LIBRARIES postrider_net Boost::headers)
+  LIBRARIES postrider_targets Boost::headers)
 postrider_bench_program(store_bench
   SOURCES
     microbench/delivery_rows_bench.cpp
@@ -70,4 +70,4 @@ postrider_precompile(actor_bench HEADERS
 
 # What bench/instructions counts.
 add_executable(count_rule microbench/count_rule.cpp)
-target_link_libraries(count_rule PRIVATE postrider_core postrider_flags)
+target_link_libraries(count_rule PRIVATE postrider_targets postrider_flags)

@@ -1,41 +1,61 @@
-# postrider_unite(<target> [BATCH <count>])
-# Compiles the sources of a target by the batch: what a template or a header of
-# inline functions leaves in each unit is generated once for several of them,
-# which halves the time of a whole build. Off, each source stands alone, as it
-# has to: so it is with ThreadSanitizer.
-#
-# Sources with failpoints are a batch of their own: the fault tests bring theirs,
-# and the linker must not need the rest of such a batch.
 option(POSTRIDER_UNITE "Compile several sources as one unit" OFF)
 
+# The names that a clang-formatted source declares in anonymous namespaces.
+function(postrider_private_names source out)
+  file(READ "${source}" text)
+  string(REGEX MATCH "\nnamespace {.*\n} // namespace\n" text "${text}")
+  string(REGEX REPLACE " (final|:) [^\n]*" " {" text "${text}")
+  string(REPLACE "[]" "" text "${text}")
+  string(REPLACE "[[noreturn]] " "" text "${text}")
+  string(REGEX MATCHALL "\n[a-z][A-Za-z0-9_:<>,*& ]*[({=]" names "${text}")
+  # Also leaves out the lines of SQL in raw strings.
+  list(FILTER names EXCLUDE REGEX "^\n(namespace|select|where|set|with|from) ")
+  list(TRANSFORM names REPLACE ".*[ \n]([A-Za-z0-9_:]+) ?[({=]$" "\\1")
+  set(${out} "${names}" PARENT_SCOPE)
+endfunction()
+
+# postrider_unite(<target>)
+# Makes the target a unity build, so that templates and inline functions are
+# compiled once for many sources. Each source joins the first unit that has
+# room and shares no private name with it.
+#
+# Sources with failpoints get units of their own: the fault tests link their own
+# copies, and the linker must not need anything else from those units.
 function(postrider_unite target)
-  cmake_parse_arguments(arg "" "BATCH" "" ${ARGN})
   if(NOT POSTRIDER_UNITE)
     return()
   endif()
-  if(NOT arg_BATCH)
-    set(arg_BATCH 8)
-  endif()
+  set(max_sources 40)
   # GCC takes a unit's file for a header, whose types are everybody's.
   target_compile_options(${target} PRIVATE
     $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   set_target_properties(${target} PROPERTIES
-    UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${arg_BATCH})
-  get_target_property(apart ${target} postrider_failpoints)
-  if(NOT apart)
-    return()
-  endif()
-  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
-  get_target_property(rest ${target} SOURCES)
-  list(REMOVE_ITEM rest ${apart})
-  foreach(kind IN ITEMS apart rest)
-    set(count 0)
-    foreach(source IN LISTS ${kind})
-      math(EXPR batch "${count} / ${arg_BATCH}")
-      math(EXPR count "${count} + 1")
-      set_source_files_properties(${source} PROPERTIES
-        UNITY_GROUP "${kind}_${batch}")
+    UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  get_target_property(with_failpoints ${target} postrider_failpoints)
+  get_target_property(sources ${target} SOURCES)
+  list(FILTER sources INCLUDE REGEX "[.]cpp$")
+  foreach(source IN LISTS sources)
+    get_source_file_property(generated ${source} GENERATED)
+    if(generated)
+      continue()
+    endif()
+    set(kind part)
+    if(source IN_LIST with_failpoints)
+      set(kind failpoints)
+    endif()
+    postrider_private_names(${source} names)
+    foreach(number RANGE 99)
+      set(unit ${kind}${number})
+      set(others "${names_in_${unit}}")
+      list(REMOVE_ITEM others ${names})
+      list(LENGTH sources_in_${unit} size)
+      if("${others}" STREQUAL "${names_in_${unit}}" AND size LESS max_sources)
+        break()
+      endif()
     endforeach()
+    list(APPEND names_in_${unit} ${names})
+    list(APPEND sources_in_${unit} ${source})
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
   endforeach()
 endfunction()
 

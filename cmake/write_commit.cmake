@@ -8,7 +8,7 @@ if(failed)
   set(commit "unknown")
 endif()
 file(CONFIGURE OUTPUT "${OUTPUT}" CONTENT
-"#include \"app/bench/bench_report.hpp\"
+"#include \"bench/load/bench_report.hpp\"
 
 namespace postrider::app {
 

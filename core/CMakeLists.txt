@@ -1,66 +1,10 @@
-add_library(postrider_core STATIC
-  access.cpp
-  http/address.cpp
-  http/address_guard.cpp
-  attempt.cpp
-  crypto/base64.cpp
-  crypto/client_identity.cpp
-  crypto/ed25519.cpp
-  limits/daily_intake.cpp
-  schema/decimal.cpp
-  supervision/fair_share.cpp
-  supervision/lease_spread.cpp
-  ordering/handover.cpp
-  http/header.cpp
-  http/header_lines.cpp
-  http/header_names.cpp
-  health/health.cpp
-  health/circuit.cpp
-  health/concurrency_limit.cpp
-  health/ramp.cpp
-  crypto/hmac.cpp
-  http/http_date.cpp
-  limits/intake_limits.cpp
-  json/json_tree.cpp
-  ordering/late_watch.cpp
-  ordering/lines.cpp
-  ordering/read_window_bytes.cpp
-  ordering/read_window_retries.cpp
-  health/our_side.cpp
-  health/outage.cpp
-  retry/outcome.cpp
-  limits/pacing.cpp
-  schema/payload_checks.cpp
-  schema/payload_rules.cpp
-  schema/portable_pattern.cpp
-  public_id.cpp
-  ordering/read_window.cpp
-  ordering/read_window_gates.cpp
-  ordering/read_window_shares.cpp
-  http/receiver_auth.cpp
-  crypto/redaction.cpp
-  supervision/restarts.cpp
-  retention.cpp
-  retry/retry.cpp
-  retry/rejections.cpp
-  retry/retry_after.cpp
-  retry/retry_statuses.cpp
-  retry/retry_text.cpp
-  crypto/secret_box.cpp
-  crypto/signature.cpp
-  crypto/signature_scheme.cpp
-  supervision/suspects.cpp
-  tally.cpp
-  limits/tenant_limits.cpp
-  limits/token_bucket.cpp
-  http/url.cpp
-  utf8.cpp
-  uuid.cpp
-  wire.cpp
-  ordering/withdrawal.cpp)
+postrider_library(postrider_core)
 target_link_libraries(postrider_core
   PUBLIC postrider_flags
-  PRIVATE OpenSSL::Crypto Boost::url PkgConfig::IDN2 ${RE2_LIBRARY})
+  PRIVATE OpenSSL::Crypto Boost::url PkgConfig::IDN2 PkgConfig::SIMDJSON
+          ${RE2_LIBRARY})
+set_source_files_properties(version.cpp PROPERTIES
+  COMPILE_DEFINITIONS POSTRIDER_VERSION="${PROJECT_VERSION}")
 postrider_precompile(postrider_core)
 postrider_failpoints(postrider_core
   ordering/read_window.cpp)

@@ -1,37 +1,4 @@
-add_library(postrider_net STATIC
-  http_client.cpp
-  http_server.cpp
-  sink.cpp
-  sink_connection.cpp
-  this_machine.cpp
-  client/chunked_body.cpp
-  client/connection.cpp
-  client/dial.cpp
-  client/dial_proxy.cpp
-  client/dns_cache.cpp
-  client/dns_lookup.cpp
-  client/exchange.cpp
-  client/idle_set.cpp
-  client/pool.cpp
-  client/pool_time.cpp
-  client/readiness.cpp
-  client/request_head.cpp
-  client/resolver.cpp
-  client/response_framing.cpp
-  client/response_head.cpp
-  client/response_reader.cpp
-  client/tls.cpp
-  client/token_answer.cpp
-  client/token_desk.cpp
-  client/transport.cpp
-  client/tunnel.cpp
-  server/chunk_rules.cpp
-  server/connection.cpp
-  server/guests.cpp
-  server/head_rules.cpp
-  server/loop.cpp
-  server/request_reader.cpp
-  server/wire.cpp)
+postrider_library(postrider_net)
 target_link_libraries(postrider_net
   PUBLIC postrider_flags postrider_core
   PRIVATE OpenSSL::SSL OpenSSL::Crypto Boost::headers Boost::url

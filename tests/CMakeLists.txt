@@ -60,25 +60,15 @@ if(POSTRIDER_SANITIZE)
   postrider_precompile(postrider_test_findings LIKE postrider_test_headers)
 endif()
 
-foreach(folder IN ITEMS support core net store config actors app e2e faults
-    simulation)
-  if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
-    add_subdirectory(${folder})
-  endif()
+foreach(folder IN ITEMS support core net store config targets actors api node
+    bench cli e2e faults simulation)
+  add_subdirectory(${folder})
 endforeach()
 
 # What tests/quick builds and runs.
 get_property(programs GLOBAL PROPERTY postrider_unit_programs)
 file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/unit-programs.txt"
   CONTENT "${programs}")
-
-# Reads CASES.md against what the programs above list; build them all first.
-get_property(programs GLOBAL PROPERTY postrider_test_programs)
-list(JOIN programs ":" programs)
-postrider_test(cases_test LABEL unit SOURCES cases_test.cpp LIBRARIES)
-target_compile_definitions(cases_test PRIVATE
-  POSTRIDER_TESTS="${CMAKE_CURRENT_SOURCE_DIR}"
-  POSTRIDER_TEST_PROGRAMS="${programs}")
 
 # The baseline is of one compiler and one level of optimisation; with others there
 # is nothing to compare.

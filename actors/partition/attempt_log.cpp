@@ -1,7 +1,7 @@
 #include "actors/partition/attempt_log.hpp"
 
 #include "core/public_id.hpp"
-#include "core/wire.hpp"
+#include "targets/http/wire.hpp"
 
 #include <string>
 

@@ -7,7 +7,7 @@
 #include "actors/settle/outcome_box.hpp"
 #include "core/health/our_side.hpp"
 #include "core/limits/tenant_limits.hpp"
-#include "core/wire.hpp"
+#include "targets/http/wire.hpp"
 
 #include <caf/fwd.hpp>
 

@@ -1,10 +1,10 @@
-#include "app/api/auth.hpp"
-#include "app/api/call.hpp"
-#include "app/api/event_body.hpp"
-#include "app/api/json_writer.hpp"
-#include "app/api/rfc3339.hpp"
+#include "api/auth/auth.hpp"
+#include "api/common/call.hpp"
+#include "api/common/rfc3339.hpp"
+#include "api/events/event_body.hpp"
 #include "bench/microbench/samples.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/json/json_writer.hpp"
 #include "core/public_id.hpp"
 
 #include <benchmark/benchmark.h>

@@ -1,6 +1,6 @@
-#include "app/api/event_body.hpp"
-#include "app/api/json_text.hpp"
+#include "api/events/event_body.hpp"
 #include "bench/microbench/samples.hpp"
+#include "core/json/json_text.hpp"
 
 #include <benchmark/benchmark.h>
 

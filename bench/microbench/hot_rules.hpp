@@ -4,7 +4,7 @@
 #include "core/ordering/lines.hpp"
 #include "core/ordering/read_window.hpp"
 #include "core/retry/outcome.hpp"
-#include "core/wire.hpp"
+#include "targets/http/wire.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,7 +1,7 @@
 #include "bench/microbench/samples.hpp"
-#include "core/wire.hpp"
 #include "net/http_client.hpp"
 #include "net/sink.hpp"
+#include "targets/http/wire.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -1,6 +1,6 @@
 #include "bench/microbench/samples.hpp"
-#include "core/wire.hpp"
 #include "net/client/request_head.hpp"
+#include "targets/http/wire.hpp"
 
 #include <benchmark/benchmark.h>
 

@@ -27,7 +27,7 @@ std::optional<int> read_status(std::string_view text) {
 }
 
 // As far as the form goes; the bounds are judged afterwards.
-std::optional<range> read_range(std::string_view text) {
+std::optional<range> read_status_range(std::string_view text) {
   if (text.size() == 3 && is_digit(text[0])
       && (text.substr(1) == "xx" || text.substr(1) == "XX")) {
     auto first = (text[0] - '0') * 100;
@@ -110,7 +110,7 @@ parse_retry_statuses(std::string_view text) {
     if (item.empty())
       return refusal(number, item, "is empty");
     bool taken_out = item.front() == '!';
-    auto span = read_range(item.substr(taken_out ? 1 : 0));
+    auto span = read_status_range(item.substr(taken_out ? 1 : 0));
     if (!span)
       return refusal(number, item, "is no status, range or class");
     if (span->first < lowest || span->first > highest || span->last < lowest

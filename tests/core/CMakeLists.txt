@@ -53,7 +53,7 @@ postrider_test(core_test UNITE LABEL unit
     http/url_agreement_test.cpp
     http/url_test.cpp
     uuid_test.cpp
-    wire_test.cpp ordering/withdrawal_test.cpp tally_test.cpp
+    ordering/withdrawal_test.cpp tally_test.cpp
     limits/daily_intake_test.cpp limits/intake_limits_test.cpp limits/turns_test.cpp
     health/circuit_test.cpp health/concurrency_limit_test.cpp
     health/ramp_test.cpp ordering/retry_share_test.cpp

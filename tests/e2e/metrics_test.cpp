@@ -1,4 +1,4 @@
-#include "app/api/routes.hpp"
+#include "api/routes.hpp"
 #include "tests/e2e/platform.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/metrics_page.hpp"

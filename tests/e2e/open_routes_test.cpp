@@ -1,6 +1,6 @@
 // L-14: what a node answers to whoever asks without a key, and to a page in
 // somebody's browser.
-#include "app/api/routes.hpp"
+#include "api/routes.hpp"
 #include "tests/e2e/platform.hpp"
 
 #include <fmt/core.h>

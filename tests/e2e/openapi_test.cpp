@@ -1,4 +1,4 @@
-#include "tests/app/api/described.hpp"
+#include "tests/api/described.hpp"
 #include "tests/e2e/platform.hpp"
 #include "tests/support/eventually.hpp"
 

@@ -4,21 +4,21 @@ set(CMAKE_CXX_FLAGS "-O1 -g1 -fno-omit-frame-pointer")
 set(sanitizers address,undefined)
 
 add_library(fuzzed STATIC
-  ${CMAKE_SOURCE_DIR}/app/api/cursor.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/event_body.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/faults.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/header_body.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/json_parts.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/json_place.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/json_tame.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/json_text.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/names.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/json_writer.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/object_reader.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/openapi/event_bodies.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/openapi/shape.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/rfc3339.cpp
-  ${CMAKE_SOURCE_DIR}/app/api/utf8.cpp
+  ${CMAKE_SOURCE_DIR}/api/common/cursor.cpp
+  ${CMAKE_SOURCE_DIR}/api/events/event_body.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/faults.cpp
+  ${CMAKE_SOURCE_DIR}/api/common/header_body.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/json_parts.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/json_place.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/json_tame.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/json_text.cpp
+  ${CMAKE_SOURCE_DIR}/api/common/names.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/json_writer.cpp
+  ${CMAKE_SOURCE_DIR}/api/common/object_reader.cpp
+  ${CMAKE_SOURCE_DIR}/api/events/event_bodies.cpp
+  ${CMAKE_SOURCE_DIR}/api/openapi/shape.cpp
+  ${CMAKE_SOURCE_DIR}/api/common/rfc3339.cpp
+  ${CMAKE_SOURCE_DIR}/core/json/utf8.cpp
   ${CMAKE_SOURCE_DIR}/config/nearest.cpp
   ${CMAKE_SOURCE_DIR}/core/http/address.cpp
   ${CMAKE_SOURCE_DIR}/core/http/address_guard.cpp

@@ -1,6 +1,6 @@
 // The body of an event: our reader takes what a second parser takes, and what
 // is kept of the payload is a piece of what came, byte for byte (M-03).
-#include "app/api/event_body.hpp"
+#include "api/events/event_body.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 #include <nlohmann/json.hpp>

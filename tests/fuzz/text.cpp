@@ -1,7 +1,7 @@
 // Cursors and the other short texts of strangers: total functions, and what is
 // read can be written and read again (M-05).
-#include "app/api/cursor.hpp"
-#include "app/api/rfc3339.hpp"
+#include "api/common/cursor.hpp"
+#include "api/common/rfc3339.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/http/address.hpp"

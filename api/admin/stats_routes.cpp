@@ -1,0 +1,278 @@
+#include "api/common/list.hpp"
+#include "api/common/missing.hpp"
+#include "api/common/query.hpp"
+#include "api/routes.hpp"
+#include "config/nearest.hpp"
+#include "core/retry/retry.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace postrider::api {
+
+namespace {
+
+using namespace std::chrono_literals;
+using std::chrono::milliseconds;
+
+constexpr milliseconds grain = 5min;
+constexpr milliseconds longest_span = 24h * 8;
+constexpr int most_points = 300;
+
+constexpr std::array<std::pair<std::string_view, double>, 3> parts{
+    {{"p50", 0.5}, {"p95", 0.95}, {"p99", 0.99}}};
+
+time_ms now() {
+  return std::chrono::floor<milliseconds>(std::chrono::system_clock::now());
+}
+
+time_ms floor_to(time_ms moment, milliseconds step) {
+  return time_ms{moment.time_since_epoch() / step * step};
+}
+
+void write_number(json_writer& out, const std::optional<milliseconds>& value) {
+  value ? out.number(value->count()) : out.null();
+}
+
+std::int64_t attempts_of(const tally& of) {
+  return of[tally::succeeded] + of[tally::retried] + of[tally::failed];
+}
+
+void write_rate(json_writer& out, const tally& of) {
+  const auto all = attempts_of(of);
+  out.key("success_rate");
+  if (all == 0)
+    out.null();
+  else
+    out.decimal(std::round(static_cast<double>(of[tally::succeeded]) * 1e4
+                           / static_cast<double>(all))
+                / 1e4);
+}
+
+std::optional<milliseconds> window_of(std::string_view text) {
+  if (text == "1h")
+    return 1h;
+  if (text == "24h")
+    return 24h;
+  if (text == "7d")
+    return 24h * 7;
+  return std::nullopt;
+}
+
+void write_stats(json_writer& out, std::string_view window, time_ms since,
+                 const tally& sum, const std::optional<time_ms>& oldest) {
+  out.begin_object();
+  out.key("window").string(window);
+  out.key("since").string(to_rfc3339(since));
+  out.key("deliveries").begin_object();
+  out.key("succeeded").number(sum[tally::succeeded]);
+  out.key("failed").number(sum[tally::failed]);
+  out.key("cancelled").number(sum[tally::cancelled]);
+  out.end_object();
+  out.key("retries").number(sum[tally::retried]);
+  write_rate(out, sum);
+  out.key("duration_ms").begin_object();
+  for (const auto& [name, part] : parts) {
+    out.key(name);
+    write_number(out, sum.quantile(part));
+  }
+  out.end_object();
+  out.key("oldest_pending_at");
+  oldest ? out.string(to_rfc3339(*oldest)) : out.null();
+  out.end_object();
+}
+
+/// What a chart wants: which numbers, of what, from when to when.
+struct chart {
+  bool durations = false;
+  store::tally_filter of;
+  time_ms until;
+  milliseconds step{0};
+  std::optional<store::tally_groups> by;
+};
+
+std::optional<problem> read_groups(const query_values& query, chart& into) {
+  const auto text = query.find("group_by");
+  if (!text)
+    return std::nullopt;
+  if (*text != "tenant" && *text != "endpoint")
+    return bad_query(
+        "group_by must be tenant or endpoint; each outcome has a line of its "
+        "own anyway, and by type nothing is counted");
+  if (into.of.endpoint)
+    return bad_query("give one of group_by and endpoint");
+  into.by = *text == "tenant" ? store::tally_groups::tenants
+                              : store::tally_groups::endpoints;
+  return std::nullopt;
+}
+
+/// Such that a span has no more points than a chart can show.
+milliseconds usual_step(milliseconds span) {
+  for (const milliseconds step : {grain, milliseconds{15min}, milliseconds{1h}})
+    if (span / step <= most_points)
+      return step;
+  return 6h;
+}
+
+std::optional<problem> read_step(const query_values& query, chart& into) {
+  const auto span = into.until - into.of.since;
+  into.step = usual_step(span);
+  const auto text = query.find("step");
+  if (!text)
+    return std::nullopt;
+  const auto step = parse_duration(*text);
+  if (!step || *step % grain != 0ms || *step > 24h)
+    return bad_query("step must be some five minutes, such as 5m or 1h, at "
+                     "most 24h");
+  if (span / *step > (into.by ? most_points : most_points * 8))
+    return bad_query("step is too small for so long a time");
+  into.step = *step;
+  return std::nullopt;
+}
+
+std::variant<chart, problem> read_chart(const query_values& query) {
+  chart out;
+  const std::vector<std::string> metrics{"deliveries", "duration_ms"};
+  const auto metric = query.find("metric").value_or(metrics.front());
+  if (std::find(metrics.begin(), metrics.end(), metric) == metrics.end())
+    return bad_query("metric must be deliveries or duration_ms"
+                     + config::did_you_mean(metric.substr(0, 64), metrics));
+  out.durations = metric == metrics.back();
+  out.of.tenant = query.find("tenant");
+  auto endpoint = read_endpoint_id(query);
+  if (auto* refused = std::get_if<problem>(&endpoint))
+    return std::move(*refused);
+  out.of.endpoint = std::get<0>(endpoint);
+  std::optional<time_ms> since;
+  if (auto refused = read_span(query, since, out.of.until))
+    return *std::move(refused);
+  out.until = std::min(out.of.until.value_or(now()), now());
+  out.of.since = since.value_or(out.until - 24h);
+  if (out.of.since >= out.until || now() - out.of.since > longest_span)
+    return bad_query("since must be before until, and no more than 8 days ago");
+  if (auto refused = read_groups(query, out))
+    return *std::move(refused);
+  if (auto refused = read_step(query, out))
+    return *std::move(refused);
+  out.of.since = floor_to(out.of.since, out.step);
+  return out;
+}
+
+void write_series(json_writer& out, const chart& what,
+                  const std::vector<store::tally_row>& rows) {
+  std::vector<tally> points(static_cast<std::size_t>(
+      (what.until - what.of.since + what.step - 1ms) / what.step));
+  for (const auto& row : rows) {
+    const auto place =
+        static_cast<std::size_t>((row.at - what.of.since) / what.step);
+    if (row.at >= what.of.since && place < points.size())
+      points[place].add(row.counts.counts());
+  }
+  const auto line = [&](std::string_view name, auto number) {
+    out.key(name).begin_array();
+    for (const auto& point : points)
+      number(point);
+    out.end_array();
+  };
+  out.key("series").begin_object();
+  if (what.durations) {
+    for (const auto& [name, part] : parts)
+      line(name, [&, part = part](const tally& point) {
+        write_number(out, point.quantile(part));
+      });
+  } else {
+    for (const auto& [name, kind] : {std::pair{"succeeded", tally::succeeded},
+                                     std::pair{"retried", tally::retried},
+                                     std::pair{"failed", tally::failed},
+                                     std::pair{"cancelled", tally::cancelled}})
+      line(name,
+           [&, kind = kind](const tally& point) { out.number(point[kind]); });
+  }
+  out.end_object();
+}
+
+void begin_chart(json_writer& out, const chart& what) {
+  out.begin_object();
+  out.key("since").string(to_rfc3339(what.of.since));
+  out.key("step_seconds").seconds(what.step.count());
+}
+
+void answer_groups(call& to, store::catalog& db, const chart& what) {
+  const auto found = db.tallies(what.of, *what.by);
+  if (!found)
+    return answer(to, problem{422,
+                              "too_many_groups",
+                              "there are more than "
+                                  + std::to_string(store::tally_group::most)
+                                  + ": name a tenant, or take a shorter time",
+                              {},
+                              {}});
+  json_writer out;
+  begin_chart(out, what);
+  out.key("groups").begin_array();
+  for (const auto& one : *found) {
+    if (!may_see(to, one))
+      continue;
+    out.begin_object().key("tenant").string(one.tenant);
+    if (one.endpoint)
+      out.key("endpoint").string(endpoint_public_id(*one.endpoint));
+    write_series(out, what, one.rows);
+    out.end_object();
+  }
+  out.end_array().end_object();
+  answer_json(to, 200, std::move(out));
+}
+
+} // namespace
+
+void get_endpoint_stats(call_ptr request) {
+  const auto id = parse_endpoint_id(request->parameter);
+  if (!id)
+    return answer(*request, no_endpoint());
+  auto query = read_query(*request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  const auto window =
+      std::get<query_values>(query).find("window").value_or("24h");
+  const auto span = window_of(window);
+  if (!span)
+    return answer(*request, bad_query("window must be 1h, 24h or 7d"));
+  ask_store(std::move(request),
+            [id = *id, window, span = *span](call& of, store::catalog& db) {
+              const auto since = floor_to(now() - span, grain);
+              const auto rows = db.tallies({{}, id, since, {}});
+              if (!rows)
+                return answer(of, no_endpoint());
+              tally sum;
+              for (const auto& row : *rows)
+                sum.add(row.counts.counts());
+              json_writer out;
+              write_stats(out, window, since, sum, db.oldest_open(id));
+              answer_json(of, 200, std::move(out));
+            });
+}
+
+void get_series(call_ptr request) {
+  auto query = read_query(*request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  auto wanted = read_chart(std::get<query_values>(query));
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request), [what = std::get<chart>(std::move(wanted))](
+                                    call& of, store::catalog& db) {
+    if (what.by)
+      return answer_groups(of, db, what);
+    const auto rows = db.tallies(what.of);
+    if (!rows)
+      return answer(of, no_endpoint());
+    json_writer out;
+    begin_chart(out, what);
+    write_series(out, what, *rows);
+    out.end_object();
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+} // namespace postrider::api

@@ -1,0 +1,61 @@
+#include "api/common/list.hpp"
+#include "api/routes.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+std::variant<store::audit_filter, problem>
+read_filter(const query_values& query) {
+  store::audit_filter filter;
+  filter.actor = query.find("actor");
+  filter.action = query.find("action");
+  filter.object = query.find("object");
+  filter.tenant = query.find("tenant");
+  if (auto refused = read_span(query, filter.since, filter.until))
+    return *std::move(refused);
+  return filter;
+}
+
+list_page<store::audit_row> find_entries(store::catalog& db,
+                                         const store::audit_filter& filter,
+                                         const list_place& place) {
+  std::optional<store::audit_key> before;
+  if (const auto key = numbers_of(place.key, 2))
+    before = {(*key)[0], (*key)[1]};
+  auto found = db.audit_log(filter, before, place.limit);
+  list_page<store::audit_row> page{std::move(found.rows), {}};
+  if (found.next)
+    page.next = key_of({found.next->at, found.next->id});
+  return page;
+}
+
+void write_values(json_writer& out, std::string_view name,
+                  std::string_view json) {
+  out.key(name);
+  json.empty() ? out.null() : out.raw(json);
+}
+
+void write_entry(json_writer& out, const store::audit_row& row) {
+  out.begin_object();
+  out.key("at").string(to_rfc3339(row.at));
+  out.key("actor").string(row.actor);
+  out.text_if("name", row.name);
+  out.text_if("address", row.address);
+  out.text_if("request", row.request);
+  out.key("action").string(row.action);
+  out.text_if("object", row.object);
+  out.text_if("tenant", row.tenant);
+  write_values(out, "before", row.before);
+  write_values(out, "after", row.after);
+  out.end_object();
+}
+
+} // namespace
+
+void get_audit_log(call_ptr request) {
+  answer_list(std::move(request), {"audit-log", 2}, read_filter, find_entries,
+              write_entry);
+}
+
+} // namespace postrider::api

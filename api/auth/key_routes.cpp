@@ -1,0 +1,188 @@
+#include "api/auth/auth.hpp"
+#include "api/auth/key_directory.hpp"
+#include "api/common/list.hpp"
+#include "api/common/media.hpp"
+#include "api/common/names.hpp"
+#include "api/common/object_body.hpp"
+#include "api/openapi/bodies.hpp"
+#include "api/routes.hpp"
+#include "config/nearest.hpp"
+#include "core/crypto/signature.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+problem no_key() {
+  return not_found("there is no such key");
+}
+
+void write_key(json_writer& out, const store::api_key_row& row,
+               std::string_view key = {}) {
+  out.begin_object();
+  out.key("id").string(api_key_public_id(row.id));
+  out.text_if("key", key);
+  out.text_if("name", row.name);
+  out.key("scopes").begin_array();
+  for (const auto& one : row.what.may.names())
+    out.string(one);
+  out.end_array();
+  if (row.what.tenant)
+    out.key("tenant").string(*row.what.tenant);
+  out.key("created_at").string(to_rfc3339(row.created_at));
+  if (row.expires_at)
+    out.key("expires_at").string(to_rfc3339(*row.expires_at));
+  out.end_object();
+}
+
+void write_listed_key(json_writer& out, const store::api_key_row& row) {
+  write_key(out, row);
+}
+
+scopes read_scopes(object_reader& body, faults& found) {
+  scopes out;
+  const auto* value = body.find("scopes");
+  if (!value || value->kind != json_kind::array) {
+    body.fail("scopes", "required",
+              "must be an array of ingest, read, manage, admin");
+    return out;
+  }
+  std::vector<std::string> names;
+  for (const auto one : all_scopes)
+    names.emplace_back(to_string(one));
+  std::size_t index = 0;
+  for (const auto& element : elements_of(*value)) {
+    const auto pointer = pointer_to(body.at("scopes"), std::to_string(index++));
+    const auto text = plain_text(element, 255, pointer, found);
+    if (!text)
+      continue;
+    if (const auto one = parse_scope(*text))
+      out.add(*one);
+    else
+      found.add(pointer, "unknown_scope",
+                "must be ingest, read, manage or admin"
+                    + config::did_you_mean(*text, names));
+  }
+  if (index == 0)
+    body.fail("scopes", "out_of_range", "must name one scope at least");
+  return out;
+}
+
+std::optional<time_ms> read_expiry(object_reader& body) {
+  const auto text = body.text("expires_at");
+  if (!text)
+    return std::nullopt;
+  const auto at = parse_rfc3339(*text);
+  if (!at)
+    body.fail("expires_at", "bad_time",
+              "must be a time such as 2026-11-29T20:11:04Z");
+  else if (*at <= std::chrono::system_clock::now())
+    body.fail("expires_at", "out_of_range", "is over already");
+  return at;
+}
+
+std::variant<store::new_api_key, problem> read_key(const call& request) {
+  return read_object(
+      request, new_key_body.names(), [](object_reader& body, faults& found) {
+        store::new_api_key out;
+        out.name = body.text("name").value_or("");
+        out.what.may = read_scopes(body, found);
+        out.what.tenant = body.text("tenant");
+        out.expires_at = read_expiry(body);
+        if (out.what.tenant && !is_id(*out.what.tenant))
+          body.fail("tenant", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+        if (out.what.tenant && out.what.may.allow(scope::admin))
+          body.fail("scopes", "not_for_a_tenant",
+                    "admin is for no key of one tenant");
+        return out;
+      });
+}
+
+void create(call& request, store::catalog& db, store::new_api_key wanted) {
+  const auto key = fresh_key();
+  wanted.digest = sha256(key);
+  std::optional<store::api_key_row> row;
+  try {
+    row = db.create_api_key(wanted);
+  } catch (const store::quota_reached&) {
+    throw;
+  } catch (const store::error& error) {
+    if (error.what_kind() != store::error::kind::conflict)
+      throw;
+    return answer(
+        request, problem{409,
+                         "too_many_keys",
+                         "there are " + std::to_string(store::api_key_row::most)
+                             + " keys: delete those that nobody uses",
+                         {},
+                         {}});
+  }
+  if (!row)
+    return answer(request,
+                  problem{422,
+                          "unknown_tenant",
+                          "make the tenant first: PUT /v1/tenants/{id}",
+                          {{"/tenant", "unknown_tenant", "is not known"}},
+                          {}});
+  request.on->keys->forget();
+  json_writer out;
+  write_key(out, *row, key);
+  answer_json(request, 201, std::move(out),
+              {{"Location", "/v1/api-keys/" + api_key_public_id(row->id)}});
+}
+
+} // namespace
+
+void post_api_key(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  auto wanted = read_key(*request);
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request),
+            [wanted = std::get<store::new_api_key>(std::move(wanted))](
+                call& of, store::catalog& db) { create(of, db, wanted); });
+}
+
+void get_api_keys(call_ptr request) {
+  using tenant = std::optional<std::string>;
+  answer_list(
+      std::move(request), {"api-keys", 1},
+      [](const query_values& query) -> std::variant<tenant, problem> {
+        return query.find("tenant");
+      },
+      [](store::catalog& db, const tenant& of, const list_place& place) {
+        auto found = db.api_keys(page_at(place), of);
+        return list_page<store::api_key_row>{std::move(found.rows),
+                                             key_after(found.next)};
+      },
+      write_listed_key);
+}
+
+void get_api_key(call_ptr request) {
+  const auto id = parse_api_key_id(request->parameter);
+  if (!id)
+    return answer(*request, no_key());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    const auto row = db.api_key(id);
+    if (!row)
+      return answer(of, no_key());
+    json_writer out;
+    write_key(out, *row);
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+void delete_api_key(call_ptr request) {
+  const auto id = parse_api_key_id(request->parameter);
+  if (!id)
+    return answer(*request, no_key());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    if (!db.delete_api_key(id))
+      return answer(of, no_key());
+    of.on->keys->forget();
+    answer(of, net::server_response{204, {}, {}});
+  });
+}
+
+} // namespace postrider::api

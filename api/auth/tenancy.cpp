@@ -1,0 +1,115 @@
+#include "api/auth/tenancy.hpp"
+
+#include "api/common/missing.hpp"
+#include "api/routes.hpp"
+
+#include <functional>
+
+namespace postrider::api {
+
+namespace {
+
+/// The tenant of what `{id}` names; nothing when there is no such thing.
+using find_owner = std::function<std::optional<std::string>(store::catalog&)>;
+
+template <class Row>
+std::optional<std::string> tenant_of(const std::optional<Row>& row) {
+  return row ? std::optional{row->tenant} : std::nullopt;
+}
+
+std::optional<std::string>
+tenant_of(const std::optional<store::operation_row>& row) {
+  return row ? row->of.tenant : std::nullopt;
+}
+
+void enter(call_ptr request, find_owner owner, problem (*missing)()) {
+  ask_store(request, [request, owner = std::move(owner),
+                      missing](call&, store::catalog& db) {
+    if (owner(db) != request->who.tenant)
+      return answer(*request, missing());
+    request->chosen->handle(request);
+  });
+}
+
+/// Enters when the id can be read at all.
+template <class Parse, class Find>
+void enter_by_id(call_ptr request, Parse parse, Find find,
+                 problem (*missing)()) {
+  const auto id = parse(request->parameter);
+  if (!id)
+    return answer(*request, missing());
+  enter(
+      std::move(request),
+      [id = *id, find](store::catalog& db) { return tenant_of(find(db, id)); },
+      missing);
+}
+
+problem for_one_tenant(const std::string& tenant) {
+  return {403,
+          "tenant_mismatch",
+          "this key is good for the tenant " + tenant + " alone",
+          {},
+          {}};
+}
+
+} // namespace
+
+void enter_as_tenant(call_ptr request) {
+  switch (request->chosen->whose) {
+  case belongs::to_filter:
+    return request->chosen->handle(request);
+  case belongs::to_endpoint:
+    return enter_by_id(
+        std::move(request), parse_endpoint_id,
+        [](store::catalog& db, const uuid& id) { return db.endpoint(id); },
+        no_endpoint);
+  case belongs::to_delivery:
+    return enter_by_id(
+        std::move(request), parse_delivery_id,
+        [](store::catalog& db, const delivery_ref& id) {
+          return db.delivery(id);
+        },
+        no_delivery);
+  case belongs::to_attempt:
+    return enter_by_id(
+        std::move(request), parse_attempt_id,
+        [](store::catalog& db, const attempt_ref& id) {
+          return db.attempt(id);
+        },
+        no_attempt);
+  case belongs::to_operation:
+    return enter_by_id(
+        std::move(request), parse_operation_id,
+        [](store::catalog& db, const uuid& id) { return db.operation(id); },
+        no_operation);
+  case belongs::to_tenant:
+    if (request->parameter != *request->who.tenant)
+      return answer(*request, no_tenant());
+    return request->chosen->handle(request);
+  case belongs::to_platform:
+    return answer(
+        *request,
+        problem{
+            403, "forbidden", "no key of one tenant is good for this", {}, {}});
+  }
+}
+
+std::optional<problem> refuse_tenant(const call& request,
+                                     const std::string& tenant) {
+  const auto& own = request.who.tenant;
+  if (!own || *own == tenant)
+    return std::nullopt;
+  return for_one_tenant(*own);
+}
+
+std::optional<problem> narrow(const call& request,
+                              std::optional<std::string>& tenant) {
+  const auto& own = request.who.tenant;
+  if (!own)
+    return std::nullopt;
+  if (!tenant)
+    tenant = *own;
+  return refuse_tenant(request, *tenant);
+}
+
+} // namespace postrider::api

@@ -1,0 +1,80 @@
+#pragma once
+
+#include "api/api.hpp"
+#include "api/common/problem.hpp"
+#include "core/access.hpp"
+#include "core/json/json_writer.hpp"
+
+#include <array>
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace postrider::api {
+
+class intake;
+class key_directory;
+class stranger_watch;
+class waiting_room;
+
+/// What all calls share, until the options are exchanged; never changes.
+struct service {
+  api_options options;
+  ports engine;
+  std::string key_digest;              ///< SHA-256 of the configuration's key
+  std::shared_ptr<key_directory> keys; ///< the others
+  std::shared_ptr<intake> rates;       ///< at which tenants may send
+  std::shared_ptr<stranger_watch> strangers;
+  std::shared_ptr<waiting_room> room; ///< for outcomes
+};
+
+struct route;
+
+/// One request on its way through the API.
+struct call : std::enable_shared_from_this<call> {
+  std::shared_ptr<const service> on;
+  net::server_request request;
+  net::http_server::respond respond;
+  std::string id;             ///< the request's id
+  std::string_view path;      ///< of `request.target`
+  std::string_view query;     ///< of `request.target`, without `?`
+  std::string_view parameter; ///< what stands for `{id}` in the path
+  /// For the placeholders behind the first.
+  std::array<std::string_view, 2> below;
+  const route* chosen = nullptr;
+  access who;               ///< what its key is good for
+  std::vector<header> also; ///< of its answer, whatever that is
+  /// Set while its answer has to be kept for repeats.
+  std::optional<store::call_key> repeatable;
+  std::chrono::steady_clock::time_point since =
+      std::chrono::steady_clock::now();
+};
+using call_ptr = std::shared_ptr<call>;
+
+/// Answers with what every answer carries beside its own headers.
+void answer(call& to, net::server_response response);
+void answer(call& to, problem what);
+/// A JSON body.
+void answer_json(call& to, int status, json_writer body,
+                 std::vector<header> headers = {});
+
+/// From where the call comes, without the port.
+std::string_view address_of(const call& request);
+
+/// Whom the audit log names for what a call changes.
+store::author author_of(const call& request);
+
+/// Whose questions those of a call are.
+asker asker_of(const call& request);
+
+/// Runs `job` where it may block and use the catalog, as the author of the
+/// call; it has to answer. A `store::error` it lets through becomes 503 or 500.
+void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job);
+
+/// 404.
+problem not_found(std::string detail);
+
+} // namespace postrider::api

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "api/common/call.hpp"
+#include "api/common/rfc3339.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace postrider::api {
+
+/// The parameters of a request's query, decoded.
+class query_values {
+public:
+  std::optional<std::string> find(std::string_view name) const;
+
+private:
+  friend std::variant<query_values, problem>
+  read_parameters(const call& of, const std::vector<std::string>& names);
+
+  std::vector<std::pair<std::string, std::string>> pairs_;
+};
+
+/// Reads the parameters that the route's `operation` has. A problem (400
+/// `bad_query`) when one is unknown, given twice, empty or badly encoded. Where
+/// `tenant` is among them, a key of one tenant sets it, and 403 is the problem
+/// with another.
+std::variant<query_values, problem> read_query(const call& of);
+/// The same for a call whose parameters are these.
+std::variant<query_values, problem>
+read_parameters(const call& of, const std::vector<std::string>& names);
+
+/// Reads `since` and `until`, each a time in RFC 3339 where it is given; or
+/// what is called so in this query.
+std::optional<problem> read_span(const query_values& query,
+                                 std::optional<time_ms>& since,
+                                 std::optional<time_ms>& until,
+                                 const char* since_name = "since",
+                                 const char* until_name = "until");
+
+/// The endpoint's id, where it is given.
+std::variant<std::optional<uuid>, problem>
+read_endpoint_id(const query_values& query);
+
+/// `type`, where it is given: one, or a pattern such as `order.*`.
+std::variant<std::optional<std::string>, problem>
+read_type_pattern(const query_values& query);
+
+/// 400 `bad_query` for one parameter.
+problem bad_query(std::string detail);
+
+} // namespace postrider::api

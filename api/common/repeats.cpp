@@ -1,0 +1,131 @@
+#include "api/common/repeats.hpp"
+
+#include "api/common/names.hpp"
+#include "api/svix/routes.hpp"
+#include "core/crypto/signature.hpp"
+
+#include <utility>
+
+namespace postrider::api {
+
+namespace {
+
+/// The one key of the call; nothing when it is none, or one of several.
+std::optional<std::string> read_call_key(const call& request) {
+  std::optional<std::string> out;
+  for (const auto& [name, value] : request.request.headers)
+    if (same_header_name(name, "idempotency-key")) {
+      if (out || !is_key(value))
+        return {};
+      out = value;
+    }
+  return out;
+}
+
+problem bad_key() {
+  faults found;
+  found.add("", "bad_key",
+            "Idempotency-Key must be given once, with 1 to 255 visible ASCII "
+            "characters");
+  return invalid_body(found);
+}
+
+problem in_progress() {
+  return {409,
+          "idempotency_in_progress",
+          "the first call with this Idempotency-Key is not answered yet",
+          {},
+          {{"Retry-After", "1"}}};
+}
+
+problem reused() {
+  return {422,
+          "idempotency_key_reused",
+          "another call was made with this Idempotency-Key",
+          {},
+          {}};
+}
+
+problem unreadable() {
+  return {409,
+          "idempotency_answer_lost",
+          "the call was made, but its answer can't be read any more: the key "
+          "that seals it is another one by now",
+          {},
+          {}};
+}
+
+void answer_again(call& to, store::kept_answer first) {
+  first.headers.push_back({"Idempotency-Replayed", "true"});
+  answer(to, net::server_response{first.status, std::move(first.headers),
+                                  std::move(first.body)});
+}
+
+/// True when the call is still to be made; else it is answered.
+bool begin(call& request, store::catalog& db, store::call_key key) {
+  using enum store::call_state::verdict;
+  auto state = db.begin_call(key);
+  switch (state.what) {
+  case begun:
+    request.repeatable = std::move(key);
+    return true;
+  case running:
+    answer(request, in_progress());
+    break;
+  case other:
+    answer(request, reused());
+    break;
+  case lost:
+    answer(request, unreadable());
+    break;
+  case answered:
+    answer_again(request, std::move(state.answer));
+    break;
+  }
+  return false;
+}
+
+/// In the transaction of its event.
+bool keeps_its_own_key(void (*handle)(call_ptr)) {
+  return handle == post_event || handle == svix::post_message;
+}
+
+} // namespace
+
+void make_once(call_ptr request, void (*then)(call_ptr)) {
+  const auto& from = request->request;
+  if (from.method != "POST" || keeps_its_own_key(request->chosen->handle)
+      || !from.find("idempotency-key"))
+    return then(std::move(request));
+  auto key = read_call_key(*request);
+  if (!key)
+    return answer(*request, bad_key());
+  ask_store(
+      request,
+      [request, then,
+       call = store::call_key{request->who.tenant.value_or(""), *std::move(key),
+                              sha256(from.target + '\n' + from.body)}](
+          api::call&, store::catalog& db) {
+        if (begin(*request, db, call))
+          then(request);
+      });
+}
+
+void answer_and_keep(call_ptr to, net::server_response response) {
+  const auto call = *std::exchange(to->repeatable, std::nullopt);
+  const auto said = std::make_shared<net::server_response>(std::move(response));
+  const auto& engine = to->on->engine;
+  engine.query(
+      asker_of(*to),
+      [to, call, said](store::catalog& db) {
+        if (said->status == 429 || said->status >= 500)
+          db.forget_call(call);
+        else
+          db.keep_answer(call, {said->status, said->headers, said->body});
+        answer(*to, std::move(*said));
+      },
+      // The call was made: that is what its caller has to know.
+      [to, said](const store::error&) { answer(*to, std::move(*said)); });
+}
+
+} // namespace postrider::api

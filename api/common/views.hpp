@@ -1,0 +1,39 @@
+#pragma once
+
+#include "core/json/json_writer.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/health_view.hpp"
+#include "store/catalog/history.hpp"
+#include "store/catalog/operations.hpp"
+#include "store/catalog/tenants.hpp"
+
+#include <string_view>
+
+namespace postrider::api {
+
+/// A URL without its path, which may hold a token of the receiver's (SIG-10);
+/// empty for what is none.
+std::string origin_of(const std::string& url);
+
+/// Each appends one object, as the API shows it.
+void write_endpoint(json_writer& out, const store::endpoint_row& row,
+                    std::string_view secret = {});
+/// The members alone, into an object that was begun.
+void write_health_members(json_writer& out, const store::health_view& row);
+void write_event(json_writer& out, const store::event_row& row);
+void write_delivery(json_writer& out, const store::delivery_row& row);
+void write_dead_letter(json_writer& out, const store::delivery_row& row);
+void write_attempt(json_writer& out, const store::attempt_row& row);
+void write_tenant(json_writer& out, const store::tenant_row& row);
+void write_operation(json_writer& out, const store::operation_row& row);
+void write_node(json_writer& out, const store::node_row& row);
+
+/// Closes a page that was opened with `begin_page`. `next` and `previous` are
+/// cursors; empty: there is no such page.
+void begin_page(json_writer& out);
+void end_page(json_writer& out, std::string_view next = {},
+              std::string_view previous = {});
+
+} // namespace postrider::api

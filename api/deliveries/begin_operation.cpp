@@ -1,0 +1,45 @@
+#include "api/deliveries/begin_operation.hpp"
+
+#include "api/common/missing.hpp"
+#include "store/error.hpp"
+
+#include <string>
+
+namespace postrider::api {
+
+namespace {
+
+problem too_many_operations() {
+  return {409,
+          "too_many_operations",
+          "at most " + std::to_string(store::operation_row::most_of_tenant)
+              + " run for one tenant and "
+              + std::to_string(store::operation_row::most)
+              + " in all: wait for one, or cancel it by DELETE "
+                "/v1/operations/{id}",
+          {},
+          {}};
+}
+
+} // namespace
+
+std::optional<store::operation_row> begin_operation(
+    call& to,
+    const std::function<std::optional<store::operation_row>()>& make) {
+  std::optional<store::operation_row> made;
+  try {
+    made = make();
+  } catch (const store::error& error) {
+    if (error.what_kind() != store::error::kind::conflict)
+      throw;
+    answer(to, too_many_operations());
+    return std::nullopt;
+  }
+  if (made)
+    to.on->engine.changed();
+  else
+    answer(to, no_endpoint());
+  return made;
+}
+
+} // namespace postrider::api

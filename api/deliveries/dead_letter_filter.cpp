@@ -1,0 +1,73 @@
+#include "api/deliveries/dead_letter_filter.hpp"
+
+#include "api/common/names.hpp"
+#include "api/common/object_body.hpp"
+#include "api/deliveries/status_filter.hpp"
+#include "core/public_id.hpp"
+
+namespace postrider::api {
+
+std::variant<store::dead_letter_filter, problem>
+read_dead_letter_filter(const query_values& query) {
+  store::dead_letter_filter filter;
+  filter.tenant = query.find("tenant");
+  auto endpoint = read_endpoint_id(query);
+  if (auto* refused = std::get_if<problem>(&endpoint))
+    return std::move(*refused);
+  filter.endpoint = std::get<0>(endpoint);
+  auto type = read_type_pattern(query);
+  if (auto* refused = std::get_if<problem>(&type))
+    return std::move(*refused);
+  filter.type = std::get<0>(std::move(type));
+  auto status = read_status(query);
+  if (auto* refused = std::get_if<problem>(&status))
+    return std::move(*refused);
+  filter.status = std::get<0>(status);
+  auto error = read_failure(query);
+  if (auto* refused = std::get_if<problem>(&error))
+    return std::move(*refused);
+  filter.error = std::get<0>(std::move(error));
+  auto reason = read_end_reason(query);
+  if (auto* refused = std::get_if<problem>(&reason))
+    return std::move(*refused);
+  filter.reason = std::get<0>(std::move(reason));
+  if (auto refused = read_span(query, filter.since, filter.until))
+    return *std::move(refused);
+  return filter;
+}
+
+store::dead_letter_filter read_dead_letter_filter(object_reader& body) {
+  store::dead_letter_filter filter;
+  filter.tenant = body.text("tenant");
+  filter.error = body.text("error");
+  if (filter.error)
+    if (auto fault = failure_fault(*filter.error); !fault.empty())
+      body.fail("error", "unknown_error", std::move(fault));
+  filter.reason = body.text("reason");
+  if (filter.reason)
+    if (auto fault = end_reason_fault(*filter.reason); !fault.empty())
+      body.fail("reason", "unknown_reason", std::move(fault));
+  filter.type = body.text("type");
+  if (filter.type && !is_type_pattern(*filter.type))
+    body.fail("type", "bad_type",
+              "must be an event type, or one that ends in .*");
+  if (const auto code = body.whole("code", 100, 599))
+    filter.status = {*code, *code};
+  if (const auto text = body.text("code_class")) {
+    if (filter.status)
+      body.fail("code_class", "one_too_many",
+                "give one of code and code_class");
+    filter.status = parse_status_class(*text);
+    if (!filter.status)
+      body.fail("code_class", "bad_class", "must be 1xx, 2xx, 3xx, 4xx or 5xx");
+  }
+  if (auto text = body.text("endpoint")) {
+    filter.endpoint = parse_endpoint_id(*text);
+    if (!filter.endpoint)
+      body.fail("endpoint", "bad_id", "must be an id such as ep_…");
+  }
+  read_span(body, filter.since, filter.until);
+  return filter;
+}
+
+} // namespace postrider::api

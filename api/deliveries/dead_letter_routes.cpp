@@ -1,0 +1,164 @@
+#include "api/common/media.hpp"
+#include "api/common/object_body.hpp"
+#include "api/deliveries/dead_letter_filter.hpp"
+#include "api/deliveries/delivery_list.hpp"
+#include "api/openapi/bodies.hpp"
+#include "api/routes.hpp"
+
+#include <limits>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::string_view list_of_dead_letters = "dead-letters";
+constexpr std::string_view walk_name = "dead-letter-walk";
+
+/// What a caller wants to have done with which.
+struct order {
+  store::dead_letter_filter filter;
+  std::int64_t expected = 0;
+  std::optional<store::dead_letter_place> from;
+};
+
+std::variant<order, problem> read_order(const call& request) {
+  auto read = read_object(
+      request, dead_letter_order_body.names(),
+      [](object_reader& body, faults&) {
+        order wanted;
+        wanted.filter = read_dead_letter_filter(body);
+        const auto expected =
+            body.whole("expect_count", 0, std::numeric_limits<int>::max());
+        if (const auto cursor = body.text("cursor")) {
+          const auto key = read_cursor(walk_name, *cursor);
+          if (const auto numbers = key ? numbers_of(*key, 2) : std::nullopt)
+            wanted.from = {(*numbers)[0], (*numbers)[1]};
+          else
+            body.fail("cursor", "bad_cursor", "take it from next_cursor");
+        } else if (!body.find("expect_count")) {
+          body.fail("expect_count", "required",
+                    "is missing: give the count of GET "
+                    "/v1/dead-letters/summary with the same filter");
+        }
+        wanted.expected = expected.value_or(0);
+        return wanted;
+      });
+  if (auto* wanted = std::get_if<order>(&read))
+    if (auto refused = narrow(request, wanted->filter.tenant))
+      return *std::move(refused);
+  return read;
+}
+
+void carry_out(call& request, store::catalog& db,
+               store::dead_letter_action action, const order& wanted) {
+  auto from = wanted.from;
+  if (!from) {
+    std::int64_t count = 0;
+    from = db.count_dead_letters(wanted.filter, wanted.expected, count);
+    if (!from)
+      return answer(request,
+                    problem{409,
+                            "count_changed",
+                            "there are " + std::to_string(count) + " by now, "
+                                + std::to_string(wanted.expected)
+                                + " were expected; nothing was done",
+                            {},
+                            {}});
+  }
+  const auto result = db.treat_dead_letters(action, wanted.filter, *from);
+  const bool retry = action == store::dead_letter_action::retry;
+  if (retry && result.done > 0)
+    request.on->engine.changed();
+  json_writer out;
+  out.begin_object();
+  out.key(retry ? "retried" : "purged").number(result.done);
+  out.key("skipped").number(result.skipped);
+  out.key("has_more").boolean(result.next.has_value());
+  out.key("next_cursor");
+  if (result.next)
+    out.string(make_cursor(
+        walk_name, key_of({result.next->moment, result.next->delivery})));
+  else
+    out.null();
+  out.end_object();
+  answer_json(request, 200, std::move(out));
+}
+
+void treat(call_ptr request, store::dead_letter_action action) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  auto wanted = read_order(*request);
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request), [action, wanted = std::get<order>(wanted)](
+                                    call& of, store::catalog& db) {
+    carry_out(of, db, action, wanted);
+  });
+}
+
+std::variant<store::delivery_filter, problem>
+read_listed(const query_values& query) {
+  auto dead = read_dead_letter_filter(query);
+  if (auto* refused = std::get_if<problem>(&dead))
+    return std::move(*refused);
+  store::delivery_filter out;
+  out.dead = std::get<store::dead_letter_filter>(std::move(dead));
+  out.tenant = out.dead.tenant;
+  out.endpoint = out.dead.endpoint;
+  out.type = out.dead.type;
+  out.status = out.dead.status;
+  out.state = state_of(out.dead);
+  out.replayed = false;
+  if (auto refused = read_include(query, out))
+    return *std::move(refused);
+  return out;
+}
+
+} // namespace
+
+void get_dead_letters(call_ptr request) {
+  answer_list(
+      std::move(request), {list_of_dead_letters, 1}, read_listed,
+      [](store::catalog& db, const store::delivery_filter& filter,
+         const list_place& place) { return deliveries_of(db, filter, place); },
+      write_dead_letter);
+}
+
+void get_dead_letter_summary(call_ptr request) {
+  auto query = read_query(*request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  auto filter = read_dead_letter_filter(std::get<query_values>(query));
+  if (auto* refused = std::get_if<problem>(&filter))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request), [filter = std::get<store::dead_letter_filter>(
+                                     filter)](call& of, store::catalog& db) {
+    const auto summary = db.dead_letters(filter);
+    json_writer out;
+    out.begin_object().key("count").number(summary.count);
+    out.key("groups").number(summary.groups);
+    out.key("data").begin_array();
+    for (const auto& one : summary.first) {
+      out.begin_object();
+      out.key("endpoint").string(endpoint_public_id(one.endpoint));
+      out.key("tenant").string(one.tenant);
+      out.key("error").string(one.error);
+      out.key("count").number(one.count);
+      out.key("oldest_at").string(to_rfc3339(one.oldest));
+      out.key("newest_at").string(to_rfc3339(one.newest));
+      out.end_object();
+    }
+    out.end_array().end_object();
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+void retry_dead_letters(call_ptr request) {
+  treat(std::move(request), store::dead_letter_action::retry);
+}
+
+void purge_dead_letters(call_ptr request) {
+  treat(std::move(request), store::dead_letter_action::purge);
+}
+
+} // namespace postrider::api

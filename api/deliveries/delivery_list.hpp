@@ -1,0 +1,33 @@
+#pragma once
+
+#include "api/common/list.hpp"
+
+namespace postrider::api {
+
+/// Reads `include`, of `event` and `attempts`; what it names is in each row.
+inline std::optional<problem> read_include(const query_values& query,
+                                           store::delivery_filter& into) {
+  const auto text = query.find("include");
+  if (!text)
+    return std::nullopt;
+  std::string_view rest = *text;
+  while (true) {
+    const auto word = rest.substr(0, rest.find(','));
+    if (word != "event" && word != "attempts")
+      return bad_query("include must be event, attempts or event,attempts");
+    (word == "event" ? into.with_event : into.with_attempts) = true;
+    if (word.size() == rest.size())
+      return std::nullopt;
+    rest.remove_prefix(word.size() + 1);
+  }
+}
+
+/// A page of deliveries, newest first.
+inline list_page<store::delivery_row>
+deliveries_of(store::catalog& db, const store::delivery_filter& filter,
+              const list_place& place) {
+  auto found = db.deliveries(filter, page_at(place));
+  return {std::move(found.rows), key_after(found.next)};
+}
+
+} // namespace postrider::api

@@ -1,0 +1,173 @@
+#include "api/common/missing.hpp"
+#include "api/common/views.hpp"
+#include "api/deliveries/delivery_list.hpp"
+#include "api/deliveries/retry_answers.hpp"
+#include "api/deliveries/status_filter.hpp"
+#include "api/routes.hpp"
+
+#include <charconv>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::string_view list_of_deliveries = "deliveries";
+
+std::variant<store::delivery_filter, problem>
+read_delivery_filter(const query_values& query) {
+  store::delivery_filter filter;
+  filter.tenant = query.find("tenant");
+  auto endpoint = read_endpoint_id(query);
+  if (auto* refused = std::get_if<problem>(&endpoint))
+    return std::move(*refused);
+  filter.endpoint = std::get<0>(endpoint);
+  if (auto text = query.find("event")) {
+    filter.event = parse_event_id(*text);
+    if (!filter.event)
+      return bad_query("event must be an id such as evt_…");
+  }
+  if (auto text = query.find("state")) {
+    filter.state = parse_delivery_state(*text);
+    if (!filter.state)
+      return bad_query("state must be queued, retrying, held, succeeded, "
+                       "failed or cancelled");
+  }
+  auto reason = read_end_reason(query);
+  if (auto* refused = std::get_if<problem>(&reason))
+    return std::move(*refused);
+  filter.dead.reason = std::get<0>(std::move(reason));
+  // Each reason leads to one state.
+  if (filter.dead.reason && !filter.state)
+    filter.state = state_of(filter.dead);
+  auto status = read_status(query);
+  if (auto* refused = std::get_if<problem>(&status))
+    return std::move(*refused);
+  filter.status = std::get<0>(status);
+  auto type = read_type_pattern(query);
+  if (auto* refused = std::get_if<problem>(&type))
+    return std::move(*refused);
+  filter.type = std::get<0>(std::move(type));
+  auto error = read_failure(query);
+  if (auto* refused = std::get_if<problem>(&error))
+    return std::move(*refused);
+  filter.error = std::get<0>(std::move(error));
+  if (auto text = query.find("attempt_gte")) {
+    int least = 0;
+    const auto* end = text->data() + text->size();
+    const auto [stop, fault] = std::from_chars(text->data(), end, least);
+    if (fault != std::errc{} || stop != end || least < 0 || least > 1'000)
+      return bad_query("attempt_gte must be a whole number from 0 to 1000");
+    filter.attempts = least;
+  }
+  if (auto refused = read_span(query, filter.since, filter.until))
+    return *std::move(refused);
+  if (auto refused = read_include(query, filter))
+    return *std::move(refused);
+  return filter;
+}
+
+/// Whether it is left to a node that may have it at hand.
+std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
+  using enum store::withdrawal_answer;
+  try {
+    switch (db.cancel(id)) {
+    case done:
+      return false;
+    case told:
+      return true;
+    case not_found:
+      return no_delivery();
+    case wrong_state:
+      break;
+    }
+  } catch (const store::error& error) {
+    if (error.what_kind() != store::error::kind::conflict)
+      throw;
+    return problem{409,
+                   "too_many_cancelled",
+                   "too many deliveries of its endpoint are on their way out "
+                   "one by one: pause or disable the endpoint instead",
+                   {},
+                   {}};
+  }
+  return problem{409, "wrong_state", "this delivery has ended", {}, {}};
+}
+
+} // namespace
+
+void get_deliveries(call_ptr request) {
+  answer_list(
+      std::move(request), {list_of_deliveries, 1}, read_delivery_filter,
+      [](store::catalog& db, const store::delivery_filter& filter,
+         const list_place& place) { return deliveries_of(db, filter, place); },
+      write_delivery);
+}
+
+void get_delivery(call_ptr request) {
+  auto id = parse_delivery_id(request->parameter);
+  if (!id)
+    return answer(*request, no_delivery());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    auto row = db.delivery(id);
+    if (!row)
+      return answer(of, no_delivery());
+    json_writer out;
+    write_delivery(out, *row);
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+void get_attempts_of(call_ptr request) {
+  auto id = parse_delivery_id(request->parameter);
+  if (!id)
+    return answer(*request, no_delivery());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    auto rows = db.attempts(id);
+    if (rows.empty() && !db.delivery(id))
+      return answer(of, no_delivery());
+    json_writer out;
+    begin_page(out);
+    for (const auto& row : rows)
+      write_attempt(out, row);
+    end_page(out);
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+void retry_delivery(call_ptr request) {
+  auto id = parse_delivery_id(request->parameter);
+  if (!id)
+    return answer(*request, no_delivery());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    if (auto refused = refusal_of(db.retry(id)))
+      return answer(of, *std::move(refused));
+    of.on->engine.changed();
+    json_writer out;
+    out.begin_object();
+    out.key("id").string(delivery_public_id(id));
+    out.end_object();
+    answer_json(of, 202, std::move(out));
+  });
+}
+
+void cancel_delivery(call_ptr request) {
+  auto id = parse_delivery_id(request->parameter);
+  if (!id)
+    return answer(*request, no_delivery());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    const auto done = cancel(db, id);
+    if (auto* refused = std::get_if<problem>(&done))
+      return answer(of, *refused);
+    const bool told = std::get<bool>(done);
+    if (told)
+      of.on->engine.changed();
+    const auto row = db.delivery(id);
+    if (!row)
+      return answer(of, no_delivery());
+    json_writer out;
+    write_delivery(out, *row);
+    answer_json(of, told ? 202 : 200, std::move(out));
+  });
+}
+
+} // namespace postrider::api

@@ -1,0 +1,38 @@
+#include "api/deliveries/retry_answers.hpp"
+
+#include "api/common/missing.hpp"
+
+namespace postrider::api {
+
+std::optional<problem> refusal_of(store::retry_answer said) {
+  switch (said) {
+  case store::retry_answer::scheduled:
+    break;
+  case store::retry_answer::not_found:
+    return no_delivery();
+  case store::retry_answer::wrong_state:
+    return problem{409,
+                   "wrong_state",
+                   "only a failed, cancelled or retrying delivery can be "
+                   "retried",
+                   {},
+                   {}};
+  case store::retry_answer::endpoint_disabled:
+    return problem{409,
+                   "endpoint_disabled",
+                   "its endpoint is disabled and nothing is sent to it: enable "
+                   "it first, POST /v1/endpoints/{id}/enable",
+                   {},
+                   {}};
+  case store::retry_answer::event_dropped:
+    return problem{409,
+                   "event_dropped",
+                   "its event is not kept any more, by retention.events and "
+                   "retention.dead_letters, or its payload was erased",
+                   {},
+                   {}};
+  }
+  return std::nullopt;
+}
+
+} // namespace postrider::api

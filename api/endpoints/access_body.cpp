@@ -1,0 +1,146 @@
+#include "api/endpoints/access_body.hpp"
+
+#include "api/endpoints/target_url.hpp"
+#include "core/http/header_names.hpp"
+
+#include <algorithm>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::size_t longest_pem = 32 * 1024;
+const std::vector<std::string> auth_names{
+    "type",      "username",      "password", "token",    "token_url",
+    "client_id", "client_secret", "scope",    "audience", "client_auth"};
+const std::vector<std::string> certificate_names{"certificate", "key"};
+
+void read_signature(object_reader& body, store::endpoint_fields& fields) {
+  if (body.is_null("signature"))
+    fields.signature = "v1";
+  auto text = body.text("signature");
+  if (!text)
+    return;
+  const auto read = parse_signature_scheme(*text);
+  if (const auto* what = std::get_if<std::string>(&read))
+    return body.fail("signature", "bad_signature", *what);
+  fields.signature = std::move(*text);
+}
+
+/// The member as an object, or a note that it is none.
+bool is_object(object_reader& body, std::string_view name,
+               const json_value& value) {
+  if (value.kind == json_kind::object)
+    return true;
+  body.wrong_type(name, "an object");
+  return false;
+}
+
+void read_auth(object_reader& body, const address_guard& guard,
+               store::endpoint_fields& fields, faults& found) {
+  const auto* value = body.find("auth");
+  if (!value)
+    return;
+  if (value->kind == json_kind::null) {
+    fields.auth.emplace();
+    return;
+  }
+  if (!is_object(body, "auth", *value))
+    return;
+  const auto before = found.count();
+  object_reader inner{*value, auth_names, found, body.at("auth")};
+  auth_members members;
+  for (const auto& name : auth_names)
+    if (auto text = inner.text(name, 4096))
+      members.emplace(name, std::move(*text));
+  if (found.count() > before)
+    return;
+  if (members.empty())
+    members.emplace("type", "");
+  if (const auto fault = refuse_auth(members))
+    return inner.fail(fault->member, "bad_auth", fault->what);
+  if (const auto server = members.find("token_url"); server != members.end())
+    if (const auto why = refuse_target(server->second, guard))
+      return inner.fail("token_url", why->code, why->what);
+  fields.auth = std::move(members);
+}
+
+void read_certificate(object_reader& body, store::endpoint_fields& fields,
+                      faults& found) {
+  constexpr std::string_view name = "client_certificate";
+  const auto* value = body.find(name);
+  if (!value)
+    return;
+  if (value->kind == json_kind::null) {
+    fields.certificate.emplace();
+    return;
+  }
+  if (!is_object(body, name, *value))
+    return;
+  const auto before = found.count();
+  object_reader inner{*value, certificate_names, found, body.at(name)};
+  store::certificate_fields out{inner.required_text("certificate", longest_pem),
+                                inner.required_text("key", longest_pem)};
+  if (found.count() > before)
+    return;
+  if (out.key != masked_value) {
+    const auto now = std::chrono::floor<std::chrono::seconds>(
+        std::chrono::system_clock::now());
+    const auto read = read_client_identity(out.chain, out.key, "", now);
+    if (const auto* what = std::get_if<std::string>(&read))
+      return body.fail(name, "bad_certificate", *what);
+  }
+  fields.certificate = std::move(out);
+}
+
+problem masked_beside_others(std::string_view pointer) {
+  faults found;
+  found.add(std::string{pointer}, "masked",
+            "holds a value that is not shown beside others that differ; give "
+            "all of them, or leave the member out");
+  return invalid_body(found);
+}
+
+} // namespace
+
+void read_access(object_reader& body, const address_guard& guard,
+                 store::endpoint_fields& fields, faults& found) {
+  read_signature(body, fields);
+  read_auth(body, guard, fields, found);
+  read_certificate(body, fields, found);
+}
+
+void refuse_signature_under(std::string_view prefix,
+                            const store::endpoint_fields& fields,
+                            faults& found) {
+  if (!fields.signature)
+    return;
+  const auto read = parse_signature_scheme(*fields.signature);
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  if (scheme && scheme->other && has_header_prefix(scheme->other->name, prefix))
+    found.add("/signature", "bad_signature",
+              "the headers under " + std::string{prefix}
+                  + " are set by Postrider; use another name");
+}
+
+bool has_masks(const store::endpoint_fields& patch) {
+  return (patch.auth && has_masked(*patch.auth))
+         || (patch.certificate && patch.certificate->key == masked_value);
+}
+
+std::optional<problem> drop_masked(store::endpoint_fields& patch,
+                                   const store::endpoint_row& shown) {
+  if (patch.auth && has_masked(*patch.auth)) {
+    if (*patch.auth != shown.auth)
+      return masked_beside_others("/auth");
+    patch.auth.reset();
+  }
+  if (patch.certificate && patch.certificate->key == masked_value) {
+    if (patch.certificate->chain != shown.certificate)
+      return masked_beside_others("/client_certificate");
+    patch.certificate.reset();
+  }
+  return std::nullopt;
+}
+
+} // namespace postrider::api

@@ -1,0 +1,38 @@
+#include "api/endpoints/endpoint_answer.hpp"
+
+#include "api/common/etag.hpp"
+#include "api/common/views.hpp"
+
+namespace postrider::api {
+
+void answer_endpoint(call& to, int status, const store::endpoint_row& row,
+                     std::string_view secret) {
+  json_writer out;
+  write_endpoint(out, row, secret);
+  std::vector<header> headers{{"ETag", etag_of(row.version)}};
+  if (status == 201)
+    headers.push_back(
+        {"Location", "/v1/endpoints/" + endpoint_public_id(row.id)});
+  answer_json(to, status, std::move(out), std::move(headers));
+}
+
+std::variant<std::optional<store::endpoint_row>, problem>
+make_endpoint(store::catalog& db, const std::string& tenant,
+              const std::string& uid, const store::endpoint_fields& fields,
+              const signing_key& key, store::first_state state) {
+  try {
+    return db.create_endpoint(tenant, uid, fields, {key}, state);
+  } catch (const store::quota_reached&) {
+    throw;
+  } catch (const store::error& error) {
+    if (error.what_kind() != store::error::kind::conflict)
+      throw;
+    return problem{409,
+                   "uid_taken",
+                   "another endpoint of the same owner has this uid",
+                   {{"/uid", "uid_taken", "is taken"}},
+                   {}};
+  }
+}
+
+} // namespace postrider::api

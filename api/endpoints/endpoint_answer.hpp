@@ -1,0 +1,27 @@
+#pragma once
+
+#include "api/common/call.hpp"
+#include "api/common/missing.hpp"
+#include "store/catalog/catalog.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+
+namespace postrider::api {
+
+/// One endpoint with its ETag, and its place when it is new. `secret` is shown
+/// where it is given.
+void answer_endpoint(call& to, int status, const store::endpoint_row& row,
+                     std::string_view secret = {});
+
+/// Makes one. A problem when another of its tenant has the uid; nothing when
+/// there is no such tenant.
+std::variant<std::optional<store::endpoint_row>, problem>
+make_endpoint(store::catalog& db, const std::string& tenant,
+              const std::string& uid, const store::endpoint_fields& fields,
+              const signing_key& key,
+              store::first_state state = store::first_state::enabled);
+
+} // namespace postrider::api

@@ -1,0 +1,133 @@
+#include "api/common/etag.hpp"
+#include "api/common/header_body.hpp"
+#include "api/common/list.hpp"
+#include "api/common/media.hpp"
+#include "api/common/views.hpp"
+#include "api/endpoints/access_body.hpp"
+#include "api/endpoints/endpoint_answer.hpp"
+#include "api/endpoints/endpoint_body.hpp"
+#include "api/endpoints/health_body.hpp"
+#include "api/endpoints/secret_body.hpp"
+#include "api/routes.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::string_view list_of_endpoints = "endpoints";
+
+void create(call& request, store::catalog& db, const endpoint_draft& draft) {
+  auto made =
+      make_endpoint(db, draft.tenant, draft.uid, draft.fields, *draft.key);
+  if (auto* refused = std::get_if<problem>(&made))
+    return answer(request, std::move(*refused));
+  const auto& row = std::get<0>(made);
+  if (!row)
+    return answer(request,
+                  problem{422,
+                          "unknown_tenant",
+                          "make the tenant first: PUT /v1/tenants/{id}",
+                          {{"/tenant", "unknown_tenant", "is not known"}},
+                          {}});
+  request.on->engine.changed();
+  answer_endpoint(request, 201, *row, draft.key->text());
+}
+
+} // namespace
+
+void post_endpoint(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  auto text = read_json(request->request.body);
+  if (auto* fault = std::get_if<json_fault>(&text))
+    return answer(*request, malformed_json(*fault));
+  faults found;
+  auto draft = read_endpoint(std::get<json_value>(text),
+                             request->on->options.guard, found);
+  refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
+                request->on->options.header_prefix, "/headers", found);
+  refuse_signature_under(request->on->options.header_prefix, draft.fields,
+                         found);
+  if (has_masks(draft.fields))
+    found.add("", "masked",
+              "holds a value that stands for one that is not shown; give the "
+              "value itself");
+  if (!found.empty())
+    return answer(*request, invalid_body(found));
+  if (auto refused = refuse_tenant(*request, draft.tenant))
+    return answer(*request, std::move(*refused));
+  if (!draft.key)
+    draft.key = make_secret();
+  ask_store(std::move(request),
+            [draft = std::move(draft)](call& of, store::catalog& db) {
+              create(of, db, draft);
+            });
+}
+
+void get_endpoints(call_ptr request) {
+  struct filter {
+    std::optional<std::string> tenant;
+    std::optional<store::health_filter> health;
+    std::optional<std::string> type;
+  };
+  answer_list(
+      std::move(request), {list_of_endpoints, 1},
+      [](const query_values& query) -> std::variant<filter, problem> {
+        auto health = read_health_filter(query);
+        if (auto* refused = std::get_if<problem>(&health))
+          return std::move(*refused);
+        auto type = read_type_pattern(query);
+        if (auto* refused = std::get_if<problem>(&type))
+          return std::move(*refused);
+        return filter{query.find("tenant"), std::get<0>(health),
+                      std::get<0>(std::move(type))};
+      },
+      [](store::catalog& db, const filter& by, const list_place& place) {
+        auto found =
+            db.endpoints(by.tenant, page_at(place), by.health, by.type);
+        return list_page<store::endpoint_row>{std::move(found.rows),
+                                              key_after(found.next)};
+      },
+      [](json_writer& out, const store::endpoint_row& row) {
+        write_endpoint(out, row);
+      });
+}
+
+void get_endpoint(call_ptr request) {
+  auto id = parse_endpoint_id(request->parameter);
+  if (!id)
+    return answer(*request, no_endpoint());
+  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
+    auto row = db.endpoint(id);
+    if (!row)
+      return answer(of, no_endpoint());
+    if (is_known(of, row->version))
+      return answer_unchanged(of, row->version);
+    answer_endpoint(of, 200, *row);
+  });
+}
+
+void delete_endpoint(call_ptr request) {
+  auto id = parse_endpoint_id(request->parameter);
+  if (!id)
+    return answer(*request, no_endpoint());
+  auto wanted = read_if_match(*request);
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  auto version = std::get<0>(wanted);
+  ask_store(std::move(request),
+            [id = *id, version](call& of, store::catalog& db) {
+              try {
+                if (!db.delete_endpoint(id, version))
+                  return answer(of, no_endpoint());
+              } catch (const store::error& error) {
+                if (error.what_kind() != store::error::kind::conflict)
+                  throw;
+                return answer(of, precondition_failed());
+              }
+              of.on->engine.changed();
+              answer(of, net::server_response{204, {}, {}});
+            });
+}
+
+} // namespace postrider::api

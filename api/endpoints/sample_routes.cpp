@@ -1,0 +1,114 @@
+#include "api/common/header_body.hpp"
+#include "api/common/list.hpp"
+#include "api/common/media.hpp"
+#include "api/common/missing.hpp"
+#include "api/common/rfc3339.hpp"
+#include "api/events/event_body.hpp"
+#include "api/routes.hpp"
+#include "store/catalog/fresh_id.hpp"
+#include "targets/http/wire.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+std::variant<event_ptr, problem> read_sample_event(const call& request) {
+  const std::string_view bytes = request.request.body;
+  auto text = read_json(bytes.empty() ? std::string_view{"{}"} : bytes);
+  if (auto* fault = std::get_if<json_fault>(&text))
+    return malformed_json(*fault);
+  faults found;
+  auto sample = read_sample(std::get<json_value>(text),
+                            request.on->options.max_body, found);
+  refuse_prefix(sample.headers, request.on->options.header_prefix, "/headers",
+                found);
+  if (!found.empty())
+    return invalid_body(found);
+  event_content out;
+  out.id = store::fresh_id();
+  out.type = std::move(sample.type);
+  out.content_type = std::move(sample.content_type);
+  out.headers = std::move(sample.headers);
+  out.payload = std::make_shared<const std::string>(std::move(sample.payload));
+  return std::make_shared<const event_content>(std::move(out));
+}
+
+void write_result(json_writer& out, const sample_request& sent,
+                  const attempt_result& result) {
+  const auto judged = classify(
+      result, sent.to->retry_statuses ? &*sent.to->retry_statuses : nullptr);
+  const bool arrived = judged.what == classification::action::succeed;
+  out.begin_object();
+  out.key("endpoint").string(endpoint_public_id(sent.to->public_id));
+  out.key("event").string(event_public_id(sent.event->id));
+  out.key("webhook_id").string(webhook_id(sent.row));
+  out.key("type").string(sent.event->type);
+  out.key("outcome").string(arrived ? "succeeded" : "failed");
+  out.key("status_code");
+  result.status ? out.number(*result.status) : out.null();
+  out.text_if("error", to_string(result.error));
+  out.text_if("detail", result.detail);
+  if (!arrived)
+    out.key("would_retry")
+        .boolean(judged.what == classification::action::retry);
+  out.key("duration_ms").number(result.timings.total.count());
+  out.key("timings_ms").begin_object();
+  out.key("dns").number(result.timings.dns.count());
+  out.key("connect").number(result.timings.connect.count());
+  out.key("tls").number(result.timings.tls.count());
+  out.key("first_byte").number(result.timings.first_byte.count());
+  out.end_object();
+  out.key("response").begin_object();
+  out.key("body_excerpt").string(result.body_excerpt);
+  out.end_object().end_object();
+}
+
+void send(const call_ptr& request, store::catalog& db, const uuid& id,
+          const event_ptr& event) {
+  const auto aimed = db.aim(id);
+  if (!aimed || !may_see(*request, *aimed->to))
+    return answer(*request, no_endpoint());
+  sample_request what{aimed->to, event, {}};
+  if (!what.to->target
+      || !may_sign(*what.to, std::chrono::floor<std::chrono::seconds>(
+                                 std::chrono::system_clock::now())))
+    return answer(*request,
+                  problem{409,
+                          "unusable",
+                          "its URL, a header or its secret can't be used as "
+                          "it stands",
+                          {},
+                          {}});
+  what.row.id = aimed->number;
+  what.row.partition = what.to->partition;
+  what.row.event = event->id;
+  const bool begun = request->on->engine.send_sample(
+      what, [request, what](const attempt_result& result) {
+        if (result.error == attempt_error::cancelled && !result.status)
+          return answer(*request,
+                        try_again("draining", "this node is being stopped"));
+        json_writer out;
+        write_result(out, what, result);
+        answer_json(*request, 200, std::move(out));
+      });
+  if (!begun)
+    answer(*request, try_again("overloaded", "too many tests are under way"));
+}
+
+} // namespace
+
+void test_endpoint(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  const auto id = parse_endpoint_id(request->parameter);
+  if (!id)
+    return answer(*request, no_endpoint());
+  auto event = read_sample_event(*request);
+  if (auto* refused = std::get_if<problem>(&event))
+    return answer(*request, std::move(*refused));
+  ask_store(request,
+            [request, id = *id, event = std::get<event_ptr>(event)](
+                call&, store::catalog& db) { send(request, db, id, event); });
+}
+
+} // namespace postrider::api

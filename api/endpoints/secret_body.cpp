@@ -1,0 +1,79 @@
+#include "api/endpoints/secret_body.hpp"
+
+#include "api/common/object_body.hpp"
+#include "api/openapi/bodies.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::size_t secret_size = 32;
+constexpr int longest_grace = 30 * 24 * 3600;
+
+/// A fresh key of the scheme that is named, or the caller's.
+std::optional<store::any_signing_key> read_fresh(object_reader& body) {
+  const auto scheme = body.text("scheme").value_or("v1");
+  const bool pair = scheme == "v1a";
+  if (!pair && scheme != "v1")
+    body.fail("scheme", "unknown_value", "must be v1 or v1a");
+  if (!body.find("secret") || body.is_null("secret"))
+    return pair ? store::any_signing_key{ed25519_key::make()} : make_secret();
+  if (!pair)
+    return read_secret(body);
+  const auto text = body.text("secret");
+  if (!text)
+    return std::nullopt;
+  auto key = ed25519_key::parse(*text);
+  if (!key)
+    body.fail("secret", "bad_secret",
+              "must be whsk_ and base64 of the 32 bytes of an ed25519 key, or "
+              "of these and the public key");
+  return key;
+}
+
+} // namespace
+
+std::optional<signing_key> read_secret(object_reader& body) {
+  const auto text = body.text("secret", 256);
+  if (!text)
+    return std::nullopt;
+  auto key = signing_key::parse(*text);
+  if (!key)
+    key = signing_key::from_plain(*text);
+  if (!key)
+    body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  return key;
+}
+
+bool takes_plain_secret(const store::endpoint_fields& of) {
+  const auto read = parse_signature_scheme(of.signature.value_or("v1"));
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  return scheme && scheme->other;
+}
+
+problem locked_secret() {
+  return {409,
+          "secret_locked",
+          "no master key of this node opens the secret "
+          "(storage.secret_key_file)",
+          {},
+          {}};
+}
+
+signing_key make_secret() {
+  return *signing_key::from_bytes(random_bytes(secret_size));
+}
+
+std::variant<rotation, problem> read_rotation(const call& request) {
+  if (request.request.body.empty())
+    return rotation{make_secret()};
+  return read_object(
+      request, secret_change_body.names(), [](object_reader& body, faults&) {
+        rotation out{read_fresh(body).value_or(make_secret())};
+        if (const auto grace = body.whole("grace_seconds", 0, longest_grace))
+          out.grace = std::chrono::seconds{*grace};
+        return out;
+      });
+}
+
+} // namespace postrider::api

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "api/common/call.hpp"
+#include "api/common/object_reader.hpp"
+#include "core/crypto/signature.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/secrets/sealed_kinds.hpp"
+
+#include <chrono>
+#include <optional>
+#include <string_view>
+#include <variant>
+
+namespace postrider::api {
+
+/// What is wrong with a secret that an endpoint can't sign with.
+inline constexpr std::string_view only_v1_secret =
+    "must be whsec_ and base64 of 24 to 64 bytes; with a signature in a header "
+    "of its own (signature) also any text of 16 to 256 visible characters";
+
+/// The member `secret`; nothing when it is absent, or wrong and noted.
+std::optional<signing_key> read_secret(object_reader& body);
+
+/// Whether a new endpoint has a use for a secret that is a text of its own.
+bool takes_plain_secret(const store::endpoint_fields& of);
+
+/// A secret that nobody has had before, of 32 bytes.
+signing_key make_secret();
+/// For a secret that no master key at hand opens.
+problem locked_secret();
+
+/// What a caller says of a rotation; without a body, all by default.
+struct rotation {
+  store::any_signing_key fresh; ///< the caller's, or a new one
+  /// How long the secrets before it go on signing.
+  std::chrono::seconds grace = std::chrono::hours{24};
+};
+std::variant<rotation, problem> read_rotation(const call& request);
+
+} // namespace postrider::api

@@ -1,0 +1,101 @@
+#include "api/events/intake.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace postrider::api {
+
+namespace {
+
+using status = ingest_result::status;
+using done_with_events = std::function<void(ingest_answer)>;
+
+/// What was counted of one event when it came.
+struct portion {
+  std::string tenant;
+  std::int64_t bytes = 0;
+};
+
+/// A call's events, of which some may be refused.
+struct counted {
+  /// One for each event; those that are refused are done with.
+  std::vector<ingest_result> results;
+  std::vector<new_event> taken;  ///< the others, in order
+  std::vector<portion> portions; ///< one for each of them; 0 bytes: no limit
+};
+
+counted count_all(daily_intake& days, std::vector<new_event> events) {
+  counted out;
+  const auto now = daily_intake::time_point::clock::now();
+  for (auto& event : events) {
+    const auto bytes = std::ssize(event.payload);
+    const auto got = days.take(event.tenant, bytes, now);
+    auto& result = out.results.emplace_back();
+    if (!got.granted) {
+      result.what = status::over_quota;
+      result.wait = got.next_in;
+      continue;
+    }
+    out.portions.push_back({event.tenant, got.counted ? bytes : 0});
+    out.taken.push_back(std::move(event));
+  }
+  return out;
+}
+
+/// Only what is stored counts: no repeat, and nothing that was refused.
+void give_back(daily_intake& days, const std::vector<portion>& portions,
+               const ingest_answer& said) {
+  for (std::size_t i = 0; i < portions.size(); ++i)
+    if (portions[i].bytes > 0
+        && (said.what != ingest_answer::status::stored
+            || said.results[i].what != status::accepted))
+      days.give_back(portions[i].tenant, portions[i].bytes);
+}
+
+/// Puts the engine's results where the events stood.
+void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
+  auto next = stored.begin();
+  for (auto& one : all)
+    if (one.what != status::over_quota)
+      one = std::move(*next++);
+}
+
+} // namespace
+
+ports within_days(ports engine, const std::shared_ptr<intake>& of) {
+  engine.ingest = [of, ingest = std::move(engine.ingest)](
+                      std::vector<new_event> events, done_with_events done) {
+    if (!of->days.limited())
+      return ingest(std::move(events), std::move(done));
+    auto all = count_all(of->days, std::move(events));
+    if (all.taken.empty())
+      return done({ingest_answer::status::stored, std::move(all.results)});
+    auto taken = std::move(all.taken);
+    ingest(std::move(taken), [of, all = std::move(all), done = std::move(done)](
+                                 ingest_answer said) mutable {
+      give_back(of->days, all.portions, said);
+      if (said.what == ingest_answer::status::stored) {
+        merge(all.results, std::move(said.results));
+        said.results = std::move(all.results);
+      }
+      done(std::move(said));
+    });
+  };
+  return engine;
+}
+
+void share_counts(const ports& engine, const std::shared_ptr<intake>& of) {
+  using clock = daily_intake::time_point::clock;
+  auto told = of->days.begin_exchange(clock::now());
+  if (!told)
+    return;
+  engine.query(
+      {.tenant = "", .first = true},
+      [of, told = *std::move(told)](store::catalog& db) {
+        const auto heard = db.add_daily_bytes(told.fresh);
+        of->days.end_exchange(told, heard, clock::now());
+      },
+      [of](const store::error&) { of->days.miss_exchange(); });
+}
+
+} // namespace postrider::api

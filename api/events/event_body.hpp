@@ -1,0 +1,34 @@
+#pragma once
+
+#include "core/json/faults.hpp"
+#include "core/json/json_text.hpp"
+#include "core/model.hpp"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace postrider::api {
+
+/// Reads an event out of an API body; what is wrong goes to `found`, with
+/// pointers relative to the event. The payload is the exact bytes of the
+/// `payload` member, or what `payload_base64` decodes to. `key` is the `id`
+/// member; the fingerprint is left to the caller.
+new_event read_event(const json_value& body, std::size_t max_payload,
+                     faults& found);
+
+/// Gives an event that names no `traceparent` that of its request, if it is
+/// one.
+void inherit_trace(new_event& event, std::optional<std::string_view> parent);
+
+/// The same for what is sent to an endpoint as a test: all of it may be left
+/// out. It has a type, a payload, its content type and headers.
+new_event read_sample(const json_value& body, std::size_t max_payload,
+                      faults& found);
+
+/// SHA-256 of what makes two requests with one key the same request: type,
+/// kind, payload, content type, ordering key and headers.
+std::string fingerprint_of(const new_event& event);
+
+} // namespace postrider::api

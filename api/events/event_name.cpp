@@ -1,0 +1,46 @@
+#include "api/events/event_name.hpp"
+
+#include "api/common/query.hpp"
+#include "api/common/rfc3339.hpp"
+
+namespace postrider::api {
+
+std::variant<event_name, problem> read_event_name(const call& request) {
+  auto query = read_query(request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return std::move(*refused);
+  auto tenant = std::get<query_values>(query).find("tenant");
+  event_name name;
+  name.id = parse_event_id(request.parameter);
+  if (name.id && !tenant)
+    return name;
+  if (!tenant)
+    return not_found("there is no such event; for an id of your own, add "
+                     "?tenant=");
+  name.tenant = std::move(*tenant);
+  name.key = request.parameter;
+  return name;
+}
+
+std::optional<store::event_row> find_event(store::catalog& db,
+                                           const event_name& name) {
+  if (!name.tenant.empty())
+    if (auto row = db.event_by_key(name.tenant, name.key))
+      return row;
+  if (!name.id)
+    return {};
+  auto row = db.event(*name.id);
+  return row && (name.tenant.empty() || row->tenant == name.tenant)
+             ? row
+             : std::nullopt;
+}
+
+problem payload_erased(const store::event_row& event) {
+  return {410,
+          "payload_erased",
+          "the payload was erased on " + to_rfc3339(*event.erased_at),
+          {},
+          {}};
+}
+
+} // namespace postrider::api

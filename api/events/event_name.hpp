@@ -1,0 +1,27 @@
+#pragma once
+
+#include "api/common/call.hpp"
+
+#include <optional>
+#include <string>
+#include <variant>
+
+namespace postrider::api {
+
+/// An event by our id, or by the caller's own one within a tenant.
+struct event_name {
+  std::optional<uuid> id;
+  std::string tenant;
+  std::string key;
+};
+
+/// What `{id}` in the path and `tenant` in the query say.
+std::variant<event_name, problem> read_event_name(const call& request);
+
+std::optional<store::event_row> find_event(store::catalog& db,
+                                           const event_name& name);
+
+/// 410: its payload was erased.
+problem payload_erased(const store::event_row& event);
+
+} // namespace postrider::api

@@ -1,0 +1,152 @@
+#include "api/common/etag.hpp"
+#include "api/common/list.hpp"
+#include "api/common/media.hpp"
+#include "api/common/missing.hpp"
+#include "api/common/names.hpp"
+#include "api/events/event_type_body.hpp"
+#include "api/routes.hpp"
+#include "store/error.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+void write_event_type(json_writer& out, const store::event_type_row& row) {
+  const auto& fields = row.fields;
+  out.begin_object();
+  out.key("name").string(row.name);
+  out.text_if("description", fields.description);
+  out.key("validate").string(to_string(fields.validate));
+  out.key("version").number(row.version);
+  if (!fields.schema.empty())
+    out.key("schema").raw(fields.schema);
+  if (!fields.unchecked.empty()) {
+    out.key("unchecked").begin_array();
+    for (const auto& one : fields.unchecked)
+      out.string(one);
+    out.end_array();
+  }
+  if (!fields.sample.empty())
+    out.key("sample").raw(fields.sample);
+  out.key("created_at").string(to_rfc3339(row.created_at));
+  out.key("updated_at").string(to_rfc3339(row.updated_at));
+  out.end_object();
+}
+
+void answer_event_type(call& to, int status, const store::event_type_row& row) {
+  json_writer out;
+  write_event_type(out, row);
+  std::vector<header> headers{{"ETag", etag_of(row.version)}};
+  if (status == 201)
+    headers.push_back({"Location", "/v1/event-types/" + row.name});
+  answer_json(to, status, std::move(out), std::move(headers));
+}
+
+problem too_many_types() {
+  return {409,
+          "too_many_types",
+          "there are " + std::to_string(store::event_type_row::most)
+              + " event types: delete those that nobody sends",
+          {},
+          {}};
+}
+
+/// Runs a change on a thread that may block; `job` may find another version
+/// than the If-Match of the call.
+void change(call_ptr request, auto job) {
+  auto expected = read_if_match(*request);
+  if (auto* refused = std::get_if<problem>(&expected))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request),
+            [job = std::move(job),
+             version = std::get<std::optional<std::int64_t>>(expected)](
+                call& of, store::catalog& db) {
+              try {
+                job(of, db, version);
+              } catch (const store::error& error) {
+                if (error.what_kind() != store::error::kind::conflict)
+                  throw;
+                answer(of, precondition_failed());
+              }
+            });
+}
+
+void tell_change(const call& of) {
+  if (of.on->engine.types_changed)
+    of.on->engine.types_changed();
+}
+
+} // namespace
+
+void put_event_type(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  auto text = read_json(request->request.body);
+  if (auto* fault = std::get_if<json_fault>(&text))
+    return answer(*request, malformed_json(*fault));
+  faults found;
+  if (!is_event_type(request->parameter))
+    found.add("", "bad_type",
+              "the name in the path must be groups of A-Z a-z 0-9 _ joined by "
+              "dots");
+  auto fields = read_event_type(std::get<json_value>(text), found);
+  if (!found.empty())
+    return answer(*request, invalid_body(found));
+  std::string name{request->parameter};
+  change(std::move(request),
+         [name = std::move(name),
+          fields = std::move(fields)](call& of, store::catalog& db,
+                                      std::optional<std::int64_t> version) {
+           const auto now = db.put_event_type(name, fields, version);
+           if (!now.row)
+             return answer(of, too_many_types());
+           tell_change(of);
+           answer_event_type(of, now.made ? 201 : 200, *now.row);
+         });
+}
+
+void delete_event_type(call_ptr request) {
+  std::string name{request->parameter};
+  change(std::move(request),
+         [name = std::move(name)](call& of, store::catalog& db,
+                                  std::optional<std::int64_t> version) {
+           if (!db.delete_event_type(name, version))
+             return answer(of, no_event_type());
+           tell_change(of);
+           answer(of, net::server_response{204, {}, {}});
+         });
+}
+
+void get_event_type(call_ptr request) {
+  if (!is_event_type(request->parameter))
+    return answer(*request, no_event_type());
+  auto name = std::string{request->parameter};
+  ask_store(std::move(request),
+            [name = std::move(name)](call& of, store::catalog& db) {
+              const auto row = db.event_type(name);
+              if (!row)
+                return answer(of, no_event_type());
+              answer_event_type(of, 200, *row);
+            });
+}
+
+void get_event_types(call_ptr request) {
+  struct everything {};
+  answer_list(
+      std::move(request), {"event-types", 0},
+      [](const query_values&) -> std::variant<everything, problem> {
+        return everything{};
+      },
+      [](store::catalog& db, const everything&, const list_place& place) {
+        list_page<store::event_type_row> page;
+        page.rows = db.event_types(place.key, place.limit);
+        if (std::ssize(page.rows) > place.limit) {
+          page.rows.pop_back();
+          page.next = page.rows.back().name;
+        }
+        return page;
+      },
+      write_event_type);
+}
+
+} // namespace postrider::api

@@ -1,0 +1,189 @@
+#include "api/events/judged_ingest.hpp"
+
+#include "core/json/json_text.hpp"
+#include "ingest/type_directory.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace postrider::api {
+
+namespace {
+
+using done_with_events = std::function<void(ingest_answer)>;
+
+/// `application/json`, or a type that is written in JSON.
+bool is_json(std::string_view content_type) {
+  const auto name = content_type.substr(0, content_type.find(';'));
+  const auto trimmed = name.substr(0, name.find_last_not_of(' ') + 1);
+  constexpr std::string_view folder = "application/";
+  return same_header_name(trimmed, "application/json")
+         || (trimmed.size() > folder.size() + 5
+             && same_header_name(trimmed.substr(0, folder.size()), folder)
+             && same_header_name(trimmed.substr(trimmed.size() - 5), "+json"));
+}
+
+std::optional<schema_mismatch> judge(const known_type& type,
+                                     const new_event& event) {
+  if (!type.rules)
+    return schema_mismatch{
+        {}, {}, "has a schema that this node can't read: put it again"};
+  return judge_payload(*type.rules, event.payload, event.content_type);
+}
+
+/// What became of a call's events before the engine is asked.
+struct sorted {
+  /// One for each event; those that are refused are done with.
+  std::vector<ingest_result> results;
+  std::vector<new_event> taken; ///< the others, in order
+};
+
+sorted judge_all(const known_types& types, std::vector<new_event> events) {
+  using status = ingest_result::status;
+  sorted out;
+  out.results.reserve(events.size());
+  for (auto& event : events) {
+    auto& result = out.results.emplace_back();
+    if (const auto type = types.find(event.type); type != types.end())
+      if (auto found = judge(type->second, event)) {
+        result.mismatch =
+            std::make_shared<const schema_mismatch>(*std::move(found));
+        if (type->second.validate == store::validation::reject)
+          result.what = status::schema_mismatch;
+      }
+    if (result.what != status::schema_mismatch)
+      out.taken.push_back(std::move(event));
+  }
+  return out;
+}
+
+/// Puts the engine's results where the events stood.
+void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
+  auto next = stored.begin();
+  for (auto& one : all) {
+    if (one.what == ingest_result::status::schema_mismatch
+        || next == stored.end())
+      continue;
+    next->mismatch = std::move(one.mismatch);
+    one = std::move(*next++);
+  }
+}
+
+class judge_of_events : public std::enable_shared_from_this<judge_of_events> {
+public:
+  judge_of_events(decltype(ports::ingest) ingest, decltype(ports::query) query)
+      : ingest_{std::move(ingest)}, query_{std::move(query)} {}
+
+  void take(std::vector<new_event> events, done_with_events done) {
+    const auto known = types_.find(type_directory::clock::now());
+    if (known.wait)
+      return wait(std::move(events), std::move(done));
+    if (known.read_again)
+      read_beside();
+    pass_on(known.types.get(), std::move(events), std::move(done));
+  }
+
+  void forget() { types_.forget(); }
+
+private:
+  void pass_on(const known_types* types, std::vector<new_event> events,
+               done_with_events done) {
+    const auto concerned = [&](const new_event& one) {
+      return types->contains(one.type);
+    };
+    if (!types || std::ranges::none_of(events, concerned))
+      return ingest_(std::move(events), std::move(done));
+    auto [results, taken] = judge_all(*types, std::move(events));
+    if (taken.empty())
+      return done({ingest_answer::status::stored, std::move(results)});
+    ingest_(std::move(taken),
+            [results = std::move(results),
+             done = std::move(done)](ingest_answer said) mutable {
+              if (said.what == ingest_answer::status::stored) {
+                merge(results, std::move(said.results));
+                said.results = std::move(results);
+              }
+              done(std::move(said));
+            });
+  }
+
+  /// Reads the types first: an event must not slip past a schema because the
+  /// node has slept.
+  void wait(std::vector<new_event> events, done_with_events done) {
+    const auto waiting =
+        std::make_shared<std::pair<std::vector<new_event>, done_with_events>>(
+            std::move(events), std::move(done));
+    const auto go_on = [self = shared_from_this(), waiting] {
+      auto& [held, answer] = *waiting;
+      if (self->types_.knows_nothing())
+        return answer({ingest_answer::status::unavailable, {}});
+      const auto known = self->types_.find(type_directory::clock::now());
+      self->pass_on(known.types.get(), std::move(held), std::move(answer));
+    };
+    types_.begin_reading();
+    ask(go_on);
+  }
+
+  void read_beside() {
+    if (types_.begin_reading())
+      ask([] {});
+  }
+
+  void ask(const std::function<void()>& then) {
+    query_(
+        {.tenant = "", .first = true},
+        [self = shared_from_this(), then](store::catalog& db) {
+          self->read(db);
+          self->types_.done_reading();
+          then();
+        },
+        [self = shared_from_this(), then](const store::error&) {
+          self->types_.missed();
+          self->types_.done_reading();
+          then();
+        });
+  }
+
+  void read(store::catalog& db) {
+    if (!types_.find(type_directory::clock::now()).read_again)
+      return; // somebody before this call has
+    // That the server has cut a connection shows only when it is used.
+    for (int tries = 0; tries < 2; ++tries)
+      try {
+        return types_.read(db);
+      } catch (const store::error&) {
+        continue;
+      }
+    types_.missed();
+  }
+
+  decltype(ports::ingest) ingest_;
+  decltype(ports::query) query_;
+  type_directory types_;
+};
+
+} // namespace
+
+std::optional<schema_mismatch> judge_payload(const payload_rules& rules,
+                                             std::string_view payload,
+                                             std::string_view content_type) {
+  if (!is_json(content_type))
+    return schema_mismatch{{}, {}, "must be JSON: the type has a schema"};
+  // What came as base64 has not been looked at yet.
+  if (std::holds_alternative<json_fault>(read_json(payload)))
+    return schema_mismatch{{}, {}, "is not valid JSON"};
+  return rules.judge(payload);
+}
+
+ports with_judged_events(ports engine) {
+  const auto judge =
+      std::make_shared<judge_of_events>(std::move(engine.ingest), engine.query);
+  engine.ingest = [judge](std::vector<new_event> events,
+                          done_with_events done) {
+    judge->take(std::move(events), std::move(done));
+  };
+  engine.types_changed = [judge] { judge->forget(); };
+  return engine;
+}
+
+} // namespace postrider::api

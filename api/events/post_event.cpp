@@ -1,0 +1,119 @@
+#include "api/common/header_body.hpp"
+#include "api/common/media.hpp"
+#include "api/common/names.hpp"
+#include "api/common/rfc3339.hpp"
+#include "api/events/event_body.hpp"
+#include "api/events/ingest_answers.hpp"
+#include "api/events/intake.hpp"
+#include "api/events/wait_for_outcome.hpp"
+#include "api/events/waiting_room.hpp"
+#include "api/routes.hpp"
+#include "core/public_id.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+/// Joins the `Idempotency-Key` header to the event's id: one key space.
+key_source read_key(const call& request, new_event& event, faults& found) {
+  std::optional<std::string_view> given;
+  for (const auto& [name, value] : request.request.headers) {
+    if (!same_header_name(name, "idempotency-key"))
+      continue;
+    if (given || !is_key(value)) {
+      found.add("", "bad_key",
+                "Idempotency-Key must be given once, with 1 to 255 visible "
+                "ASCII characters");
+      return key_source::header;
+    }
+    given = value;
+  }
+  if (!given)
+    return event.key.empty() ? key_source::none : key_source::id;
+  if (!event.key.empty() && event.key != *given) {
+    found.add("/id", "key_mismatch",
+              "differs from the Idempotency-Key header; give one of both");
+    return key_source::id;
+  }
+  auto source = event.key.empty() ? key_source::header : key_source::id;
+  event.key = *given;
+  return source;
+}
+
+void finish(const call_ptr& request, const ingest_answer& said,
+            key_source source, const std::string& key,
+            const std::optional<patience>& wait) {
+  auto refused = refusal_of(said);
+  if (!refused)
+    refused = refusal_of(said.results.front(), source);
+  if (refused) {
+    if (wait)
+      request->on->room->leave(asker_of(*request).tenant);
+    return answer(*request, std::move(*refused));
+  }
+  const auto& result = said.results.front();
+  request->on->options.meters->stored(event_source::api, result,
+                                      source == key_source::header);
+  auto duplicate = result.what == ingest_result::status::duplicate;
+  auto id = event_public_id(result.id);
+  stored_event out{result.id, result.deliveries, status_of(result), {}, {}};
+  out.body.begin_object();
+  out.body.key("id").string(id);
+  out.body.text_if("key", key);
+  out.body.key("duplicate").boolean(duplicate);
+  out.body.key("deliveries").number(result.deliveries);
+  out.body.key("accepted_at").string(to_rfc3339(time_of(result.id)));
+  write_warnings(out.body, result);
+  out.headers.push_back({"Location", "/v1/events/" + id});
+  if (duplicate && source == key_source::header)
+    out.headers.push_back({"Idempotency-Replayed", "true"});
+  if (wait)
+    return wait_for_outcome(request, std::move(out), *wait);
+  out.body.end_object();
+  answer_json(*request, out.status, std::move(out.body),
+              std::move(out.headers));
+}
+
+} // namespace
+
+void post_event(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  const auto& bytes = request->request.body;
+  auto text = read_json(bytes, bytes.capacity() - bytes.size());
+  if (auto* fault = std::get_if<json_fault>(&text))
+    return answer(*request, malformed_json(*fault));
+  faults found;
+  auto event = read_event(std::get<json_value>(text),
+                          request->on->options.max_body, found);
+  refuse_prefix(event.headers, request->on->options.header_prefix, "/headers",
+                found);
+  auto source = read_key(*request, event, found);
+  if (!found.empty())
+    return answer(*request, invalid_body(found));
+  if (auto refused = refuse_tenant(*request, event.tenant))
+    return answer(*request, std::move(*refused));
+  if (auto refused = refuse_flood(*request, event.tenant))
+    return answer(*request, std::move(*refused));
+  if (source != key_source::none)
+    event.fingerprint = fingerprint_of(event);
+  inherit_trace(event, request->request.find("traceparent"));
+  std::optional<patience> wait;
+  if (!request->query.empty()) {
+    auto asked = take_seat(*request);
+    if (auto* refused = std::get_if<problem>(&asked))
+      return answer(*request, std::move(*refused));
+    wait = std::get<0>(asked);
+  }
+  auto key = event.key;
+  std::vector<new_event> events;
+  events.push_back(std::move(event));
+  std::string{}.swap(request->request.body); // clear() would keep the memory
+  request->on->engine.ingest(
+      std::move(events),
+      [request, source, wait, key = std::move(key)](const ingest_answer& said) {
+        finish(request, said, source, key, wait);
+      });
+}
+
+} // namespace postrider::api

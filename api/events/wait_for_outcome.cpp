@@ -1,0 +1,107 @@
+#include "api/events/wait_for_outcome.hpp"
+
+#include "api/common/query.hpp"
+#include "api/common/views.hpp"
+#include "api/events/waiting_room.hpp"
+#include "core/retry/retry.hpp"
+
+#include <algorithm>
+#include <limits>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::chrono::seconds longest_wait{60};
+constexpr int most_shown = 250;
+
+/// One call that waits. It is answered once, by whoever has it then.
+struct waiting_call {
+  call_ptr request;
+  stored_event event;
+  patience until;
+};
+using waiting_ptr = std::shared_ptr<waiting_call>;
+
+bool is_open(const store::delivery_row& row) {
+  return row.state == delivery_state::queued
+         || row.state == delivery_state::retrying
+         || row.state == delivery_state::held;
+}
+
+std::string_view word_for(const std::vector<store::delivery_row>& rows) {
+  const auto all = std::ssize(rows);
+  const auto brought =
+      std::count_if(rows.begin(), rows.end(), [](const auto& row) {
+        return row.state == delivery_state::succeeded;
+      });
+  if (std::any_of(rows.begin(), rows.end(), is_open))
+    return "pending";
+  return brought == all ? "succeeded" : brought == 0 ? "failed" : "partly";
+}
+
+void finish(waiting_call& one, std::string_view outcome,
+            const std::vector<store::delivery_row>& rows) {
+  auto& out = one.event.body;
+  out.key("outcome").string(outcome);
+  out.key("outcomes").begin_array();
+  for (const auto& row : rows)
+    write_delivery(out, row);
+  out.end_array().end_object();
+  one.request->on->room->leave(asker_of(*one.request).tenant);
+  answer_json(*one.request, one.event.status, std::move(out),
+              std::move(one.event.headers));
+}
+
+void look(const waiting_ptr& one) {
+  one->request->on->engine.query(
+      asker_of(*one->request),
+      [one](store::catalog& db) {
+        store::delivery_filter of;
+        of.event = one->event.id;
+        const auto rows = db.deliveries(of, {0, most_shown}).rows;
+        // Another node has its outcome, or it was put back.
+        const bool early = std::any_of(rows.begin(), rows.end(), is_open)
+                           && std::chrono::steady_clock::now() < one->until;
+        if (early
+            && one->request->on->room->wait(one->event.id,
+                                            std::numeric_limits<int>::max(),
+                                            one->until, [one] { look(one); }))
+          return;
+        finish(*one, word_for(rows), rows);
+      },
+      // It is stored all the same, and that is what the status says.
+      [one](const store::error&) { finish(*one, "unknown", {}); });
+}
+
+} // namespace
+
+std::variant<std::optional<patience>, problem> take_seat(const call& request) {
+  auto query = read_query(request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return std::move(*refused);
+  const auto text = std::get<query_values>(query).find("wait");
+  if (!text)
+    return std::optional<patience>{};
+  const auto span = parse_duration(*text, longest_wait);
+  if (!span || span->count() <= 0)
+    return bad_query("wait must be a time such as 500ms or 10s, at most 60s");
+  if (!request.on->room->enter(asker_of(request).tenant))
+    return try_again("overloaded",
+                     "too many calls wait for outcomes: nothing was stored; "
+                     "send it without wait, or later");
+  return std::optional{std::chrono::steady_clock::now() + *span};
+}
+
+void wait_for_outcome(const call_ptr& request, stored_event event,
+                      patience until) {
+  const auto one = std::make_shared<waiting_call>(
+      waiting_call{request, std::move(event), until});
+  if (one->event.deliveries == 0)
+    return finish(*one, "no_receiver", {});
+  if (!request->on->room->wait(one->event.id, one->event.deliveries, until,
+                               [one] { look(one); }))
+    look(one);
+}
+
+} // namespace postrider::api

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "api/openapi/shape.hpp"
+
+/// The bodies that callers send, one line each: what their readers and the
+/// document know of them is the same.
+namespace postrider::api {
+
+extern const shape new_event_body;
+extern const shape endpoint_body;
+extern const shape endpoint_change_body;
+extern const shape secret_change_body;
+extern const shape event_type_body;
+extern const shape reason_body;
+extern const shape tenant_body;
+extern const shape new_key_body;
+extern const shape dead_letter_order_body;
+extern const shape replay_body;
+extern const shape replay_filter_body; ///< `filter` of it
+extern const shape event_replay_body;
+extern const shape sample_body;
+
+} // namespace postrider::api

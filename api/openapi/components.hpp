@@ -1,0 +1,19 @@
+#pragma once
+
+#include "core/json/json_writer.hpp"
+
+#include <string>
+
+namespace postrider::api {
+
+/// The parts of the document that do not depend on the routes. Each appends
+/// members to an object that was begun.
+void write_info(json_writer& out);
+void write_parameters(json_writer& out);
+void write_problems(json_writer& out);
+void write_webhooks(json_writer& out);
+
+/// The schema of one thing that is wrong with a body.
+std::string one_fault();
+
+} // namespace postrider::api

@@ -1,0 +1,230 @@
+#include "api/openapi/components.hpp"
+#include "api/openapi/operation.hpp"
+#include "api/routes.hpp"
+
+#include <algorithm>
+#include <map>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::string_view as_json = "application/json";
+
+std::string reference_to(std::string_view kind, std::string_view name) {
+  return std::string{R"({"$ref":"#/components/)"}
+      .append(kind)
+      .append("/")
+      .append(name)
+      .append(R"("})");
+}
+
+std::string schema_of(const shape& what) {
+  return reference_to("schemas", what.name());
+}
+
+/// Of a list's page.
+std::string page_of(const shape& row) {
+  return object_of(
+      {{"data", list_of(schema_of(row)), "", always},
+       {"has_more", a_flag, "", always},
+       {"next_cursor", or_null(a_text),
+        "For the page behind this one; null: it is the last.", always},
+       {"prev_cursor", or_null(a_text),
+        "For the page before this one; null: it is the first.", always}});
+}
+
+/// An unknown member is refused in a body, and may come in any answer.
+std::string closed(const shape& body) {
+  auto schema = body.schema();
+  return body.members().empty()
+             ? schema
+             : schema.insert(1, R"("additionalProperties":false,)");
+}
+
+/// `/v1/dead-letters/retry` is about dead-letters.
+std::string_view tag_of(std::string_view path) {
+  path.remove_prefix(std::min(path.find('/', 1) + 1, path.size()));
+  return path.substr(0, path.find('/'));
+}
+
+/// The document, piece by piece; refusals are gathered on the way.
+class writer {
+public:
+  std::string write() {
+    out_.begin_object();
+    write_info(out_);
+    out_.key("paths").begin_object();
+    for (const auto& one : routes())
+      if (is_first(one))
+        write_path(one.path);
+    out_.end_object();
+    write_webhooks(out_);
+    out_.key("components").begin_object();
+    out_.key("securitySchemes")
+        .raw(R"({"key":{"type":"http","scheme":"bearer"}})");
+    write_parameters(out_);
+    write_refusals();
+    write_schemas();
+    return out_.end_object().end_object().take();
+  }
+
+private:
+  static bool is_first(const route& what) {
+    const auto all = routes();
+    return &*std::ranges::find(all, what.path, &route::path) == &what;
+  }
+
+  void write_path(std::string_view path) {
+    out_.key(path).begin_object();
+    if (path.find('{') != path.npos)
+      write_path_parameters(path);
+    for (const auto& one : routes())
+      if (const auto* said = operation_of(one); one.path == path && said)
+        write_operation(one, *said);
+    out_.end_object();
+  }
+
+  void write_path_parameters(std::string_view path) {
+    out_.key("parameters").begin_array();
+    for (auto at = path.find('{'); at != path.npos; at = path.find('{', at)) {
+      const auto end = path.find('}', at);
+      out_.begin_object();
+      out_.key("name").string(path.substr(at + 1, end - at - 1));
+      out_.key("in").string("path").key("required").boolean(true);
+      out_.key("schema").raw(a_text);
+      out_.end_object();
+      at = end;
+    }
+    out_.end_array();
+  }
+
+  void write_operation(const route& what, const operation& said) {
+    std::string method{what.method};
+    std::ranges::transform(method, method.begin(),
+                           [](char c) { return static_cast<char>(c | 0x20); });
+    out_.key(method).begin_object();
+    out_.key("operationId").string(said.id);
+    out_.key("tags").begin_array().string(tag_of(what.path)).end_array();
+    out_.key("summary").string(said.summary);
+    out_.text_if("description", said.about);
+    out_.key("security").begin_array().begin_object().key("key").begin_array();
+    out_.string(to_string(what.needs)).end_array().end_object().end_array();
+    write_parameters_of(what, said);
+    if (said.body)
+      write_body(what, said);
+    out_.key("responses").begin_object();
+    for (const auto status : said.statuses)
+      write_success(status, said);
+    if (said.versioned && what.method == "GET")
+      out_.key("304").raw(R"({"description":"It has not changed."})");
+    write_refusals_of(what, said);
+    out_.end_object().end_object();
+  }
+
+  void write_parameters_of(const route& what, const operation& said) {
+    out_.key("parameters").begin_array();
+    for (const auto& one : said.query) {
+      out_.begin_object();
+      out_.key("name").string(one.name).key("in").string("query");
+      out_.text_if("description", one.about);
+      out_.key("schema").raw(one.schema).end_object();
+    }
+    if (said.page)
+      for (const auto name : {"limit", "cursor"})
+        out_.raw(reference_to("parameters", name));
+    if (said.versioned)
+      out_.raw(reference_to("parameters", what.method == "GET" ? "If-None-Match"
+                                                               : "If-Match"));
+    if (what.method == "POST")
+      out_.raw(reference_to("parameters", "Idempotency-Key"));
+    out_.end_array();
+  }
+
+  void write_body(const route& what, const operation& said) {
+    out_.key("requestBody").begin_object();
+    out_.key("required").boolean(!said.may_be_empty);
+    out_.key("content").begin_object();
+    out_.key(what.method == "PATCH" ? "application/merge-patch+json" : as_json);
+    out_.begin_object().key("schema").raw(schema_of(*said.body));
+    if (!said.example.empty())
+      out_.key("example").raw(said.example);
+    out_.end_object().end_object().end_object();
+  }
+
+  void write_success(int status, const operation& said) {
+    out_.key(std::to_string(status)).begin_object();
+    out_.key("description").string(status == 201 ? "It was made." : "Done.");
+    if (said.versioned && status != 204)
+      out_.key("headers").raw(
+          R"({"ETag":{"description":"Its version.","schema":{"type":"string"}}})");
+    if (said.answer) {
+      out_.key("content").begin_object().key(said.answer_type);
+      out_.begin_object().key("schema").raw(
+          said.page ? page_of(*said.answer) : schema_of(*said.answer));
+      out_.end_object().end_object();
+    }
+    out_.end_object();
+  }
+
+  /// One response for each status, which lists what it may mean.
+  void write_refusals_of(const route& what, const operation& said) {
+    std::map<int, std::vector<std::string_view>> codes;
+    for (const auto& [status, code] : refusals_of(what, said))
+      codes[status].push_back(code);
+    for (const auto& [status, all] : codes) {
+      std::string name;
+      for (const auto code : all)
+        name.append(name.empty() ? "" : ".").append(code);
+      out_.key(std::to_string(status)).raw(reference_to("responses", name));
+      refusals_.emplace(std::move(name), all);
+    }
+  }
+
+  void write_refusals() {
+    out_.key("responses").begin_object();
+    for (const auto& [name, codes] : refusals_) {
+      std::string about;
+      for (const auto code : codes)
+        about.append(about.empty() ? "`" : "\n\n`")
+            .append(code)
+            .append("`: ")
+            .append(title_of(code));
+      out_.key(name).begin_object().key("description").string(about);
+      out_.key("content").begin_object().key("application/problem+json");
+      out_.begin_object().key("schema").begin_object().key("allOf");
+      out_.begin_array().raw(reference_to("schemas", "Problem"));
+      out_.begin_object().key("properties").begin_object().key("code");
+      out_.raw(one_of(codes)).end_object().end_object().end_array();
+      out_.end_object().end_object().end_object().end_object();
+    }
+    out_.end_object();
+  }
+
+  void write_schemas() {
+    std::map<std::string_view, std::string> all;
+    for (const auto& one : operations()) {
+      if (one.answer)
+        all.emplace(one.answer->name(), one.answer->schema());
+      if (one.body)
+        all.emplace(one.body->name(), closed(*one.body));
+    }
+    out_.key("schemas").begin_object();
+    write_problems(out_);
+    for (const auto& [name, schema] : all)
+      out_.key(name).raw(schema);
+    out_.end_object();
+  }
+
+  json_writer out_;
+  std::map<std::string, std::vector<std::string_view>> refusals_;
+};
+
+} // namespace
+
+const std::string& openapi() {
+  static const auto text = writer{}.write();
+  return text;
+}
+
+} // namespace postrider::api

@@ -1,0 +1,155 @@
+#include "api/auth/key_directory.hpp"
+#include "api/common/media.hpp"
+#include "api/common/names.hpp"
+#include "api/svix/parts.hpp"
+#include "api/svix/routes.hpp"
+#include "api/svix/views.hpp"
+#include "api/tenants/tenant_list.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
+
+#include <algorithm>
+
+namespace postrider::api::svix {
+
+namespace {
+
+const std::vector<std::string> app_members{"name", "uid", "metadata",
+                                           "rateLimit", "throttleRate"};
+
+struct app_draft {
+  std::string uid;
+  std::string name;
+  store::tenant_limits limits;
+};
+
+std::variant<app_draft, problem> read_app(const call& request) {
+  if (auto refused = refuse_media_type(request, {"application/json"}))
+    return *std::move(refused);
+  return read_object(request, app_members, [](object_reader& body, faults&) {
+    app_draft out;
+    out.name = body.required_text("name");
+    out.uid = body.text("uid").value_or("");
+    if (!out.uid.empty() && !is_id(out.uid))
+      body.fail("uid", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+    out.limits.rate = read_rate(body);
+    refuse_unkept(body, {"metadata"});
+    return out;
+  });
+}
+
+std::string fresh_id() {
+  return "app_" + encode_hex(random_bytes(13));
+}
+
+void answer_app(call& to, store::catalog& db, const std::string& id,
+                int status) {
+  const auto row = db.tenant(id);
+  if (!row)
+    return answer(to, no_tenant());
+  json_writer out;
+  show_app(out, *row);
+  answer_json(to, status, std::move(out));
+}
+
+problem is_the_operators() {
+  return {409,
+          "reserved_tenant",
+          "it is the tenant of Postrider's own operational events",
+          {},
+          {}};
+}
+
+} // namespace
+
+void post_app(call_ptr request) {
+  auto query = read_parameters(*request, {"get_if_exists"});
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  auto get = read_flag(std::get<query_values>(query), "get_if_exists", false);
+  if (auto* refused = std::get_if<problem>(&get))
+    return answer(*request, std::move(*refused));
+  auto read = read_app(*request);
+  if (auto* refused = std::get_if<problem>(&read))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request),
+            [draft = std::get<app_draft>(std::move(read)),
+             get = std::get<bool>(get)](call& of, store::catalog& db) {
+              const auto id = draft.uid.empty() ? fresh_id() : draft.uid;
+              if (db.add_tenant(id, draft.name, draft.limits))
+                return answer_app(of, db, id, 201);
+              if (get)
+                return answer_app(of, db, id, 200);
+              answer(of, problem{409,
+                                 "uid_taken",
+                                 "another application has this uid; with "
+                                 "get_if_exists=true it is the answer",
+                                 {{"/uid", "uid_taken", "is taken"}},
+                                 {}});
+            });
+}
+
+void get_apps(call_ptr request) {
+  struct everything {};
+  answer_pages(
+      request, {"svix-apps", 0, {}},
+      [](const query_values&) -> std::variant<everything, problem> {
+        return everything{};
+      },
+      [](store::catalog& db, const everything&, const list_place& place) {
+        return tenants_of(db, place);
+      },
+      show_app);
+}
+
+void get_app(call_ptr request) {
+  ask_store(std::move(request), [](call& of, store::catalog& db) {
+    answer_app(of, db, std::string{of.parameter}, 200);
+  });
+}
+
+void put_app(call_ptr request) {
+  auto read = read_app(*request);
+  if (auto* refused = std::get_if<problem>(&read))
+    return answer(*request, std::move(*refused));
+  auto& draft = std::get<app_draft>(read);
+  const std::string id{request->parameter};
+  if (!is_id(id) || (!draft.uid.empty() && draft.uid != id)) {
+    faults found;
+    found.add("/uid", "immutable", "is the application's id and stays");
+    return answer(*request, invalid_body(found));
+  }
+  if (id == store::operators_tenant)
+    return answer(*request, is_the_operators());
+  ask_store(std::move(request),
+            [id, draft = std::move(draft)](call& of, store::catalog& db) {
+              store::tenant_change to;
+              to.name = draft.name;
+              to.rate = draft.limits.rate.value_or(0);
+              if (db.change_tenant(id, to)) {
+                of.on->engine.changed();
+                return answer_app(of, db, id, 200);
+              }
+              const bool made = db.add_tenant(id, draft.name, draft.limits);
+              answer_app(of, db, id, made ? 201 : 200);
+            });
+}
+
+void delete_app(call_ptr request) {
+  ask_store(std::move(request), [](call& of, store::catalog& db) {
+    switch (db.delete_tenant(std::string{of.parameter}, true)) {
+    case store::removal::not_found:
+      return answer(of, no_tenant());
+    case store::removal::reserved:
+    case store::removal::in_use:
+      return answer(of, is_the_operators());
+    case store::removal::removed:
+      break;
+    }
+    of.on->keys->forget();
+    of.on->engine.changed();
+    answer(of, net::server_response{204, {}, {}});
+  });
+}
+
+} // namespace postrider::api::svix

@@ -1,0 +1,96 @@
+#include "api/deliveries/attempt_list.hpp"
+#include "api/svix/parts.hpp"
+#include "api/svix/routes.hpp"
+#include "api/svix/views.hpp"
+
+namespace postrider::api::svix {
+
+namespace {
+
+struct wanted_attempts {
+  store::attempt_filter attempts;
+  bool with_content = true;
+};
+
+struct shown_attempt : store::attempt_row {
+  bool with_content = true;
+};
+
+/// An attempt is there when it has ended, so none is pending or sending.
+std::variant<std::optional<std::string>, problem>
+read_outcome(const query_values& query) {
+  const auto text = query.find("status");
+  if (!text)
+    return std::optional<std::string>{};
+  if (*text == "0")
+    return std::optional<std::string>{"succeeded"};
+  if (*text == "2")
+    return std::optional<std::string>{"failed"};
+  if (*text == "4")
+    return std::optional<std::string>{"cancelled"};
+  return bad_query("status must be 0 (success), 2 (fail) or 4 (canceled)");
+}
+
+std::variant<wanted_attempts, problem>
+read_filter(const query_values& query, const store::attempt_filter& of) {
+  wanted_attempts out{of};
+  auto outcome = read_outcome(query);
+  if (auto* refused = std::get_if<problem>(&outcome))
+    return std::move(*refused);
+  out.attempts.outcome = std::get<0>(std::move(outcome));
+  if (auto refused = read_span(query, out.attempts.since, out.attempts.until,
+                               "after", "before"))
+    return *std::move(refused);
+  auto content = read_flag(query, "with_content", true);
+  if (auto* refused = std::get_if<problem>(&content))
+    return std::move(*refused);
+  out.with_content = std::get<bool>(content);
+  return out;
+}
+
+void answer_attempts(const call_ptr& request, std::string_view list,
+                     const store::attempt_filter& of) {
+  // The client always asks for `expanded_statuses`: those that are there.
+  answer_pages(
+      request,
+      {list,
+       3,
+       {"status", "after", "before", "with_content", "expanded_statuses"}},
+      [&](const query_values& query) { return read_filter(query, of); },
+      [](store::catalog& db, const wanted_attempts& by,
+         const list_place& place) {
+        auto found = attempts_of(db, by.attempts, place);
+        list_page<shown_attempt> page{{}, std::move(found.next)};
+        for (auto& row : found.rows)
+          page.rows.push_back({std::move(row), by.with_content});
+        return page;
+      },
+      [](json_writer& out, const shown_attempt& one) {
+        show_attempt(out, one, one.with_content);
+      });
+}
+
+} // namespace
+
+void get_attempts_of_message(call_ptr request) {
+  const auto name = request->below[0];
+  with_message(request, name,
+               [request](call&, store::catalog&, const store::event_row& row) {
+                 store::attempt_filter of;
+                 of.event = row.id;
+                 answer_attempts(request, "svix-attempts-of-message", of);
+               });
+}
+
+void get_attempts_of_endpoint(call_ptr request) {
+  const auto name = request->below[0];
+  with_endpoint(
+      request, name,
+      [request](call&, store::catalog&, const store::endpoint_row& row) {
+        store::attempt_filter of;
+        of.endpoint = row.id;
+        answer_attempts(request, "svix-attempts-of-endpoint", of);
+      });
+}
+
+} // namespace postrider::api::svix

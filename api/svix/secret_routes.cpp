@@ -1,0 +1,85 @@
+#include "api/common/media.hpp"
+#include "api/endpoints/secret_body.hpp"
+#include "api/svix/parts.hpp"
+#include "api/svix/routes.hpp"
+
+namespace postrider::api::svix {
+
+namespace {
+
+const std::vector<std::string> rotation_members{"key", "gracePeriodSeconds"};
+
+struct new_secret {
+  signing_key key;
+  std::chrono::seconds grace;
+};
+
+new_secret read_new_secret(object_reader& body) {
+  constexpr int longest_grace = 7 * 24 * 3600;
+  constexpr int usual_grace = 24 * 3600;
+  auto key = make_secret();
+  if (const auto text = body.text("key")) {
+    if (auto given = signing_key::parse(*text))
+      key = *std::move(given);
+    else
+      body.fail("key", "bad_secret",
+                "must be whsec_ and base64 of 24 to 64 bytes");
+  }
+  return {std::move(key), std::chrono::seconds{
+                              body.whole("gracePeriodSeconds", 0, longest_grace)
+                                  .value_or(usual_grace)}};
+}
+
+} // namespace
+
+void get_secret(call_ptr request) {
+  const auto name = request->below[0];
+  with_endpoint(
+      std::move(request), name,
+      [](call& of, store::catalog& db, const store::endpoint_row& row) {
+        const auto live = db.secrets(row.id, false);
+        if (!live || live->empty())
+          return answer(of, no_endpoint());
+        const auto& newest = live->front().key;
+        if (!newest)
+          return answer(of, locked_secret());
+        json_writer out;
+        out.begin_object()
+            .key("key")
+            .string(std::get<signing_key>(*newest).text())
+            .end_object();
+        answer_json(of, 200, std::move(out));
+      });
+}
+
+void rotate_secret(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  auto read =
+      read_object(*request, rotation_members, [](object_reader& body, faults&) {
+        return read_new_secret(body);
+      });
+  if (auto* refused = std::get_if<problem>(&read))
+    return answer(*request, std::move(*refused));
+  const auto name = request->below[0];
+  with_endpoint(
+      std::move(request), name,
+      [to = std::get<new_secret>(std::move(read))](
+          call& of, store::catalog& db, const store::endpoint_row& row) {
+        using verdict = store::secret_rotation::verdict;
+        const auto done = db.rotate_secret(row.id, to.key, to.grace, {});
+        if (done.what == verdict::no_endpoint)
+          return answer(of, no_endpoint());
+        if (done.what != verdict::rotated)
+          return answer(of, problem{409,
+                                    "too_many_secrets",
+                                    "too many secrets of the endpoint are "
+                                    "live: wait until the oldest has expired",
+                                    {},
+                                    {}});
+        of.on->engine.changed();
+        answer(of, net::server_response{204, {}, {}});
+      });
+}
+
+} // namespace postrider::api::svix

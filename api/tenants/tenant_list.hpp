@@ -1,0 +1,19 @@
+#pragma once
+
+#include "api/common/list.hpp"
+
+namespace postrider::api {
+
+/// A page of tenants, by id.
+inline list_page<store::tenant_row> tenants_of(store::catalog& db,
+                                               const list_place& place) {
+  list_page<store::tenant_row> page;
+  page.rows = db.tenants(place.key, place.limit);
+  if (std::ssize(page.rows) > place.limit) {
+    page.rows.pop_back();
+    page.next = page.rows.back().id;
+  }
+  return page;
+}
+
+} // namespace postrider::api

@@ -1,0 +1,207 @@
+#include "api/auth/key_directory.hpp"
+#include "api/common/etag.hpp"
+#include "api/common/list.hpp"
+#include "api/common/media.hpp"
+#include "api/common/missing.hpp"
+#include "api/common/names.hpp"
+#include "api/common/object_body.hpp"
+#include "api/common/views.hpp"
+#include "api/openapi/bodies.hpp"
+#include "api/routes.hpp"
+#include "api/tenants/tenant_list.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+/// What the body says; it may be absent as a whole. `null` is the
+/// configuration's limit, or no name.
+std::variant<store::tenant_change, problem> read_tenant(const call& request) {
+  if (request.request.body.empty())
+    return store::tenant_change{};
+  return read_object(
+      request, tenant_body.names(), [](object_reader& body, faults&) {
+        store::tenant_change out;
+        out.name = body.text("name");
+        out.max_in_flight = body.whole("max_in_flight", 1, 100'000);
+        out.rate = body.number("rate", 0.001, 1'000'000);
+        out.ingest_rate = body.number("ingest_rate", 0.001, 1'000'000);
+        out.daily_bytes = body.bytes("daily_bytes", store::most_daily_bytes);
+        if (body.is_null("name"))
+          out.name = "";
+        if (body.is_null("max_in_flight"))
+          out.max_in_flight = 0;
+        if (body.is_null("rate"))
+          out.rate = 0;
+        if (body.is_null("ingest_rate"))
+          out.ingest_rate = 0;
+        if (body.is_null("daily_bytes"))
+          out.daily_bytes = 0;
+        return out;
+      });
+}
+
+/// The limits of a tenant that had none.
+store::tenant_limits limits_of(const store::tenant_change& body) {
+  store::tenant_limits out;
+  if (body.max_in_flight.value_or(0) > 0)
+    out.max_in_flight = body.max_in_flight;
+  if (body.rate.value_or(0) > 0)
+    out.rate = body.rate;
+  if (body.ingest_rate.value_or(0) > 0)
+    out.ingest_rate = body.ingest_rate;
+  if (body.daily_bytes.value_or(0) > 0)
+    out.daily_bytes = body.daily_bytes;
+  return out;
+}
+
+problem reserved() {
+  return {409,
+          "reserved_tenant",
+          "it is the tenant of Postrider's own operational events: it is there "
+          "and stays; its limits can be changed with PATCH",
+          {},
+          {}};
+}
+
+void answer_tenant(call& to, const std::optional<store::tenant_row>& row,
+                   int status = 200) {
+  if (!row)
+    return answer(to, no_tenant());
+  json_writer out;
+  write_tenant(out, *row);
+  answer_json(to, status, std::move(out), {{"ETag", etag_of(row->version)}});
+}
+
+/// Runs `change(catalog, version of If-Match)`; 412 when the tenant has another
+/// one.
+template <class Change>
+void change_guarded(call_ptr request, Change change) {
+  auto wanted = read_if_match(*request);
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request),
+            [change = std::move(change),
+             version = std::get<0>(wanted)](call& of, store::catalog& db) {
+              try {
+                change(of, db, version);
+              } catch (const store::error& error) {
+                if (error.what_kind() != store::error::kind::conflict)
+                  throw;
+                answer(of, precondition_failed());
+              }
+            });
+}
+
+} // namespace
+
+void put_tenant(call_ptr request) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  if (!is_id(request->parameter))
+    return answer(*request, problem{422,
+                                    "validation_failed",
+                                    "a tenant's id must be 1 to 128 of A-Z "
+                                    "a-z 0-9 _ -",
+                                    {},
+                                    {}});
+  if (request->parameter == store::operators_tenant)
+    return answer(*request, reserved());
+  auto body = read_tenant(*request);
+  if (auto* refused = std::get_if<problem>(&body))
+    return answer(*request, std::move(*refused));
+  const std::string id{request->parameter};
+  change_guarded(
+      std::move(request),
+      [id, body = std::get<store::tenant_change>(body)](
+          call& of, store::catalog& db, std::optional<std::int64_t> version) {
+        const bool made =
+            db.put_tenant(id, body.name.value_or(""), limits_of(body), version);
+        if (!made)
+          of.on->engine.changed();
+        answer_tenant(of, db.tenant(id), made ? 201 : 200);
+      });
+}
+
+void patch_tenant(call_ptr request) {
+  if (auto refused = refuse_media_type(
+          *request, {"application/merge-patch+json", "application/json"}))
+    return answer(*request, std::move(*refused));
+  if (!is_id(request->parameter))
+    return answer(*request, no_tenant());
+  auto body = read_tenant(*request);
+  if (auto* refused = std::get_if<problem>(&body))
+    return answer(*request, std::move(*refused));
+  const std::string id{request->parameter};
+  change_guarded(
+      std::move(request),
+      [id, body = std::get<store::tenant_change>(body)](
+          call& of, store::catalog& db, std::optional<std::int64_t> version) {
+        const auto row = db.change_tenant(id, body, version);
+        if (row)
+          of.on->engine.changed();
+        answer_tenant(of, row);
+      });
+}
+
+void get_tenant(call_ptr request) {
+  if (!is_id(request->parameter))
+    return answer(*request, no_tenant());
+  auto id = std::string{request->parameter};
+  ask_store(std::move(request),
+            [id = std::move(id)](call& of, store::catalog& db) {
+              const auto row = db.tenant(id);
+              if (row && is_known(of, row->version))
+                return answer_unchanged(of, row->version);
+              answer_tenant(of, row);
+            });
+}
+
+void get_tenants(call_ptr request) {
+  struct everything {};
+  answer_list(
+      std::move(request), {"tenants", 0},
+      [](const query_values&) -> std::variant<everything, problem> {
+        return everything{};
+      },
+      [](store::catalog& db, const everything&, const list_place& place) {
+        return tenants_of(db, place);
+      },
+      write_tenant);
+}
+
+void delete_tenant(call_ptr request) {
+  if (!is_id(request->parameter))
+    return answer(*request, no_tenant());
+  auto query = read_query(*request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  const auto endpoints = std::get<query_values>(query).find("endpoints");
+  if (endpoints && *endpoints != "delete")
+    return answer(*request, bad_query("endpoints can only be delete"));
+  const std::string id{request->parameter};
+  change_guarded(std::move(request), [id, all = endpoints.has_value()](
+                                         call& of, store::catalog& db,
+                                         std::optional<std::int64_t> version) {
+    switch (db.delete_tenant(id, all, version)) {
+    case store::removal::not_found:
+      return answer(of, no_tenant());
+    case store::removal::in_use:
+      return answer(of, problem{409,
+                                "wrong_state",
+                                "it has endpoints: delete them first, or with "
+                                "it by ?endpoints=delete",
+                                {},
+                                {}});
+    case store::removal::reserved:
+      return answer(of, reserved());
+    case store::removal::removed:
+      break;
+    }
+    of.on->keys->forget();
+    of.on->engine.changed();
+    answer(of, net::server_response{204, {}, {}});
+  });
+}
+
+} // namespace postrider::api

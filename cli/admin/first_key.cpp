@@ -1,0 +1,43 @@
+#include "cli/admin/first_key.hpp"
+
+#include "api/auth/auth.hpp"
+#include "core/crypto/signature.hpp"
+#include "node/process/secret_file.hpp"
+#include "store/catalog/catalog.hpp"
+
+#include <fmt/format.h>
+
+#include <stdexcept>
+
+namespace postrider::app {
+
+namespace fs = std::filesystem;
+
+bool make_first_key(const std::string& url, const fs::path& file) {
+  store::catalog db{{url}};
+  if (!db.api_keys({.limit = 1}).rows.empty())
+    return false;
+  if (fs::exists(file))
+    throw std::runtime_error{fmt::format(
+        "{} is there already, and no key of the API is in the database: name "
+        "another file, or remove this one",
+        file.string())};
+  // The file first: a key that nobody could read again would be good for ever.
+  const auto key = api::fresh_key();
+  write_secret_file(file, key);
+  store::new_api_key wanted;
+  wanted.digest = sha256(key);
+  wanted.name = "first";
+  wanted.what.may.add(scope::admin);
+  try {
+    if (db.create_first_api_key(wanted))
+      return true;
+  } catch (...) {
+    fs::remove(file);
+    throw;
+  }
+  fs::remove(file); // somebody else was faster
+  return false;
+}
+
+} // namespace postrider::app

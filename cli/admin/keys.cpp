@@ -1,0 +1,118 @@
+#include "api/common/rfc3339.hpp"
+#include "cli/client/client_command.hpp"
+#include "cli/client/confirm.hpp"
+
+#include <chrono>
+
+namespace postrider::app {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+std::string path_of_key(const std::string& id) {
+  return "/v1/api-keys/" + path_segment(id);
+}
+
+struct key_list : list_options {
+  std::string tenant;
+};
+
+int list_keys(const key_list& options) {
+  query_text query;
+  query.add("tenant", options.tenant);
+  return print_list(options, "/v1/api-keys" + query.text(),
+                    {{"ID", "id"},
+                     {"NAME", "name"},
+                     {"SCOPES", "scopes"},
+                     {"TENANT", "tenant"},
+                     {"CREATED", "created_at"},
+                     {"EXPIRES", "expires_at"}});
+}
+
+int get_key(const get_options& options) {
+  api_session api{options};
+  print_object(options, api.get(path_of_key(options.id)));
+  return exit_done;
+}
+
+struct key_options : client_options {
+  std::string name;
+  std::vector<std::string> scopes;
+  std::string tenant;
+  milliseconds expires{0};
+};
+
+int create_key(const key_options& options) {
+  api::json_writer out;
+  out.begin_object();
+  out.text_if("name", options.name);
+  out.key("scopes").begin_array();
+  for (const auto& one : options.scopes)
+    out.string(one);
+  out.end_array();
+  out.text_if("tenant", options.tenant);
+  if (options.expires.count() > 0)
+    out.key("expires_at")
+        .string(api::to_rfc3339(std::chrono::time_point_cast<milliseconds>(
+            std::chrono::system_clock::now() + options.expires)));
+  out.end_object();
+  api_session api{options};
+  print_object(options, api.call("POST", "/v1/api-keys", out.take()));
+  if (!options.quiet)
+    fmt::print(stderr, "the key is shown this one time: keep it in a file\n");
+  return exit_done;
+}
+
+int delete_key(const get_options& options) {
+  api_session api{options};
+  api.get(path_of_key(options.id)); // what is not there needs no question
+  confirm(options,
+          fmt::format("delete the key {}; calls that come with it are refused",
+                      options.id),
+          1, {});
+  api.call("DELETE", path_of_key(options.id));
+  tell_done(options, "deleted", options.id);
+  return exit_done;
+}
+
+} // namespace
+
+void add_keys(CLI::App& root, action& chosen) {
+  auto* noun = add_noun(root, "keys", "Keys of the API");
+  auto [listing, list_given] = add_client_command<key_list>(
+      *noun, chosen, "list", "Keys, the newest first", "  postrider keys list",
+      list_keys);
+  add_tenant_option(*listing, list_given->tenant);
+  add_limit_options(*listing, *list_given);
+  auto [getting, get_given] = add_client_command<get_options>(
+      *noun, chosen, "get", "What a key is good for",
+      "  postrider keys get key_…", get_key);
+  add_id(*getting, get_given->id, "The key's id, not the key");
+  auto [making, given] = add_client_command<key_options>(
+      *noun, chosen, "create", "Make a key; prints it once",
+      "  postrider keys create --name shop --scopes ingest --tenant acme\n"
+      "  postrider keys create --name ci --scopes ingest,read --expires 720h",
+      create_key);
+  making->add_option("--name", given->name, "For people")->type_name("TEXT");
+  making
+      ->add_option("--scopes", given->scopes,
+                   "What it is good for: ingest, read, manage, admin")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->required()
+      ->check(one_of({"ingest", "read", "manage", "admin"}))
+      ->type_name("SCOPE");
+  add_tenant_option(*making, given->tenant)
+      ->description("Good for this tenant alone");
+  add_duration_option(*making, "--expires", given->expires,
+                      "Good for so long; for ever without");
+  auto [removing, remove_given] = add_client_command<get_options>(
+      *noun, chosen, "delete", "Delete a key; it is refused within 4 s",
+      "  postrider keys delete key_…\n"
+      "  postrider keys delete key_… --yes",
+      delete_key);
+  add_id(*removing, remove_given->id, "The key's id, not the key");
+}
+
+} // namespace postrider::app

@@ -1,0 +1,138 @@
+#include "cli/admin/first_key.hpp"
+#include "cli/command.hpp"
+#include "cli/options.hpp"
+#include "core/json/json_writer.hpp"
+#include "node/process/exit_code.hpp"
+#include "store/error.hpp"
+#include "store/migrator.hpp"
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+#include <stdexcept>
+#include <utility>
+
+namespace postrider::app {
+
+namespace {
+
+struct migrate_options {
+  std::string config_file;
+  std::string admin_key_file;
+  bool json = false;
+};
+
+int up(store::migrator& schema, const std::string& url,
+       const migrate_options& options) {
+  const auto applied = schema.up();
+  for (const auto& name : applied)
+    fmt::print("applied {}\n", name);
+  if (applied.empty())
+    fmt::print("the schema is up to date\n");
+  const auto& file = options.admin_key_file;
+  if (!file.empty())
+    fmt::print("{}\n",
+               make_first_key(url, file)
+                   ? fmt::format("made the first key of the API: {}", file)
+                   : "the API has keys already: none was made");
+  return exit_done;
+}
+
+void print_json(const std::vector<store::migration_status>& all) {
+  api::json_writer out;
+  out.begin_object().key("migrations").begin_array();
+  for (const auto& one : all) {
+    out.begin_object();
+    out.key("number").number(one.number);
+    out.key("name").string(one.name);
+    out.key("applied_at");
+    one.applied ? out.string(one.applied_at) : out.null();
+    out.end_object();
+  }
+  out.end_array().end_object();
+  fmt::print("{}\n", out.take());
+}
+
+int status(store::migrator& schema, const std::string&,
+           const migrate_options& options) {
+  const auto all = schema.status();
+  if (options.json)
+    print_json(all);
+  else
+    for (const auto& one : all)
+      fmt::print("{:04}  {:<24}  {}\n", one.number, one.name,
+                 one.applied ? one.applied_at : "not applied");
+  return std::ranges::all_of(all, &store::migration_status::applied)
+             ? exit_done
+             : exit_failed;
+}
+
+using verb = int (*)(store::migrator&, const std::string& url,
+                     const migrate_options&);
+
+/// Opens the configured database and reports what the store throws.
+int with_schema(const migrate_options& options, verb work) {
+  const auto config = load_config(options.config_file);
+  if (!config)
+    return exit_config;
+  if (config->storage.url.empty()) {
+    complain("no database: set storage.url_file or storage.url");
+    return exit_config;
+  }
+  try {
+    store::migrator schema{config->storage.url};
+    return work(schema, config->storage.url, options);
+  } catch (const store::error& fault) {
+    complain(fault.what());
+    switch (fault.what_kind()) {
+    case store::error::kind::transient:
+      return exit_unreachable;
+    case store::error::kind::broken:
+    case store::error::kind::conflict:
+      return exit_refused;
+    case store::error::kind::defect:
+      break;
+    }
+    return exit_failed;
+  } catch (const std::runtime_error& fault) {
+    complain(fault.what());
+    return exit_failed;
+  }
+}
+
+} // namespace
+
+void add_migrate(CLI::App& root, action& chosen) {
+  auto* command = root.add_subcommand("migrate", "The schema of the database");
+  command->require_subcommand(1);
+  command->footer("EXAMPLES\n"
+                  "  postrider migrate up --config postrider.toml\n"
+                  "  postrider migrate status");
+  const auto add = [&](const char* name, const char* description, verb work) {
+    auto given = std::make_shared<migrate_options>();
+    auto* made = command->add_subcommand(name, description);
+    add_config_option(*made, given->config_file);
+    made->footer(fmt::format("EXAMPLES\n"
+                             "  postrider migrate {} --config postrider.toml",
+                             name));
+    made->callback([&chosen, given, work] {
+      chosen = [given, work] { return with_schema(*given, work); };
+    });
+    return std::pair{made, given};
+  };
+  const auto [upward, given] =
+      add("up", "Apply what is missing; safe from several nodes at once", up);
+  upward
+      ->add_option("--admin-key-file", given->admin_key_file,
+                   "Where no key of the API is made yet, make one that is good "
+                   "for everything, and write it to this file")
+      ->type_name("FILE");
+  const auto [listing, listed] =
+      add("status", "List the migrations; exit code 1 when some are missing",
+          status);
+  listing->add_flag("--json", listed->json, "One JSON document");
+}
+
+} // namespace postrider::app

@@ -1,0 +1,136 @@
+#include "cli/client/client_command.hpp"
+#include "cli/client/confirm.hpp"
+
+namespace postrider::app {
+
+namespace {
+
+std::string path_of(const std::string& id) {
+  return "/v1/tenants/" + path_segment(id);
+}
+
+int list(const list_options& options) {
+  return print_list(options, "/v1/tenants",
+                    {{"ID", "id"},
+                     {"NAME", "name"},
+                     {"IN FLIGHT", "max_in_flight"},
+                     {"RATE", "rate"},
+                     {"CREATED", "created_at"}});
+}
+
+int get_tenant(const get_options& options) {
+  api_session api{options};
+  print_object(options, api.get(path_of(options.id)));
+  return exit_done;
+}
+
+struct tenant_options : get_options {
+  std::string name;
+  std::string max_in_flight;
+  std::string rate;
+  std::string ingest_rate;
+  std::string daily_bytes;
+};
+
+std::string body_of(const tenant_options& options) {
+  api::json_writer out;
+  out.begin_object();
+  out.text_if("name", options.name);
+  write_number_or_none(out, "max_in_flight", options.max_in_flight);
+  write_number_or_none(out, "rate", options.rate);
+  write_number_or_none(out, "ingest_rate", options.ingest_rate);
+  write_size_or_none(out, "daily_bytes", options.daily_bytes);
+  out.end_object();
+  return out.take();
+}
+
+int create(const tenant_options& options) {
+  api_session api{options};
+  print_object(options, api.call("PUT", path_of(options.id), body_of(options)));
+  return exit_done;
+}
+
+int update(const tenant_options& options) {
+  const auto body = body_of(options);
+  if (body == "{}")
+    throw failure{exit_usage, "nothing to change was given\n"
+                              "try: postrider tenants update --help"};
+  api_session api{options};
+  print_object(options, api.call("PATCH", path_of(options.id), body));
+  return exit_done;
+}
+
+void add_members(CLI::App& verb, tenant_options& into) {
+  verb.add_option("--name", into.name, "For people")->type_name("TEXT");
+  verb.add_option("--max-in-flight", into.max_in_flight,
+                  "Attempts at the same time on one node, or none")
+      ->check(number_or_none())
+      ->type_name("N");
+  verb.add_option("--rate", into.rate, "Attempts a second on one node, or none")
+      ->check(number_or_none())
+      ->type_name("N");
+  verb.add_option("--ingest-rate", into.ingest_rate,
+                  "Events a second that it may send to one node, or none")
+      ->check(number_or_none())
+      ->type_name("N");
+  verb.add_option("--daily-bytes", into.daily_bytes,
+                  "Payload that it may send in a day, such as 10GiB, or none")
+      ->check(size_or_none())
+      ->type_name("SIZE");
+}
+
+struct removal : get_options {
+  bool endpoints = false;
+};
+
+int remove(const removal& options) {
+  api_session api{options};
+  api.get(path_of(options.id)); // what is not there needs no question
+  confirm(options,
+          fmt::format("delete the tenant {}{}", options.id,
+                      options.endpoints ? " and all its endpoints" : ""),
+          1, {});
+  api.call("DELETE", path_of(options.id)
+                         + (options.endpoints ? "?endpoints=delete" : ""));
+  tell_done(options, "deleted", options.id);
+  return exit_done;
+}
+
+} // namespace
+
+void add_tenants(CLI::App& root, action& chosen) {
+  auto* noun = add_noun(root, "tenants", "The platform's customers");
+  auto [listing, list_given] =
+      add_client_command<list_options>(*noun, chosen, "list", "Tenants by id",
+                                       "  postrider tenants list\n"
+                                       "  postrider tenants list --all --plain",
+                                       list);
+  add_limit_options(*listing, *list_given);
+  auto [getting, get_given] = add_client_command<get_options>(
+      *noun, chosen, "get", "One tenant", "  postrider tenants get acme",
+      get_tenant);
+  add_id(*getting, get_given->id, "The tenant");
+  auto [making, make_given] = add_client_command<tenant_options>(
+      *noun, chosen, "create", "Make a tenant, or set all of one anew",
+      "  postrider tenants create acme --name 'Acme Inc.' --rate 100", create);
+  add_id(*making, make_given->id, "Letters, digits, _ and -");
+  add_members(*making, *make_given);
+  auto [changing, change_given] = add_client_command<tenant_options>(
+      *noun, chosen, "update", "Change what is given, leave the rest",
+      "  postrider tenants update acme --max-in-flight 50\n"
+      "  postrider tenants update acme --rate none",
+      update);
+  add_id(*changing, change_given->id, "The tenant");
+  add_members(*changing, *change_given);
+  auto [removing, remove_given] = add_client_command<removal>(
+      *noun, chosen, "delete",
+      "Delete a tenant that has no endpoints left; its events stay on record",
+      "  postrider tenants delete acme\n"
+      "  postrider tenants delete acme --endpoints --yes",
+      remove);
+  add_id(*removing, remove_given->id, "The tenant");
+  removing->add_flag("--endpoints", remove_given->endpoints,
+                     "With its endpoints, and what waits for them");
+}
+
+} // namespace postrider::app

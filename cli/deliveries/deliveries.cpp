@@ -1,0 +1,151 @@
+#include "api/api_client.hpp"
+#include "cli/client/client_command.hpp"
+#include "cli/client/problem_text.hpp"
+#include "cli/client/time_argument.hpp"
+#include "cli/deliveries/result_filter.hpp"
+
+namespace postrider::app {
+
+namespace {
+
+struct delivery_list : list_options {
+  std::string tenant;
+  std::string endpoint;
+  std::string event;
+  std::string state;
+  std::string type;
+  std::string reason;
+  result_filter result;
+  std::string attempts;
+  std::string since;
+  std::string until;
+};
+
+int list(const delivery_list& options) {
+  query_text query;
+  query.add("tenant", options.tenant)
+      .add("endpoint", options.endpoint)
+      .add("event", options.event)
+      .add("state", options.state)
+      .add("type", options.type)
+      .add("reason", options.reason)
+      .add("attempt_gte", options.attempts)
+      .add("since", time_argument("--since", options.since))
+      .add("until", time_argument("--until", options.until));
+  options.result.add_to(query);
+  return print_list(options, "/v1/deliveries" + query.text(),
+                    {{"ID", "id"},
+                     {"STATE", "state"},
+                     {"ATTEMPTS", "attempts"},
+                     {"LAST", "last_status_code|last_error"},
+                     {"REASON", "reason"},
+                     {"DUE/ENDED", "due_at|ended_at"},
+                     {"ENDPOINT", "endpoint"},
+                     {"EVENT", "event"}});
+}
+
+int get_delivery(const get_options& options) {
+  api_session api{options};
+  print_object(options, api.get("/v1/deliveries/" + path_segment(options.id)));
+  return exit_done;
+}
+
+struct many_options : client_options {
+  std::vector<std::string> ids;
+};
+
+/// Calls `verb` of each; `told(status)` is what became of one.
+int treat(const many_options& options, const char* verb,
+          const char* (*told)(int status)) {
+  api_session api{options};
+  std::size_t failed = 0;
+  for (const auto& id : options.ids) {
+    const auto answer = api.ask(
+        "POST", fmt::format("/v1/deliveries/{}/{}", path_segment(id), verb));
+    if (answer.status == 200 || answer.status == 202) {
+      if (options.json)
+        fmt::print("{}\n", answer.body);
+      else if (!options.quiet)
+        fmt::print("{} {}\n", id, told(answer.status));
+      continue;
+    }
+    const auto why = failure_of(answer.status, answer.body);
+    if (options.ids.size() == 1)
+      throw why;
+    complain(fmt::format("{}: {}", id, why.what()));
+    ++failed;
+  }
+  if (failed == 0)
+    return exit_done;
+  complain(fmt::format("{} of {} were refused", failed, options.ids.size()));
+  return failed == options.ids.size() ? exit_refused : exit_partly;
+}
+
+int retry(const many_options& options) {
+  return treat(options, "retry", [](int) { return "will be tried again"; });
+}
+
+int cancel(const many_options& options) {
+  return treat(options, "cancel", [](int status) {
+    return status == 200 ? "is cancelled"
+                         : "is being cancelled, unless it is arriving just now";
+  });
+}
+
+} // namespace
+
+void add_deliveries(CLI::App& root, action& chosen) {
+  auto* noun = add_noun(root, "deliveries", "What is to be brought, and was");
+  auto [listing, list_given] = add_client_command<delivery_list>(
+      *noun, chosen, "list", "Deliveries, newest first",
+      "  postrider deliveries list --state retrying\n"
+      "  postrider deliveries list --endpoint ep_… --limit 500 --plain",
+      list);
+  add_tenant_option(*listing, list_given->tenant);
+  listing->add_option("--endpoint", list_given->endpoint, "Only to this one")
+      ->type_name("ID");
+  listing->add_option("--event", list_given->event, "Only of this event")
+      ->type_name("ID");
+  listing->add_option("--state", list_given->state, "Only in this state")
+      ->check(one_of(
+          {"queued", "retrying", "held", "succeeded", "failed", "cancelled"}))
+      ->type_name("STATE");
+  add_type_option(*listing, list_given->type);
+  add_reason_option(*listing, list_given->reason);
+  add_result_options(*listing, list_given->result);
+  listing
+      ->add_option("--min-attempts", list_given->attempts,
+                   "Only with so many attempts at least")
+      ->type_name("N");
+  listing
+      ->add_option("--since", list_given->since,
+                   "Of events since a time, or so long ago")
+      ->type_name("TIME");
+  listing->add_option("--until", list_given->until, "Of events before a time")
+      ->type_name("TIME");
+  add_limit_options(*listing, *list_given);
+  auto [getting, get_given] = add_client_command<get_options>(
+      *noun, chosen, "get", "One delivery",
+      "  postrider deliveries get dlv_…\n"
+      "  postrider attempts list --delivery dlv_…",
+      get_delivery);
+  add_id(*getting, get_given->id, "The delivery");
+  const auto add_treatment = [&](const char* name, const char* description,
+                                 const char* examples,
+                                 int (*work)(const many_options&)) {
+    auto [verb, given] = add_client_command<many_options>(
+        *noun, chosen, name, description, examples, work);
+    verb->add_option("id", given->ids, "The deliveries")
+        ->required()
+        ->type_name("ID");
+  };
+  add_treatment("retry",
+                "Try failed or cancelled ones again, or waiting ones now",
+                "  postrider deliveries retry dlv_…\n"
+                "  postrider dead-letters retry --endpoint ep_…",
+                retry);
+  add_treatment("cancel", "Send open ones no more",
+                "  postrider deliveries cancel dlv_…", cancel);
+}
+
+} // namespace postrider::app

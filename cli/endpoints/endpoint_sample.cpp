@@ -1,0 +1,83 @@
+#include "cli/endpoints/endpoint_sample.hpp"
+
+#include "cli/client/client_command.hpp"
+#include "cli/client/json_text.hpp"
+#include "cli/client/whole_input.hpp"
+
+#include <chrono>
+
+namespace postrider::app {
+
+namespace {
+
+struct sample_options : get_options {
+  std::string type;
+  std::string data;
+};
+
+std::string sample_of(const sample_options& options) {
+  auto data = options.data;
+  if (data == "-")
+    data = whole_input("--data", "-");
+  else if (data.starts_with("@"))
+    data = whole_input("--data", data.substr(1));
+  if (const auto fault = data.empty() ? "" : json_fault(data); !fault.empty())
+    throw failure{exit_usage, "--data is not JSON: " + fault};
+  std::string out;
+  if (!options.type.empty())
+    out += fmt::format(R"("type":{})", json_quote(options.type));
+  if (!data.empty())
+    out += fmt::format(R"({}"payload":{})", out.empty() ? "" : ",", data);
+  return "{" + out + "}";
+}
+
+int send_sample(const sample_options& options) {
+  // The answer comes with that of the receiver, who may take a minute.
+  auto patient = options;
+  patient.timeout = std::max<std::chrono::milliseconds>(
+      options.timeout, std::chrono::seconds{65});
+  api_session api{patient};
+  const auto said = api.call(
+      "POST", fmt::format("/v1/endpoints/{}/test", path_segment(options.id)),
+      sample_of(options));
+  print_object(options, said);
+  return json_member(said, "outcome") == "succeeded" ? exit_done : exit_failed;
+}
+
+struct stats_options : get_options {
+  std::string window = "24h";
+};
+
+int show_stats(const stats_options& options) {
+  api_session api{options};
+  print_object(options,
+               api.get(fmt::format("/v1/endpoints/{}/stats?window={}",
+                                   path_segment(options.id), options.window)));
+  return exit_done;
+}
+
+} // namespace
+
+void add_endpoint_sample(CLI::App& endpoints, action& chosen) {
+  auto [verb, given] = add_client_command<sample_options>(
+      endpoints, chosen, "test",
+      "Send a sample event now, whatever its state, and show the answer",
+      "  postrider endpoints test ep_…\n"
+      "  postrider endpoints test ep_… --type order.paid --data @order.json",
+      send_sample);
+  add_id(*verb, given->id, "The endpoint");
+  verb->add_option("--type", given->type, "postrider.test without")
+      ->type_name("TYPE");
+  verb->add_option("--data", given->data, "Its payload: JSON, @FILE, or -")
+      ->type_name("JSON");
+  auto [showing, wanted] = add_client_command<stats_options>(
+      endpoints, chosen, "stats",
+      "What became of its deliveries, and how long it takes to answer",
+      "  postrider endpoints stats ep_… --window 7d", show_stats);
+  add_id(*showing, wanted->id, "The endpoint");
+  showing->add_option("--window", wanted->window, "How far back, 24h without")
+      ->check(one_of({"1h", "24h", "7d"}))
+      ->type_name("SPAN");
+}
+
+} // namespace postrider::app

@@ -1,0 +1,95 @@
+#include "cli/endpoints/endpoint_secret.hpp"
+
+#include "cli/client/client_command.hpp"
+#include "cli/listen/signing_secret.hpp"
+
+#include <chrono>
+
+namespace postrider::app {
+
+namespace {
+
+using std::chrono::seconds;
+
+struct rotate_options : get_options {
+  std::chrono::milliseconds grace = std::chrono::hours{24};
+  bool at_once = false;
+  std::string secret_file;
+  std::string scheme = "v1";
+};
+
+int rotate(const rotate_options& options) {
+  api::json_writer out;
+  out.begin_object();
+  out.key("grace_seconds")
+      .number(options.at_once
+                  ? 0
+                  : std::chrono::ceil<seconds>(options.grace).count());
+  out.key("scheme").string(options.scheme);
+  if (!options.secret_file.empty())
+    out.key("secret").string(
+        read_secret_line("--secret-file", options.secret_file));
+  out.end_object();
+  api_session api{options};
+  print_object(options, api.call("POST",
+                                 fmt::format("/v1/endpoints/{}/secret/rotate",
+                                             path_segment(options.id)),
+                                 out.take()));
+  if (options.secret_file.empty() && !options.quiet)
+    fmt::print(stderr, "give it to the receiver before the others expire\n");
+  return exit_done;
+}
+
+template <std::size_t Size>
+int show(const get_options& options, const char (&what)[Size]) {
+  api_session api{options};
+  print_object(options, api.get(fmt::format("/v1/endpoints/{}/{}",
+                                            path_segment(options.id), what)));
+  return exit_done;
+}
+
+int show_secret(const get_options& options) {
+  return show(options, "secret");
+}
+
+int show_public_key(const get_options& options) {
+  return show(options, "public-key");
+}
+
+} // namespace
+
+void add_endpoint_secret(CLI::App& endpoints, action& chosen) {
+  auto [secret, secret_of] = add_client_command<get_options>(
+      endpoints, chosen, "secret", "The secrets that it signs with",
+      "  postrider endpoints secret ep_…", show_secret);
+  add_id(*secret, secret_of->id, "The endpoint");
+  auto [pair, pair_of] = add_client_command<get_options>(
+      endpoints, chosen, "public-key",
+      "What its receiver verifies v1a signatures with",
+      "  postrider endpoints public-key ep_…", show_public_key);
+  add_id(*pair, pair_of->id, "The endpoint");
+  auto [rotating, given] = add_client_command<rotate_options>(
+      endpoints, chosen, "rotate-secret",
+      "Sign with a new secret; those before it go on for a while",
+      "  postrider endpoints rotate-secret ep_… --grace 2h\n"
+      "  postrider endpoints rotate-secret ep_… --at-once   # it has leaked",
+      rotate);
+  add_id(*rotating, given->id, "The endpoint");
+  auto* grace = add_duration_option(*rotating, "--grace", given->grace,
+                                    "How long the others go on signing, 24h");
+  rotating
+      ->add_flag("--at-once", given->at_once,
+                 "The others sign no more from now on")
+      ->excludes(grace);
+  rotating
+      ->add_option("--secret-file", given->secret_file,
+                   "A signing secret of yours instead of a new one")
+      ->type_name("FILE");
+  rotating
+      ->add_option("--scheme", given->scheme,
+                   "v1a: the pair of keys that signs by ed25519")
+      ->check(one_of({"v1", "v1a"}))
+      ->type_name("SCHEME");
+}
+
+} // namespace postrider::app

@@ -1,0 +1,131 @@
+#include "cli/events/event_type_check.hpp"
+
+#include "api/common/problem.hpp"
+#include "api/events/judged_ingest.hpp"
+#include "cli/client/client_command.hpp"
+#include "cli/client/json_text.hpp"
+#include "cli/client/whole_input.hpp"
+#include "core/json/json_text.hpp"
+#include "ingest/schema_rules.hpp"
+
+namespace postrider::app {
+
+namespace {
+
+struct payload_check_options : client_options {
+  std::string type;
+  std::string schema;
+  std::string data;
+  std::vector<std::string> unchecked;
+};
+
+/// A schema, and which of its keywords are passed by.
+struct schema_given {
+  std::string text;
+  std::vector<std::string> unchecked;
+};
+
+schema_given ask_for_schema(const payload_check_options& options) {
+  api_session api{options};
+  const auto body = api.get("/v1/event-types/" + path_segment(options.type));
+  schema_given out;
+  const auto read = api::read_json(body);
+  for (const auto& member : api::members_of(std::get<0>(read))) {
+    if (member.key == "schema")
+      out.text = member.value.text;
+    if (member.key == "unchecked")
+      for (const auto& one : api::elements_of(member.value))
+        out.unchecked.push_back(api::unescape(one).value_or(""));
+  }
+  if (out.text.empty())
+    throw failure{exit_refused,
+                  fmt::format("{} has no schema\ntry: postrider event-types "
+                              "put {} --schema FILE",
+                              options.type, options.type)};
+  return out;
+}
+
+schema_given schema_of(const payload_check_options& options) {
+  if (options.schema.empty() == options.type.empty())
+    throw failure{exit_usage, "name a type, or --schema FILE\n"
+                              "try: postrider event-types check --help"};
+  if (options.schema.empty())
+    return ask_for_schema(options);
+  schema_given out{whole_input("--schema", options.schema), options.unchecked};
+  if (const auto fault = json_fault(out.text); !fault.empty())
+    throw failure{exit_usage, fmt::format("--schema: {} is not JSON ({})",
+                                          options.schema, fault)};
+  return out;
+}
+
+/// One line, or a member of `errors`, for each thing that is wrong.
+void show_verdict(const payload_check_options& options,
+                  const std::vector<api::fault>& wrong) {
+  if (options.json) {
+    api::json_writer out;
+    out.begin_object().key("valid").boolean(wrong.empty());
+    out.key("errors").begin_array();
+    for (const auto& one : wrong)
+      api::write_fault(out, one);
+    out.end_array().end_object();
+    fmt::print("{}\n", out.take());
+    return;
+  }
+  for (const auto& one : wrong)
+    fmt::print("{}: {}{}\n", one.pointer, one.detail,
+               one.schema.empty() ? "" : " (schema " + one.schema + ")");
+  if (wrong.empty() && !options.quiet)
+    fmt::print("good\n");
+}
+
+int check_payload(const payload_check_options& options) {
+  const auto schema = schema_of(options);
+  api::faults found;
+  const auto rules =
+      api::rules_of(schema.text, schema.unchecked, "/schema", found);
+  auto wrong = found.listed();
+  if (wrong.empty() && !options.data.empty()) {
+    const auto ready = payload_rules::read(rules);
+    if (!ready)
+      throw failure{exit_refused, "the schema is too large to be checked"};
+    if (auto mismatch = api::judge_payload(
+            *ready, whole_input("--data", options.data), "application/json"))
+      wrong.push_back({"/payload" + mismatch->pointer, "schema_mismatch",
+                       mismatch->detail, mismatch->schema});
+  }
+  show_verdict(options, wrong);
+  return wrong.empty() ? exit_done : exit_not_met;
+}
+
+} // namespace
+
+void add_unchecked_option(CLI::App& command, std::vector<std::string>& into) {
+  command
+      .add_option("--unchecked", into,
+                  "Keywords of the schema that are to be passed by")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->type_name("KEYWORD");
+}
+
+void add_event_type_check(CLI::App& noun, action& chosen) {
+  auto [checking, given] = add_client_command<payload_check_options>(
+      noun, chosen, "check",
+      "Hold a payload against a type's schema, or a schema against what can be "
+      "checked",
+      "  postrider event-types check order.paid --data order.json\n"
+      "  postrider event-types check --schema schema.json --data order.json",
+      check_payload);
+  checking->add_option("type", given->type, "The type whose schema it is")
+      ->type_name("TYPE");
+  checking
+      ->add_option("--schema", given->schema,
+                   "A schema in a file: asks no node")
+      ->type_name("FILE");
+  checking
+      ->add_option("--data", given->data, "The payload; - is standard input")
+      ->type_name("FILE");
+  add_unchecked_option(*checking, given->unchecked);
+}
+
+} // namespace postrider::app

@@ -1,0 +1,124 @@
+#include "cli/client/client_command.hpp"
+#include "cli/client/confirm.hpp"
+#include "cli/client/json_text.hpp"
+#include "cli/client/whole_input.hpp"
+#include "cli/events/event_type_check.hpp"
+
+namespace postrider::app {
+
+namespace {
+
+std::string path_of_type(const std::string& name) {
+  return "/v1/event-types/" + path_segment(name);
+}
+
+int list_types(const list_options& options) {
+  return print_list(options, "/v1/event-types",
+                    {{"NAME", "name"},
+                     {"VALIDATE", "validate"},
+                     {"VERSION", "version"},
+                     {"UPDATED", "updated_at"},
+                     {"DESCRIPTION", "description"}});
+}
+
+int get_type(const get_options& options) {
+  api_session api{options};
+  print_object(options, api.get(path_of_type(options.id)));
+  return exit_done;
+}
+
+struct type_options : get_options {
+  std::string description;
+  std::string validate;
+  std::string schema;
+  std::string sample;
+  std::vector<std::string> unchecked;
+};
+
+void write_file(api::json_writer& out, std::string_view name,
+                const std::string& file) {
+  if (file.empty())
+    return;
+  const auto option = "--" + std::string{name};
+  const auto text = whole_input(option, file);
+  if (const auto fault = json_fault(text); !fault.empty())
+    throw failure{exit_usage,
+                  fmt::format("{}: {} is not JSON ({})", option, file, fault)};
+  out.key(name).raw(text);
+}
+
+int put_type(const type_options& options) {
+  api::json_writer out;
+  out.begin_object();
+  out.text_if("description", options.description);
+  out.text_if("validate", options.validate);
+  write_file(out, "schema", options.schema);
+  write_file(out, "sample", options.sample);
+  out.key("unchecked").begin_array();
+  for (const auto& one : options.unchecked)
+    out.string(one);
+  out.end_array().end_object();
+  api_session api{options};
+  print_object(options, api.call("PUT", path_of_type(options.id), out.take()));
+  return exit_done;
+}
+
+int delete_type(const get_options& options) {
+  api_session api{options};
+  api.get(path_of_type(options.id)); // what is not there needs no question
+  confirm(options,
+          fmt::format("delete the event type {}; its events are judged no more",
+                      options.id),
+          1, {});
+  api.call("DELETE", path_of_type(options.id));
+  tell_done(options, "deleted", options.id);
+  return exit_done;
+}
+
+void add_put(CLI::App& noun, action& chosen) {
+  auto [making, given] = add_client_command<type_options>(
+      noun, chosen, "put", "Make an event type, or set all of one anew",
+      "  postrider event-types put order.paid --schema order.json --validate "
+      "reject\n"
+      "  postrider event-types put order.paid --description 'An order is paid'",
+      put_type);
+  add_id(*making, given->id, "The type, such as order.paid");
+  making->add_option("--description", given->description, "For people")
+      ->type_name("TEXT");
+  making
+      ->add_option("--schema", given->schema,
+                   "A JSON Schema of draft 7 for its payloads; - is standard "
+                   "input")
+      ->type_name("FILE");
+  making
+      ->add_option("--validate", given->validate,
+                   "What becomes of an event that breaks it (warn)")
+      ->check(one_of({"off", "warn", "reject"}))
+      ->type_name("HOW");
+  making->add_option("--sample", given->sample, "A payload to show")
+      ->type_name("FILE");
+  add_unchecked_option(*making, given->unchecked);
+}
+
+} // namespace
+
+void add_event_types(CLI::App& root, action& chosen) {
+  auto* noun =
+      add_noun(root, "event-types", "What events there are, and their schemas");
+  auto [listing, list_given] = add_client_command<list_options>(
+      *noun, chosen, "list", "Event types by name",
+      "  postrider event-types list", list_types);
+  add_limit_options(*listing, *list_given);
+  auto [getting, get_given] = add_client_command<get_options>(
+      *noun, chosen, "get", "One event type with its schema",
+      "  postrider event-types get order.paid --json", get_type);
+  add_id(*getting, get_given->id, "The type");
+  add_put(*noun, chosen);
+  auto [removing, remove_given] = add_client_command<get_options>(
+      *noun, chosen, "delete", "Forget a type; its events are judged no more",
+      "  postrider event-types delete order.paid --yes", delete_type);
+  add_id(*removing, remove_given->id, "The type");
+  add_event_type_check(*noun, chosen);
+}
+
+} // namespace postrider::app

@@ -1,0 +1,147 @@
+#include "cli/client/client_command.hpp"
+#include "cli/client/confirm.hpp"
+#include "cli/client/follow_operation.hpp"
+#include "cli/client/time_argument.hpp"
+#include "cli/deliveries/result_filter.hpp"
+
+#include <cstdio>
+
+namespace postrider::app {
+
+namespace {
+
+struct event_list : list_options {
+  std::string tenant;
+  std::string type;
+  std::string since;
+  std::string until;
+};
+
+int list(const event_list& options) {
+  query_text query;
+  query.add("tenant", options.tenant)
+      .add("type", options.type)
+      .add("since", time_argument("--since", options.since))
+      .add("until", time_argument("--until", options.until));
+  return print_list(options, "/v1/events" + query.text(),
+                    {{"ACCEPTED", "accepted_at"},
+                     {"TYPE", "type"},
+                     {"TENANT", "tenant"},
+                     {"DELIVERIES", "deliveries"},
+                     {"SIZE", "size"},
+                     {"KEY", "key"},
+                     {"ID", "id"}});
+}
+
+struct one_event : get_options {
+  std::string tenant;
+};
+
+std::string path_of(const one_event& options, const char* part) {
+  query_text query;
+  // An id of ours needs no tenant, and one from the environment may be wrong.
+  if (!options.id.starts_with("evt_"))
+    query.add("tenant", options.tenant);
+  return fmt::format("/v1/events/{}{}{}", path_segment(options.id), part,
+                     query.text());
+}
+
+int get_event(const one_event& options) {
+  api_session api{options};
+  print_object(options, api.get(path_of(options, "")));
+  return exit_done;
+}
+
+int payload(const one_event& options) {
+  api_session api{options};
+  const auto bytes = api.get(path_of(options, "/payload"));
+  const bool written =
+      std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size()
+      && std::fflush(stdout) == 0;
+  if (!written)
+    throw failure{exit_failed, "the payload could not be written out"};
+  return exit_done;
+}
+
+int erase(const one_event& options) {
+  api_session api{options};
+  api.get(path_of(options, "")); // what is not there needs no question
+  confirm(options,
+          fmt::format("erase the payload of {}, for good; what is open of it "
+                      "is cancelled",
+                      options.id),
+          1, {});
+  api.call("DELETE", path_of(options, "/payload"));
+  tell_done(options, "erased", options.id);
+  return exit_done;
+}
+
+struct replayed_event : one_event {
+  std::vector<std::string> endpoints;
+};
+
+int replay_event(const replayed_event& options) {
+  api::json_writer body;
+  body.begin_object();
+  if (!options.endpoints.empty()) {
+    body.key("endpoint_ids").begin_array();
+    for (const auto& one : options.endpoints)
+      body.string(one);
+    body.end_array();
+  }
+  body.end_object();
+  api_session api{options};
+  return follow_operation(
+      api, options, api.call("POST", path_of(options, "/replay"), body.take()));
+}
+
+} // namespace
+
+void add_events(CLI::App& root, action& chosen) {
+  auto* noun = add_noun(root, "events", "What happened");
+  auto [listing, list_given] = add_client_command<event_list>(
+      *noun, chosen, "list", "Events, newest first",
+      "  postrider events list --tenant acme --type order.paid\n"
+      "  postrider events list --since 1h --limit 1000 --plain",
+      list);
+  add_tenant_option(*listing, list_given->tenant);
+  add_type_option(*listing, list_given->type);
+  listing
+      ->add_option("--since", list_given->since,
+                   "Accepted since a time, or so long ago")
+      ->type_name("TIME");
+  listing->add_option("--until", list_given->until, "Accepted before")
+      ->type_name("TIME");
+  add_limit_options(*listing, *list_given);
+  const auto add_one = [&](const char* name, const char* description,
+                           const char* examples,
+                           int (*work)(const one_event&)) {
+    auto [verb, given] = add_client_command<one_event>(
+        *noun, chosen, name, description, examples, work);
+    add_id(*verb, given->id, "evt_…, or your own id with --tenant");
+    add_tenant_option(*verb, given->tenant);
+  };
+  add_one("get", "One event without its payload",
+          "  postrider events get evt_…\n"
+          "  postrider events get order-17-paid --tenant acme",
+          get_event);
+  add_one("payload", "The payload, byte for byte as it came",
+          "  postrider events payload evt_… > order.json", payload);
+  add_one("erase", "Erase the payload and the headers; the event stays",
+          "  postrider events erase evt_…\n"
+          "  postrider events erase order-17-paid --tenant acme --yes",
+          erase);
+  auto [again, given] = add_client_command<replayed_event>(
+      *noun, chosen, "replay", "Deliver one event again, as new deliveries",
+      "  postrider events replay evt_…\n"
+      "  postrider events replay evt_… --endpoint ep_…",
+      replay_event);
+  add_id(*again, given->id, "evt_…, or your own id with --tenant");
+  add_tenant_option(*again, given->tenant);
+  again
+      ->add_option("--endpoint", given->endpoints,
+                   "Only to these; without, to all that want it now")
+      ->type_name("ID");
+}
+
+} // namespace postrider::app

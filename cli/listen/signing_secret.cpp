@@ -1,0 +1,32 @@
+#include "cli/listen/signing_secret.hpp"
+
+#include "cli/client/failure.hpp"
+#include "config/secret.hpp"
+
+#include <fmt/format.h>
+
+namespace postrider::app {
+
+std::string read_secret_line(const std::string& option,
+                             const std::string& file) {
+  const auto content =
+      config::read_secret_file(file, config::process_environment());
+  if (!content.fault.empty())
+    throw failure{exit_usage, fmt::format("{} {}", option, content.fault)};
+  std::string line;
+  if (const auto why = config::read_line(content.text, line))
+    throw failure{exit_usage, fmt::format("{}: {} {}", option, file, *why)};
+  return line;
+}
+
+signing_key read_signing_key(const std::string& option,
+                             const std::string& file) {
+  if (auto key = signing_key::parse(read_secret_line(option, file)))
+    return *key;
+  throw failure{exit_usage,
+                fmt::format("{}: {} holds no signing secret (whsec_ and "
+                            "base64)",
+                            option, file)};
+}
+
+} // namespace postrider::app

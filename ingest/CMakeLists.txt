@@ -1,0 +1,5 @@
+postrider_library(postrider_ingest)
+target_link_libraries(postrider_ingest
+  PUBLIC postrider_store postrider_config)
+postrider_precompile(postrider_ingest LIKE postrider_core)
+postrider_unite(postrider_ingest)

@@ -1,0 +1,92 @@
+#include "targets/http/wire.hpp"
+
+#include "core/endpoint_extras.hpp"
+#include "core/http/header_names.hpp"
+#include "core/public_id.hpp"
+
+#include <algorithm>
+
+namespace postrider {
+
+namespace {
+
+// Of the lines of an attempt without headers of the customer.
+constexpr std::size_t usual_size = 512;
+
+template <class Keys>
+bool any_live(const Keys& keys, std::chrono::sys_seconds now) {
+  return std::any_of(keys.begin(), keys.end(),
+                     [now](const auto& key) { return key.live(now); });
+}
+
+void sign_otherwise(header_lines& out, const endpoint& to, std::string_view id,
+                    std::chrono::sys_seconds now, const std::string& body) {
+  const auto& [scheme, asymmetric, spelled, authorization, token, identity] =
+      *to.extras;
+  std::string standard;
+  if (scheme.v1)
+    standard = sign_all(to.keys, id, now, body);
+  if (scheme.v1a)
+    for (const auto& key : asymmetric)
+      if (key.live(now))
+        standard += (standard.empty() ? "" : " ") + key.sign(id, now, body);
+  if (!standard.empty())
+    out.add("webhook-signature", standard);
+  if (scheme.other)
+    out.add(scheme.other->name, scheme.other->sign(spelled, now, body));
+  if (!authorization.empty())
+    out.add("authorization", authorization);
+}
+
+/// Whether the extras write this header by themselves.
+bool is_taken(const endpoint_extras* by, std::string_view name) {
+  return by
+         && ((by->scheme.other
+              && same_header_name(name, by->scheme.other->name))
+             || ((by->token || !by->authorization.empty())
+                 && same_header_name(name, "authorization")));
+}
+
+} // namespace
+
+std::string webhook_id(const delivery& of) {
+  return delivery_public_id({of.id, of.partition, salt_of(of.event)});
+}
+
+bool may_sign(const endpoint& to, std::chrono::sys_seconds now) {
+  if (to.extras && to.extras->scheme.v1a
+      && !any_live(to.extras->asymmetric, now))
+    return false;
+  return to.keys.empty() || any_live(to.keys, now);
+}
+
+header_lines attempt_headers(const endpoint& to, const event_content& event,
+                             const delivery& of, std::chrono::sys_seconds now,
+                             const wire_options& options) {
+  header_lines out;
+  out.reserve(usual_size);
+  const auto id = webhook_id(of);
+  const std::string_view prefix = options.header_prefix;
+  out.add("content-type", event.content_type);
+  if (to.extras)
+    sign_otherwise(out, to, id, now, *event.payload);
+  else if (!to.keys.empty())
+    out.add("webhook-signature", sign_all(to.keys, id, now, *event.payload));
+  out.add("webhook-id", id);
+  out.add("webhook-", "timestamp", now.time_since_epoch().count());
+  out.add(prefix, "Event-Id", event_public_id(event.id));
+  out.add(prefix, "Sequence", of.id);
+  out.add(prefix, "Attempt", of.attempts);
+  if (!event.traceparent.empty())
+    out.add("traceparent", event.traceparent);
+  out.add("user-agent", options.user_agent);
+  // Written under another prefix, or by SQL, which does not know the one that
+  // is configured: what is ours is said once.
+  for (const auto* theirs : {&event.headers, &to.headers})
+    for (const auto& [name, value] : *theirs)
+      if (!has_header_prefix(name, prefix) && !is_taken(to.extras.get(), name))
+        out.add(name, value);
+  return out;
+}
+
+} // namespace postrider

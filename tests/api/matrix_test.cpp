@@ -1,0 +1,134 @@
+// Every route of the table against every kind of id and every scope (L-01,
+// L-02). The cells are made from the table: a new route is in here by itself,
+// and fails where nothing is known of what it names.
+#include "api/routes.hpp"
+#include "tests/api/two_tenants.hpp"
+
+#include <map>
+#include <vector>
+
+namespace postrider {
+namespace {
+
+/// What has to stand in a body for the id to be looked at.
+const std::map<std::string, std::string, std::less<>> bodies{
+    {"PUT /api/v1/app/{app}/endpoint/{endpoint}",
+     R"({"url":"https://h.example/"})"},
+    {"POST /api/v1/app/{app}/endpoint", R"({"url":"https://h.example/"})"},
+    {"POST /api/v1/app/{app}/msg", R"({"eventType":"a.b","payload":{}})"},
+    {"POST /api/v1/app/{app}/endpoint/{endpoint}/recover",
+     R"({"since":"2026-01-01T00:00:00Z"})"},
+};
+
+std::string name_of(const api::route& one) {
+  return std::string{one.method} + " " + std::string{one.path};
+}
+
+std::string body_for(const api::route& one) {
+  const auto found = bodies.find(name_of(one));
+  return found == bodies.end() ? "{}" : found->second;
+}
+
+class api_matrix : public two_tenants {
+protected:
+  /// An id of the other tenant's, and one of the same form that nobody has.
+  struct stranger {
+    std::string foreign;
+    std::string nobody;
+  };
+
+  void SetUp() override {
+    two_tenants::SetUp();
+    EXPECT_EQ(post("/v1/events", R"({"tenant":"other","type":"a.b",)"
+                                 R"("payload":1,"id":"theirs"})")
+                  .status,
+              201);
+    const auto api_key = make_key(R"("read")", R"("tenant":"other")");
+    own_.operation = make_operation("acme");
+    strangers_ = {{"other", "nobody"}, {"theirs", "nothing"}};
+    for (const auto& id : {foreign_.endpoint, foreign_.event, foreign_.delivery,
+                           foreign_.attempt, make_operation("other"),
+                           api_key.at("id").get<std::string>()})
+      strangers_.push_back(
+          {id, id.substr(0, id.find('_') + 1) + std::string(26, '0')});
+  }
+
+  std::vector<stranger> strangers_;
+};
+
+// L-01: what is another tenant's is as though it had never been.
+TEST_F(api_matrix, WhatIsAnotherTenantsIsNotThere) {
+  const auto before = json_of(get("/v1/endpoints/" + foreign_.endpoint));
+  int cells = 0;
+  for (const auto& one : api::all_routes()) {
+    const auto holes = std::ranges::count(one.path, '{');
+    if (holes == 0 || one.whose == api::belongs::to_platform)
+      continue;
+    const auto own = ids_for(one.path, own_);
+    for (int hole = 0; hole < holes; ++hole)
+      for (const auto& [foreign, nobody] : strangers_) {
+        ++cells;
+        SCOPED_TRACE(name_of(one) + " with " + foreign);
+        auto ids = own;
+        ids.at(hole) = foreign;
+        const auto to_foreign =
+            with(key_, one.method, filled(one.path, ids), body_for(one));
+        ids.at(hole) = nobody;
+        const auto to_nobody =
+            with(key_, one.method, filled(one.path, ids), body_for(one));
+        EXPECT_EQ(to_foreign.status, 404) << to_foreign.body;
+        EXPECT_EQ(to_nobody.status, 404) << to_nobody.body;
+        EXPECT_EQ(said(to_foreign), said(to_nobody));
+      }
+  }
+  EXPECT_GE(cells, 200);
+  // The platform still has all of it, as it was.
+  EXPECT_EQ(json_of(get("/v1/deliveries/" + foreign_.delivery)).at("state"),
+            "failed");
+  EXPECT_EQ(json_of(get("/v1/endpoints/" + foreign_.endpoint)), before);
+}
+
+/// What docs/access.md says, without the table.
+scope scope_by_rule(const api::route& one) {
+  const auto path = one.path;
+  for (const auto* noun :
+       {"/v1/nodes", "/v1/config", "/v1/api-keys", "/v1/audit-log"})
+    if (path.starts_with(noun))
+      return scope::admin;
+  if (one.method == "GET")
+    return path.ends_with("/secret") ? scope::manage : scope::read;
+  return path == "/v1/events" || path == "/v1/events/batch"
+                 || path.ends_with("/msg")
+             ? scope::ingest
+             : scope::manage;
+}
+
+// L-02, TEN-02: a key of each scope opens what the documents say and nothing
+// else.
+TEST_F(api_matrix, EachScopeIsGoodForWhatIsDocumented) {
+  for (const auto given : all_scopes) {
+    scopes by;
+    by.add(given);
+    const auto key = make_key("\"" + std::string{to_string(given)} + "\"")
+                         .at("key")
+                         .get<std::string>();
+    for (const auto& one : api::all_routes()) {
+      if (one.handle == api::reload_config)
+        continue; // there is no configuration here
+      const auto answer =
+          with(key, one.method,
+               filled(one.path, {"nobody", "nobody", "nobody"}), "{}");
+      SCOPED_TRACE(name_of(one) + " " + std::string{to_string(given)});
+      if (by.allow(scope_by_rule(one))) {
+        EXPECT_NE(answer.status, 403) << answer.body;
+        EXPECT_NE(answer.status, 401) << answer.body;
+      } else {
+        EXPECT_EQ(answer.status, 403);
+        EXPECT_EQ(code_of(answer), "forbidden");
+      }
+    }
+  }
+}
+
+} // namespace
+} // namespace postrider

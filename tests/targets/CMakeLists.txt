@@ -1,0 +1,3 @@
+postrider_test(targets_test UNITE LABEL unit
+  SOURCES wire_test.cpp
+  LIBRARIES postrider_targets)
