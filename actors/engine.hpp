@@ -9,7 +9,6 @@
 #include "core/retention.hpp"
 #include "core/retry/outcome_watch.hpp"
 #include "net/http_client.hpp"
-#include "store/catalog/catalog.hpp"
 #include "store/error.hpp"
 
 #include <chrono>
@@ -18,6 +17,10 @@
 #include <memory>
 #include <string>
 #include <vector>
+
+namespace postrider::store {
+class catalog;
+}
 
 namespace postrider::actors {
 

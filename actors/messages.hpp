@@ -6,7 +6,6 @@
 #include "core/ordering/handover.hpp"
 #include "core/ordering/read_window.hpp"
 #include "net/http_client.hpp"
-#include "store/catalog/catalog.hpp"
 #include "store/error.hpp"
 #include "store/queue/health_store.hpp"
 #include "store/queue/leases.hpp"
@@ -24,6 +23,10 @@
 #include <unordered_map>
 #include <utility>
 #include <vector>
+
+namespace postrider::store {
+class catalog;
+}
 
 namespace postrider::actors {
 

@@ -22,9 +22,9 @@ void type_directory::read(store::catalog& db) {
   const std::lock_guard lock{reader_};
   const auto began = clock::now();
   const auto forgotten = forgotten_.load();
-  auto changed = db.judged_event_types(generation_);
+  auto changed = store::judged_event_types(db, generation_);
   if (changed && changed->generation < generation_) // another database
-    changed = db.judged_event_types(-1);
+    changed = store::judged_event_types(db, -1);
   if (changed) {
     const auto before = now_.load();
     auto fresh = std::make_shared<known_types>();

@@ -2,6 +2,7 @@
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
 #include "actors/supervision/metered.hpp"
+#include "store/catalog/catalog.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>

@@ -67,7 +67,7 @@ void note_reload(const call_ptr& request, const config_report& report) {
       [by = author_of(*request),
        changes = accepted(report).take()](store::catalog& db) {
         db.act_as(by);
-        db.record("config.reloaded", "", changes);
+        store::record_audit(db, "config.reloaded", "", changes);
       },
       [](const store::error&) {});
 }

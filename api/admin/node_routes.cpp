@@ -20,7 +20,7 @@ void drain(call_ptr request, bool wanted) {
     return answer(*request, no_node());
   ask_store(std::move(request),
             [id = *id, wanted](call& of, store::catalog& db) {
-              const auto row = db.drain_node(id, wanted);
+              const auto row = store::drain_node(db, id, wanted);
               if (!row)
                 return answer(of, no_node());
               json_writer out;
@@ -38,7 +38,7 @@ void get_nodes(call_ptr request) {
   ask_store(std::move(request), [](call& of, store::catalog& db) {
     json_writer out;
     begin_page(out);
-    for (const auto& row : db.nodes())
+    for (const auto& row : store::list_nodes(db))
       write_node(out, row);
     end_page(out);
     answer_json(of, 200, std::move(out));

@@ -4,6 +4,7 @@
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
 #include "core/retry/retry.hpp"
+#include "store/catalog/statistics.hpp"
 
 #include <algorithm>
 #include <array>
@@ -35,12 +36,12 @@ void write_number(json_writer& out, const std::optional<milliseconds>& value) {
   value ? out.number(value->count()) : out.null();
 }
 
-std::int64_t attempts_of(const tally& of) {
+std::int64_t attempt_count(const tally& of) {
   return of[tally::succeeded] + of[tally::retried] + of[tally::failed];
 }
 
 void write_rate(json_writer& out, const tally& of) {
-  const auto all = attempts_of(of);
+  const auto all = attempt_count(of);
   out.key("success_rate");
   if (all == 0)
     out.null();
@@ -199,7 +200,7 @@ void begin_chart(json_writer& out, const chart& what) {
 }
 
 void answer_groups(call& to, store::catalog& db, const chart& what) {
-  const auto found = db.tallies(what.of, *what.by);
+  const auto found = store::list_tallies(db, what.of, *what.by);
   if (!found)
     return answer(to, problem{422,
                               "too_many_groups",
@@ -241,14 +242,14 @@ void get_endpoint_stats(call_ptr request) {
   ask_store(std::move(request),
             [id = *id, window, span = *span](call& of, store::catalog& db) {
               const auto since = floor_to(now() - span, grain);
-              const auto rows = db.tallies({{}, id, since, {}});
+              const auto rows = store::list_tallies(db, {{}, id, since, {}});
               if (!rows)
                 return answer(of, no_endpoint());
               tally sum;
               for (const auto& row : *rows)
                 sum.add(row.counts.counts());
               json_writer out;
-              write_stats(out, window, since, sum, db.oldest_open(id));
+              write_stats(out, window, since, sum, store::oldest_open(db, id));
               answer_json(of, 200, std::move(out));
             });
 }
@@ -264,7 +265,7 @@ void get_series(call_ptr request) {
                                     call& of, store::catalog& db) {
     if (what.by)
       return answer_groups(of, db, what);
-    const auto rows = db.tallies(what.of);
+    const auto rows = store::list_tallies(db, what.of);
     if (!rows)
       return answer(of, no_endpoint());
     json_writer out;

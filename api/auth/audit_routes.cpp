@@ -23,7 +23,7 @@ list_page<store::audit_row> find_entries(store::catalog& db,
   std::optional<store::audit_key> before;
   if (const auto key = numbers_of(place.key, 2))
     before = {(*key)[0], (*key)[1]};
-  auto found = db.audit_log(filter, before, place.limit);
+  auto found = store::list_audit_log(db, filter, before, place.limit);
   list_page<store::audit_row> page{std::move(found.rows), {}};
   if (found.next)
     page.next = key_of({found.next->at, found.next->id});

@@ -1,6 +1,7 @@
 #include "api/auth/key_directory.hpp"
 
 #include "core/crypto/signature.hpp"
+#include "store/catalog/api_keys.hpp"
 
 #include <cstring>
 
@@ -42,7 +43,7 @@ void key_directory::read(store::catalog& db) {
   const std::lock_guard lock{reader_};
   const auto began = clock::now();
   const auto before = now_.load();
-  if (auto changed = db.known_keys(before->generation)) {
+  if (auto changed = store::known_keys(db, before->generation)) {
     auto fresh = std::make_shared<snapshot>();
     fresh->generation = changed->generation;
     for (auto& key : changed->keys) {

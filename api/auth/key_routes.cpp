@@ -8,6 +8,7 @@
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
 #include "core/crypto/signature.hpp"
+#include "store/catalog/api_keys.hpp"
 
 namespace postrider::api {
 
@@ -103,7 +104,7 @@ void create(call& request, store::catalog& db, store::new_api_key wanted) {
   wanted.digest = sha256(key);
   std::optional<store::api_key_row> row;
   try {
-    row = db.create_api_key(wanted);
+    row = store::create_api_key(db, wanted);
   } catch (const store::quota_reached&) {
     throw;
   } catch (const store::error& error) {
@@ -152,7 +153,7 @@ void get_api_keys(call_ptr request) {
         return query.find("tenant");
       },
       [](store::catalog& db, const tenant& of, const list_place& place) {
-        auto found = db.api_keys(page_at(place), of);
+        auto found = store::list_api_keys(db, page_at(place), of);
         return list_page<store::api_key_row>{std::move(found.rows),
                                              key_after(found.next)};
       },
@@ -164,7 +165,7 @@ void get_api_key(call_ptr request) {
   if (!id)
     return answer(*request, no_key());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = db.api_key(id);
+    const auto row = store::find_api_key(db, id);
     if (!row)
       return answer(of, no_key());
     json_writer out;
@@ -178,7 +179,7 @@ void delete_api_key(call_ptr request) {
   if (!id)
     return answer(*request, no_key());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    if (!db.delete_api_key(id))
+    if (!store::delete_api_key(db, id))
       return answer(of, no_key());
     of.on->keys->forget();
     answer(of, net::server_response{204, {}, {}});

@@ -2,6 +2,8 @@
 
 #include "api/common/missing.hpp"
 #include "api/routes.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/endpoints.hpp"
 
 #include <functional>
 
@@ -61,26 +63,30 @@ void enter_as_tenant(call_ptr request) {
   case belongs::to_endpoint:
     return enter_by_id(
         std::move(request), parse_endpoint_id,
-        [](store::catalog& db, const uuid& id) { return db.endpoint(id); },
+        [](store::catalog& db, const uuid& id) {
+          return store::find_endpoint(db, id);
+        },
         no_endpoint);
   case belongs::to_delivery:
     return enter_by_id(
         std::move(request), parse_delivery_id,
         [](store::catalog& db, const delivery_ref& id) {
-          return db.delivery(id);
+          return store::find_delivery(db, id);
         },
         no_delivery);
   case belongs::to_attempt:
     return enter_by_id(
         std::move(request), parse_attempt_id,
         [](store::catalog& db, const attempt_ref& id) {
-          return db.attempt(id);
+          return store::find_attempt(db, id);
         },
         no_attempt);
   case belongs::to_operation:
     return enter_by_id(
         std::move(request), parse_operation_id,
-        [](store::catalog& db, const uuid& id) { return db.operation(id); },
+        [](store::catalog& db, const uuid& id) {
+          return store::find_operation(db, id);
+        },
         no_operation);
   case belongs::to_tenant:
     if (request->parameter != *request->who.tenant)

@@ -4,6 +4,8 @@
 #include "api/common/problem.hpp"
 #include "core/access.hpp"
 #include "core/json/json_writer.hpp"
+#include "store/catalog/audit.hpp"
+#include "store/catalog/kept_answer.hpp"
 
 #include <array>
 #include <chrono>

@@ -64,7 +64,7 @@ void answer_again(call& to, store::kept_answer first) {
 /// True when the call is still to be made; else it is answered.
 bool begin(call& request, store::catalog& db, store::call_key key) {
   using enum store::call_state::verdict;
-  auto state = db.begin_call(key);
+  auto state = store::begin_call(db, key);
   switch (state.what) {
   case begun:
     request.repeatable = std::move(key);
@@ -119,9 +119,10 @@ void answer_and_keep(call_ptr to, net::server_response response) {
       asker_of(*to),
       [to, call, said](store::catalog& db) {
         if (said->status == 429 || said->status >= 500)
-          db.forget_call(call);
+          store::forget_call(db, call);
         else
-          db.keep_answer(call, {said->status, said->headers, said->body});
+          store::keep_answer(db, call,
+                             {said->status, said->headers, said->body});
         answer(*to, std::move(*said));
       },
       // The call was made: that is what its caller has to know.

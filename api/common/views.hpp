@@ -6,6 +6,7 @@
 #include "store/catalog/events.hpp"
 #include "store/catalog/health_view.hpp"
 #include "store/catalog/history.hpp"
+#include "store/catalog/nodes.hpp"
 #include "store/catalog/operations.hpp"
 #include "store/catalog/tenants.hpp"
 

@@ -11,7 +11,7 @@ attempts_of(store::catalog& db, const store::attempt_filter& filter,
   std::optional<store::attempt_key> before;
   if (auto key = numbers_of(place.key, 3))
     before = {(*key)[0], (*key)[1], (*key)[2]};
-  auto found = db.attempts(filter, before, place.limit);
+  auto found = store::list_attempts(db, filter, before, place.limit);
   list_page<store::attempt_row> page{std::move(found.rows), {}};
   if (found.next)
     page.next =

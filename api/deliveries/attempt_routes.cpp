@@ -57,7 +57,7 @@ void get_attempt(call_ptr request) {
   if (!id)
     return answer(*request, no_attempt());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto row = db.attempt(id);
+    auto row = store::find_attempt(db, id);
     if (!row)
       return answer(of, no_attempt());
     json_writer out;

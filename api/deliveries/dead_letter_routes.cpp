@@ -54,7 +54,7 @@ void carry_out(call& request, store::catalog& db,
   auto from = wanted.from;
   if (!from) {
     std::int64_t count = 0;
-    from = db.count_dead_letters(wanted.filter, wanted.expected, count);
+    from = store::count_dead_letters(db, wanted.filter, wanted.expected, count);
     if (!from)
       return answer(request,
                     problem{409,
@@ -65,7 +65,8 @@ void carry_out(call& request, store::catalog& db,
                             {},
                             {}});
   }
-  const auto result = db.treat_dead_letters(action, wanted.filter, *from);
+  const auto result =
+      store::treat_dead_letters(db, action, wanted.filter, *from);
   const bool retry = action == store::dead_letter_action::retry;
   if (retry && result.done > 0)
     request.on->engine.changed();
@@ -133,7 +134,7 @@ void get_dead_letter_summary(call_ptr request) {
     return answer(*request, std::move(*refused));
   ask_store(std::move(request), [filter = std::get<store::dead_letter_filter>(
                                      filter)](call& of, store::catalog& db) {
-    const auto summary = db.dead_letters(filter);
+    const auto summary = store::summarize_dead_letters(db, filter);
     json_writer out;
     out.begin_object().key("count").number(summary.count);
     out.key("groups").number(summary.groups);

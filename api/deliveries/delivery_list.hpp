@@ -26,7 +26,7 @@ inline std::optional<problem> read_include(const query_values& query,
 inline list_page<store::delivery_row>
 deliveries_of(store::catalog& db, const store::delivery_filter& filter,
               const list_place& place) {
-  auto found = db.deliveries(filter, page_at(place));
+  auto found = store::list_deliveries(db, filter, page_at(place));
   return {std::move(found.rows), key_after(found.next)};
 }
 

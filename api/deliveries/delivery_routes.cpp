@@ -70,7 +70,7 @@ read_delivery_filter(const query_values& query) {
 std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
   using enum store::withdrawal_answer;
   try {
-    switch (db.cancel(id)) {
+    switch (store::cancel_delivery(db, id)) {
     case done:
       return false;
     case told:
@@ -108,7 +108,7 @@ void get_delivery(call_ptr request) {
   if (!id)
     return answer(*request, no_delivery());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto row = db.delivery(id);
+    auto row = store::find_delivery(db, id);
     if (!row)
       return answer(of, no_delivery());
     json_writer out;
@@ -122,8 +122,8 @@ void get_attempts_of(call_ptr request) {
   if (!id)
     return answer(*request, no_delivery());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto rows = db.attempts(id);
-    if (rows.empty() && !db.delivery(id))
+    auto rows = store::list_attempts(db, id);
+    if (rows.empty() && !store::find_delivery(db, id))
       return answer(of, no_delivery());
     json_writer out;
     begin_page(out);
@@ -139,7 +139,7 @@ void retry_delivery(call_ptr request) {
   if (!id)
     return answer(*request, no_delivery());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    if (auto refused = refusal_of(db.retry(id)))
+    if (auto refused = refusal_of(store::retry_delivery(db, id)))
       return answer(of, *std::move(refused));
     of.on->engine.changed();
     json_writer out;
@@ -161,7 +161,7 @@ void cancel_delivery(call_ptr request) {
     const bool told = std::get<bool>(done);
     if (told)
       of.on->engine.changed();
-    const auto row = db.delivery(id);
+    const auto row = store::find_delivery(db, id);
     if (!row)
       return answer(of, no_delivery());
     json_writer out;

@@ -22,7 +22,7 @@ void answer_operation(call& to, int status, const store::operation_row& row) {
 }
 
 void count(call& of, store::catalog& db, const replay_wish& wish) {
-  const auto found = db.count_replay(wish.of);
+  const auto found = store::count_replay(db, wish.of);
   if (!found)
     return answer(of, no_endpoint());
   json_writer out;
@@ -34,8 +34,8 @@ void count(call& of, store::catalog& db, const replay_wish& wish) {
 }
 
 void begin(call& of, store::catalog& db, const replay_wish& wish) {
-  const auto made =
-      begin_operation(of, [&] { return db.replay(wish.of, wish.rate); });
+  const auto made = begin_operation(
+      of, [&] { return store::start_replay(db, wish.of, wish.rate); });
   if (made)
     answer_operation(of, 202, *made);
 }
@@ -92,7 +92,8 @@ void get_operations(call_ptr request) {
         return out;
       },
       [](store::catalog& db, const filter& by, const list_place& place) {
-        auto found = db.operations(by.tenant, page_at(place), by.state);
+        auto found =
+            store::list_operations(db, by.tenant, page_at(place), by.state);
         return list_page<store::operation_row>{std::move(found.rows),
                                                key_after(found.next)};
       },
@@ -104,7 +105,7 @@ void get_operation(call_ptr request) {
   if (!id)
     return answer(*request, no_operation());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = db.operation(id);
+    const auto row = store::find_operation(db, id);
     row ? answer_operation(of, 200, *row) : answer(of, no_operation());
   });
 }
@@ -114,11 +115,11 @@ void cancel_operation(call_ptr request) {
   if (!id)
     return answer(*request, no_operation());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto done = db.cancel_operation(id);
+    const auto done = store::cancel_operation(db, id);
     if (done == store::cancel_operation_answer::ended)
       return answer(
           of, problem{409, "wrong_state", "this operation has ended", {}, {}});
-    const auto row = db.operation(id);
+    const auto row = store::find_operation(db, id);
     row ? answer_operation(of, 200, *row) : answer(of, no_operation());
   });
 }

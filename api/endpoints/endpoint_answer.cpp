@@ -21,7 +21,7 @@ make_endpoint(store::catalog& db, const std::string& tenant,
               const std::string& uid, const store::endpoint_fields& fields,
               const signing_key& key, store::first_state state) {
   try {
-    return db.create_endpoint(tenant, uid, fields, {key}, state);
+    return store::create_endpoint(db, tenant, uid, fields, {key}, state);
   } catch (const store::quota_reached&) {
     throw;
   } catch (const store::error& error) {

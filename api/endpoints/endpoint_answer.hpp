@@ -3,6 +3,7 @@
 #include "api/common/call.hpp"
 #include "api/common/missing.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
 
 #include <optional>
 #include <string>

@@ -83,8 +83,8 @@ void get_endpoints(call_ptr request) {
                       std::get<0>(std::move(type))};
       },
       [](store::catalog& db, const filter& by, const list_place& place) {
-        auto found =
-            db.endpoints(by.tenant, page_at(place), by.health, by.type);
+        auto found = store::list_endpoints(db, by.tenant, page_at(place),
+                                           by.health, by.type);
         return list_page<store::endpoint_row>{std::move(found.rows),
                                               key_after(found.next)};
       },
@@ -98,7 +98,7 @@ void get_endpoint(call_ptr request) {
   if (!id)
     return answer(*request, no_endpoint());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto row = db.endpoint(id);
+    auto row = store::find_endpoint(db, id);
     if (!row)
       return answer(of, no_endpoint());
     if (is_known(of, row->version))
@@ -118,7 +118,7 @@ void delete_endpoint(call_ptr request) {
   ask_store(std::move(request),
             [id = *id, version](call& of, store::catalog& db) {
               try {
-                if (!db.delete_endpoint(id, version))
+                if (!store::delete_endpoint(db, id, version))
                   return answer(of, no_endpoint());
               } catch (const store::error& error) {
                 if (error.what_kind() != store::error::kind::conflict)

@@ -36,7 +36,7 @@ void operate(call_ptr request, store::health_action what) {
              version = std::get<0>(wanted)](call& of, store::catalog& db) {
               std::optional<store::endpoint_row> row;
               try {
-                row = db.operate(id, what, reason, version);
+                row = store::operate_endpoint(db, id, what, reason, version);
               } catch (const store::error& error) {
                 if (error.what_kind() != store::error::kind::conflict
                     || !version)
@@ -57,8 +57,8 @@ void get_endpoint_health(call_ptr request) {
   if (!id)
     return answer(*request, no_endpoint());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = db.endpoint(id);
-    const auto open = db.open(id);
+    const auto row = store::find_endpoint(db, id);
+    const auto open = store::count_open(db, id);
     if (!row || !open)
       return answer(of, no_endpoint());
     json_writer out;

@@ -32,7 +32,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   const bool masks = has_masks(patch.fields);
   if (patch.headers.empty() && !masks)
     return result;
-  auto row = db.endpoint(id);
+  auto row = store::find_endpoint(db, id);
   if (!row)
     return no_endpoint();
   if (wanted && row->version != *wanted)
@@ -57,7 +57,7 @@ void apply(call& request, store::catalog& db, const uuid& id,
     const auto& [fields, expected] = std::get<change>(planned);
     std::optional<store::endpoint_row> row;
     try {
-      row = db.change_endpoint(id, fields, expected);
+      row = store::change_endpoint(db, id, fields, expected);
     } catch (const store::error& error) {
       if (error.what_kind() != store::error::kind::conflict)
         throw;

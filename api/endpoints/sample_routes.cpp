@@ -65,7 +65,7 @@ void write_result(json_writer& out, const sample_request& sent,
 
 void send(const call_ptr& request, store::catalog& db, const uuid& id,
           const event_ptr& event) {
-  const auto aimed = db.aim(id);
+  const auto aimed = store::find_sample_target(db, id);
   if (!aimed || !may_see(*request, *aimed->to))
     return answer(*request, no_endpoint());
   sample_request what{aimed->to, event, {}};

@@ -4,6 +4,7 @@
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
+#include "store/catalog/secrets.hpp"
 
 #include <algorithm>
 
@@ -92,7 +93,7 @@ void show_secrets(call_ptr request, bool asymmetric) {
     return answer(*request, no_endpoint());
   ask_store(
       std::move(request), [id = *id, asymmetric](call& of, store::catalog& db) {
-        const auto found = db.secrets(id, asymmetric);
+        const auto found = store::list_secrets(db, id, asymmetric);
         if (!found)
           return answer(of, no_endpoint());
         if (found->empty())
@@ -129,7 +130,7 @@ void rotate_secret(call_ptr request) {
              version = std::get<0>(wanted)](call& of, store::catalog& db) {
               using verdict = store::secret_rotation::verdict;
               const auto done =
-                  db.rotate_secret(id, to.fresh, to.grace, version);
+                  store::rotate_secret(db, id, to.fresh, to.grace, version);
               switch (done.what) {
               case verdict::no_endpoint:
                 return answer(of, no_endpoint());

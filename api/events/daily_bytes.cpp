@@ -1,4 +1,5 @@
 #include "api/events/intake.hpp"
+#include "store/catalog/tenants.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -92,7 +93,7 @@ void share_counts(const ports& engine, const std::shared_ptr<intake>& of) {
   engine.query(
       {.tenant = "", .first = true},
       [of, told = *std::move(told)](store::catalog& db) {
-        const auto heard = db.add_daily_bytes(told.fresh);
+        const auto heard = store::add_daily_bytes(db, told.fresh);
         of->days.end_exchange(told, heard, clock::now());
       },
       [of](const store::error&) { of->days.miss_exchange(); });

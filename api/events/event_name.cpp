@@ -25,11 +25,11 @@ std::variant<event_name, problem> read_event_name(const call& request) {
 std::optional<store::event_row> find_event(store::catalog& db,
                                            const event_name& name) {
   if (!name.tenant.empty())
-    if (auto row = db.event_by_key(name.tenant, name.key))
+    if (auto row = store::find_event_by_key(db, name.tenant, name.key))
       return row;
   if (!name.id)
     return {};
-  auto row = db.event(*name.id);
+  auto row = store::find_event(db, *name.id);
   return row && (name.tenant.empty() || row->tenant == name.tenant)
              ? row
              : std::nullopt;

@@ -25,7 +25,8 @@ read_event_filter(const query_values& query) {
 list_page<store::event_row> find_events(store::catalog& db,
                                         const store::event_filter& filter,
                                         const list_place& place) {
-  auto found = db.events(filter, parse_event_id(place.key), place.limit);
+  auto found =
+      store::list_events(db, filter, parse_event_id(place.key), place.limit);
   return {std::move(found.rows),
           found.next ? event_public_id(*found.next) : std::string{}};
 }
@@ -63,7 +64,7 @@ void get_payload(call_ptr request) {
       return answer(of, no_event());
     if (row && row->erased_at)
       return answer(of, payload_erased(*row));
-    auto payload = row ? db.payload(row->id) : std::nullopt;
+    auto payload = row ? store::find_payload(db, row->id) : std::nullopt;
     if (!payload)
       return answer(of, no_event());
     // The bytes are a customer's: no browser may run them as a page of ours.
@@ -83,7 +84,7 @@ void erase_payload(call_ptr request) {
   ask_store(std::move(request),
             [name = std::get<event_name>(name)](call& of, store::catalog& db) {
               const auto row = find_event(db, name);
-              if (!row || !db.erase_payload(row->id))
+              if (!row || !store::erase_payload(db, row->id))
                 return answer(of, no_event());
               of.on->engine.changed();
               answer(of, net::server_response{204, {}, {}});

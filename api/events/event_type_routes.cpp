@@ -97,7 +97,7 @@ void put_event_type(call_ptr request) {
          [name = std::move(name),
           fields = std::move(fields)](call& of, store::catalog& db,
                                       std::optional<std::int64_t> version) {
-           const auto now = db.put_event_type(name, fields, version);
+           const auto now = store::put_event_type(db, name, fields, version);
            if (!now.row)
              return answer(of, too_many_types());
            tell_change(of);
@@ -110,7 +110,7 @@ void delete_event_type(call_ptr request) {
   change(std::move(request),
          [name = std::move(name)](call& of, store::catalog& db,
                                   std::optional<std::int64_t> version) {
-           if (!db.delete_event_type(name, version))
+           if (!store::delete_event_type(db, name, version))
              return answer(of, no_event_type());
            tell_change(of);
            answer(of, net::server_response{204, {}, {}});
@@ -123,7 +123,7 @@ void get_event_type(call_ptr request) {
   auto name = std::string{request->parameter};
   ask_store(std::move(request),
             [name = std::move(name)](call& of, store::catalog& db) {
-              const auto row = db.event_type(name);
+              const auto row = store::find_event_type(db, name);
               if (!row)
                 return answer(of, no_event_type());
               answer_event_type(of, 200, *row);
@@ -139,7 +139,7 @@ void get_event_types(call_ptr request) {
       },
       [](store::catalog& db, const everything&, const list_place& place) {
         list_page<store::event_type_row> page;
-        page.rows = db.event_types(place.key, place.limit);
+        page.rows = store::list_event_types(db, place.key, place.limit);
         if (std::ssize(page.rows) > place.limit) {
           page.rows.pop_back();
           page.next = page.rows.back().name;

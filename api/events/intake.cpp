@@ -1,5 +1,7 @@
 #include "api/events/intake.hpp"
 
+#include "store/catalog/tenants.hpp"
+
 #include <cmath>
 
 namespace postrider::api {
@@ -12,7 +14,7 @@ void read_rates(const call& request) {
       {.tenant = "", .first = true},
       [rates](store::catalog& db) {
         try {
-          auto own = db.intake_limits();
+          auto own = store::read_intake_limits(db);
           rates->limits.override(std::move(own.ingest_rates));
           rates->days.override(std::move(own.daily_bytes));
         } catch (const store::error&) {

@@ -59,7 +59,7 @@ void look(const waiting_ptr& one) {
       [one](store::catalog& db) {
         store::delivery_filter of;
         of.event = one->event.id;
-        const auto rows = db.deliveries(of, {0, most_shown}).rows;
+        const auto rows = store::list_deliveries(db, of, {0, most_shown}).rows;
         // Another node has its outcome, or it was put back.
         const bool early = std::any_of(rows.begin(), rows.end(), is_open)
                            && std::chrono::steady_clock::now() < one->until;

@@ -1,6 +1,7 @@
 #include "api/events/waiting_room.hpp"
 
 #include "core/limits/seats.hpp"
+#include "store/catalog/events.hpp"
 
 #include <condition_variable>
 #include <deque>
@@ -184,7 +185,7 @@ private:
         {},
         [self = weak_from_this(),
          events = std::move(events)](store::catalog& db) {
-          const auto ended = db.ended_events(events);
+          const auto ended = store::ended_events(db, events);
           if (const auto room = self.lock())
             room->found(ended);
         },

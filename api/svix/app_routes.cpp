@@ -44,7 +44,7 @@ std::string fresh_id() {
 
 void answer_app(call& to, store::catalog& db, const std::string& id,
                 int status) {
-  const auto row = db.tenant(id);
+  const auto row = store::find_tenant(db, id);
   if (!row)
     return answer(to, no_tenant());
   json_writer out;
@@ -76,7 +76,7 @@ void post_app(call_ptr request) {
             [draft = std::get<app_draft>(std::move(read)),
              get = std::get<bool>(get)](call& of, store::catalog& db) {
               const auto id = draft.uid.empty() ? fresh_id() : draft.uid;
-              if (db.add_tenant(id, draft.name, draft.limits))
+              if (store::add_tenant(db, id, draft.name, draft.limits))
                 return answer_app(of, db, id, 201);
               if (get)
                 return answer_app(of, db, id, 200);
@@ -126,18 +126,19 @@ void put_app(call_ptr request) {
               store::tenant_change to;
               to.name = draft.name;
               to.rate = draft.limits.rate.value_or(0);
-              if (db.change_tenant(id, to)) {
+              if (store::change_tenant(db, id, to)) {
                 of.on->engine.changed();
                 return answer_app(of, db, id, 200);
               }
-              const bool made = db.add_tenant(id, draft.name, draft.limits);
+              const bool made =
+                  store::add_tenant(db, id, draft.name, draft.limits);
               answer_app(of, db, id, made ? 201 : 200);
             });
 }
 
 void delete_app(call_ptr request) {
   ask_store(std::move(request), [](call& of, store::catalog& db) {
-    switch (db.delete_tenant(std::string{of.parameter}, true)) {
+    switch (store::delete_tenant(db, std::string{of.parameter}, true)) {
     case store::removal::not_found:
       return answer(of, no_tenant());
     case store::removal::reserved:

@@ -37,13 +37,14 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
     found.add("/uid", "immutable", "can't be changed");
     return answer(request, invalid_body(found));
   }
-  auto row = db.change_endpoint(was.id, draft.fields, std::nullopt);
+  auto row = store::change_endpoint(db, was.id, draft.fields, std::nullopt);
   if (row && draft.disabled
       && *draft.disabled != (row->health.state == health_state::disabled))
-    row = db.operate(was.id,
-                     *draft.disabled ? store::health_action::disable
-                                     : store::health_action::enable,
-                     "", std::nullopt);
+    row =
+        store::operate_endpoint(db, was.id,
+                                *draft.disabled ? store::health_action::disable
+                                                : store::health_action::enable,
+                                "", std::nullopt);
   if (!row)
     return answer(request, no_endpoint());
   request.on->engine.changed();
@@ -83,7 +84,7 @@ void get_endpoints(call_ptr request) {
         },
         [](store::catalog& db, const std::string& app,
            const list_place& place) {
-          auto found = db.endpoints(app, page_at(place));
+          auto found = store::list_endpoints(db, app, page_at(place));
           return list_page<store::endpoint_row>{std::move(found.rows),
                                                 key_after(found.next)};
         },
@@ -112,7 +113,7 @@ void delete_endpoint(call_ptr request) {
   with_endpoint(
       std::move(request), name,
       [](call& of, store::catalog& db, const store::endpoint_row& row) {
-        if (!db.delete_endpoint(row.id))
+        if (!store::delete_endpoint(db, row.id))
           return answer(of, no_endpoint());
         of.on->engine.changed();
         answer(of, net::server_response{204, {}, {}});

@@ -117,7 +117,7 @@ struct message_row : store::event_row {
 };
 
 std::optional<std::string> payload_of(store::catalog& db, const uuid& id) {
-  auto found = db.payload(id);
+  auto found = store::find_payload(db, id);
   if (!found)
     return std::nullopt;
   return std::move(found->bytes);
@@ -126,7 +126,8 @@ std::optional<std::string> payload_of(store::catalog& db, const uuid& id) {
 list_page<message_row> find_messages(store::catalog& db,
                                      const message_filter& filter,
                                      const list_place& place) {
-  auto found = db.events(filter.events, parse_event_id(place.key), place.limit);
+  auto found = store::list_events(db, filter.events, parse_event_id(place.key),
+                                  place.limit);
   list_page<message_row> page;
   page.next = found.next ? event_public_id(*found.next) : std::string{};
   std::size_t size = 0;

@@ -102,8 +102,9 @@ void with_endpoint(
             [name, job = std::move(job)](call& of, store::catalog& db) {
               const std::string app{of.parameter};
               const auto id = parse_endpoint_id(name);
-              const auto row = id ? db.endpoint(*id)
-                                  : db.endpoint_by_uid(app, std::string{name});
+              const auto row =
+                  id ? store::find_endpoint(db, *id)
+                     : store::find_endpoint_by_uid(db, app, std::string{name});
               if (!row || row->tenant != app)
                 return answer(of, no_endpoint());
               job(of, db, *row);
@@ -116,9 +117,9 @@ void with_message(
   ask_store(std::move(request),
             [name, job = std::move(job)](call& of, store::catalog& db) {
               const std::string app{of.parameter};
-              auto row = db.event_by_key(app, std::string{name});
+              auto row = store::find_event_by_key(db, app, std::string{name});
               if (const auto id = parse_event_id(name); id && !row)
-                row = db.event(*id);
+                row = store::find_event(db, *id);
               if (!row || row->tenant != app)
                 return answer(of, no_message());
               job(of, db, *row);
@@ -128,7 +129,7 @@ void with_message(
 void with_app(call_ptr request, std::function<void(call_ptr)> then) {
   ask_store(request,
             [request, then = std::move(then)](call& of, store::catalog& db) {
-              if (!db.tenant(std::string{of.parameter}))
+              if (!store::find_tenant(db, std::string{of.parameter}))
                 return answer(of, no_tenant());
               then(request);
             });

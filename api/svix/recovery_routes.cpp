@@ -4,6 +4,7 @@
 #include "api/deliveries/retry_answers.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/routes.hpp"
+#include "store/catalog/statistics.hpp"
 
 namespace postrider::api::svix {
 
@@ -57,14 +58,16 @@ void resend_message(call_ptr request) {
               store::delivery_filter filter;
               filter.event = event;
               filter.endpoint = row.id;
-              const auto found = db.deliveries(filter, {.limit = 1}).rows;
+              const auto found =
+                  store::list_deliveries(db, filter, {.limit = 1}).rows;
               if (found.empty())
                 return answer(of, no_delivery());
               // One that waits for its first attempt is on its way.
               const auto state = found[0].state;
               if (state != delivery_state::queued
                   && state != delivery_state::held)
-                if (auto refused = refusal_of(db.retry(found[0].id, true)))
+                if (auto refused = refusal_of(
+                        store::retry_delivery(db, found[0].id, true)))
                   return answer(of, *std::move(refused));
               of.on->engine.changed();
               json_writer out;
@@ -87,8 +90,8 @@ void recover_endpoint(call_ptr request) {
                     const store::endpoint_row& row) mutable {
                   filter.endpoint = row.id;
                   filter.tenant = row.tenant;
-                  const auto made =
-                      begin_operation(of, [&] { return db.recover(filter); });
+                  const auto made = begin_operation(
+                      of, [&] { return store::start_recovery(db, filter); });
                   if (made)
                     answer_task(of, 202, *made);
                 });
@@ -99,7 +102,7 @@ void get_task(call_ptr request) {
   if (!id)
     return answer(*request, no_operation());
   ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = db.operation(id);
+    const auto row = store::find_operation(db, id);
     row ? answer_task(of, 200, *row) : answer(of, no_operation());
   });
 }
@@ -116,9 +119,9 @@ void get_endpoint_stats(call_ptr request) {
   with_endpoint(std::move(request), name,
                 [since, until](call& of, store::catalog& db,
                                const store::endpoint_row& row) {
-                  const auto rows = db.tallies(
-                      {{}, row.id, since.value_or(time_ms{}), until});
-                  const auto open = db.open(row.id);
+                  const auto rows = store::list_tallies(
+                      db, {{}, row.id, since.value_or(time_ms{}), until});
+                  const auto open = store::count_open(db, row.id);
                   if (!rows || !open)
                     return answer(of, no_endpoint());
                   tally sum;

@@ -2,6 +2,7 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/routes.hpp"
+#include "store/catalog/secrets.hpp"
 
 namespace postrider::api::svix {
 
@@ -37,7 +38,7 @@ void get_secret(call_ptr request) {
   with_endpoint(
       std::move(request), name,
       [](call& of, store::catalog& db, const store::endpoint_row& row) {
-        const auto live = db.secrets(row.id, false);
+        const auto live = store::list_secrets(db, row.id, false);
         if (!live || live->empty())
           return answer(of, no_endpoint());
         const auto& newest = live->front().key;
@@ -67,7 +68,8 @@ void rotate_secret(call_ptr request) {
       [to = std::get<new_secret>(std::move(read))](
           call& of, store::catalog& db, const store::endpoint_row& row) {
         using verdict = store::secret_rotation::verdict;
-        const auto done = db.rotate_secret(row.id, to.key, to.grace, {});
+        const auto done =
+            store::rotate_secret(db, row.id, to.key, to.grace, {});
         if (done.what == verdict::no_endpoint)
           return answer(of, no_endpoint());
         if (done.what != verdict::rotated)

@@ -8,7 +8,7 @@ namespace postrider::api {
 inline list_page<store::tenant_row> tenants_of(store::catalog& db,
                                                const list_place& place) {
   list_page<store::tenant_row> page;
-  page.rows = db.tenants(place.key, place.limit);
+  page.rows = store::list_tenants(db, place.key, place.limit);
   if (std::ssize(page.rows) > place.limit) {
     page.rows.pop_back();
     page.next = page.rows.back().id;

@@ -115,11 +115,11 @@ void put_tenant(call_ptr request) {
       std::move(request),
       [id, body = std::get<store::tenant_change>(body)](
           call& of, store::catalog& db, std::optional<std::int64_t> version) {
-        const bool made =
-            db.put_tenant(id, body.name.value_or(""), limits_of(body), version);
+        const bool made = store::put_tenant(db, id, body.name.value_or(""),
+                                            limits_of(body), version);
         if (!made)
           of.on->engine.changed();
-        answer_tenant(of, db.tenant(id), made ? 201 : 200);
+        answer_tenant(of, store::find_tenant(db, id), made ? 201 : 200);
       });
 }
 
@@ -137,7 +137,7 @@ void patch_tenant(call_ptr request) {
       std::move(request),
       [id, body = std::get<store::tenant_change>(body)](
           call& of, store::catalog& db, std::optional<std::int64_t> version) {
-        const auto row = db.change_tenant(id, body, version);
+        const auto row = store::change_tenant(db, id, body, version);
         if (row)
           of.on->engine.changed();
         answer_tenant(of, row);
@@ -150,7 +150,7 @@ void get_tenant(call_ptr request) {
   auto id = std::string{request->parameter};
   ask_store(std::move(request),
             [id = std::move(id)](call& of, store::catalog& db) {
-              const auto row = db.tenant(id);
+              const auto row = store::find_tenant(db, id);
               if (row && is_known(of, row->version))
                 return answer_unchanged(of, row->version);
               answer_tenant(of, row);
@@ -183,7 +183,7 @@ void delete_tenant(call_ptr request) {
   change_guarded(std::move(request), [id, all = endpoints.has_value()](
                                          call& of, store::catalog& db,
                                          std::optional<std::int64_t> version) {
-    switch (db.delete_tenant(id, all, version)) {
+    switch (store::delete_tenant(db, id, all, version)) {
     case store::removal::not_found:
       return answer(of, no_tenant());
     case store::removal::in_use:

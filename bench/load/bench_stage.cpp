@@ -6,6 +6,8 @@
 #include "config/secret.hpp"
 #include "core/crypto/signature.hpp"
 #include "node/embedded/local_keys.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/tenants.hpp"
 #include "store/migrator.hpp"
 
 #include <fmt/format.h>
@@ -133,7 +135,7 @@ void bench_stage::add_endpoints(const std::vector<endpoint_group>& groups) {
   catalog.use_secret_key(secret_key_);
   progress bar{"endpoints", options_.endpoints};
   for (const auto& group : groups) {
-    catalog.put_tenant(group.tenant, "Benchmark");
+    store::put_tenant(catalog, group.tenant, "Benchmark");
     for (std::size_t i = 0; i < group.count; ++i) {
       make_endpoint(catalog, group);
       bar.show(targets_.size());
@@ -165,8 +167,8 @@ void bench_stage::make_endpoint(store::catalog& catalog,
     fields.rate = group.rate;
   if (!group.retry.empty())
     fields.retry = group.retry;
-  catalog.create_endpoint(to.tenant, fmt::format("bench-{}", number), fields,
-                          {key});
+  store::create_endpoint(catalog, to.tenant, fmt::format("bench-{}", number),
+                         fields, {key});
   receiver_->key(number, key.text());
   keys_.push_back(key);
   targets_.push_back(to);
@@ -183,9 +185,9 @@ void bench_stage::remove_endpoints() {
   for (const auto& one : tenants()) {
     store::page where;
     do {
-      const auto found = catalog.endpoints(one, where);
+      const auto found = store::list_endpoints(catalog, one, where);
       for (const auto& row : found.rows)
-        catalog.delete_endpoint(row.id);
+        store::delete_endpoint(catalog, row.id);
       where.before = found.next;
     } while (where.before != 0);
   }

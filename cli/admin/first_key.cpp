@@ -3,6 +3,7 @@
 #include "api/auth/auth.hpp"
 #include "core/crypto/signature.hpp"
 #include "node/process/secret_file.hpp"
+#include "store/catalog/api_keys.hpp"
 #include "store/catalog/catalog.hpp"
 
 #include <fmt/format.h>
@@ -15,7 +16,7 @@ namespace fs = std::filesystem;
 
 bool make_first_key(const std::string& url, const fs::path& file) {
   store::catalog db{{url}};
-  if (!db.api_keys({.limit = 1}).rows.empty())
+  if (!store::list_api_keys(db, {.limit = 1}).rows.empty())
     return false;
   if (fs::exists(file))
     throw std::runtime_error{fmt::format(
@@ -30,7 +31,7 @@ bool make_first_key(const std::string& url, const fs::path& file) {
   wanted.name = "first";
   wanted.what.may.add(scope::admin);
   try {
-    if (db.create_first_api_key(wanted))
+    if (store::create_first_api_key(db, wanted))
       return true;
   } catch (...) {
     fs::remove(file);

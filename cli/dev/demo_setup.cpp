@@ -3,6 +3,8 @@
 #include "cli/client/json_text.hpp"
 #include "cli/dev/demo_event.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/tenants.hpp"
 
 #include <fmt/format.h>
 
@@ -15,10 +17,10 @@ namespace {
 void remove_earlier(store::catalog& catalog) {
   store::page where;
   do {
-    const auto found = catalog.endpoints(demo_tenant, where);
+    const auto found = store::list_endpoints(catalog, demo_tenant, where);
     for (const auto& one : found.rows)
       if (one.uid.starts_with("demo-"))
-        catalog.delete_endpoint(one.id);
+        store::delete_endpoint(catalog, one.id);
     where.before = found.next;
   } while (where.before != 0);
 }
@@ -44,7 +46,7 @@ const std::vector<demo_endpoint>& demo_endpoints() {
 
 void set_up_demo(const std::string& database, api_client& api, receiver& into) {
   store::catalog catalog{database};
-  catalog.put_tenant(demo_tenant, "Demonstration");
+  store::put_tenant(catalog, demo_tenant, "Demonstration");
   remove_earlier(catalog);
   for (const auto& endpoint : demo_endpoints()) {
     const auto answer = api.post(

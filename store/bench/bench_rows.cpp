@@ -22,7 +22,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Ids are drawn as `catalog::create_endpoint` draws them.
+// Ids are drawn as `create_endpoint` draws them.
 constexpr const char* make_idle_sql = R"(
 with given as materialized (
   select nextval(pg_get_serial_sequence('postrider.endpoint', 'id')) as id,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/uuid.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
 #include <cstdint>
@@ -55,5 +56,12 @@ struct audit_page {
   std::vector<audit_row> rows;
   std::optional<audit_key> next; ///< nothing: no more
 };
+
+/// Notes in the audit log what was done to something that is in no database.
+/// `after` is a JSON object.
+void record_audit(catalog& db, std::string_view action,
+                  const std::string& object, const std::string& after);
+audit_page list_audit_log(catalog& db, const audit_filter& filter,
+                          const std::optional<audit_key>& before, int limit);
 
 } // namespace postrider::store

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/kept_answer.hpp"
 #include "store/error.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 
@@ -63,11 +64,11 @@ kept_answer unpacked(const std::string& text) {
 
 } // namespace
 
-call_state catalog::begin_call(const call_key& call) {
-  const auto box = box_in_force(impl_->keys);
-  if (++impl_->calls_begun % calls_between_trims == 0)
-    trim_answers(kept_answer::most, 2 * calls_between_trims);
-  return impl_->link.run([&](pqxx::work& work) -> call_state {
+call_state begin_call(catalog& db, const call_key& call) {
+  const auto box = box_in_force(db.state().keys);
+  if (++db.state().calls_begun % calls_between_trims == 0)
+    trim_answers(db, kept_answer::most, 2 * calls_between_trims);
+  return db.state().link.run([&](pqxx::work& work) -> call_state {
     const std::chrono::seconds lifetime = kept_answer::lifetime;
     const std::chrono::seconds patience = kept_answer::patience;
     if (!work.exec_params(begin_sql, call.caller, call.key,
@@ -90,26 +91,26 @@ call_state catalog::begin_call(const call_key& call) {
   });
 }
 
-void catalog::keep_answer(const call_key& call, const kept_answer& answer) {
+void keep_answer(catalog& db, const call_key& call, const kept_answer& answer) {
   const auto sealed =
-      box_in_force(impl_->keys)
+      box_in_force(db.state().keys)
           ->seal(packed(answer), answer_context(call.caller, call.key));
-  impl_->link.run([&](pqxx::work& work) {
+  db.state().link.run([&](pqxx::work& work) {
     work.exec_params0(keep_sql, call.caller, call.key,
                       pqxx::binarystring{call.fingerprint},
                       pqxx::binarystring{sealed});
   });
 }
 
-void catalog::forget_call(const call_key& call) {
-  impl_->link.run([&](pqxx::work& work) {
+void forget_call(catalog& db, const call_key& call) {
+  db.state().link.run([&](pqxx::work& work) {
     work.exec_params0(forget_sql, call.caller, call.key,
                       pqxx::binarystring{call.fingerprint});
   });
 }
 
-void catalog::trim_answers(int most, int chunk) {
-  impl_->link.run(
+void trim_answers(catalog& db, int most, int chunk) {
+  db.state().link.run(
       [&](pqxx::work& work) { work.exec_params0(trim_sql, most, chunk); });
 }
 

@@ -1,4 +1,6 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/catalog/type_pattern.hpp"
 
 #include <fmt/core.h>
@@ -191,8 +193,8 @@ private:
 
 } // namespace
 
-std::vector<attempt_row> catalog::attempts(const delivery_ref& id) {
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
         fmt::format("select {} from postrider.attempt x "
                     "join postrider.endpoint e on e.id = x.endpoint "
@@ -210,8 +212,8 @@ std::vector<attempt_row> catalog::attempts(const delivery_ref& id) {
 }
 
 std::vector<attempt_row>
-catalog::last_attempts(const std::vector<std::int64_t>& deliveries) {
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     walk_only(work);
     return work.exec_params(
         fmt::format("select {} from unnest($1::int8[]) as w(delivery) "
@@ -229,12 +231,12 @@ catalog::last_attempts(const std::vector<std::int64_t>& deliveries) {
   return out;
 }
 
-attempt_page catalog::attempts(const attempt_filter& filter,
-                               const std::optional<attempt_key>& before,
-                               int limit) {
+attempt_page list_attempts(catalog& db, const attempt_filter& filter,
+                           const std::optional<attempt_key>& before,
+                           int limit) {
   const auto most = bounded_limit(limit);
   const auto until = std::chrono::steady_clock::now() + attempts_patience;
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     attempt_page out;
     std::optional<std::int64_t> endpoint;
     if (filter.endpoint) {
@@ -264,8 +266,8 @@ attempt_page catalog::attempts(const attempt_filter& filter,
   });
 }
 
-std::optional<attempt_row> catalog::attempt(const attempt_ref& id) {
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
         fmt::format("select {} from postrider.attempt x "
                     "join postrider.endpoint e on e.id = x.endpoint "

@@ -68,16 +68,15 @@ void catalog::act_as(author by) {
   impl_->by = std::move(by);
 }
 
-void catalog::record(std::string_view action, const std::string& object,
-                     const std::string& after) {
-  impl_->link.run([&](pqxx::work& work) {
-    note(work, impl_->by, action, object, "", {"", after});
+void record_audit(catalog& db, std::string_view action,
+                  const std::string& object, const std::string& after) {
+  db.state().link.run([&](pqxx::work& work) {
+    note(work, db.state().by, action, object, "", {"", after});
   });
 }
 
-audit_page catalog::audit_log(const audit_filter& filter,
-                              const std::optional<audit_key>& before,
-                              int limit) {
+audit_page list_audit_log(catalog& db, const audit_filter& filter,
+                          const std::optional<audit_key>& before, int limit) {
   std::vector<std::string> values;
   std::string sql = columns;
   const auto bind = [&](std::string value) {
@@ -111,7 +110,7 @@ audit_page catalog::audit_log(const audit_filter& filter,
   // By the column, which has an index: `at` alone is what is shown of it.
   sql += fmt::format(" order by l.at desc, l.id desc limit ${}::int4",
                      bind(std::to_string(most + 1)));
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     audit_page out;
     walk_only(work);
     for (const auto& row :

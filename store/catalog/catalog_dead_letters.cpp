@@ -31,9 +31,10 @@ void note_treated(pqxx::work& work, const author& by, dead_letter_action action,
 
 } // namespace
 
-dead_letter_summary catalog::dead_letters(const dead_letter_filter& filter) {
+dead_letter_summary summarize_dead_letters(catalog& db,
+                                           const dead_letter_filter& filter) {
   const dead_letter_query those{filter};
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     work.exec0("set local jit = off");
     return those.run(
         work,
@@ -61,10 +62,10 @@ dead_letter_summary catalog::dead_letters(const dead_letter_filter& filter) {
 }
 
 std::optional<dead_letter_place>
-catalog::count_dead_letters(const dead_letter_filter& filter,
-                            std::int64_t expected, std::int64_t& found) {
+count_dead_letters(catalog& db, const dead_letter_filter& filter,
+                   std::int64_t expected, std::int64_t& found) {
   const dead_letter_query those{filter};
-  const auto row = impl_->link.run([&](pqxx::work& work) {
+  const auto row = db.state().link.run([&](pqxx::work& work) {
     work.exec0("set local jit = off");
     return those.run(
         work, fmt::format("select count(*) as n, "
@@ -78,8 +79,8 @@ catalog::count_dead_letters(const dead_letter_filter& filter,
   return dead_letter_place{row["at"].as<std::int64_t>(), 0};
 }
 
-dead_letter_place catalog::all_dead_letters() {
-  return impl_->link.run([](pqxx::work& work) {
+dead_letter_place all_dead_letters(catalog& db) {
+  return db.state().link.run([](pqxx::work& work) {
     return dead_letter_place{
         work.exec1("select (extract(epoch from now()) * 1000000)::int8")[0]
             .as<std::int64_t>(),
@@ -87,19 +88,18 @@ dead_letter_place catalog::all_dead_letters() {
   });
 }
 
-dead_letter_progress
-catalog::treat_dead_letters(dead_letter_action action,
-                            const dead_letter_filter& filter,
-                            const dead_letter_place& from) {
+dead_letter_progress treat_dead_letters(catalog& db, dead_letter_action action,
+                                        const dead_letter_filter& filter,
+                                        const dead_letter_place& from) {
   dead_letter_progress out;
   out.next = from;
   for (int round = 0; round < chunks_at_once && out.next; ++round)
-    impl_->link.run([&](pqxx::work& work) {
+    db.state().link.run([&](pqxx::work& work) {
       const auto chunk = treat_chunk(work, action, filter, *out.next);
       out.done += chunk.done;
       out.skipped += chunk.looked - chunk.done;
       if (chunk.done > 0)
-        note_treated(work, impl_->by, action, filter, chunk.done);
+        note_treated(work, db.state().by, action, filter, chunk.done);
       if (chunk.looked < dead_letter_chunk::most)
         out.next.reset();
       else

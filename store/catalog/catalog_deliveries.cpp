@@ -6,8 +6,8 @@
 
 namespace postrider::store {
 
-std::optional<delivery_row> catalog::delivery(const delivery_ref& id) {
-  const auto rows = impl_->link.run(
+std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
+  const auto rows = db.state().link.run(
       [&](pqxx::work& work) { return delivery_query{id}.run(work); });
   if (rows.empty())
     return std::nullopt;
@@ -18,15 +18,15 @@ std::optional<delivery_row> catalog::delivery(const delivery_ref& id) {
   return out;
 }
 
-catalog::delivery_page catalog::deliveries(const delivery_filter& filter,
-                                           const page& where) {
+delivery_page list_deliveries(catalog& db, const delivery_filter& filter,
+                              const page& where) {
   if (needs_walk(filter)) {
-    auto found = impl_->link.run(
+    auto found = db.state().link.run(
         [&](pqxx::work& work) { return walk_deliveries(work, filter, where); });
-    complete(found.rows, filter);
+    complete_deliveries(db, found.rows, filter);
     return found;
   }
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     return delivery_query{filter, where}.run(work);
   });
   delivery_page out;
@@ -37,18 +37,18 @@ catalog::delivery_page catalog::deliveries(const delivery_filter& filter,
     }
     out.rows.push_back(read_delivery_row(row));
   }
-  complete(out.rows, filter);
+  complete_deliveries(db, out.rows, filter);
   return out;
 }
 
-void catalog::complete(std::vector<delivery_row>& rows,
-                       const delivery_filter& by) {
+void complete_deliveries(catalog& db, std::vector<delivery_row>& rows,
+                         const delivery_filter& by) {
   if (by.with_event) {
     std::vector<uuid> ids;
     for (const auto& row : rows)
       ids.push_back(row.event);
     std::unordered_map<uuid, event_row> found;
-    for (auto& event : events(ids))
+    for (auto& event : list_events(db, ids))
       found.emplace(event.id, std::move(event));
     for (auto& row : rows)
       if (const auto place = found.find(row.event); place != found.end())
@@ -63,7 +63,7 @@ void catalog::complete(std::vector<delivery_row>& rows,
     places.emplace(row.id.id, &row);
     ids.push_back(row.id.id);
   }
-  for (auto& one : last_attempts(ids))
+  for (auto& one : last_attempts(db, ids))
     if (const auto place = places.find(one.delivery.id);
         place != places.end() && place->second->id == one.delivery)
       place->second->tried->push_back(std::move(one));

@@ -103,11 +103,11 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
 } // namespace
 
 std::optional<endpoint_row>
-catalog::create_endpoint(const std::string& tenant, const std::string& uid,
-                         const endpoint_fields& fields,
-                         const std::vector<signing_key>& keys,
-                         first_state state) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<endpoint_row> {
+create_endpoint(catalog& db, const std::string& tenant, const std::string& uid,
+                const endpoint_fields& fields,
+                const std::vector<signing_key>& keys, first_state state) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<endpoint_row> {
     // Held until the endpoint is there: a removal of the tenant sees it.
     // Of two at once the second counts the first.
     if (work.exec_params("select from postrider.tenant where id = $1 "
@@ -115,7 +115,7 @@ catalog::create_endpoint(const std::string& tenant, const std::string& uid,
                          tenant)
             .empty())
       return std::nullopt;
-    const auto most = impl_->quota.endpoints;
+    const auto most = db.state().quota.endpoints;
     if (most > 0
         && work.exec_params1("select count(*) from (select from "
                              "postrider.endpoint where tenant = $1 and "
@@ -133,7 +133,7 @@ catalog::create_endpoint(const std::string& tenant, const std::string& uid,
                               "tenant",
                               uid)};
     const auto key = made[0][0].as<std::int64_t>();
-    const sealing_place at{work, impl_->keys, key, id};
+    const sealing_place at{work, db.state().keys, key, id};
     write_fields(at, fields);
     // The highest id is the newest secret.
     for (auto secret = keys.rbegin(); secret != keys.rend(); ++secret)
@@ -141,15 +141,16 @@ catalog::create_endpoint(const std::string& tenant, const std::string& uid,
     if (state == first_state::disabled)
       operate_endpoint(work, key, id, health_action::disable, "");
     auto out = find_endpoint(work, id);
-    note_endpoint(work, impl_->by, "endpoint.created", {}, out);
+    note_endpoint(work, db.state().by, "endpoint.created", {}, out);
     return out;
   });
 }
 
 std::optional<endpoint_row>
-catalog::change_endpoint(const uuid& id, const endpoint_fields& fields,
-                         std::optional<std::int64_t> expected) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<endpoint_row> {
+change_endpoint(catalog& db, const uuid& id, const endpoint_fields& fields,
+                std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<endpoint_row> {
     // Locked, so that of two changes with one If-Match the second fails.
     const auto found = work.exec_params(
         "select id, version from postrider.endpoint "
@@ -163,13 +164,13 @@ catalog::change_endpoint(const uuid& id, const endpoint_fields& fields,
           error::kind::conflict,
           fmt::format("version: it is {} now, not {}", version, *expected)};
     const auto was = find_endpoint(work, id);
-    write_fields({work, impl_->keys, found[0]["id"].as<std::int64_t>(), id},
+    write_fields({work, db.state().keys, found[0]["id"].as<std::int64_t>(), id},
                  fields);
     auto out = find_endpoint(work, id);
-    note_endpoint(work, impl_->by, "endpoint.changed", was, out);
+    note_endpoint(work, db.state().by, "endpoint.changed", was, out);
     // A password in the place of another shows in no difference.
     if (fields.auth || fields.certificate)
-      note(work, impl_->by, "endpoint.credentials_changed",
+      note(work, db.state().by, "endpoint.credentials_changed",
            endpoint_public_id(id), out->tenant, {});
     return out;
   });

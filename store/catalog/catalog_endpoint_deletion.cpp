@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/error.hpp"
 
 #include <chrono>
@@ -116,9 +117,9 @@ void cancel_open(session& link, std::span<const deleted_endpoint> of) {
     cancel_all(link, one);
 }
 
-bool catalog::delete_endpoint(const uuid& id,
-                              std::optional<std::int64_t> expected) {
-  const auto marked = impl_->link.run([&](pqxx::work& work) {
+bool delete_endpoint(catalog& db, const uuid& id,
+                     std::optional<std::int64_t> expected) {
+  const auto marked = db.state().link.run([&](pqxx::work& work) {
     const auto was = find_endpoint(work, id);
     auto out = mark_deleted(
         work, work.exec_params("select id from postrider.endpoint "
@@ -127,14 +128,14 @@ bool catalog::delete_endpoint(const uuid& id,
                                "and (version = $2::int8) is not false",
                                to_string(id), expected));
     if (was && !out.empty())
-      note_endpoint(work, impl_->by, "endpoint.deleted", was, {});
+      note_endpoint(work, db.state().by, "endpoint.deleted", was, {});
     else if (was && expected)
       throw error{error::kind::conflict, "the endpoint has another version"};
     return out;
   });
   if (marked.empty())
     return false;
-  cancel_open(impl_->link, marked);
+  cancel_open(db.state().link, marked);
   return true;
 }
 

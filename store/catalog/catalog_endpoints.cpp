@@ -153,14 +153,16 @@ void note_endpoint(pqxx::work& work, const author& by, std::string_view action,
     note(work, by, action, endpoint_public_id(row.id), row.tenant, what);
 }
 
-std::optional<endpoint_row> catalog::endpoint(const uuid& id) {
-  return impl_->link.run(
+std::optional<endpoint_row> find_endpoint(catalog& db, const uuid& id) {
+  return db.state().link.run(
       [&](pqxx::work& work) { return find_endpoint(work, id); });
 }
 
-std::optional<endpoint_row> catalog::endpoint_by_uid(const std::string& tenant,
-                                                     const std::string& uid) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<endpoint_row> {
+std::optional<endpoint_row> find_endpoint_by_uid(catalog& db,
+                                                 const std::string& tenant,
+                                                 const std::string& uid) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<endpoint_row> {
     const auto rows = work.exec_params(std::string{select_endpoint}
                                            + "and e.tenant = $1 and e.uid = $2",
                                        tenant, uid);
@@ -170,10 +172,11 @@ std::optional<endpoint_row> catalog::endpoint_by_uid(const std::string& tenant,
   });
 }
 
-catalog::endpoint_page
-catalog::endpoints(const std::optional<std::string>& tenant, const page& where,
-                   std::optional<health_filter> health,
-                   const std::optional<std::string>& type) {
+endpoint_page list_endpoints(catalog& db,
+                             const std::optional<std::string>& tenant,
+                             const page& where,
+                             std::optional<health_filter> health,
+                             const std::optional<std::string>& type) {
   const auto limit = bounded_limit(where);
   const auto before = where.before > 0
                           ? where.before
@@ -193,7 +196,7 @@ catalog::endpoints(const std::optional<std::string>& tenant, const page& where,
                ? "and h.endpoint < $1 order by h.endpoint desc limit $2"
                : "and e.id < $1 order by e.id desc limit $2";
   }
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     // One more than the page holds: whether there is a next one.
     std::vector<std::string> values{std::to_string(before),
                                     std::to_string(limit + 1)};

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/health_view.hpp"
 
 #include <span>
 #include <string_view>

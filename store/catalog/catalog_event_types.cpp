@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/event_types.hpp"
 #include "store/error.hpp"
 
 #include <fmt/format.h>
@@ -88,11 +89,10 @@ std::string_view to_string(validation what) {
   return validations[static_cast<std::size_t>(what)];
 }
 
-event_type_change
-catalog::put_event_type(const std::string& name,
-                        const event_type_fields& fields,
-                        std::optional<std::int64_t> expected) {
-  return impl_->link.run([&](pqxx::work& work) {
+event_type_change put_event_type(catalog& db, const std::string& name,
+                                 const event_type_fields& fields,
+                                 std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work) {
     event_type_change out;
     out.made = !hold_type(work, name, expected);
     if (out.made
@@ -104,7 +104,7 @@ catalog::put_event_type(const std::string& name,
         std::string{to_string(fields.validate)}, fields.schema, fields.rules,
         fmt::format("{}", fmt::join(fields.unchecked, " ")), fields.sample);
     out.row = find_type(work, name);
-    note(work, impl_->by,
+    note(work, db.state().by,
          out.made ? "event_type.created" : "event_type.changed", name, "",
          {"",
           fmt::format(R"({{"validate":"{}"}})", to_string(fields.validate))});
@@ -112,14 +112,15 @@ catalog::put_event_type(const std::string& name,
   });
 }
 
-std::optional<event_type_row> catalog::event_type(const std::string& name) {
-  return impl_->link.run(
+std::optional<event_type_row> find_event_type(catalog& db,
+                                              const std::string& name) {
+  return db.state().link.run(
       [&](pqxx::work& work) { return find_type(work, name); });
 }
 
-std::vector<event_type_row> catalog::event_types(const std::string& after,
-                                                 int limit) {
-  return impl_->link.run([&](pqxx::work& work) {
+std::vector<event_type_row>
+list_event_types(catalog& db, const std::string& after, int limit) {
+  return db.state().link.run([&](pqxx::work& work) {
     std::vector<event_type_row> out;
     for (const auto& row :
          work.exec_params(list_types, after, bounded_limit(limit) + 1))
@@ -128,20 +129,21 @@ std::vector<event_type_row> catalog::event_types(const std::string& after,
   });
 }
 
-bool catalog::delete_event_type(const std::string& name,
-                                std::optional<std::int64_t> expected) {
-  return impl_->link.run([&](pqxx::work& work) {
+bool delete_event_type(catalog& db, const std::string& name,
+                       std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work) {
     if (!hold_type(work, name, expected))
       return false;
     work.exec_params0("delete from postrider.event_type where name = $1", name);
-    note(work, impl_->by, "event_type.deleted", name, "", {});
+    note(work, db.state().by, "event_type.deleted", name, "", {});
     return true;
   });
 }
 
-std::optional<judged_types>
-catalog::judged_event_types(std::int64_t known_generation) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<judged_types> {
+std::optional<judged_types> judged_event_types(catalog& db,
+                                               std::int64_t known_generation) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<judged_types> {
     judged_types out;
     // First the generation: what changes behind it is read again next time.
     out.generation =

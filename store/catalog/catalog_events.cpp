@@ -1,4 +1,6 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/catalog/type_pattern.hpp"
 #include "store/pg/header_json.hpp"
 
@@ -86,14 +88,15 @@ std::optional<std::int64_t> number_of(const std::optional<time_ms>& time) {
 
 } // namespace
 
-std::optional<event_row> catalog::event(const uuid& id) {
-  return impl_->link.run(
+std::optional<event_row> find_event(catalog& db, const uuid& id) {
+  return db.state().link.run(
       [&](pqxx::work& work) { return find_event(work, to_string(id)); });
 }
 
-std::optional<event_row> catalog::event_by_key(const std::string& tenant,
-                                               const std::string& key) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<event_row> {
+std::optional<event_row> find_event_by_key(catalog& db,
+                                           const std::string& tenant,
+                                           const std::string& key) {
+  return db.state().link.run([&](pqxx::work& work) -> std::optional<event_row> {
     const auto rows = work.exec_params(
         "select event from postrider.event_key where tenant = $1 and key = $2",
         tenant, key);
@@ -103,8 +106,9 @@ std::optional<event_row> catalog::event_by_key(const std::string& tenant,
   });
 }
 
-std::optional<payload_row> catalog::payload(const uuid& id) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<payload_row> {
+std::optional<payload_row> find_payload(catalog& db, const uuid& id) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<payload_row> {
     const auto rows =
         work.exec_params("select payload, content_type from postrider.event "
                          "where id = $1::uuid",
@@ -116,12 +120,11 @@ std::optional<payload_row> catalog::payload(const uuid& id) {
   });
 }
 
-catalog::event_page catalog::events(const event_filter& filter,
-                                    const std::optional<uuid>& before,
-                                    int limit) {
+event_page list_events(catalog& db, const event_filter& filter,
+                       const std::optional<uuid>& before, int limit) {
   const auto most = bounded_limit(limit);
   const auto look = filter.tenant || filter.type ? looked_at : most + 1;
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     const auto found = work.exec_params1(
         list_sql, before ? std::optional{to_string(*before)} : std::nullopt,
         number_of(filter.since), number_of(filter.until), look, filter.tenant,
@@ -143,11 +146,11 @@ catalog::event_page catalog::events(const event_filter& filter,
   });
 }
 
-std::vector<event_row> catalog::events(const std::vector<uuid>& ids) {
+std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids) {
   std::vector<std::string> wanted;
   for (const auto& id : ids)
     wanted.push_back(to_string(id));
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(std::string{select_event}
                                 + "where id = any($1::uuid[])",
                             text_array(wanted));
@@ -158,11 +161,11 @@ std::vector<event_row> catalog::events(const std::vector<uuid>& ids) {
   return out;
 }
 
-std::vector<uuid> catalog::ended_events(const std::vector<uuid>& of) {
+std::vector<uuid> ended_events(catalog& db, const std::vector<uuid>& of) {
   std::vector<std::string> ids;
   for (const auto& id : of)
     ids.push_back(to_string(id));
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     work.exec0("set local enable_seqscan = off");
     walk_only(work);
     return work.exec_params(ended_sql, text_array(ids));

@@ -95,9 +95,11 @@ bool operate_endpoint(pqxx::work& work, std::int64_t key, const uuid& id,
 }
 
 std::optional<endpoint_row>
-catalog::operate(const uuid& id, health_action what, const std::string& note,
+operate_endpoint(catalog& db, const uuid& id, health_action what,
+                 const std::string& note,
                  std::optional<std::int64_t> expected) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<endpoint_row> {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<endpoint_row> {
     work.exec_params(lock_sql, to_string(id));
     // Locked only where the version matters: an engine that writes the first
     // health of the endpoint at this moment locks it the other way round.
@@ -115,14 +117,14 @@ catalog::operate(const uuid& id, health_action what, const std::string& note,
                           note))
       return std::nullopt;
     auto out = find_endpoint(work, id);
-    note_endpoint(work, impl_->by, fmt::format("endpoint.{}d", name_of(what)),
-                  was, out);
+    note_endpoint(work, db.state().by,
+                  fmt::format("endpoint.{}d", name_of(what)), was, out);
     return out;
   });
 }
 
-std::optional<open_row> catalog::open(const uuid& id) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<open_row> {
+std::optional<open_row> count_open(catalog& db, const uuid& id) {
+  return db.state().link.run([&](pqxx::work& work) -> std::optional<open_row> {
     walk_only(work);
     work.exec0("set local enable_seqscan = off");
     const auto rows =

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/tenants.hpp"
 
 namespace postrider::store {
 
@@ -26,8 +27,8 @@ select ceil(extract(epoch from date_trunc('day', now() at time zone 'UTC')
 
 } // namespace
 
-catalog::own_limits catalog::intake_limits() {
-  return impl_->link.run([&](pqxx::work& work) {
+own_limits read_intake_limits(catalog& db) {
+  return db.state().link.run([&](pqxx::work& work) {
     own_limits out;
     for (const auto& row : work.exec(own_sql)) {
       if (!row[1].is_null())
@@ -39,15 +40,15 @@ catalog::own_limits catalog::intake_limits() {
   });
 }
 
-daily_intake::totals
-catalog::add_daily_bytes(const daily_intake::counts& fresh) {
+daily_intake::totals add_daily_bytes(catalog& db,
+                                     const daily_intake::counts& fresh) {
   std::vector<std::string> tenants;
   std::vector<std::int64_t> bytes;
   for (const auto& [tenant, count] : fresh) {
     tenants.push_back(tenant);
     bytes.push_back(count);
   }
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     daily_intake::totals out;
     for (const auto& row : work.exec_params(add_bytes_sql, text_array(tenants),
                                             number_array(bytes)))

@@ -88,8 +88,10 @@ void note_key(pqxx::work& work, const author& by, std::string_view action,
 
 } // namespace
 
-std::optional<api_key_row> catalog::create_api_key(const new_api_key& wanted) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<api_key_row> {
+std::optional<api_key_row> create_api_key(catalog& db,
+                                          const new_api_key& wanted) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<api_key_row> {
     if (count_locked(work) >= api_key_row::most)
       throw error{error::kind::conflict,
                   fmt::format("there are {} keys, and no more are taken",
@@ -100,7 +102,7 @@ std::optional<api_key_row> catalog::create_api_key(const new_api_key& wanted) {
                             *wanted.what.tenant)
                .empty())
       return std::nullopt;
-    const auto most = impl_->quota.keys;
+    const auto most = db.state().quota.keys;
     if (wanted.what.tenant && most > 0
         && work.exec_params1("select count(*) from postrider.api_key "
                              "where tenant = $1",
@@ -109,32 +111,33 @@ std::optional<api_key_row> catalog::create_api_key(const new_api_key& wanted) {
                >= most)
       throw quota_reached{most, "keys"};
     const auto made = find_key(work, add_key(work, wanted));
-    note_key(work, impl_->by, "api_key.created", {}, made);
+    note_key(work, db.state().by, "api_key.created", {}, made);
     return made;
   });
 }
 
-bool catalog::create_first_api_key(const new_api_key& wanted) {
-  return impl_->link.run([&](pqxx::work& work) {
+bool create_first_api_key(catalog& db, const new_api_key& wanted) {
+  return db.state().link.run([&](pqxx::work& work) {
     if (count_locked(work) > 0)
       return false;
     const auto made = find_key(work, add_key(work, wanted));
-    note_key(work, impl_->by, "api_key.created", {}, made);
+    note_key(work, db.state().by, "api_key.created", {}, made);
     return true;
   });
 }
 
-std::optional<api_key_row> catalog::api_key(const uuid& id) {
-  return impl_->link.run([&](pqxx::work& work) { return find_key(work, id); });
+std::optional<api_key_row> find_api_key(catalog& db, const uuid& id) {
+  return db.state().link.run(
+      [&](pqxx::work& work) { return find_key(work, id); });
 }
 
-catalog::api_key_page
-catalog::api_keys(const page& where, const std::optional<std::string>& tenant) {
+api_key_page list_api_keys(catalog& db, const page& where,
+                           const std::optional<std::string>& tenant) {
   const auto limit = bounded_limit(where);
   const auto before = where.before > 0
                           ? where.before
                           : std::numeric_limits<std::int64_t>::max();
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     api_key_page out;
     for (const auto& row :
          work.exec_params(std::string{select_key}
@@ -152,13 +155,13 @@ catalog::api_keys(const page& where, const std::optional<std::string>& tenant) {
   });
 }
 
-bool catalog::delete_api_key(const uuid& id) {
-  return impl_->link.run([&](pqxx::work& work) {
+bool delete_api_key(catalog& db, const uuid& id) {
+  return db.state().link.run([&](pqxx::work& work) {
     const auto was = find_key(work, id);
     if (!was)
       return false;
     // First, or a key that deletes itself has no name there.
-    note_key(work, impl_->by, "api_key.deleted", was, {});
+    note_key(work, db.state().by, "api_key.deleted", was, {});
     return work.exec_params("delete from postrider.api_key "
                             "where public_id = $1::uuid",
                             to_string(id))
@@ -167,9 +170,9 @@ bool catalog::delete_api_key(const uuid& id) {
   });
 }
 
-std::optional<known_api_keys>
-catalog::known_keys(std::int64_t known_generation) {
-  return impl_->link.run(
+std::optional<known_api_keys> known_keys(catalog& db,
+                                         std::int64_t known_generation) {
+  return db.state().link.run(
       [&](pqxx::work& work) -> std::optional<known_api_keys> {
         known_api_keys out;
         // First the generation: what changes behind it is read again next time.

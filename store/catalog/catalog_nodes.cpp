@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/nodes.hpp"
 
 namespace postrider::store {
 
@@ -44,8 +45,8 @@ node_row row_of(const pqxx::row& row) {
 
 } // namespace
 
-std::vector<node_row> catalog::nodes() {
-  return impl_->link.run([](pqxx::work& work) {
+std::vector<node_row> list_nodes(catalog& db) {
+  return db.state().link.run([](pqxx::work& work) {
     std::vector<node_row> out;
     for (const auto& row :
          work.exec_params(nodes_sql, std::optional<std::string>{}))
@@ -54,8 +55,8 @@ std::vector<node_row> catalog::nodes() {
   });
 }
 
-std::optional<node_row> catalog::drain_node(uuid id, bool drain) {
-  return impl_->link.run([&](pqxx::work& work) {
+std::optional<node_row> drain_node(catalog& db, uuid id, bool drain) {
+  return db.state().link.run([&](pqxx::work& work) {
     std::optional<node_row> out;
     const auto which = to_string(id);
     work.exec_params0(
@@ -64,8 +65,8 @@ std::optional<node_row> catalog::drain_node(uuid id, bool drain) {
     for (const auto& row : work.exec_params(nodes_sql, which))
       out = row_of(row);
     if (out)
-      note(work, impl_->by, drain ? "node.drained" : "node.undrained", which,
-           "", {});
+      note(work, db.state().by, drain ? "node.drained" : "node.undrained",
+           which, "", {});
     return out;
   });
 }

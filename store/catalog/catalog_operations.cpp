@@ -1,5 +1,6 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/endpoints.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/replay_query.hpp"
@@ -164,18 +165,21 @@ void refuse_crowd(pqxx::work& work, const std::optional<std::string>& tenant) {
 
 } // namespace
 
-std::optional<replay_count> catalog::count_replay(const replay_filter& filter) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<replay_count> {
-    const auto order = order_of(work, filter);
-    if (!order)
-      return std::nullopt;
-    return count_of(work, *order);
-  });
+std::optional<replay_count> count_replay(catalog& db,
+                                         const replay_filter& filter) {
+  return db.state().link.run(
+      [&](pqxx::work& work) -> std::optional<replay_count> {
+        const auto order = order_of(work, filter);
+        if (!order)
+          return std::nullopt;
+        return count_of(work, *order);
+      });
 }
 
-std::optional<operation_row> catalog::replay(const replay_filter& filter,
-                                             double rate) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<operation_row> {
+std::optional<operation_row>
+start_replay(catalog& db, const replay_filter& filter, double rate) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<operation_row> {
     const auto order = order_of(work, filter);
     if (!order)
       return std::nullopt;
@@ -192,21 +196,21 @@ std::optional<operation_row> catalog::replay(const replay_filter& filter,
         number_of(filter.since), number_of(filter.until), rate,
         order->upto_delivery,
         found.whole ? std::optional{found.count} : std::nullopt);
-    note(work, impl_->by, "replay.created", operation_public_id(id),
+    note(work, db.state().by, "replay.created", operation_public_id(id),
          filter.tenant.value_or(""), {});
     return find_operation(work, id);
   });
 }
 
-std::optional<operation_row>
-catalog::recover(const dead_letter_filter& filter) {
-  const auto to = endpoint(filter.endpoint.value());
+std::optional<operation_row> start_recovery(catalog& db,
+                                            const dead_letter_filter& filter) {
+  const auto to = find_endpoint(db, filter.endpoint.value());
   if (!to)
     return std::nullopt;
-  const auto begun = all_dead_letters();
+  const auto begun = all_dead_letters(db);
   const auto first =
-      treat_dead_letters(dead_letter_action::retry, filter, begun);
-  return impl_->link.run([&](pqxx::work& work) {
+      treat_dead_letters(db, dead_letter_action::retry, filter, begun);
+  return db.state().link.run([&](pqxx::work& work) {
     if (first.next)
       refuse_crowd(work, to->tenant);
     const auto id = fresh_id();
@@ -219,16 +223,17 @@ catalog::recover(const dead_letter_filter& filter) {
   });
 }
 
-std::optional<operation_row> catalog::operation(const uuid& id) {
-  return impl_->link.run(
+std::optional<operation_row> find_operation(catalog& db, const uuid& id) {
+  return db.state().link.run(
       [&](pqxx::work& work) { return find_operation(work, id); });
 }
 
-catalog::operation_page
-catalog::operations(const std::optional<std::string>& tenant, const page& where,
-                    const std::optional<std::string>& state) {
+operation_page list_operations(catalog& db,
+                               const std::optional<std::string>& tenant,
+                               const page& where,
+                               const std::optional<std::string>& state) {
   const auto most = bounded_limit(where);
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
         std::string{select_sql}
             + "where ($1::text is null or o.tenant = $1::text) "
@@ -248,8 +253,8 @@ catalog::operations(const std::optional<std::string>& tenant, const page& where,
   return out;
 }
 
-cancel_operation_answer catalog::cancel_operation(const uuid& id) {
-  return impl_->link.run([&](pqxx::work& work) {
+cancel_operation_answer cancel_operation(catalog& db, const uuid& id) {
+  return db.state().link.run([&](pqxx::work& work) {
     // A step that is under way is waited for.
     const auto rows =
         work.exec_params("select state, tenant from postrider.operation where "
@@ -266,7 +271,7 @@ cancel_operation_answer catalog::cancel_operation(const uuid& id) {
     work.exec_params0("update postrider.operation set state = 'cancelled', "
                       "ended_at = now() where public_id = $1::uuid",
                       to_string(id));
-    note(work, impl_->by, "operation.cancelled", operation_public_id(id),
+    note(work, db.state().by, "operation.cancelled", operation_public_id(id),
          text_of(rows[0]["tenant"]), {});
     return cancel_operation_answer::cancelled;
   });

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/deliveries.hpp"
 #include "store/catalog/put_back.hpp"
 #include "store/maintenance/retention_lock.hpp"
 
@@ -57,8 +58,8 @@ void note_retry(pqxx::work& work, const author& by, const delivery_ref& id,
 
 } // namespace
 
-retry_answer catalog::retry(const delivery_ref& id, bool arrived) {
-  return impl_->link.run([&](pqxx::work& work) {
+retry_answer retry_delivery(catalog& db, const delivery_ref& id, bool arrived) {
+  return db.state().link.run([&](pqxx::work& work) {
     const int partition = id.partition;
     work.exec_params(turn_sql, id.id & 0x7fff'ffff);
     work.exec(share_retention_lock);
@@ -72,7 +73,7 @@ retry_answer catalog::retry(const delivery_ref& id, bool arrived) {
       if (disabled(work, open[0]))
         return retry_answer::endpoint_disabled;
       work.exec_params0(hasten_sql, partition, id.id);
-      note_retry(work, impl_->by, id, open[0]);
+      note_retry(work, db.state().by, id, open[0]);
       return retry_answer::scheduled;
     }
     const auto ended = work.exec_params(how_ended_sql, partition, id.id);
@@ -87,7 +88,7 @@ retry_answer catalog::retry(const delivery_ref& id, bool arrived) {
     const auto put = work.exec_params(put_back_sql, partition, id.id);
     if (put.affected_rows() != 1)
       return retry_answer::wrong_state;
-    note_retry(work, impl_->by, id, ended[0]);
+    note_retry(work, db.state().by, id, ended[0]);
     return retry_answer::scheduled;
   });
 }

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/endpoints.hpp"
 #include "store/queue/reader.hpp"
 
 #include <array>
@@ -6,8 +7,8 @@
 namespace postrider::store {
 
 // As the holder of its partition reads it, on a connection for the moment.
-std::optional<catalog::sample_target> catalog::aim(const uuid& id) {
-  const auto found = impl_->link.run([&](pqxx::work& work) {
+std::optional<sample_target> find_sample_target(catalog& db, const uuid& id) {
+  const auto found = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
         "select id, nextval('postrider.delivery_id') as number "
         "from postrider.endpoint "
@@ -16,8 +17,8 @@ std::optional<catalog::sample_target> catalog::aim(const uuid& id) {
   });
   if (found.empty())
     return std::nullopt;
-  reader rows{impl_->where};
-  rows.use_secret_keys(impl_->keys);
+  reader rows{db.state().where};
+  rows.use_secret_keys(db.state().keys);
   const auto to = rows.endpoints(std::array{found[0]["id"].as<std::int64_t>()});
   if (to.empty())
     return std::nullopt;

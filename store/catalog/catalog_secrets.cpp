@@ -1,5 +1,6 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/secrets.hpp"
 #include "store/secrets/endpoint_access.hpp"
 
 #include <fmt/core.h>
@@ -65,10 +66,10 @@ bool takes_plain(const std::string& signature) {
 
 } // namespace
 
-std::optional<std::vector<live_secret>> catalog::secrets(const uuid& id,
-                                                         bool asymmetric) {
-  const auto box = box_in_force(impl_->keys);
-  return impl_->link.run(
+std::optional<std::vector<live_secret>>
+list_secrets(catalog& db, const uuid& id, bool asymmetric) {
+  const auto box = box_in_force(db.state().keys);
+  return db.state().link.run(
       [&](pqxx::work& work) -> std::optional<std::vector<live_secret>> {
         const auto found = work.exec_params(
             "select id, tenant from postrider.endpoint "
@@ -82,19 +83,19 @@ std::optional<std::vector<live_secret>> catalog::secrets(const uuid& id,
                               kinds_with(asymmetric)))
           out.push_back({read_secret_row(row), open_key(*box, id, row)});
         if (!asymmetric)
-          note(work, impl_->by, "endpoint.secret_shown", endpoint_public_id(id),
-               text_of(found[0]["tenant"]), {});
+          note(work, db.state().by, "endpoint.secret_shown",
+               endpoint_public_id(id), text_of(found[0]["tenant"]), {});
         return out;
       });
 }
 
-secret_rotation catalog::rotate_secret(const uuid& id,
-                                       const any_signing_key& fresh,
-                                       std::chrono::seconds grace,
-                                       std::optional<std::int64_t> expected) {
+secret_rotation rotate_secret(catalog& db, const uuid& id,
+                              const any_signing_key& fresh,
+                              std::chrono::seconds grace,
+                              std::optional<std::int64_t> expected) {
   const auto kind = keep(fresh).kind;
   const std::string all = kinds_with(kind == kinds::v1a);
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     using verdict = secret_rotation::verdict;
     secret_rotation out;
     const auto found = work.exec_params(lock_endpoint_sql, to_string(id));
@@ -118,9 +119,9 @@ secret_rotation catalog::rotate_secret(const uuid& id,
       return out;
     }
     work.exec_params0(end_sql, key, grace.count(), all);
-    add_signing_key({work, impl_->keys, key, id}, fresh);
+    add_signing_key({work, db.state().keys, key, id}, fresh);
     out.version = work.exec_params1(touch_sql, key)[0].as<std::int64_t>();
-    note(work, impl_->by, "endpoint.secret_rotated", endpoint_public_id(id),
+    note(work, db.state().by, "endpoint.secret_rotated", endpoint_public_id(id),
          text_of(found[0]["tenant"]),
          {"", fmt::format(R"({{"grace_seconds":{}}})", grace.count())});
     for (const auto& row : work.exec_params(live_sql, key, all))

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/statistics.hpp"
 
 #include <charconv>
 #include <limits>
@@ -93,9 +94,10 @@ std::vector<tally_row> rows_of(pqxx::work& work, const std::string& tenant,
 
 } // namespace
 
-std::optional<std::vector<tally_row>> catalog::tallies(const tally_filter& of) {
+std::optional<std::vector<tally_row>> list_tallies(catalog& db,
+                                                   const tally_filter& of) {
   using rows = std::optional<std::vector<tally_row>>;
-  return impl_->link.run([&](pqxx::work& work) -> rows {
+  return db.state().link.run([&](pqxx::work& work) -> rows {
     auto tenant = of.tenant.value_or("");
     std::int64_t endpoint = 0;
     if (of.endpoint) {
@@ -110,12 +112,12 @@ std::optional<std::vector<tally_row>> catalog::tallies(const tally_filter& of) {
   });
 }
 
-std::optional<std::vector<tally_group>> catalog::tallies(const tally_filter& of,
-                                                         tally_groups by) {
+std::optional<std::vector<tally_group>>
+list_tallies(catalog& db, const tally_filter& of, tally_groups by) {
   using groups = std::optional<std::vector<tally_group>>;
   constexpr auto behind_all = std::numeric_limits<std::int64_t>::max();
   const bool tenants = by == tally_groups::tenants;
-  return impl_->link.run([&](pqxx::work& work) -> groups {
+  return db.state().link.run([&](pqxx::work& work) -> groups {
     walk_only(work);
     std::vector<tally_group> out;
     // The rows without a tenant, which are of all, come first.
@@ -139,8 +141,8 @@ std::optional<std::vector<tally_group>> catalog::tallies(const tally_filter& of,
   });
 }
 
-std::optional<time_ms> catalog::oldest_open(const uuid& endpoint) {
-  return impl_->link.run([&](pqxx::work& work) -> std::optional<time_ms> {
+std::optional<time_ms> oldest_open(catalog& db, const uuid& endpoint) {
+  return db.state().link.run([&](pqxx::work& work) -> std::optional<time_ms> {
     walk_only(work);
     const auto found = work.exec_params(oldest_sql, to_string(endpoint));
     if (found.empty())

@@ -1,5 +1,6 @@
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/error.hpp"
 
 namespace postrider::store {
@@ -66,10 +67,10 @@ void note_deleted(pqxx::work& work, const author& by, const std::string& tenant,
 
 } // namespace
 
-bool catalog::put_tenant(const std::string& id, const std::string& name,
-                         const tenant_limits& limits,
-                         std::optional<std::int64_t> expected) {
-  return impl_->link.run([&](pqxx::work& work) {
+bool put_tenant(catalog& db, const std::string& id, const std::string& name,
+                const tenant_limits& limits,
+                std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work) {
     const auto was = hold(work, id, expected);
     if (expected && !was)
       throw error{error::kind::conflict, "there is no such tenant"};
@@ -89,14 +90,14 @@ bool catalog::put_tenant(const std::string& id, const std::string& name,
                           id, name, limits.max_in_flight, limits.rate,
                           limits.ingest_rate, limits.daily_bytes)[0]
             .as<bool>();
-    note_tenant(work, impl_->by, was, find_tenant(work, id));
+    note_tenant(work, db.state().by, was, find_tenant(work, id));
     return made;
   });
 }
 
-bool catalog::add_tenant(const std::string& id, const std::string& name,
-                         const tenant_limits& limits) {
-  return impl_->link.run([&](pqxx::work& work) {
+bool add_tenant(catalog& db, const std::string& id, const std::string& name,
+                const tenant_limits& limits) {
+  return db.state().link.run([&](pqxx::work& work) {
     if (work.exec_params("insert into postrider.tenant "
                          "(id, name, max_in_flight, rate, ingest_rate, "
                          "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
@@ -107,20 +108,20 @@ bool catalog::add_tenant(const std::string& id, const std::string& name,
             .affected_rows()
         == 0)
       return false;
-    note_tenant(work, impl_->by, {}, find_tenant(work, id));
+    note_tenant(work, db.state().by, {}, find_tenant(work, id));
     return true;
   });
 }
 
-std::optional<tenant_row> catalog::tenant(const std::string& id) {
-  return impl_->link.run(
+std::optional<tenant_row> find_tenant(catalog& db, const std::string& id) {
+  return db.state().link.run(
       [&](pqxx::work& work) { return find_tenant(work, id); });
 }
 
-std::optional<tenant_row>
-catalog::change_tenant(const std::string& id, const tenant_change& to,
-                       std::optional<std::int64_t> expected) {
-  return impl_->link.run([&](pqxx::work& work) {
+std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
+                                        const tenant_change& to,
+                                        std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work) {
     const auto was = hold(work, id, expected);
     if (!was)
       return was;
@@ -134,13 +135,14 @@ catalog::change_tenant(const std::string& id, const tenant_change& to,
         "where id = $1",
         id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes);
     auto is = find_tenant(work, id);
-    note_tenant(work, impl_->by, was, is);
+    note_tenant(work, db.state().by, was, is);
     return is;
   });
 }
 
-std::vector<tenant_row> catalog::tenants(const std::string& after, int limit) {
-  return impl_->link.run([&](pqxx::work& work) {
+std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
+                                     int limit) {
+  return db.state().link.run([&](pqxx::work& work) {
     std::vector<tenant_row> out;
     for (const auto& row : work.exec_params(
              std::string{select_tenant} + "where id > $1 order by id limit $2",
@@ -150,12 +152,12 @@ std::vector<tenant_row> catalog::tenants(const std::string& after, int limit) {
   });
 }
 
-removal catalog::delete_tenant(const std::string& id, bool with_endpoints,
-                               std::optional<std::int64_t> expected) {
+removal delete_tenant(catalog& db, const std::string& id, bool with_endpoints,
+                      std::optional<std::int64_t> expected) {
   if (id == operators_tenant)
     return removal::reserved;
   std::vector<deleted_endpoint> gone;
-  const auto out = impl_->link.run([&](pqxx::work& work) {
+  const auto out = db.state().link.run([&](pqxx::work& work) {
     // A new endpoint that holds the tenant is waited for, and then seen.
     const auto was = hold(work, id, expected);
     if (!was)
@@ -167,13 +169,13 @@ removal catalog::delete_tenant(const std::string& id, bool with_endpoints,
     if (!used.empty() && !with_endpoints)
       return removal::in_use;
     gone = mark_deleted(work, used);
-    note_deleted(work, impl_->by, id, gone);
-    note_tenant(work, impl_->by, was, {});
+    note_deleted(work, db.state().by, id, gone);
+    note_tenant(work, db.state().by, was, {});
     work.exec_params0("delete from postrider.tenant where id = $1", id);
     return removal::removed;
   });
   if (!gone.empty())
-    cancel_open(impl_->link, gone);
+    cancel_open(db.state().link, gone);
   return out;
 }
 

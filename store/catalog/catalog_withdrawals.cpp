@@ -2,6 +2,8 @@
 
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/events.hpp"
 #include "store/error.hpp"
 
 namespace postrider::store {
@@ -59,8 +61,8 @@ where id = $1::int8)";
 
 } // namespace
 
-withdrawal_answer catalog::cancel(const delivery_ref& id) {
-  return impl_->link.run([&](pqxx::work& work) {
+withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
+  return db.state().link.run([&](pqxx::work& work) {
     const auto found =
         work.exec_params(find_delivery_sql, int{id.partition}, id.id);
     if (found.empty() || salt_of(id_of(found[0]["event"])) != id.salt)
@@ -70,7 +72,7 @@ withdrawal_answer catalog::cancel(const delivery_ref& id) {
     const auto done =
         withdraw(work, {id.partition}, {id.id}, end_reason::withdrawn);
     if (done.ended + done.told > 0)
-      note(work, impl_->by, "delivery.cancelled", delivery_public_id(id),
+      note(work, db.state().by, "delivery.cancelled", delivery_public_id(id),
            text_of(found[0]["tenant"]), {});
     return done.ended > 0  ? withdrawal_answer::done
            : done.told > 0 ? withdrawal_answer::told
@@ -78,9 +80,9 @@ withdrawal_answer catalog::cancel(const delivery_ref& id) {
   });
 }
 
-bool catalog::erase_payload(const uuid& event) {
+bool erase_payload(catalog& db, const uuid& event) {
   const auto id = to_string(event);
-  return impl_->link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     work.exec0("set local enable_seqscan = off");
     const auto erased = work.exec_params(erase_sql, id);
     if (erased.empty())
@@ -88,7 +90,7 @@ bool catalog::erase_payload(const uuid& event) {
                                "where id = $1::uuid",
                                id)
                   .empty();
-    note(work, impl_->by, "event.payload_erased", event_public_id(event),
+    note(work, db.state().by, "event.payload_erased", event_public_id(event),
          text_of(erased[0]["tenant"]), {});
     const auto first = erased[0]["first"].as<std::int64_t>();
     const auto last = erased[0]["last"].as<std::int64_t>();

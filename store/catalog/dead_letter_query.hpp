@@ -1,6 +1,7 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/dead_letters.hpp"
 
 #include <string>
 #include <string_view>

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/uuid.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
 #include <cstdint>
@@ -60,5 +61,20 @@ struct dead_letter_progress {
   std::int64_t skipped = 0;
   std::optional<dead_letter_place> next; ///< nothing: the walk has ended
 };
+
+dead_letter_summary summarize_dead_letters(catalog& db,
+                                           const dead_letter_filter& filter);
+/// Starts a walk over dead letters when there are `expected` of them; else
+/// gives nothing, and `found` how many there are.
+std::optional<dead_letter_place>
+count_dead_letters(catalog& db, const dead_letter_filter& filter,
+                   std::int64_t expected, std::int64_t& found);
+/// Where a walk over all there are by now begins.
+dead_letter_place all_dead_letters(catalog& db);
+/// Puts a bounded number of them back as `retry` does, or removes all record
+/// of them but their events. Each chunk commits by itself.
+dead_letter_progress treat_dead_letters(catalog& db, dead_letter_action action,
+                                        const dead_letter_filter& filter,
+                                        const dead_letter_place& from);
 
 } // namespace postrider::store

@@ -3,6 +3,8 @@
 #include "core/public_id.hpp"
 #include "core/retry/outcome.hpp"
 #include "core/uuid.hpp"
+#include "store/catalog/catalog.hpp"
+#include "store/catalog/delivery_filter.hpp"
 #include "store/catalog/events.hpp"
 #include "store/catalog/history.hpp"
 
@@ -47,5 +49,36 @@ enum class retry_answer {
   endpoint_disabled,
   event_dropped, ///< by retention, or its payload was erased
 };
+
+std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id);
+struct delivery_page {
+  std::vector<delivery_row> rows; ///< newest first
+  std::int64_t next = 0;
+};
+delivery_page list_deliveries(catalog& db, const delivery_filter& filter,
+                              const page& where);
+/// Adds to each what the filter asks for, in one question for all.
+void complete_deliveries(catalog& db, std::vector<delivery_row>& rows,
+                         const delivery_filter& by);
+/// Oldest first; empty when the delivery is unknown.
+std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id);
+/// The last ten of each, oldest first.
+std::vector<attempt_row>
+last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries);
+/// Of all deliveries, the latest first.
+attempt_page list_attempts(catalog& db, const attempt_filter& filter,
+                           const std::optional<attempt_key>& before, int limit);
+std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id);
+
+/// Puts a failed or cancelled delivery back with at most three more
+/// attempts, or makes a retrying one due now. Same id, same `webhook-id`.
+/// Nothing is done for an endpoint that is disabled. With `arrived` also one
+/// that succeeded is sent again.
+retry_answer retry_delivery(catalog& db, const delivery_ref& id,
+                            bool arrived = false);
+
+/// Ends an open one as cancelled. `conflict` when too many of its endpoint
+/// are left to a node already.
+withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id);
 
 } // namespace postrider::store

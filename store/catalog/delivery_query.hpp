@@ -1,6 +1,9 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/dead_letters.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
 
 #include <string>
 #include <vector>

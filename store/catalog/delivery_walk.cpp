@@ -40,7 +40,7 @@ public:
         before_{where.before > 0 ? where.before
                                  : std::numeric_limits<std::int64_t>::max()} {}
 
-  catalog::delivery_page run() {
+  delivery_page run() {
     if (filter_.until)
       before_ = place_of(*filter_.until + disorder);
     const auto end = clock::now() + patience;
@@ -115,7 +115,7 @@ private:
   delivery_filter indexed_;
   int most_;
   std::int64_t before_;
-  catalog::delivery_page out_;
+  delivery_page out_;
 };
 
 } // namespace
@@ -129,9 +129,8 @@ bool needs_walk(const delivery_filter& filter) {
          || filter.state == delivery_state::retrying;
 }
 
-catalog::delivery_page walk_deliveries(pqxx::work& work,
-                                       const delivery_filter& filter,
-                                       const page& where) {
+delivery_page walk_deliveries(pqxx::work& work, const delivery_filter& filter,
+                              const page& where) {
   return walk{work, filter, where}.run();
 }
 

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
 
 namespace postrider::store {
 
@@ -10,8 +12,7 @@ bool needs_walk(const delivery_filter& filter);
 /// A page of such a filter. Looks through ranges of ids, from the newest down,
 /// for a bounded time: so a page may hold few rows, or none, and still have a
 /// next one.
-catalog::delivery_page walk_deliveries(pqxx::work& work,
-                                       const delivery_filter& filter,
-                                       const page& where);
+delivery_page walk_deliveries(pqxx::work& work, const delivery_filter& filter,
+                              const page& where);
 
 } // namespace postrider::store

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
 #include <cstdint>
@@ -55,5 +56,21 @@ struct judged_types {
   std::int64_t generation = 0;
   std::vector<judged_type> types;
 };
+
+/// `expected` is the version of an If-Match; `conflict` when it differs.
+event_type_change put_event_type(catalog& db, const std::string& name,
+                                 const event_type_fields& fields,
+                                 std::optional<std::int64_t> expected = {});
+std::optional<event_type_row> find_event_type(catalog& db,
+                                              const std::string& name);
+/// By name, those behind `after`; one more than `limit` where there are more.
+std::vector<event_type_row>
+list_event_types(catalog& db, const std::string& after, int limit);
+/// False when there is none.
+bool delete_event_type(catalog& db, const std::string& name,
+                       std::optional<std::int64_t> expected = {});
+/// All that are judged; nothing when `known_generation` is the present one.
+std::optional<judged_types> judged_event_types(catalog& db,
+                                               std::int64_t known_generation);
 
 } // namespace postrider::store

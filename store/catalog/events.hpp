@@ -3,6 +3,7 @@
 #include "core/http/header.hpp"
 #include "core/model.hpp"
 #include "core/uuid.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
 #include <cstdint>
@@ -35,5 +36,28 @@ struct payload_row {
   std::string bytes;
   std::string content_type;
 };
+
+std::optional<event_row> find_event(catalog& db, const uuid& id);
+/// By the caller's own id.
+std::optional<event_row> find_event_by_key(catalog& db,
+                                           const std::string& tenant,
+                                           const std::string& key);
+std::optional<payload_row> find_payload(catalog& db, const uuid& id);
+/// Erases its payload and headers, and what receivers have answered to it;
+/// ends its open deliveries. False when there is no such event. (H-06)
+bool erase_payload(catalog& db, const uuid& event);
+/// Newest first, below `before`. Looks at a bounded number of events, so
+/// a page may hold few and still have a next one.
+struct event_page {
+  std::vector<event_row> rows;
+  std::optional<uuid> next; ///< nothing: no more
+};
+event_page list_events(catalog& db, const event_filter& filter,
+                       const std::optional<uuid>& before, int limit);
+/// Those of them that are there.
+std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids);
+
+/// Those of them whose deliveries have all ended; in one question.
+std::vector<uuid> ended_events(catalog& db, const std::vector<uuid>& of);
 
 } // namespace postrider::store

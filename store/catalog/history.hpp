@@ -75,18 +75,4 @@ struct event_filter {
   std::optional<time_ms> until; ///< accepted before
 };
 
-struct node_row {
-  uuid id;
-  std::string name;
-  std::string version;
-  time_ms started_at;
-  time_ms heartbeat_at;
-  std::chrono::milliseconds silent{0}; ///< since the last heartbeat
-  int leases = 0;                      ///< partitions that it holds now
-  std::string role;
-  /// active, draining, drained, stalled, stopping or silent.
-  std::string state;
-  std::chrono::milliseconds clock_ahead{0}; ///< of the database's clock
-};
-
 } // namespace postrider::store

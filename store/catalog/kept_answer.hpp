@@ -1,6 +1,8 @@
 #pragma once
 
 #include "core/http/header.hpp"
+#include "store/catalog/catalog.hpp"
+#include "store/catalog/operations.hpp"
 
 #include <chrono>
 #include <string>
@@ -41,5 +43,15 @@ struct call_state {
   } what = verdict::begun;
   kept_answer answer;
 };
+
+/// Whether a call with an Idempotency-Key is still to be made.
+call_state begin_call(catalog& db, const call_key& call);
+/// For its repeats.
+void keep_answer(catalog& db, const call_key& call, const kept_answer& answer);
+/// It came to nothing and may be made again.
+void forget_call(catalog& db, const call_key& call);
+/// Forgets the oldest of more than `most`, up to `chunk` of them.
+/// `begin_call` does so now and then.
+void trim_answers(catalog& db, int most, int chunk);
 
 } // namespace postrider::store

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "core/uuid.hpp"
+#include "store/catalog/catalog.hpp"
+#include "store/catalog/dead_letters.hpp"
 #include "store/catalog/history.hpp"
 
 #include <array>
@@ -63,5 +65,31 @@ struct operation_row {
 };
 
 enum class cancel_operation_answer { cancelled, not_found, ended };
+
+/// Looks at a bounded number of rows. Nothing when an endpoint is not there.
+std::optional<replay_count> count_replay(catalog& db,
+                                         const replay_filter& filter);
+/// Begins to make new deliveries, so many a second at most: a `replayer` does
+/// it. Nothing when an endpoint is not there; `conflict` when too many
+/// operations are running.
+std::optional<operation_row>
+start_replay(catalog& db, const replay_filter& filter, double rate);
+/// Puts back what an endpoint was not brought, as `retry` does: the first
+/// thousands at once, and what is left by a `replayer`. The filter names the
+/// endpoint and may name times. Nothing when it is not there; `conflict` when
+/// too many operations are running for the rest.
+std::optional<operation_row> start_recovery(catalog& db,
+                                            const dead_letter_filter& filter);
+std::optional<operation_row> find_operation(catalog& db, const uuid& id);
+struct operation_page {
+  std::vector<operation_row> rows; ///< newest first
+  std::int64_t next = 0;
+};
+operation_page list_operations(catalog& db,
+                               const std::optional<std::string>& tenant,
+                               const page& where,
+                               const std::optional<std::string>& state = {});
+/// What it has made stays.
+cancel_operation_answer cancel_operation(catalog& db, const uuid& id);
 
 } // namespace postrider::store

@@ -1,6 +1,9 @@
 #pragma once
 
 #include "core/model.hpp"
+#include "store/catalog/catalog.hpp"
+#include "store/catalog/history.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 
 #include <cstdint>
@@ -40,5 +43,16 @@ struct secret_rotation {
   std::int64_t version = 0;     ///< of the endpoint, afterwards
   std::vector<secret_row> live; ///< newest first
 };
+
+/// Gives it a newest secret; those before it sign for `grace` more, or no
+/// more when that is 0. `expected` is the version of an If-Match. (SIG-04)
+secret_rotation rotate_secret(catalog& db, const uuid& id,
+                              const any_signing_key& fresh,
+                              std::chrono::seconds grace,
+                              std::optional<std::int64_t> expected);
+/// Those that sign for `v1a`, or the others; newest first. Nothing when there
+/// is no such endpoint.
+std::optional<std::vector<live_secret>>
+list_secrets(catalog& db, const uuid& id, bool asymmetric);
 
 } // namespace postrider::store

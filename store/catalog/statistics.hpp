@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/tally.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
 #include <optional>
@@ -33,5 +34,16 @@ struct tally_group {
   std::optional<uuid> endpoint;
   std::vector<tally_row> rows;
 };
+
+/// Five minutes each, oldest first, those without anything left out: of an
+/// endpoint, a tenant, or all. Nothing when there is no such endpoint.
+std::optional<std::vector<tally_row>> list_tallies(catalog& db,
+                                                   const tally_filter& of);
+/// The same for each that had any, by its id. Nothing when there are more
+/// than `tally_group::most`. The filter names no endpoint.
+std::optional<std::vector<tally_group>>
+list_tallies(catalog& db, const tally_filter& of, tally_groups by);
+/// Since when the oldest event waits that is open for it.
+std::optional<time_ms> oldest_open(catalog& db, const uuid& endpoint);
 
 } // namespace postrider::store

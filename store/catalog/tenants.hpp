@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/limits/daily_intake.hpp"
+#include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 #include <cstdint>
 #include <optional>
@@ -37,5 +39,41 @@ struct tenant_change {
   std::optional<double> ingest_rate;
   std::optional<std::int64_t> daily_bytes;
 };
+
+enum class removal { removed, not_found, in_use, reserved };
+
+/// True when the tenant was made, false when it was there and was changed.
+/// In these three `expected` is the version of an If-Match, and `conflict`
+/// is thrown when the tenant has another one.
+bool put_tenant(catalog& db, const std::string& id, const std::string& name,
+                const tenant_limits& limits = {},
+                std::optional<std::int64_t> expected = {});
+/// False when it was there, and is as it was.
+bool add_tenant(catalog& db, const std::string& id, const std::string& name,
+                const tenant_limits& limits = {});
+/// Nothing when there is none.
+std::optional<tenant_row>
+change_tenant(catalog& db, const std::string& id, const tenant_change& to,
+              std::optional<std::int64_t> expected = {});
+std::optional<tenant_row> find_tenant(catalog& db, const std::string& id);
+struct own_limits {
+  std::unordered_map<std::string, double> ingest_rates;
+  std::unordered_map<std::string, std::int64_t> daily_bytes;
+};
+/// What the tenants may send that have a limit of their own.
+own_limits read_intake_limits(catalog& db);
+/// Adds the bytes that each tenant has sent to this node to those of the
+/// present day, and tells what all nodes together have.
+daily_intake::totals add_daily_bytes(catalog& db,
+                                     const daily_intake::counts& fresh);
+/// By id, those behind `after`; one more than `limit` where there are more.
+std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
+                                     int limit);
+/// `in_use` while it has endpoints, if they are not to go with it as by
+/// `delete_endpoint`. What was sent stays on record. The operators' one is
+/// `reserved`. (H-05)
+removal delete_tenant(catalog& db, const std::string& id,
+                      bool with_endpoints = false,
+                      std::optional<std::int64_t> expected = {});
 
 } // namespace postrider::store

@@ -1,5 +1,6 @@
 #include "actors/engine.hpp"
 
+#include "store/catalog/endpoints.hpp"
 #include "tests/store/sql.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/postgres.hpp"
@@ -44,8 +45,9 @@ protected:
     store::endpoint_fields fields;
     fields.url = shop_.url();
     fields.types = std::vector<std::string>{"*"};
-    ASSERT_TRUE(catalog.create_endpoint(
-        "acme", "", fields, {*signing_key::from_bytes(std::string(32, 's'))}));
+    ASSERT_TRUE(store::create_endpoint(
+        catalog, "acme", "", fields,
+        {*signing_key::from_bytes(std::string(32, 's'))}));
   }
 
   void publish(int number) {

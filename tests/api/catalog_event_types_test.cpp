@@ -1,4 +1,5 @@
 #include "ingest/schema_rules.hpp"
+#include "store/catalog/event_types.hpp"
 #include "tests/api/keyed_catalog.hpp"
 #include "tests/support/eventually.hpp"
 
@@ -193,7 +194,7 @@ TEST_F(api_event_types, JudgeEachEventByOneVersion) {
       fields.schema = version(n);
       api::faults found;
       fields.rules = api::rules_of(fields.schema, {}, "", found);
-      db.put_event_type("order.created", fields);
+      store::put_event_type(db, "order.created", fields);
     }
   }};
   int passed = 0;

@@ -52,7 +52,8 @@ protected:
           return 0;
         },
         [](store::catalog& all, int, const api::list_place& place) {
-          auto found = all.endpoints(std::nullopt, api::page_at(place));
+          auto found =
+              store::list_endpoints(all, std::nullopt, api::page_at(place));
           return api::list_page<store::endpoint_row>{std::move(found.rows), {}};
         },
         [](api::json_writer& out, const store::endpoint_row& row) {

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/tenants.hpp"
 #include "store/ingest/producer.hpp"
 #include "tests/bench/bench_run.hpp"
 #include "tests/support/eventually.hpp"
@@ -158,7 +159,8 @@ TEST(Bench, WorksOnADatabaseThatItIsGivenAndTakesItsEndpointsAway) {
 TEST(Bench, RefusesADatabaseWithEventsOfOthers) {
   const temporary_folder folder;
   const auto url = postgres_server::shared().migrated_database();
-  store::catalog{url}.put_tenant("acme", "");
+  store::catalog db{url};
+  store::put_tenant(db, "acme", "");
   store::producer{url}.publish({"acme", "order.paid", "{}"});
   const auto file = folder.write("url", url);
   const auto run = bench({"deliver", "--endpoints", "16", "--events", "300",

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/kept_answer.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <gtest/gtest.h>
@@ -13,7 +14,7 @@ using enum store::call_state::verdict;
 
 namespace {
 
-class KeptAnswers : public ::testing::Test, protected backlog {
+class KeptAnswers : public ::testing::Test, protected test::backlog {
 protected:
   KeptAnswers() { calm.use_secret_key(std::string(32, 'k')); }
 
@@ -32,52 +33,55 @@ protected:
 } // namespace
 
 TEST_F(KeptAnswers, AreGivenAgainAsTheyWere) {
-  EXPECT_EQ(calm.begin_call(call).what, begun);
-  EXPECT_EQ(calm.begin_call(call).what, running);
-  calm.keep_answer(call, answer);
-  const auto again = calm.begin_call(call);
+  EXPECT_EQ(store::begin_call(calm, call).what, begun);
+  EXPECT_EQ(store::begin_call(calm, call).what, running);
+  store::keep_answer(calm, call, answer);
+  const auto again = store::begin_call(calm, call);
   ASSERT_EQ(again.what, answered);
   EXPECT_EQ(again.answer.status, 201);
   EXPECT_EQ(again.answer.headers, answer.headers);
   EXPECT_EQ(again.answer.body, answer.body);
   // The first stands.
-  calm.keep_answer(call, {500, {}, ""});
-  EXPECT_EQ(calm.begin_call(call).answer.status, 201);
+  store::keep_answer(calm, call, {500, {}, ""});
+  EXPECT_EQ(store::begin_call(calm, call).answer.status, 201);
 }
 
 TEST_F(KeptAnswers, BelongToOneCallerAndOneCall) {
-  calm.begin_call(call);
-  calm.keep_answer(call, answer);
-  EXPECT_EQ(calm.begin_call({"t", "key", std::string(32, 'b')}).what, other);
-  EXPECT_EQ(calm.begin_call({"u", "key", call.fingerprint}).what, begun);
-  EXPECT_EQ(calm.begin_call({"", "key", call.fingerprint}).what, begun);
+  store::begin_call(calm, call);
+  store::keep_answer(calm, call, answer);
+  EXPECT_EQ(store::begin_call(calm, {"t", "key", std::string(32, 'b')}).what,
+            other);
+  EXPECT_EQ(store::begin_call(calm, {"u", "key", call.fingerprint}).what,
+            begun);
+  EXPECT_EQ(store::begin_call(calm, {"", "key", call.fingerprint}).what, begun);
 }
 
 TEST_F(KeptAnswers, LeaveNothingOfACallThatCameToNothing) {
-  calm.begin_call(call);
-  calm.forget_call(call);
-  EXPECT_EQ(calm.begin_call(call).what, begun);
-  calm.keep_answer(call, answer);
-  calm.forget_call(call); // late: it has an answer
-  EXPECT_EQ(calm.begin_call(call).what, answered);
+  store::begin_call(calm, call);
+  store::forget_call(calm, call);
+  EXPECT_EQ(store::begin_call(calm, call).what, begun);
+  store::keep_answer(calm, call, answer);
+  store::forget_call(calm, call); // late: it has an answer
+  EXPECT_EQ(store::begin_call(calm, call).what, answered);
 }
 
 TEST_F(KeptAnswers, EndAfterADay) {
-  calm.begin_call(call);
-  calm.keep_answer(call, answer);
+  store::begin_call(calm, call);
+  store::keep_answer(calm, call, answer);
   age("23 h 59 min");
-  EXPECT_EQ(calm.begin_call(call).what, answered);
+  EXPECT_EQ(store::begin_call(calm, call).what, answered);
   age("2 min");
-  EXPECT_EQ(calm.begin_call({"t", "key", std::string(32, 'b')}).what, begun);
+  EXPECT_EQ(store::begin_call(calm, {"t", "key", std::string(32, 'b')}).what,
+            begun);
 }
 
 TEST_F(KeptAnswers, DoNotWaitForANodeThatIsGone) {
-  calm.begin_call(call);
+  store::begin_call(calm, call);
   age("4 min");
-  EXPECT_EQ(calm.begin_call(call).what, running);
+  EXPECT_EQ(store::begin_call(calm, call).what, running);
   age("2 min");
-  EXPECT_EQ(calm.begin_call(call).what, begun);
-  EXPECT_EQ(calm.begin_call(call).what, running);
+  EXPECT_EQ(store::begin_call(calm, call).what, begun);
+  EXPECT_EQ(store::begin_call(calm, call).what, running);
 }
 
 TEST_F(KeptAnswers, LetOneOfManyMakeTheCall) {
@@ -87,7 +91,7 @@ TEST_F(KeptAnswers, LetOneOfManyMakeTheCall) {
     callers.emplace_back([&] {
       store::catalog own{url};
       own.use_secret_key(std::string(32, 'k'));
-      made += own.begin_call(call).what == begun ? 1 : 0;
+      made += store::begin_call(own, call).what == begun ? 1 : 0;
     });
   for (auto& one : callers)
     one.join();
@@ -96,23 +100,23 @@ TEST_F(KeptAnswers, LetOneOfManyMakeTheCall) {
 
 // They may show a secret.
 TEST_F(KeptAnswers, AreSealed) {
-  calm.begin_call(call);
-  calm.keep_answer(call, answer);
+  store::begin_call(calm, call);
+  store::keep_answer(calm, call, answer);
   EXPECT_EQ(db.one("select position('whsec_'::bytea in answer) "
                    "from postrider.kept_answer"),
             "0");
   store::catalog stranger{url};
   stranger.use_secret_key(std::string(32, 'x'));
-  EXPECT_EQ(stranger.begin_call(call).what, lost);
+  EXPECT_EQ(store::begin_call(stranger, call).what, lost);
 }
 
 TEST_F(KeptAnswers, AreNoMoreThanMayBe) {
   for (int i = 0; i < 20; ++i)
-    calm.begin_call({"t", std::to_string(i), call.fingerprint});
-  calm.trim_answers(12, 5);
+    store::begin_call(calm, {"t", std::to_string(i), call.fingerprint});
+  store::trim_answers(calm, 12, 5);
   EXPECT_EQ(db.one("select string_agg(key, ' ' order by key::int) "
                    "from postrider.kept_answer where key::int < 8"),
             "5 6 7");
-  calm.trim_answers(12, 5);
+  store::trim_answers(calm, 12, 5);
   EXPECT_EQ(db.one("select count(*) from postrider.kept_answer"), "12");
 }

@@ -1,4 +1,10 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/history.hpp"
+#include "store/catalog/nodes.hpp"
+#include "store/catalog/tenants.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <gtest/gtest.h>
@@ -12,7 +18,7 @@ using store::attempt_key;
 
 namespace {
 
-class CatalogOfAttempts : public ::testing::Test, protected backlog {
+class CatalogOfAttempts : public ::testing::Test, protected test::backlog {
 protected:
   CatalogOfAttempts() {
     busy = endpoint({"busy.*"});
@@ -39,7 +45,7 @@ protected:
     std::vector<std::int64_t> out;
     std::optional<attempt_key> from;
     do {
-      const auto page = calm.attempts(filter, from, size);
+      const auto page = store::list_attempts(calm, filter, from, size);
       EXPECT_LE(std::ssize(page.rows), size);
       for (const auto& row : page.rows)
         out.push_back(row.delivery.id);
@@ -107,15 +113,17 @@ TEST_F(CatalogOfAttempts, AreFoundByEachFilterAndAll) {
 
 TEST_F(CatalogOfAttempts, AreShownByIdToThoseWhoKnowIt) {
   plant(busy, 1, "now()", "succeeded");
-  const auto listed = calm.attempts({}, {}, 10).rows.at(0);
+  const auto listed = store::list_attempts(calm, {}, {}, 10).rows.at(0);
   const auto id =
       *parse_attempt_id(attempt_public_id(listed.delivery, listed.number));
-  const auto one = calm.attempt(id);
+  const auto one = store::find_attempt(calm, id);
   ASSERT_TRUE(one);
   EXPECT_EQ(one->event, listed.event);
   EXPECT_EQ(one->tenant, "t");
-  EXPECT_FALSE(calm.attempt({id.delivery, id.number, id.salt + 1}));
-  EXPECT_FALSE(calm.attempt({id.delivery, id.number + 1, id.salt}));
+  EXPECT_FALSE(
+      store::find_attempt(calm, {id.delivery, id.number, id.salt + 1}));
+  EXPECT_FALSE(
+      store::find_attempt(calm, {id.delivery, id.number + 1, id.salt}));
 }
 
 // No page may cost a walk over the table, however the rows lie.
@@ -141,7 +149,7 @@ TEST_F(CatalogOfAttempts, AreFoundByAnIndexWhateverIsAskedFor) {
     const auto before = std::pair{read(), scans()};
     { // What a connection has read is known once it has ended.
       store::catalog mine{url};
-      mine.attempts(filter, {}, 10);
+      store::list_attempts(mine, filter, {}, 10);
     }
     ASSERT_TRUE(postrider::testing::eventually(
         [&] { return scans() > before.second; }));
@@ -156,7 +164,7 @@ TEST_F(CatalogOfAttempts, OfTheNodesTheLeasesAreCounted) {
                  to_string(postrider::testing::node_of(1))));
   db("update postrider.partition set expires_at = now() - interval '1 s' "
      "where id < 56");
-  const auto nodes = calm.nodes();
+  const auto nodes = store::list_nodes(calm);
   ASSERT_EQ(nodes.size(), 1u);
   EXPECT_EQ(nodes[0].name, "first");
   EXPECT_EQ(nodes[0].version, "1.2.3");
@@ -174,7 +182,7 @@ TEST_F(CatalogOfAttempts, OfTheEventsTheRareOnesAreFoundPageByPage) {
   std::size_t found = 0;
   int pages = 0;
   do {
-    const auto page = calm.events(by, from, 50);
+    const auto page = store::list_events(calm, by, from, 50);
     found += page.rows.size();
     from = page.next;
     ++pages;
@@ -183,7 +191,7 @@ TEST_F(CatalogOfAttempts, OfTheEventsTheRareOnesAreFoundPageByPage) {
   EXPECT_EQ(pages, 3);
   std::set<std::string> all;
   do {
-    const auto page = calm.events({}, from, 1'000);
+    const auto page = store::list_events(calm, {}, from, 1'000);
     for (const auto& row : page.rows)
       EXPECT_TRUE(all.insert(to_string(row.id)).second);
     from = page.next;
@@ -193,12 +201,12 @@ TEST_F(CatalogOfAttempts, OfTheEventsTheRareOnesAreFoundPageByPage) {
 
 TEST_F(CatalogOfAttempts, ATenantGoesOnlyWithoutEndpointsAndLeavesItsHistory) {
   plant(quiet, 2, "now()", "succeeded");
-  EXPECT_EQ(calm.delete_tenant("t"), store::removal::in_use);
+  EXPECT_EQ(store::delete_tenant(calm, "t"), store::removal::in_use);
   for (const auto& key : {busy, quiet})
-    EXPECT_TRUE(calm.delete_endpoint(public_id(key)));
-  EXPECT_EQ(calm.delete_tenant("t"), store::removal::removed);
-  EXPECT_EQ(calm.delete_tenant("t"), store::removal::not_found);
+    EXPECT_TRUE(store::delete_endpoint(calm, public_id(key)));
+  EXPECT_EQ(store::delete_tenant(calm, "t"), store::removal::removed);
+  EXPECT_EQ(store::delete_tenant(calm, "t"), store::removal::not_found);
   EXPECT_EQ(db.state_of("select postrider.publish('t', 'a', '1'::text)"),
             "23503");
-  EXPECT_EQ(calm.attempts({}, {}, 10).rows.size(), 2u);
+  EXPECT_EQ(store::list_attempts(calm, {}, {}, 10).rows.size(), 2u);
 }

@@ -1,4 +1,9 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/dead_letters.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <atomic>
@@ -12,7 +17,7 @@ using store::dead_letter_filter;
 
 namespace {
 
-class CatalogOfDeadLetters : public ::testing::Test, protected backlog {
+class CatalogOfDeadLetters : public ::testing::Test, protected test::backlog {
 protected:
   CatalogOfDeadLetters() { to = endpoint({"order.*"}); }
 
@@ -32,11 +37,11 @@ protected:
   treat(store::catalog& with, dead_letter_action action,
         const dead_letter_filter& filter = {}) {
     std::int64_t found = 0;
-    with.count_dead_letters(filter, -1, found);
-    auto from = with.count_dead_letters(filter, found, found);
+    store::count_dead_letters(with, filter, -1, found);
+    auto from = store::count_dead_letters(with, filter, found, found);
     std::pair<std::int64_t, std::int64_t> out;
     while (from) {
-      const auto round = with.treat_dead_letters(action, filter, *from);
+      const auto round = store::treat_dead_letters(with, action, filter, *from);
       out.first += round.done;
       out.second += round.skipped;
       from = round.next;
@@ -61,7 +66,7 @@ TEST_F(CatalogOfDeadLetters, AreCountedByEndpointAndError) {
   fail(2, 503);
   fail(1, 410);
   fail(4, 503, "other.a");
-  const auto all = calm.dead_letters({});
+  const auto all = store::summarize_dead_letters(calm, {});
   EXPECT_EQ(all.count, 10);
   EXPECT_EQ(all.groups, 4);
   ASSERT_EQ(all.first.size(), 4u);
@@ -70,15 +75,15 @@ TEST_F(CatalogOfDeadLetters, AreCountedByEndpointAndError) {
   EXPECT_EQ(all.first[0].endpoint, public_id(other));
   dead_letter_filter by;
   by.error = "http_5xx";
-  EXPECT_EQ(calm.dead_letters(by).count, 6);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 6);
   by.endpoint = public_id(to);
-  EXPECT_EQ(calm.dead_letters(by).count, 2);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 2);
   by.tenant = "nobody";
-  EXPECT_EQ(calm.dead_letters(by).count, 0);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 0);
   store::delivery_filter listed;
   listed.state = delivery_state::failed;
   listed.dead.error = "gone_410";
-  const auto rows = calm.deliveries(listed, {}).rows;
+  const auto rows = store::list_deliveries(calm, listed, {}).rows;
   ASSERT_EQ(rows.size(), 1u);
   EXPECT_EQ(rows[0].failure, "gone_410");
 }
@@ -89,20 +94,20 @@ TEST_F(CatalogOfDeadLetters, AreFoundByTypeStatusAndReason) {
   fail(1, 404, "order.b");
   dead_letter_filter by;
   by.type = "order.b";
-  EXPECT_EQ(calm.dead_letters(by).count, 3);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 3);
   by.status = {400, 499};
-  EXPECT_EQ(calm.dead_letters(by).count, 1);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 1);
   by.type.reset();
-  EXPECT_EQ(calm.dead_letters(by).count, 4);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 4);
   by.reason = "rejected";
-  EXPECT_EQ(calm.dead_letters(by).count, 4);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 4);
   by.reason = "exhausted";
-  EXPECT_EQ(calm.dead_letters(by).count, 0);
+  EXPECT_EQ(store::summarize_dead_letters(calm, by).count, 0);
   by = {};
   by.type = "order.b";
   by.status = {503, 503};
   EXPECT_EQ(treat(calm, dead_letter_action::purge, by).first, 2);
-  EXPECT_EQ(calm.dead_letters({}).count, 4);
+  EXPECT_EQ(store::summarize_dead_letters(calm, {}).count, 4);
 }
 
 TEST_F(CatalogOfDeadLetters, ArePutBackInChunksAndOnlyThese) {
@@ -117,26 +122,28 @@ TEST_F(CatalogOfDeadLetters, ArePutBackInChunksAndOnlyThese) {
                    "min(max_attempts), bool_and(due_at <= now()), "
                    "count(distinct state)) from postrider.delivery"),
             "1 1 4 t 1");
-  EXPECT_EQ(calm.dead_letters({}).count, 30);
+  EXPECT_EQ(store::summarize_dead_letters(calm, {}).count, 30);
   EXPECT_EQ(treat(calm, dead_letter_action::retry, by).first, 0);
 }
 
 TEST_F(CatalogOfDeadLetters, AreTreatedOnlyWhenTheCountIsTheExpectedOne) {
   fail(3);
   std::int64_t found = 0;
-  EXPECT_FALSE(calm.count_dead_letters({}, 2, found));
+  EXPECT_FALSE(store::count_dead_letters(calm, {}, 2, found));
   EXPECT_EQ(found, 3);
-  EXPECT_TRUE(calm.count_dead_letters({}, 3, found));
+  EXPECT_TRUE(store::count_dead_letters(calm, {}, 3, found));
 }
 
 TEST_F(CatalogOfDeadLetters, ThatFailAfterTheCountAreNotTouched) {
   fail(3);
   std::int64_t found = 0;
-  const auto from = calm.count_dead_letters({}, 3, found);
+  const auto from = store::count_dead_letters(calm, {}, 3, found);
   fail(2);
-  EXPECT_EQ(calm.treat_dead_letters(dead_letter_action::purge, {}, *from).done,
-            3);
-  EXPECT_EQ(calm.dead_letters({}).count, 2);
+  EXPECT_EQ(
+      store::treat_dead_letters(calm, dead_letter_action::purge, {}, *from)
+          .done,
+      3);
+  EXPECT_EQ(store::summarize_dead_letters(calm, {}).count, 2);
 }
 
 TEST_F(CatalogOfDeadLetters, ArePurgedWithAllTheirAttemptsButNotTheirEvents) {
@@ -155,7 +162,7 @@ TEST_F(CatalogOfDeadLetters, ArePurgedWithAllTheirAttemptsButNotTheirEvents) {
 
 TEST_F(CatalogOfDeadLetters, OfADeletedEndpointAreLeftAlone) {
   fail(2);
-  calm.delete_endpoint(public_id(to));
+  store::delete_endpoint(calm, public_id(to));
   EXPECT_EQ(treat(calm, dead_letter_action::retry),
             (std::pair<std::int64_t, std::int64_t>{0, 2}));
   EXPECT_EQ(count("delivery"), "0");
@@ -163,8 +170,8 @@ TEST_F(CatalogOfDeadLetters, OfADeletedEndpointAreLeftAlone) {
 
 TEST_F(CatalogOfDeadLetters, WhosePayloadWasErasedAreLeftAlone) {
   fail(3);
-  calm.erase_payload(*parse_uuid(db.one("select min(id::text) "
-                                        "from postrider.event")));
+  store::erase_payload(calm, *parse_uuid(db.one("select min(id::text) "
+                                                "from postrider.event")));
   EXPECT_EQ(treat(calm, dead_letter_action::retry),
             (std::pair<std::int64_t, std::int64_t>{2, 1}));
   EXPECT_EQ(db.one("select count(*) from postrider.delivery d "
@@ -181,7 +188,7 @@ TEST_F(CatalogOfDeadLetters, AreNoneAnyMoreOnceTheyWereReplayed) {
     by.state = delivery_state::failed;
     by.replayed = false;
     std::vector<std::int64_t> out;
-    for (const auto& row : calm.deliveries(by, {}).rows)
+    for (const auto& row : store::list_deliveries(calm, by, {}).rows)
       out.push_back(row.id.id);
     return out;
   };
@@ -195,17 +202,17 @@ TEST_F(CatalogOfDeadLetters, AreNoneAnyMoreOnceTheyWereReplayed) {
       "select event, endpoint, id from made",
       two[0]));
   EXPECT_EQ(listed(), std::vector{two[1]});
-  EXPECT_EQ(calm.dead_letters({}).count, 1);
+  EXPECT_EQ(store::summarize_dead_letters(calm, {}).count, 1);
   EXPECT_EQ(treat(calm, dead_letter_action::retry).first, 1);
   store::delivery_filter failed;
   failed.state = delivery_state::failed;
-  EXPECT_EQ(calm.deliveries(failed, {}).rows.at(0).id.id, two[0]);
+  EXPECT_EQ(store::list_deliveries(calm, failed, {}).rows.at(0).id.id, two[0]);
   db("with gone as (delete from postrider.delivery returning *) "
      "insert into postrider.attempt (delivery, endpoint, event, duration_ms, "
      "partition, number, status, sent, final, outcome, reason, started_at) "
      "select id, endpoint, event, 5, partition, attempts, 400, true, true, "
      "'failed', 'rejected', now() from gone");
-  EXPECT_EQ(calm.dead_letters({}).count, 2);
+  EXPECT_EQ(store::summarize_dead_letters(calm, {}).count, 2);
   EXPECT_GT(listed().at(0), two[0]);
 }
 

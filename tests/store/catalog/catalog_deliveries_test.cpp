@@ -1,5 +1,7 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -17,7 +19,7 @@ namespace {
 
 using ids = std::vector<std::int64_t>;
 
-class CatalogOfDeliveries : public ::testing::Test, protected backlog {
+class CatalogOfDeliveries : public ::testing::Test, protected test::backlog {
 protected:
   CatalogOfDeliveries() { own(1, 1); }
 
@@ -41,7 +43,7 @@ protected:
   }
   ids listed(const delivery_filter& filter, store::page where = {}) {
     ids out;
-    for (const auto& row : calm.deliveries(filter, where).rows)
+    for (const auto& row : store::list_deliveries(calm, filter, where).rows)
       out.push_back(row.id.id);
     return out;
   }
@@ -50,7 +52,7 @@ protected:
         db.one("select public_id from postrider.endpoint where id = " + key));
   }
   delivery_ref ref(std::int64_t id) {
-    return calm.deliveries({}, {id + 1, 1}).rows.at(0).id;
+    return store::list_deliveries(calm, {}, {id + 1, 1}).rows.at(0).id;
   }
 
   store::settler writer{url, node_of(1), "first"};
@@ -65,7 +67,7 @@ TEST_F(CatalogOfDeliveries, TellsOpenAndEndedOnesAlike) {
   settle({2}, delivery_state::retrying, 503);
   settle({3}, delivery_state::succeeded, 200);
   settle({4}, delivery_state::failed, 400);
-  const auto rows = calm.deliveries({}, {}).rows;
+  const auto rows = store::list_deliveries(calm, {}, {}).rows;
   ASSERT_EQ(rows.size(), 4u);
   EXPECT_EQ(rows[0].state, delivery_state::failed);
   EXPECT_EQ(rows[0].reason, end_reason::rejected);
@@ -84,7 +86,7 @@ TEST_F(CatalogOfDeliveries, TellsOpenAndEndedOnesAlike) {
     EXPECT_EQ(row.tenant, "t");
     EXPECT_EQ(row.id.partition, 7);
     EXPECT_EQ(row.id.salt, salt_of(row.event));
-    const auto again = calm.delivery(row.id);
+    const auto again = store::find_delivery(calm, row.id);
     ASSERT_TRUE(again);
     EXPECT_EQ(again->state, row.state);
   }
@@ -94,11 +96,11 @@ TEST_F(CatalogOfDeliveries, KnowsNoneUnderAGuessedId) {
   endpoint({"order.*"});
   publish(1);
   auto guess = ref(1);
-  EXPECT_TRUE(calm.delivery(guess));
+  EXPECT_TRUE(store::find_delivery(calm, guess));
   ++guess.salt;
-  EXPECT_FALSE(calm.delivery(guess));
-  EXPECT_TRUE(calm.attempts(guess).empty());
-  EXPECT_EQ(calm.retry(guess), store::retry_answer::not_found);
+  EXPECT_FALSE(store::find_delivery(calm, guess));
+  EXPECT_TRUE(store::list_attempts(calm, guess).empty());
+  EXPECT_EQ(store::retry_delivery(calm, guess), store::retry_answer::not_found);
 }
 
 TEST_F(CatalogOfDeliveries, FiltersByEndpointEventTenantAndState) {
@@ -132,7 +134,7 @@ TEST_F(CatalogOfDeliveries, FiltersByEndpointEventTenantAndState) {
   by.state = delivery_state::cancelled;
   EXPECT_EQ(listed(by), ids{});
   by = {};
-  by.event = calm.deliveries({}, {3, 1}).rows.at(0).event;
+  by.event = store::list_deliveries(calm, {}, {3, 1}).rows.at(0).event;
   EXPECT_EQ(listed(by), (ids{2, 1}));
   by.endpoint = public_id(one);
   EXPECT_EQ(listed(by), ids{1});
@@ -152,7 +154,7 @@ TEST_F(CatalogOfDeliveries, WalksEachOnceWhileRowsEnd) {
   store::page where{0, 7};
   int turn = 0;
   do {
-    const auto page = calm.deliveries({}, where);
+    const auto page = store::list_deliveries(calm, {}, where);
     for (const auto& row : page.rows)
       seen.push_back(row.id.id);
     where.before = page.next;
@@ -179,7 +181,7 @@ TEST_F(CatalogOfDeliveries, ListsAttemptsOldestFirst) {
   last[0].error = attempt_error::timeout_response;
   last[0].duration = 15s;
   settle(last);
-  const auto found = calm.attempts(id);
+  const auto found = store::list_attempts(calm, id);
   ASSERT_EQ(found.size(), 2u);
   EXPECT_EQ(found[0].number, 0);
   EXPECT_EQ(found[0].status, 503);
@@ -215,7 +217,7 @@ TEST_F(CatalogOfDeliveries, TellsWhereEachAttemptWent) {
   attempt(delivery_state::retrying, version(), true);
   db("update postrider.endpoint set url = 'https://newest.example/'");
   attempt(delivery_state::failed, version(), false);
-  const auto found = calm.attempts(id);
+  const auto found = store::list_attempts(calm, id);
   ASSERT_EQ(found.size(), 3u);
   EXPECT_EQ(found[0].url, "https://receiver.example");
   EXPECT_EQ(found[1].url, "https://new.example/in");

@@ -1,5 +1,8 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/health_view.hpp"
+#include "store/catalog/tenants.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -15,7 +18,7 @@ using store::endpoint_fields;
 
 namespace {
 
-class CatalogOfEndpoints : public ::testing::Test, protected backlog {
+class CatalogOfEndpoints : public ::testing::Test, protected test::backlog {
 protected:
   CatalogOfEndpoints() { calm.use_secret_key(std::string(32, 'k')); }
 
@@ -26,7 +29,7 @@ protected:
     return out;
   }
   store::endpoint_row make(const std::string& uid = "") {
-    return calm.create_endpoint("t", uid, fields(), {}).value();
+    return store::create_endpoint(calm, "t", uid, fields(), {}).value();
   }
   /// The message of a conflict; empty when there is none.
   template <class Job>
@@ -59,7 +62,8 @@ protected:
     sql in_the_way{url};
     in_the_way("begin");
     in_the_way("select from postrider.subscription for update");
-    std::thread deleting{[&] { EXPECT_TRUE(calm.delete_endpoint(gone.id)); }};
+    std::thread deleting{
+        [&] { EXPECT_TRUE(store::delete_endpoint(calm, gone.id)); }};
     EXPECT_TRUE(eventually_of_the_catalog("wait_event_type = 'Lock'"));
     if (!begun_before_the_deletion)
       settle();
@@ -89,11 +93,11 @@ protected:
 } // namespace
 
 TEST_F(CatalogOfEndpoints, PutsATenantOnceAndChangesItAfterwards) {
-  EXPECT_TRUE(calm.put_tenant("acme", "Acme"));
-  EXPECT_FALSE(calm.put_tenant("acme", "Acme Ltd"));
-  EXPECT_EQ(calm.tenant("acme")->name, "Acme Ltd");
-  EXPECT_FALSE(calm.tenant("nobody"));
-  EXPECT_NE(conflict_of([&] { calm.put_tenant("a b", ""); }), "");
+  EXPECT_TRUE(store::put_tenant(calm, "acme", "Acme"));
+  EXPECT_FALSE(store::put_tenant(calm, "acme", "Acme Ltd"));
+  EXPECT_EQ(store::find_tenant(calm, "acme")->name, "Acme Ltd");
+  EXPECT_FALSE(store::find_tenant(calm, "nobody"));
+  EXPECT_NE(conflict_of([&] { store::put_tenant(calm, "a b", ""); }), "");
 }
 
 TEST_F(CatalogOfEndpoints, MakesAnEndpointWithDefaults) {
@@ -108,8 +112,8 @@ TEST_F(CatalogOfEndpoints, MakesAnEndpointWithDefaults) {
   EXPECT_EQ(made.timeout, 0s);
   EXPECT_EQ(made.connect_timeout, 0s);
   EXPECT_TRUE(made.headers.empty());
-  EXPECT_EQ(calm.endpoint(made.id)->version, made.version);
-  EXPECT_FALSE(calm.create_endpoint("nobody", "", fields(), {}));
+  EXPECT_EQ(store::find_endpoint(calm, made.id)->version, made.version);
+  EXPECT_FALSE(store::create_endpoint(calm, "nobody", "", fields(), {}));
 }
 
 TEST_F(CatalogOfEndpoints, SpreadsEndpointsOverThePartitions) {
@@ -123,9 +127,9 @@ TEST_F(CatalogOfEndpoints, KeepsAUidUniqueAmongLiveEndpointsOfATenant) {
   const auto first = make("u");
   EXPECT_NE(conflict_of([&] { make("u"); }).find("uid: `u` is taken"),
             std::string::npos);
-  calm.put_tenant("other", "");
-  EXPECT_TRUE(calm.create_endpoint("other", "u", fields(), {}));
-  EXPECT_TRUE(calm.delete_endpoint(first.id));
+  store::put_tenant(calm, "other", "");
+  EXPECT_TRUE(store::create_endpoint(calm, "other", "u", fields(), {}));
+  EXPECT_TRUE(store::delete_endpoint(calm, first.id));
   EXPECT_NE(make("u").id, first.id);
 }
 
@@ -134,7 +138,7 @@ TEST_F(CatalogOfEndpoints, SaysWhatIsWrongWithoutQuotingTheRow) {
   bad.headers = std::vector<header>{{"Authorization", "Bearer hush"}};
   bad.max_in_flight = 0;
   const auto said =
-      conflict_of([&] { calm.create_endpoint("t", "", bad, {}); });
+      conflict_of([&] { store::create_endpoint(calm, "t", "", bad, {}); });
   EXPECT_NE(said.find("max_in_flight"), std::string::npos) << said;
   EXPECT_EQ(said.find("hush"), std::string::npos) << said;
   EXPECT_EQ(count("endpoint"), "0");
@@ -145,7 +149,8 @@ TEST_F(CatalogOfEndpoints, ChangesOnlyWhatIsGiven) {
   endpoint_fields change;
   change.types = std::vector<std::string>{"*", "*"};
   change.retry = "10s 1m";
-  const auto changed = calm.change_endpoint(made.id, change, made.version);
+  const auto changed =
+      store::change_endpoint(calm, made.id, change, made.version);
   ASSERT_TRUE(changed);
   EXPECT_EQ(changed->types, std::vector<std::string>{"*"});
   EXPECT_EQ(changed->retry, "10s 1m");
@@ -162,58 +167,59 @@ TEST_F(CatalogOfEndpoints, RefusesAChangeOfAnotherVersion) {
   endpoint_fields change;
   change.description = "new";
   EXPECT_NE(conflict_of([&] {
-              calm.change_endpoint(made.id, change, made.version + 1);
+              store::change_endpoint(calm, made.id, change, made.version + 1);
             }).find("version"),
             std::string::npos);
   EXPECT_FALSE(
-      calm.change_endpoint(postrider::testing::node_of(9), change, {}));
+      store::change_endpoint(calm, postrider::testing::node_of(9), change, {}));
   change.retry = "sometimes";
   EXPECT_NE(conflict_of([&] {
-              calm.change_endpoint(made.id, change, {});
+              store::change_endpoint(calm, made.id, change, {});
             }).find("retry: `sometimes`"),
             std::string::npos);
-  EXPECT_EQ(calm.endpoint(made.id)->description, "");
+  EXPECT_EQ(store::find_endpoint(calm, made.id)->description, "");
 }
 
 TEST_F(CatalogOfEndpoints, ListsNewestFirstPageByPage) {
   std::vector<uuid> made;
   for (int i = 0; i < 5; ++i)
     made.insert(made.begin(), make().id);
-  calm.put_tenant("other", "");
-  calm.create_endpoint("other", "", fields(), {});
-  calm.delete_endpoint(made[1]);
+  store::put_tenant(calm, "other", "");
+  store::create_endpoint(calm, "other", "", fields(), {});
+  store::delete_endpoint(calm, made[1]);
   made.erase(made.begin() + 1);
   std::vector<uuid> seen;
   store::page where{0, 2};
   do {
-    const auto page = calm.endpoints("t", where);
+    const auto page = store::list_endpoints(calm, "t", where);
     for (const auto& row : page.rows)
       seen.push_back(row.id);
     where.before = page.next;
   } while (where.before != 0);
   EXPECT_EQ(seen, made);
-  EXPECT_EQ(calm.endpoints({}, {0, 50}).rows.size(), 5u);
+  EXPECT_EQ(store::list_endpoints(calm, {}, {0, 50}).rows.size(), 5u);
 }
 
 TEST_F(CatalogOfEndpoints, AreFoundByATypeThatTheyWant) {
-  calm.put_tenant("other", "");
+  store::put_tenant(calm, "other", "");
   const auto make_for = [&](const char* tenant,
                             std::vector<std::string> types) {
     auto wanted = fields();
     wanted.types = std::move(types);
-    return calm.create_endpoint(tenant, "", wanted, {})->id;
+    return store::create_endpoint(calm, tenant, "", wanted, {})->id;
   };
   const auto exact = make_for("t", {"order.paid"});
   const auto group = make_for("t", {"order.*", "order.paid"});
   make_for("t", {"order.new"});
   const auto all = make_for("other", {"*"});
-  calm.delete_endpoint(make_for("t", {"*"}));
+  store::delete_endpoint(calm, make_for("t", {"*"}));
   const auto found = [&](const std::optional<std::string>& tenant,
                          std::optional<store::health_filter> health = {}) {
     std::vector<uuid> out;
     store::page where{0, 1};
     do {
-      const auto page = calm.endpoints(tenant, where, health, "order.paid");
+      const auto page =
+          store::list_endpoints(calm, tenant, where, health, "order.paid");
       for (const auto& row : page.rows)
         out.push_back(row.id);
       where.before = page.next;
@@ -222,7 +228,7 @@ TEST_F(CatalogOfEndpoints, AreFoundByATypeThatTheyWant) {
   };
   EXPECT_EQ(found({}), (std::vector{all, group, exact}));
   EXPECT_EQ(found("t"), (std::vector{group, exact}));
-  calm.operate(group, store::health_action::pause, "", {});
+  store::operate_endpoint(calm, group, store::health_action::pause, "", {});
   EXPECT_EQ(found({}, store::health_filter::paused), std::vector{group});
   EXPECT_EQ(found("t", store::health_filter::healthy),
             (std::vector{group, exact}));
@@ -237,9 +243,9 @@ TEST_F(CatalogOfEndpoints, CancelsOpenDeliveriesOnRecordWhenDeleted) {
      "from generate_series(1, 6000)");
   db("update postrider.delivery set attempts = 2, state = 'retrying', "
      "due_at = now() where id = 1");
-  EXPECT_TRUE(calm.delete_endpoint(gone.id));
-  EXPECT_FALSE(calm.delete_endpoint(gone.id));
-  EXPECT_FALSE(calm.endpoint(gone.id));
+  EXPECT_TRUE(store::delete_endpoint(calm, gone.id));
+  EXPECT_FALSE(store::delete_endpoint(calm, gone.id));
+  EXPECT_FALSE(store::find_endpoint(calm, gone.id));
   EXPECT_EQ(count("delivery"), "6000");
   EXPECT_EQ(db.one("select count(*) from postrider.attempt where final and "
                    "not sent and outcome = 'cancelled' "
@@ -249,7 +255,7 @@ TEST_F(CatalogOfEndpoints, CancelsOpenDeliveriesOnRecordWhenDeleted) {
             "2");
   db("select postrider.publish('t', 'order.b', '{}'::text)");
   EXPECT_EQ(count("delivery"), "6001");
-  EXPECT_TRUE(calm.endpoint(stays.id));
+  EXPECT_TRUE(store::find_endpoint(calm, stays.id));
 }
 
 // H-01: what a driver may have in flight is its own to end.
@@ -263,7 +269,7 @@ TEST_F(CatalogOfEndpoints, LeavesToTheDriverWhatMayBeInFlightWhenDeleted) {
      "due_at = now() where id = 3");
   db("update postrider.partition set owner = gen_random_uuid(), "
      "expires_at = now() + interval '1 min'");
-  EXPECT_TRUE(calm.delete_endpoint(gone.id));
+  EXPECT_TRUE(store::delete_endpoint(calm, gone.id));
   EXPECT_EQ(db.one("select string_agg(id::text, ' ' order by id) "
                    "from postrider.delivery"),
             "1 3 4");
@@ -288,6 +294,6 @@ TEST_F(CatalogOfEndpoints, CancelsTheRetryOfASettlementBegunDuringTheDeletion) {
 TEST_F(CatalogOfEndpoints, WorksAgainAfterItsConnectionWasCut) {
   make();
   cut("postrider catalog");
-  EXPECT_THROW(calm.tenant("t"), store::error);
-  EXPECT_TRUE(calm.tenant("t"));
+  EXPECT_THROW(store::find_tenant(calm, "t"), store::error);
+  EXPECT_TRUE(store::find_tenant(calm, "t"));
 }

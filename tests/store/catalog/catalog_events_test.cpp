@@ -1,4 +1,5 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/events.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -10,7 +11,7 @@ using postrider::testing::node_of;
 
 namespace {
 
-class CatalogOfEvents : public ::testing::Test, protected backlog {
+class CatalogOfEvents : public ::testing::Test, protected test::backlog {
 protected:
   store::catalog calm{url};
 };
@@ -24,7 +25,7 @@ TEST_F(CatalogOfEvents, TellsAnEventAsItWasPublished) {
      "producer => 'p', schema_version => '2', "
      "content_type => 'application/octet-stream', "
      "headers => '{\"X-A\": \"1\"}', occurred_at => '2026-01-02T03:04:05Z')");
-  const auto found = calm.event_by_key("t", "k");
+  const auto found = store::find_event_by_key(calm, "t", "k");
   ASSERT_TRUE(found);
   EXPECT_EQ(found->tenant, "t");
   EXPECT_EQ(found->key, "k");
@@ -39,14 +40,16 @@ TEST_F(CatalogOfEvents, TellsAnEventAsItWasPublished) {
   EXPECT_EQ(found->occurred_at->time_since_epoch().count(), 1767323045000);
   EXPECT_EQ(found->size, 3);
   EXPECT_EQ(found->deliveries, 1);
-  EXPECT_EQ(calm.event(found->id)->key, "k");
+  EXPECT_EQ(store::find_event(calm, found->id)->key, "k");
   // G11
-  EXPECT_EQ(calm.payload(found->id)->bytes, std::string("\0\x01\xff", 3));
-  EXPECT_EQ(calm.payload(found->id)->content_type, "application/octet-stream");
+  EXPECT_EQ(store::find_payload(calm, found->id)->bytes,
+            std::string("\0\x01\xff", 3));
+  EXPECT_EQ(store::find_payload(calm, found->id)->content_type,
+            "application/octet-stream");
 }
 
 TEST_F(CatalogOfEvents, SaysNothingOfWhatIsNotThere) {
-  EXPECT_FALSE(calm.event(node_of(1)));
-  EXPECT_FALSE(calm.payload(node_of(1)));
-  EXPECT_FALSE(calm.event_by_key("t", "k"));
+  EXPECT_FALSE(store::find_event(calm, node_of(1)));
+  EXPECT_FALSE(store::find_payload(calm, node_of(1)));
+  EXPECT_FALSE(store::find_event_by_key(calm, "t", "k"));
 }

@@ -18,7 +18,7 @@ namespace {
 
 using ids = std::vector<std::int64_t>;
 
-class CatalogFilters : public ::testing::Test, protected backlog {
+class CatalogFilters : public ::testing::Test, protected test::backlog {
 protected:
   CatalogFilters() { own(1, 1); }
 
@@ -40,7 +40,7 @@ protected:
     ids out;
     store::page where{0, 2};
     do {
-      const auto page = calm.deliveries(filter, where);
+      const auto page = store::list_deliveries(calm, filter, where);
       EXPECT_LE(page.rows.size(), 2u);
       for (const auto& row : page.rows)
         out.push_back(row.id.id);
@@ -49,7 +49,8 @@ protected:
     return out;
   }
   store::time_ms accepted(std::int64_t id) {
-    return time_of(calm.deliveries({}, {id + 1, 1}).rows.at(0).event);
+    return time_of(
+        store::list_deliveries(calm, {}, {id + 1, 1}).rows.at(0).event);
   }
 
   store::settler writer{url, node_of(1), "first"};
@@ -154,7 +155,7 @@ TEST_F(CatalogFilters, ScanNoTable) {
   // And the rows that are met are few, or time is.
   for (const auto& filter : all) {
     const auto asked = std::chrono::steady_clock::now();
-    calm.deliveries(filter, {});
+    store::list_deliveries(calm, filter, {});
     EXPECT_LT(std::chrono::steady_clock::now() - asked, 1s);
   }
 }
@@ -170,7 +171,7 @@ TEST_F(CatalogFilters, FindAttemptsByWhatTheyCameTo) {
     ids out;
     std::optional<store::attempt_key> from;
     do {
-      const auto page = calm.attempts(by, from, 1);
+      const auto page = store::list_attempts(calm, by, from, 1);
       for (const auto& row : page.rows)
         out.push_back(row.delivery.id);
       from = page.next;
@@ -218,7 +219,7 @@ TEST_F(CatalogFilters, FindTheAttemptsOfAnEventWithThoseOfItsReplays) {
   store::attempt_filter by;
   by.event = parse_uuid(event);
   ids out;
-  for (const auto& row : calm.attempts(by, {}, 10).rows)
+  for (const auto& row : store::list_attempts(calm, by, {}, 10).rows)
     out.push_back(row.delivery.id);
   EXPECT_EQ(out, (ids{4, 2}));
 }
@@ -234,6 +235,6 @@ TEST_F(CatalogFilters, FindARareAttemptBehindManyOthers) {
        "end, true, true, 'succeeded', now() from generate_series(1, 13000) g");
   store::attempt_filter by;
   by.status = {202, 202};
-  const auto page = calm.attempts(by, {}, 10);
+  const auto page = store::list_attempts(calm, by, {}, 10);
   EXPECT_EQ(page.rows.size(), 2u);
 }

@@ -1,4 +1,9 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/health_view.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -14,11 +19,11 @@ using store::health_action;
 
 namespace {
 
-class CatalogHealth : public ::testing::Test, protected backlog {
+class CatalogHealth : public ::testing::Test, protected test::backlog {
 protected:
   CatalogHealth() {
     key = endpoint({"order.*"});
-    id = calm.endpoints({}, {}).rows.at(0).id;
+    id = store::list_endpoints(calm, {}, {}).rows.at(0).id;
   }
 
   store::catalog calm{url};
@@ -30,66 +35,73 @@ protected:
 
 TEST_F(CatalogHealth, TellsWhatWaitsAndSinceWhen) {
   publish(2);
-  calm.operate(id, health_action::pause, "", {});
+  store::operate_endpoint(calm, id, health_action::pause, "", {});
   publish(3);
-  const auto waits = calm.open(id);
+  const auto waits = store::count_open(calm, id);
   ASSERT_TRUE(waits);
   EXPECT_EQ(waits->open, 5);
   EXPECT_EQ(waits->held, 3);
-  const auto newest = calm.events({}, {}, 10).rows;
+  const auto newest = store::list_events(calm, {}, {}, 10).rows;
   EXPECT_EQ(waits->oldest_held, newest.at(2).accepted_at);
-  EXPECT_FALSE(calm.open(node_of(9)));
+  EXPECT_FALSE(store::count_open(calm, node_of(9)));
 }
 
 TEST_F(CatalogHealth, CountsNoFurtherThanItsBound) {
-  calm.operate(id, health_action::pause, "", {});
+  store::operate_endpoint(calm, id, health_action::pause, "", {});
   db("insert into postrider.delivery (endpoint, stream, deadline, event, size, "
      "partition, state, due_at) select "
      + key
      + ", 0, now() + '1 d', gen_random_uuid(), 1, 7, 'held', 'infinity' "
        "from generate_series(1, 12000)");
-  const auto waits = calm.open(id);
+  const auto waits = store::count_open(calm, id);
   EXPECT_EQ(waits->open, store::open_row::most + 1);
   EXPECT_EQ(waits->held, store::open_row::most + 1);
 }
 
 TEST_F(CatalogHealth, ListsWhatIsHeldAlsoWithoutItsEndpoint) {
   publish(2);
-  calm.operate(id, health_action::pause, "", {});
+  store::operate_endpoint(calm, id, health_action::pause, "", {});
   publish(3);
   store::delivery_filter held;
   held.state = delivery_state::held;
-  EXPECT_EQ(calm.deliveries(held, {}).rows.size(), 3u);
-  EXPECT_EQ(calm.deliveries(held, {0, 2}).rows.size(), 2u);
-  EXPECT_EQ(calm.deliveries(held, {calm.deliveries(held, {0, 2}).next, 2})
-                .rows.size(),
-            1u);
+  EXPECT_EQ(store::list_deliveries(calm, held, {}).rows.size(), 3u);
+  EXPECT_EQ(store::list_deliveries(calm, held, {0, 2}).rows.size(), 2u);
+  EXPECT_EQ(
+      store::list_deliveries(
+          calm, held, {store::list_deliveries(calm, held, {0, 2}).next, 2})
+          .rows.size(),
+      1u);
   held.endpoint = id;
-  EXPECT_EQ(calm.deliveries(held, {}).rows.size(), 3u);
-  held.event = calm.deliveries(held, {}).rows.at(1).event;
-  EXPECT_EQ(calm.deliveries(held, {}).rows.size(), 1u);
+  EXPECT_EQ(store::list_deliveries(calm, held, {}).rows.size(), 3u);
+  held.event = store::list_deliveries(calm, held, {}).rows.at(1).event;
+  EXPECT_EQ(store::list_deliveries(calm, held, {}).rows.size(), 1u);
   held.tenant = "other";
-  EXPECT_EQ(calm.deliveries(held, {}).rows.size(), 0u);
-  EXPECT_EQ(calm.deliveries({}, {}).rows.size(), 5u);
+  EXPECT_EQ(store::list_deliveries(calm, held, {}).rows.size(), 0u);
+  EXPECT_EQ(store::list_deliveries(calm, {}, {}).rows.size(), 5u);
 }
 
 TEST_F(CatalogHealth, RefusesAnotherVersionAndLeavesItsHealthAlone) {
-  const auto version = calm.endpoint(id)->version;
-  EXPECT_THROW(calm.operate(id, health_action::disable, "", version + 1),
+  const auto version = store::find_endpoint(calm, id)->version;
+  EXPECT_THROW(store::operate_endpoint(calm, id, health_action::disable, "",
+                                       version + 1),
                store::error);
-  EXPECT_EQ(calm.endpoint(id)->health.state, health_state::healthy);
-  const auto after = calm.operate(id, health_action::disable, "why", version);
+  EXPECT_EQ(store::find_endpoint(calm, id)->health.state,
+            health_state::healthy);
+  const auto after =
+      store::operate_endpoint(calm, id, health_action::disable, "why", version);
   ASSERT_TRUE(after);
   EXPECT_EQ(after->health.state, health_state::disabled);
   EXPECT_EQ(after->health.note, "why");
   EXPECT_GT(after->version, version);
-  EXPECT_FALSE(calm.operate(node_of(9), health_action::enable, "", {}));
+  EXPECT_FALSE(
+      store::operate_endpoint(calm, node_of(9), health_action::enable, "", {}));
 }
 
 // The engine locks an endpoint's health, then the endpoint. Whoever did it the
 // other way round would have both wait for each other.
 TEST_F(CatalogHealth, LocksAsTheEngineDoesAndSeesWhatItHasChanged) {
-  const auto version = calm.operate(id, health_action::enable, "", {})->version;
+  const auto version =
+      store::operate_endpoint(calm, id, health_action::enable, "", {})->version;
   postrider::testing::sql engine{url};
   engine("begin");
   engine("select from postrider.endpoint_health for update");
@@ -97,7 +109,7 @@ TEST_F(CatalogHealth, LocksAsTheEngineDoesAndSeesWhatItHasChanged) {
   std::thread operating{[&] {
     store::catalog mine{url};
     try {
-      mine.operate(id, health_action::pause, "", version);
+      store::operate_endpoint(mine, id, health_action::pause, "", version);
     } catch (const store::error& error) {
       conflict = error.what_kind() == store::error::kind::conflict;
     }
@@ -112,18 +124,18 @@ TEST_F(CatalogHealth, LocksAsTheEngineDoesAndSeesWhatItHasChanged) {
   engine("commit");
   operating.join();
   EXPECT_TRUE(conflict);
-  EXPECT_FALSE(calm.endpoint(id)->health.paused);
+  EXPECT_FALSE(store::find_endpoint(calm, id)->health.paused);
 }
 
 TEST_F(CatalogHealth, OfTwoOperatorsWithOneVersionOneIsRefused) {
-  const auto version = calm.endpoint(id)->version;
+  const auto version = store::find_endpoint(calm, id)->version;
   std::atomic<int> refused = 0;
   std::vector<std::thread> operators;
   for (int i = 0; i < 8; ++i)
     operators.emplace_back([&] {
       store::catalog mine{url};
       try {
-        mine.operate(id, health_action::pause, "", version);
+        store::operate_endpoint(mine, id, health_action::pause, "", version);
       } catch (const store::error&) {
         ++refused;
       }
@@ -134,16 +146,18 @@ TEST_F(CatalogHealth, OfTwoOperatorsWithOneVersionOneIsRefused) {
 }
 
 TEST_F(CatalogHealth, RetriesNothingForADisabledEndpoint) {
-  calm.operate(id, health_action::disable, "", {});
+  store::operate_endpoint(calm, id, health_action::disable, "", {});
   publish(1);
-  const auto missed = calm.deliveries({}, {}).rows.at(0);
+  const auto missed = store::list_deliveries(calm, {}, {}).rows.at(0);
   EXPECT_EQ(missed.state, delivery_state::cancelled);
   EXPECT_EQ(missed.reason, end_reason::endpoint_disabled);
   EXPECT_EQ(missed.attempts, 0);
-  EXPECT_EQ(calm.retry(missed.id), store::retry_answer::endpoint_disabled);
+  EXPECT_EQ(store::retry_delivery(calm, missed.id),
+            store::retry_answer::endpoint_disabled);
   EXPECT_EQ(count("delivery"), "0");
-  calm.operate(id, health_action::enable, "", {});
-  EXPECT_EQ(calm.retry(missed.id), store::retry_answer::scheduled);
+  store::operate_endpoint(calm, id, health_action::enable, "", {});
+  EXPECT_EQ(store::retry_delivery(calm, missed.id),
+            store::retry_answer::scheduled);
 }
 
 // However many endpoints there are, few are not healthy.
@@ -154,7 +168,7 @@ TEST_F(CatalogHealth, FindsTheUnwellByAnIndexOfTheirOwn) {
   db("insert into postrider.endpoint_health (endpoint, partition) "
      "select id, 7 from postrider.endpoint where id <> "
      + key);
-  calm.operate(id, health_action::pause, "", {});
+  store::operate_endpoint(calm, id, health_action::pause, "", {});
   db("update postrider.endpoint_health set state = 'degraded' "
      "where endpoint = "
      + key);
@@ -171,7 +185,7 @@ TEST_F(CatalogHealth, FindsTheUnwellByAnIndexOfTheirOwn) {
        {std::pair{store::health_filter::degraded, "endpoint_health_state"},
         std::pair{store::health_filter::paused, "endpoint_health_paused"}}) {
     const auto before = scans(index);
-    EXPECT_EQ(calm.endpoints({}, {}, filter).rows.size(), 1u);
+    EXPECT_EQ(store::list_endpoints(calm, {}, {}, filter).rows.size(), 1u);
     EXPECT_TRUE(postrider::testing::eventually([&, name = index] {
       return scans(name) > before;
     })) << index;

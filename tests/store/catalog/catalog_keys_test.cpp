@@ -1,5 +1,8 @@
 #include "core/crypto/signature.hpp"
+#include "store/catalog/api_keys.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/history.hpp"
+#include "store/catalog/tenants.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -12,7 +15,7 @@ using postrider::testing::sql;
 
 namespace {
 
-class CatalogOfKeys : public ::testing::Test, protected backlog {
+class CatalogOfKeys : public ::testing::Test, protected test::backlog {
 protected:
   static store::new_api_key key(const std::string& text,
                                 std::initializer_list<scope> all = {
@@ -23,7 +26,7 @@ protected:
       out.what.may.add(one);
     return out;
   }
-  store::known_api_keys known() { return calm.known_keys(-1).value(); }
+  store::known_api_keys known() { return store::known_keys(calm, -1).value(); }
 
   store::catalog calm{url};
 };
@@ -33,12 +36,12 @@ TEST_F(CatalogOfKeys, KeepsWhatAKeyIsGoodForAndNotTheKey) {
   wanted.name = "shop";
   wanted.what.tenant = "t";
   wanted.expires_at = store::time_ms{4'000'000'000'123ms};
-  const auto made = calm.create_api_key(wanted).value();
+  const auto made = store::create_api_key(calm, wanted).value();
   EXPECT_EQ(made.name, "shop");
   EXPECT_EQ(made.what.tenant, "t");
   EXPECT_EQ(made.what.may, wanted.what.may);
   EXPECT_EQ(made.expires_at, wanted.expires_at);
-  EXPECT_EQ(calm.api_key(made.id)->name, "shop");
+  EXPECT_EQ(store::find_api_key(calm, made.id)->name, "shop");
   const auto all = known();
   ASSERT_EQ(all.keys.size(), 1u);
   EXPECT_EQ(all.keys[0].digest, sha256("pr_1"));
@@ -54,75 +57,75 @@ TEST_F(CatalogOfKeys, KeepsWhatAKeyIsGoodForAndNotTheKey) {
 TEST_F(CatalogOfKeys, TellsEachChangeByAGeneration) {
   const auto none = known();
   EXPECT_TRUE(none.keys.empty());
-  EXPECT_FALSE(calm.known_keys(none.generation));
-  const auto made = calm.create_api_key(key("pr_1")).value();
-  const auto one = calm.known_keys(none.generation);
+  EXPECT_FALSE(store::known_keys(calm, none.generation));
+  const auto made = store::create_api_key(calm, key("pr_1")).value();
+  const auto one = store::known_keys(calm, none.generation);
   ASSERT_TRUE(one);
   EXPECT_EQ(one->keys.size(), 1u);
   EXPECT_FALSE(one->keys[0].left);
-  EXPECT_FALSE(calm.known_keys(one->generation));
-  EXPECT_TRUE(calm.delete_api_key(made.id));
-  EXPECT_FALSE(calm.delete_api_key(made.id));
-  const auto last = calm.known_keys(one->generation);
+  EXPECT_FALSE(store::known_keys(calm, one->generation));
+  EXPECT_TRUE(store::delete_api_key(calm, made.id));
+  EXPECT_FALSE(store::delete_api_key(calm, made.id));
+  const auto last = store::known_keys(calm, one->generation);
   ASSERT_TRUE(last);
   EXPECT_TRUE(last->keys.empty());
 }
 
 // A key that was drawn first and committed last must not be overlooked.
 TEST_F(CatalogOfKeys, TellsOfADeletionBehindALateCreation) {
-  const auto first = calm.create_api_key(key("pr_1")).value();
+  const auto first = store::create_api_key(calm, key("pr_1")).value();
   const auto before = known();
   sql late{url};
   late("begin");
   late("insert into postrider.api_key (public_id, digest, scopes) values "
        "(gen_random_uuid(), sha256('late'), '{read}')");
-  std::thread deleting{[&] { calm.delete_api_key(first.id); }};
+  std::thread deleting{[&] { store::delete_api_key(calm, first.id); }};
   late("commit");
   deleting.join();
-  const auto after = calm.known_keys(before.generation);
+  const auto after = store::known_keys(calm, before.generation);
   ASSERT_TRUE(after);
   ASSERT_EQ(after->keys.size(), 1u);
   EXPECT_EQ(after->keys[0].digest, sha256("late"));
 }
 
 TEST_F(CatalogOfKeys, LeavesOutWhatHasExpired) {
-  const auto made = calm.create_api_key(key("pr_1")).value();
+  const auto made = store::create_api_key(calm, key("pr_1")).value();
   db("update postrider.api_key set expires_at = now()");
   EXPECT_TRUE(known().keys.empty());
-  EXPECT_TRUE(calm.api_key(made.id)) << "it is shown all the same";
+  EXPECT_TRUE(store::find_api_key(calm, made.id)) << "it is shown all the same";
 }
 
 TEST_F(CatalogOfKeys, GoWithTheirTenant) {
-  calm.put_tenant("acme", "");
+  store::put_tenant(calm, "acme", "");
   auto wanted = key("pr_1");
   wanted.what.tenant = "acme";
-  EXPECT_TRUE(calm.create_api_key(wanted));
-  EXPECT_EQ(calm.delete_tenant("acme"), store::removal::removed);
+  EXPECT_TRUE(store::create_api_key(calm, wanted));
+  EXPECT_EQ(store::delete_tenant(calm, "acme"), store::removal::removed);
   EXPECT_TRUE(known().keys.empty());
   wanted.digest = sha256("pr_2");
-  EXPECT_FALSE(calm.create_api_key(wanted)) << "of an unknown tenant";
+  EXPECT_FALSE(store::create_api_key(calm, wanted)) << "of an unknown tenant";
 }
 
 TEST_F(CatalogOfKeys, AreListedNewestFirst) {
   for (int i = 0; i < 5; ++i) {
     auto wanted = key("pr_" + std::to_string(i));
     wanted.name = std::to_string(i);
-    calm.create_api_key(wanted);
+    store::create_api_key(calm, wanted);
   }
   std::string names;
   std::int64_t next = 0;
   do {
-    const auto found = calm.api_keys({next, 2});
+    const auto found = store::list_api_keys(calm, {next, 2});
     for (const auto& row : found.rows)
       names += row.name;
     next = found.next;
   } while (next > 0);
   EXPECT_EQ(names, "43210");
-  calm.put_tenant("acme", "");
+  store::put_tenant(calm, "acme", "");
   auto of_one = key("pr_acme");
   of_one.what.tenant = "acme";
-  const auto made = calm.create_api_key(of_one);
-  const auto found = calm.api_keys({}, "acme");
+  const auto made = store::create_api_key(calm, of_one);
+  const auto found = store::list_api_keys(calm, {}, "acme");
   ASSERT_EQ(found.rows.size(), 1u);
   EXPECT_EQ(found.rows[0].id, made->id);
 }
@@ -135,7 +138,7 @@ TEST_F(CatalogOfKeys, AreBoundedInNumber) {
   EXPECT_EQ(known().keys.size(),
             static_cast<std::size_t>(store::api_key_row::most));
   try {
-    calm.create_api_key(key("one more"));
+    store::create_api_key(calm, key("one more"));
     FAIL();
   } catch (const store::error& refused) {
     EXPECT_EQ(refused.what_kind(), store::error::kind::conflict);

@@ -1,4 +1,6 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
 #include "store/queue/reader.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"
@@ -15,7 +17,7 @@ using store::retry_answer;
 
 namespace {
 
-class CatalogRetry : public ::testing::Test, protected backlog {
+class CatalogRetry : public ::testing::Test, protected test::backlog {
 protected:
   CatalogRetry() {
     own(1, 1);
@@ -23,7 +25,7 @@ protected:
     db("select postrider.publish('t', 'order.a', '{\"n\":1}'::text, "
        "ordering_key => 'k')");
     stream = db.one("select stream from postrider.delivery");
-    id = calm.deliveries({}, {}).rows.at(0).id;
+    id = store::list_deliveries(calm, {}, {}).rows.at(0).id;
   }
 
   /// The next attempt of the open delivery.
@@ -48,8 +50,8 @@ TEST_F(CatalogRetry, PutsAFailedOneBackUnderItsOwnIdAndStream) {
   end(delivery_state::retrying);
   end(delivery_state::failed);
   db("update postrider.endpoint set max_age = '2 h'");
-  EXPECT_EQ(calm.retry(id), retry_answer::scheduled);
-  const auto row = calm.delivery(id);
+  EXPECT_EQ(store::retry_delivery(calm, id), retry_answer::scheduled);
+  const auto row = store::find_delivery(calm, id);
   ASSERT_TRUE(row);
   EXPECT_EQ(row->state, delivery_state::retrying);
   EXPECT_EQ(row->id, id);
@@ -66,49 +68,50 @@ TEST_F(CatalogRetry, PutsAFailedOneBackUnderItsOwnIdAndStream) {
 TEST_F(CatalogRetry, NumbersAttemptsOnWithoutGapOrRepeat) {
   end(delivery_state::failed);
   for (int round = 0; round < 2; ++round) {
-    ASSERT_EQ(calm.retry(id), retry_answer::scheduled);
+    ASSERT_EQ(store::retry_delivery(calm, id), retry_answer::scheduled);
     end(delivery_state::cancelled, false);
   }
-  ASSERT_EQ(calm.retry(id), retry_answer::scheduled);
+  ASSERT_EQ(store::retry_delivery(calm, id), retry_answer::scheduled);
   end(delivery_state::succeeded);
   EXPECT_EQ(db.one("select string_agg(number::text, ' ' order by at) "
                    "from postrider.attempt"),
             "0 1 2 3");
-  EXPECT_EQ(calm.delivery(id)->state, delivery_state::succeeded);
-  EXPECT_EQ(calm.deliveries({}, {}).rows.size(), 1u);
+  EXPECT_EQ(store::find_delivery(calm, id)->state, delivery_state::succeeded);
+  EXPECT_EQ(store::list_deliveries(calm, {}, {}).rows.size(), 1u);
 }
 
 TEST_F(CatalogRetry, MakesAWaitingOneDueNow) {
   end(delivery_state::retrying);
-  EXPECT_EQ(calm.retry(id), retry_answer::scheduled);
+  EXPECT_EQ(store::retry_delivery(calm, id), retry_answer::scheduled);
   EXPECT_EQ(db.one("select concat_ws(' ', due_at <= now(), attempts, "
                    "max_attempts) from postrider.delivery"),
             "t 1");
-  EXPECT_EQ(calm.retry(id), retry_answer::scheduled);
+  EXPECT_EQ(store::retry_delivery(calm, id), retry_answer::scheduled);
 }
 
 TEST_F(CatalogRetry, RefusesWhatIsQueuedOrHasSucceeded) {
-  EXPECT_EQ(calm.retry(id), retry_answer::wrong_state);
+  EXPECT_EQ(store::retry_delivery(calm, id), retry_answer::wrong_state);
   end(delivery_state::succeeded);
-  EXPECT_EQ(calm.retry(id), retry_answer::wrong_state);
+  EXPECT_EQ(store::retry_delivery(calm, id), retry_answer::wrong_state);
   EXPECT_EQ(count("delivery"), "0");
 }
 
 TEST_F(CatalogRetry, RefusesWhatNoEndpointIsLeftFor) {
   end(delivery_state::failed);
   db("update postrider.endpoint set deleted_at = now()");
-  EXPECT_EQ(calm.retry(id), retry_answer::wrong_state);
+  EXPECT_EQ(store::retry_delivery(calm, id), retry_answer::wrong_state);
   EXPECT_EQ(count("delivery"), "0");
 }
 
 TEST_F(CatalogRetry, ShowsThePutBackOneInsteadOfItsOldEnd) {
   end(delivery_state::failed);
-  calm.retry(id);
+  store::retry_delivery(calm, id);
   store::delivery_filter by;
   by.state = delivery_state::failed;
-  EXPECT_TRUE(calm.deliveries(by, {}).rows.empty());
-  EXPECT_EQ(calm.deliveries({}, {}).rows.at(0).state, delivery_state::retrying);
-  EXPECT_EQ(calm.deliveries({}, {}).rows.size(), 1u);
+  EXPECT_TRUE(store::list_deliveries(calm, by, {}).rows.empty());
+  EXPECT_EQ(store::list_deliveries(calm, {}, {}).rows.at(0).state,
+            delivery_state::retrying);
+  EXPECT_EQ(store::list_deliveries(calm, {}, {}).rows.size(), 1u);
 }
 
 // LIFE-08
@@ -119,7 +122,7 @@ TEST_F(CatalogRetry, OfManyCallsAtOnceOnePutsItBack) {
   for (int i = 0; i < 8; ++i)
     callers.emplace_back([&] {
       store::catalog mine{url};
-      if (mine.retry(id) == retry_answer::scheduled)
+      if (store::retry_delivery(mine, id) == retry_answer::scheduled)
         ++scheduled;
     });
   for (auto& caller : callers)
@@ -136,7 +139,7 @@ TEST_F(CatalogRetry, NeverPutsBackWhatSucceededMeanwhile) {
   for (int i = 0; i < 4; ++i)
     callers.emplace_back([&] {
       store::catalog mine{url};
-      while (mine.retry(id) == retry_answer::scheduled) {
+      while (store::retry_delivery(mine, id) == retry_answer::scheduled) {
       }
     });
   EXPECT_TRUE(

@@ -1,4 +1,6 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/secrets.hpp"
 #include "store/error.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/backlog.hpp"
@@ -16,7 +18,7 @@ namespace {
 
 const std::string box_key(32, 'k');
 
-class CatalogOfSecrets : public ::testing::Test, protected backlog {
+class CatalogOfSecrets : public ::testing::Test, protected test::backlog {
 protected:
   CatalogOfSecrets() {
     calm.use_secret_key(box_key);
@@ -24,7 +26,7 @@ protected:
     store::endpoint_fields fields;
     fields.url = "https://receiver.example/";
     fields.types = std::vector<std::string>{"*"};
-    endpoint = calm.create_endpoint("t", "", fields, {key_of('a')})->id;
+    endpoint = store::create_endpoint(calm, "t", "", fields, {key_of('a')})->id;
   }
 
   static signing_key key_of(char letter) {
@@ -32,7 +34,8 @@ protected:
   }
   store::secret_rotation rotate(char letter, seconds grace,
                                 std::optional<std::int64_t> expected = {}) {
-    return calm.rotate_secret(endpoint, key_of(letter), grace, expected);
+    return store::rotate_secret(calm, endpoint, key_of(letter), grace,
+                                expected);
   }
   /// The letters of those that a node signs with in so long, newest first.
   std::string signing(seconds later = 0s) {
@@ -56,11 +59,11 @@ protected:
 };
 
 TEST_F(CatalogOfSecrets, SignsWithBothUntilTheGraceHasPassed) {
-  const auto before = calm.endpoint(endpoint)->version;
+  const auto before = store::find_endpoint(calm, endpoint)->version;
   const auto done = rotate('b', 1h);
   EXPECT_EQ(done.what, verdict::rotated);
   EXPECT_GT(done.version, before) << "or no node would read it again";
-  EXPECT_EQ(calm.endpoint(endpoint)->version, done.version);
+  EXPECT_EQ(store::find_endpoint(calm, endpoint)->version, done.version);
   ASSERT_EQ(done.live.size(), 2u);
   EXPECT_FALSE(done.live[0].expires_at);
   ASSERT_TRUE(done.live[1].expires_at);
@@ -100,22 +103,22 @@ TEST_F(CatalogOfSecrets, HasFiveThatLiveAtMost) {
 }
 
 TEST_F(CatalogOfSecrets, RefusesAChangeOfAnotherVersion) {
-  const auto version = calm.endpoint(endpoint)->version;
+  const auto version = store::find_endpoint(calm, endpoint)->version;
   EXPECT_EQ(rotate('b', 1h, version + 1).what, verdict::other_version);
   EXPECT_EQ(signing(), "a");
   EXPECT_EQ(rotate('b', 1h, version).what, verdict::rotated);
 }
 
 TEST_F(CatalogOfSecrets, OfAnEndpointThatIsNotThereAreNone) {
-  calm.delete_endpoint(endpoint);
+  store::delete_endpoint(calm, endpoint);
   EXPECT_EQ(rotate('b', 1h).what, verdict::no_endpoint);
-  EXPECT_EQ(calm.rotate_secret({}, key_of('b'), 1h, {}).what,
+  EXPECT_EQ(store::rotate_secret(calm, {}, key_of('b'), 1h, {}).what,
             verdict::no_endpoint);
 }
 
 TEST_F(CatalogOfSecrets, AreNotMadeWithoutAKeyToSealThem) {
   store::catalog keyless{url};
-  EXPECT_THROW(keyless.rotate_secret(endpoint, key_of('b'), 1h, {}),
+  EXPECT_THROW(store::rotate_secret(keyless, endpoint, key_of('b'), 1h, {}),
                store::error);
   EXPECT_EQ(signing(), "a");
 }

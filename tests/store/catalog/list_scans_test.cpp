@@ -1,4 +1,12 @@
+#include "store/catalog/audit.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/dead_letters.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/health_view.hpp"
+#include "store/catalog/history.hpp"
 #include "tests/store/sql.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/postgres.hpp"
@@ -124,7 +132,8 @@ TEST_F(Lists, OfDeliveriesReadNoWholeTable) {
   all[9].since = store::time_ms{};
   all[10].attempts = 1;
   for (std::size_t i = 0; i < all.size(); ++i)
-    expect_few(one_look, i, [&](auto& db) { db.deliveries(all[i], {}); });
+    expect_few(one_look, i,
+               [&](auto& db) { store::list_deliveries(db, all[i], {}); });
 }
 
 TEST_F(Lists, OfAttemptsReadNoWholeTable) {
@@ -139,7 +148,8 @@ TEST_F(Lists, OfAttemptsReadNoWholeTable) {
   all[7].type = "order.paid";
   all[8].since = store::time_ms{};
   for (std::size_t i = 0; i < all.size(); ++i)
-    expect_few(one_look, i, [&](auto& db) { db.attempts(all[i], {}, 50); });
+    expect_few(one_look, i,
+               [&](auto& db) { store::list_attempts(db, all[i], {}, 50); });
 }
 
 TEST_F(Lists, OfDeadLettersReadNothingElse) {
@@ -151,7 +161,8 @@ TEST_F(Lists, OfDeadLettersReadNothingElse) {
   all[4].type = "order.paid";
   all[5].status = {400, 499};
   for (std::size_t i = 0; i < all.size(); ++i)
-    expect_few(2'000, i, [&](auto& db) { db.dead_letters(all[i]); });
+    expect_few(2'000, i,
+               [&](auto& db) { store::summarize_dead_letters(db, all[i]); });
 }
 
 TEST_F(Lists, OfEndpointsReadOnePage) {
@@ -162,15 +173,17 @@ TEST_F(Lists, OfEndpointsReadOnePage) {
   for (const filter& health : {filter{}, filter{healthy}, filter{suspended}})
     for (const text& tenant : {text{}, text{"u7"}})
       for (const text& type : {text{}, text{"order.paid"}})
-        expect_few(500, number++,
-                   [&](auto& db) { db.endpoints(tenant, {}, health, type); });
+        expect_few(500, number++, [&](auto& db) {
+          store::list_endpoints(db, tenant, {}, health, type);
+        });
 }
 
 TEST_F(Lists, OfEventsAndChangesReadNoWholeTable) {
   const std::vector<store::event_filter> events{{"u7", "order.paid", {}, {}},
                                                 {{}, {}, store::time_ms{}, {}}};
   for (std::size_t i = 0; i < events.size(); ++i)
-    expect_few(one_look, i, [&](auto& db) { db.events(events[i], {}, 50); });
+    expect_few(one_look, i,
+               [&](auto& db) { store::list_events(db, events[i], {}, 50); });
   std::vector<store::audit_filter> all(6);
   all[0].actor = "key_7";
   all[1].object = "ep_7";
@@ -178,5 +191,6 @@ TEST_F(Lists, OfEventsAndChangesReadNoWholeTable) {
   all[3].action = "endpoint.changed";
   all[4].since = store::time_ms{};
   for (std::size_t i = 0; i < all.size(); ++i)
-    expect_few(500, 10 + i, [&](auto& db) { db.audit_log(all[i], {}, 50); });
+    expect_few(500, 10 + i,
+               [&](auto& db) { store::list_audit_log(db, all[i], {}, 50); });
 }

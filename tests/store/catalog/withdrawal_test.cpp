@@ -1,4 +1,7 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/events.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/backlog.hpp"
 
@@ -11,7 +14,7 @@ using store::withdrawal_answer;
 
 namespace {
 
-class Withdrawal : public ::testing::Test, protected backlog {
+class Withdrawal : public ::testing::Test, protected test::backlog {
 protected:
   Withdrawal() { to = endpoint({"*"}); }
 
@@ -41,19 +44,20 @@ protected:
 TEST_F(Withdrawal, EndsWhatIsWithNobodyAndTellsTheNodeOfTheRest) {
   publish(1);
   const auto idle = open();
-  EXPECT_EQ(calm.cancel(idle), withdrawal_answer::done) << "nobody's partition";
+  EXPECT_EQ(store::cancel_delivery(calm, idle), withdrawal_answer::done)
+      << "nobody's partition";
   EXPECT_EQ(ended(), "cancelled withdrawn");
-  EXPECT_EQ(calm.cancel(idle), withdrawal_answer::wrong_state);
-  EXPECT_EQ(calm.cancel({idle.id, idle.partition, 1}),
+  EXPECT_EQ(store::cancel_delivery(calm, idle), withdrawal_answer::wrong_state);
+  EXPECT_EQ(store::cancel_delivery(calm, {idle.id, idle.partition, 1}),
             withdrawal_answer::not_found);
-  EXPECT_EQ(calm.delivery(idle)->reason, end_reason::withdrawn);
-  EXPECT_EQ(calm.retry(idle), store::retry_answer::scheduled);
+  EXPECT_EQ(store::find_delivery(calm, idle)->reason, end_reason::withdrawn);
+  EXPECT_EQ(store::retry_delivery(calm, idle), store::retry_answer::scheduled);
   db("delete from postrider.delivery");
 
   own(1, 1);
   publish(1);
   const auto busy = open();
-  EXPECT_EQ(calm.cancel(busy), withdrawal_answer::told);
+  EXPECT_EQ(store::cancel_delivery(calm, busy), withdrawal_answer::told);
   EXPECT_EQ(count("delivery"), "1");
   store::reader rows{url};
   EXPECT_EQ(rows.endpoints(std::array{key(to)})[0]->withdrawn,
@@ -61,14 +65,15 @@ TEST_F(Withdrawal, EndsWhatIsWithNobodyAndTellsTheNodeOfTheRest) {
   // A retry that is not due, and what is held, wait in the database alone.
   db("update postrider.delivery set state = 'retrying', "
      "due_at = now() + interval '1 h'");
-  EXPECT_EQ(calm.cancel(busy), withdrawal_answer::done);
+  EXPECT_EQ(store::cancel_delivery(calm, busy), withdrawal_answer::done);
   publish(1);
   db("update postrider.delivery set state = 'held', due_at = 'infinity'");
-  EXPECT_EQ(calm.cancel(open()), withdrawal_answer::told) << "on its way out";
+  EXPECT_EQ(store::cancel_delivery(calm, open()), withdrawal_answer::told)
+      << "on its way out";
   db("insert into postrider.endpoint_health (endpoint, partition, paused) "
      "values ("
      + to + ", 7, true)");
-  EXPECT_EQ(calm.cancel(open()), withdrawal_answer::done);
+  EXPECT_EQ(store::cancel_delivery(calm, open()), withdrawal_answer::done);
 }
 
 TEST_F(Withdrawal, WaitsForNoOutcomeThatIsBeingWritten) {
@@ -77,7 +82,7 @@ TEST_F(Withdrawal, WaitsForNoOutcomeThatIsBeingWritten) {
   postrider::testing::sql other{url};
   other("begin");
   other("select from postrider.delivery for update");
-  EXPECT_EQ(calm.cancel(one), withdrawal_answer::told);
+  EXPECT_EQ(store::cancel_delivery(calm, one), withdrawal_answer::told);
   other("rollback");
 }
 
@@ -94,7 +99,7 @@ TEST_F(Withdrawal, OfAPayloadLeavesNothingOfIt) {
   db("update postrider.delivery set state = 'retrying', due_at = "
      "now() + interval '1 h' where endpoint = "
      + to);
-  ASSERT_TRUE(calm.erase_payload(event()));
+  ASSERT_TRUE(store::erase_payload(calm, event()));
   EXPECT_EQ(db.one("select count(*) from postrider.event e where "
                    "e::text like '%Jane%' or e::text like '%4a616e65%'"),
             "0");
@@ -102,26 +107,27 @@ TEST_F(Withdrawal, OfAPayloadLeavesNothingOfIt) {
                    "a::text like '%Jane%'"),
             "0");
   EXPECT_EQ(ended(), "cancelled payload_erased");
-  EXPECT_TRUE(calm.event(event())->erased_at);
+  EXPECT_TRUE(store::find_event(calm, event())->erased_at);
   // The node that has the other one hears of it, and can't read it again.
   store::reader rows{url};
   EXPECT_EQ(rows.endpoints(std::array{key(to) + 1})[0]->withdrawn,
             std::vector<std::int64_t>{-open().id});
   EXPECT_TRUE(rows.events(std::array{event()}).empty());
-  EXPECT_TRUE(calm.erase_payload(event())) << "once more";
-  EXPECT_FALSE(calm.erase_payload(uuid{}));
+  EXPECT_TRUE(store::erase_payload(calm, event())) << "once more";
+  EXPECT_FALSE(store::erase_payload(calm, uuid{}));
 }
 
 TEST_F(Withdrawal, OfAPayloadIsFinal) {
   publish(1);
   const auto id = open();
-  calm.erase_payload(event());
-  EXPECT_EQ(calm.retry(id), store::retry_answer::event_dropped);
+  store::erase_payload(calm, event());
+  EXPECT_EQ(store::retry_delivery(calm, id),
+            store::retry_answer::event_dropped);
   store::replay_filter again;
   again.which = store::replay_choice::cancelled;
-  EXPECT_EQ(calm.count_replay(again)->count, 0);
+  EXPECT_EQ(store::count_replay(calm, again)->count, 0);
   again.which = store::replay_choice::any;
-  EXPECT_EQ(calm.count_replay(again)->count, 0);
+  EXPECT_EQ(store::count_replay(calm, again)->count, 0);
   // Every node hears of it, to forget what it has in memory.
   store::reader rows{url};
   EXPECT_FALSE(rows.endpoints(std::array{key(to)})[0]->withdrawn.empty());

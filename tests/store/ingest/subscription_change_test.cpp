@@ -1,4 +1,5 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
 #include "tests/store/tenancy.hpp"
 #include "tests/support/postgres.hpp"
 
@@ -39,7 +40,7 @@ TEST(SubscriptionChange, IsSeenWholeByEachEvent) {
   store::endpoint_fields wide;
   wide.types = {"order.*"};
   for (int i = 0; i < 300; ++i)
-    catalog.change_endpoint(id, i % 2 ? wide : exact, std::nullopt);
+    store::change_endpoint(catalog, id, i % 2 ? wide : exact, std::nullopt);
   done = true;
   for (auto& one : producers)
     one.join();

@@ -1,6 +1,8 @@
 #include "store/maintenance/inspection.hpp"
 
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/tenants.hpp"
 #include "store/secrets/sealing.hpp"
 #include "tests/support/postgres.hpp"
 
@@ -26,12 +28,13 @@ protected:
   void endpoint(const std::string& key) const {
     catalog with{url_};
     with.use_secret_key(key);
-    with.put_tenant("acme", "Acme");
+    store::put_tenant(with, "acme", "Acme");
     endpoint_fields fields;
     fields.url = "https://example.com/";
     fields.types = std::vector<std::string>{"*"};
-    ASSERT_TRUE(with.create_endpoint(
-        "acme", "", fields, {*signing_key::from_bytes(std::string(24, 's'))}));
+    ASSERT_TRUE(store::create_endpoint(
+        with, "acme", "", fields,
+        {*signing_key::from_bytes(std::string(24, 's'))}));
   }
 
   grade of(const std::string& name, const std::string& key = ours) const {

@@ -1,4 +1,10 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/dead_letters.hpp"
+#include "store/catalog/deliveries.hpp"
+#include "store/catalog/delivery_filter.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/health_view.hpp"
+#include "store/catalog/operations.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/replayer.hpp"
 #include "tests/store/backlog.hpp"
@@ -14,7 +20,7 @@ using store::replay_filter;
 
 namespace {
 
-class Replay : public ::testing::Test, protected backlog {
+class Replay : public ::testing::Test, protected test::backlog {
 protected:
   Replay() { to = endpoint({"order.*"}); }
 
@@ -43,10 +49,10 @@ protected:
   }
   store::operation_row replay(const replay_filter& filter,
                               double rate = 10'000) {
-    const auto made = calm.replay(filter, rate);
+    const auto made = store::start_replay(calm, filter, rate);
     EXPECT_TRUE(made);
     finish();
-    return *calm.operation(made->id);
+    return *store::find_operation(calm, made->id);
   }
   static replay_filter of(replay_choice which) {
     replay_filter out;
@@ -69,7 +75,7 @@ TEST_F(Replay, MakesNewDeliveriesOfTheSameEventsInTheirOrder) {
   end(1'200, "failed");
   end(3, "succeeded");
   const auto last = db.one("select max(delivery) from postrider.attempt");
-  const auto counted = calm.count_replay({});
+  const auto counted = store::count_replay(calm, {});
   EXPECT_EQ(counted->count, 1'200);
   const auto done = replay({});
   EXPECT_EQ(done.state, "done");
@@ -106,7 +112,7 @@ TEST_F(Replay, TakesWhatTheFilterMeans) {
   end(2, "failed", "other.a");
   end(4, "cancelled", "other.b");
   const auto counted = [&](const replay_filter& filter) {
-    return calm.count_replay(filter)->count;
+    return store::count_replay(calm, filter)->count;
   };
   EXPECT_EQ(counted({}), 5);
   EXPECT_EQ(counted(of(replay_choice::cancelled)), 4);
@@ -137,8 +143,8 @@ TEST_F(Replay, TakesWhatTheFilterMeans) {
   EXPECT_EQ(counted(by), 0);
   by = {};
   by.endpoints = {uuid{}};
-  EXPECT_FALSE(calm.count_replay(by));
-  EXPECT_FALSE(calm.replay(by, 1));
+  EXPECT_FALSE(store::count_replay(calm, by));
+  EXPECT_FALSE(store::start_replay(calm, by, 1));
 }
 
 // Of a new endpoint: what it would have got had it been there.
@@ -147,7 +153,7 @@ TEST_F(Replay, BringsWhatAnEndpointNeverHad) {
   end(2, "succeeded", "other.a");
   const auto late = endpoint({"order.*"});
   auto missing = of(replay_choice::missing);
-  EXPECT_EQ(calm.count_replay(missing)->count, 700);
+  EXPECT_EQ(store::count_replay(calm, missing)->count, 700);
   EXPECT_EQ(replay(missing).done, 700);
   EXPECT_EQ(db.one("select count(*) from postrider.delivery where endpoint = "
                    + late),
@@ -173,9 +179,9 @@ TEST_F(Replay, OfOneEventGoesToThoseThatAreNamed) {
             "1");
   store::delivery_filter listed;
   listed.event = one.event;
-  EXPECT_EQ(calm.deliveries(listed, {}).rows.size(), 3u);
+  EXPECT_EQ(store::list_deliveries(calm, listed, {}).rows.size(), 3u);
   end_open("failed");
-  EXPECT_EQ(calm.deliveries(listed, {}).rows.size(), 3u);
+  EXPECT_EQ(store::list_deliveries(calm, listed, {}).rows.size(), 3u);
 }
 
 TEST_F(Replay, HonoursTheStateOfTheEndpoint) {
@@ -183,11 +189,13 @@ TEST_F(Replay, HonoursTheStateOfTheEndpoint) {
   const auto disabled = endpoint({"order.*"});
   const auto deleted = endpoint({"order.*"});
   end(2, "failed");
-  calm.operate(public_id(paused), store::health_action::pause, "", {});
-  calm.operate(public_id(disabled), store::health_action::disable, "", {});
-  calm.delete_endpoint(public_id(deleted));
+  store::operate_endpoint(calm, public_id(paused), store::health_action::pause,
+                          "", {});
+  store::operate_endpoint(calm, public_id(disabled),
+                          store::health_action::disable, "", {});
+  store::delete_endpoint(calm, public_id(deleted));
   db("delete from postrider.delivery"); // what tells operators of it
-  EXPECT_EQ(calm.count_replay({})->count, 4);
+  EXPECT_EQ(store::count_replay(calm, {})->count, 4);
   const auto done = replay({});
   EXPECT_EQ(done.done, 4);
   EXPECT_EQ(done.skipped, 4);
@@ -198,7 +206,7 @@ TEST_F(Replay, HonoursTheStateOfTheEndpoint) {
 
 TEST_F(Replay, KeepsToItsRateAndCanBeCancelled) {
   end(40, "failed");
-  const auto made = calm.replay({}, 10);
+  const auto made = store::start_replay(calm, {}, 10);
   ASSERT_TRUE(made);
   EXPECT_EQ(steps.work()->made, 5);
   EXPECT_FALSE(steps.work()) << "not before its time";
@@ -207,20 +215,20 @@ TEST_F(Replay, KeepsToItsRateAndCanBeCancelled) {
   EXPECT_GT(wait->count(), 100);
   EXPECT_LE(wait->count(), 500);
   using answer = store::cancel_operation_answer;
-  EXPECT_EQ(calm.cancel_operation(made->id), answer::cancelled);
-  EXPECT_EQ(calm.cancel_operation(made->id), answer::cancelled);
+  EXPECT_EQ(store::cancel_operation(calm, made->id), answer::cancelled);
+  EXPECT_EQ(store::cancel_operation(calm, made->id), answer::cancelled);
   EXPECT_FALSE(steps.next());
-  EXPECT_EQ(calm.operation(made->id)->state, "cancelled");
-  EXPECT_EQ(calm.operation(made->id)->done, 5);
+  EXPECT_EQ(store::find_operation(calm, made->id)->state, "cancelled");
+  EXPECT_EQ(store::find_operation(calm, made->id)->done, 5);
   EXPECT_EQ(count("delivery"), "5");
-  EXPECT_EQ(calm.cancel_operation(uuid{}), answer::not_found);
-  EXPECT_EQ(calm.cancel_operation(replay({}).id), answer::ended);
+  EXPECT_EQ(store::cancel_operation(calm, uuid{}), answer::not_found);
+  EXPECT_EQ(store::cancel_operation(calm, replay({}).id), answer::ended);
 }
 
 // Of nodes that work at once each has an operation, or the next step, alone.
 TEST_F(Replay, IsDoneOnceByManyNodes) {
   end(3'000, "failed");
-  const auto made = calm.replay({}, 1'000);
+  const auto made = store::start_replay(calm, {}, 1'000);
   ASSERT_TRUE(made);
   std::atomic<std::int64_t> sum{0};
   {
@@ -245,15 +253,15 @@ TEST_F(Replay, IsRefusedWhenTooManyRun) {
   replay_filter mine;
   mine.tenant = "t";
   for (int i = 0; i < store::operation_row::most_of_tenant; ++i)
-    ASSERT_TRUE(calm.replay(mine, 1));
-  EXPECT_THROW(calm.replay(mine, 1), store::error);
-  EXPECT_TRUE(calm.replay({}, 1)) << "of the platform";
-  const auto page = calm.operations("t", {0, 3});
+    ASSERT_TRUE(store::start_replay(calm, mine, 1));
+  EXPECT_THROW(store::start_replay(calm, mine, 1), store::error);
+  EXPECT_TRUE(store::start_replay(calm, {}, 1)) << "of the platform";
+  const auto page = store::list_operations(calm, "t", {0, 3});
   ASSERT_EQ(page.rows.size(), 3u);
-  EXPECT_EQ(calm.operations("t", {page.next, 3}).rows.size(), 2u);
-  calm.cancel_operation(page.rows[1].id);
-  EXPECT_EQ(calm.operations("t", {}, "running").rows.size(), 4u);
-  EXPECT_EQ(calm.operations({}, {}, "cancelled").rows.at(0).id,
+  EXPECT_EQ(store::list_operations(calm, "t", {page.next, 3}).rows.size(), 2u);
+  store::cancel_operation(calm, page.rows[1].id);
+  EXPECT_EQ(store::list_operations(calm, "t", {}, "running").rows.size(), 4u);
+  EXPECT_EQ(store::list_operations(calm, {}, {}, "cancelled").rows.at(0).id,
             page.rows[1].id);
 }
 
@@ -265,7 +273,7 @@ TEST_F(Replay, BringsBackInTheBackgroundWhatIsTooMuchForOneCall) {
   end(2, "failed", "other.a");
   store::dead_letter_filter filter;
   filter.endpoint = public_id(to);
-  const auto begun = calm.recover(filter);
+  const auto begun = store::start_recovery(calm, filter);
   ASSERT_TRUE(begun);
   EXPECT_EQ(begun->kind, "retry");
   EXPECT_EQ(begun->state, "running");
@@ -287,23 +295,23 @@ TEST_F(Replay, BringsBackInTheBackgroundWhatIsTooMuchForOneCall) {
   EXPECT_GT(steps.next()->count(), 0) << "it keeps to a rate";
   EXPECT_EQ(db.one("select next_at from postrider.operation"), "infinity");
   finish();
-  const auto done = *calm.operation(begun->id);
+  const auto done = *store::find_operation(calm, begun->id);
   EXPECT_EQ(done.state, "done");
   EXPECT_EQ(done.done, 5'599);
   EXPECT_EQ(db.one("select concat_ws(' ', count(*), count(distinct id), "
                    "min(id), max(id)) from postrider.delivery"),
             "5600 5600 1 5600");
-  const auto rest = calm.recover(filter);
+  const auto rest = store::start_recovery(calm, filter);
   EXPECT_EQ(rest->state, "done");
   EXPECT_EQ(rest->done, 1);
   filter.endpoint = public_id(other);
-  EXPECT_EQ(calm.recover(filter)->done, 2);
+  EXPECT_EQ(store::start_recovery(calm, filter)->done, 2);
 }
 
 TEST_F(Replay, LeavesToNewerNodesWhatItDoesNotKnow) {
   end(3, "failed");
   db("alter table postrider.operation drop constraint operation_kind_check");
-  ASSERT_TRUE(calm.replay({}, 1));
+  ASSERT_TRUE(store::start_replay(calm, {}, 1));
   db("update postrider.operation set kind = 'of another version'");
   EXPECT_FALSE(steps.next());
   EXPECT_FALSE(steps.work());

@@ -2,6 +2,7 @@
 
 #include "store/bench/bench_rows.hpp"
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/kept_answer.hpp"
 #include "store/error.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/backlog.hpp"
@@ -17,7 +18,7 @@ using store::box_of;
 namespace {
 
 /// Endpoints whose secrets an older master key has sealed.
-class Resealing : public ::testing::Test, protected backlog {
+class Resealing : public ::testing::Test, protected test::backlog {
 protected:
   static constexpr std::size_t many = 30;
 
@@ -89,10 +90,10 @@ TEST_F(Resealing, BringsAnswersThatAreKeptUnderTheNewKey) {
   store::catalog before{url};
   before.use_secret_key(older);
   for (int i = 0; i < 25; ++i) {
-    before.begin_call(call(i));
-    before.keep_answer(call(i), {201, {}, std::to_string(i)});
+    store::begin_call(before, call(i));
+    store::keep_answer(before, call(i), {201, {}, std::to_string(i)});
   }
-  before.begin_call(call(25)); // is not answered yet
+  store::begin_call(before, call(25)); // is not answered yet
   auto keys = store::sealing_keys(url, box_of(newer + older));
   EXPECT_EQ(keys.at(1).answers, 25);
   store::resealer work{url, box_of(newer + older)};
@@ -106,7 +107,7 @@ TEST_F(Resealing, BringsAnswersThatAreKeptUnderTheNewKey) {
   store::catalog after{url};
   after.use_secret_key(newer);
   for (int i = 0; i < 25; ++i)
-    EXPECT_EQ(after.begin_call(call(i)).answer.body, std::to_string(i));
+    EXPECT_EQ(store::begin_call(after, call(i)).answer.body, std::to_string(i));
 }
 
 TEST_F(Resealing, LeavesWhatItCantOpenAsItIs) {

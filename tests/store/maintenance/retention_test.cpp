@@ -1,4 +1,5 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/deliveries.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/retention.hpp"
 #include "tests/store/backlog.hpp"
@@ -18,7 +19,7 @@ using answer = store::retention::answer;
 
 namespace {
 
-class Retention : public ::testing::Test, protected backlog {
+class Retention : public ::testing::Test, protected test::backlog {
 protected:
   Retention() { to = endpoint({"order.*"}); }
 
@@ -113,7 +114,8 @@ TEST_F(Retention, LetsADeadLetterGoThatWasDeliveredLater) {
   const auto past = age(40);
   end("failed");
   store::catalog calm{url};
-  ASSERT_EQ(calm.retry(calm.deliveries({}, {}).rows.at(0).id),
+  ASSERT_EQ(store::retry_delivery(
+                calm, store::list_deliveries(calm, {}, {}).rows.at(0).id),
             store::retry_answer::scheduled);
   EXPECT_EQ(clean.drop_events(past, past), answer::needed);
   EXPECT_EQ(clean.need(), day_need::open);
@@ -147,7 +149,8 @@ TEST_F(Retention, DoesNotBeginWhileADeadLetterIsPutBack) {
   retrying("select pg_advisory_xact_lock_shared(7305452004)");
   EXPECT_EQ(clean.drop_events(past, aged), answer::busy);
   store::catalog calm{url};
-  ASSERT_EQ(calm.retry(calm.deliveries({}, {}).rows.at(0).id),
+  ASSERT_EQ(store::retry_delivery(
+                calm, store::list_deliveries(calm, {}, {}).rows.at(0).id),
             store::retry_answer::scheduled);
   retrying("commit");
   EXPECT_EQ(clean.drop_events(past, aged), answer::needed);
@@ -159,12 +162,12 @@ TEST_F(Retention, MakesPuttingBackWaitAndThenFindNothing) {
   const auto past = age(40);
   end("failed");
   store::catalog calm{url};
-  const auto id = calm.deliveries({}, {}).rows.at(0).id;
+  const auto id = store::list_deliveries(calm, {}, {}).rows.at(0).id;
   sql other{url};
   other("begin");
   other("select pg_advisory_xact_lock(7305452004)");
   auto answered = store::retry_answer::scheduled;
-  std::thread retrying{[&] { answered = calm.retry(id); }};
+  std::thread retrying{[&] { answered = store::retry_delivery(calm, id); }};
   EXPECT_TRUE(postrider::testing::eventually([&] {
     return db.one("select count(*) from pg_locks where locktype = 'advisory' "
                   "and not granted and database = (select oid from pg_database "

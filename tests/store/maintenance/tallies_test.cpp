@@ -1,6 +1,7 @@
 #include "store/maintenance/tallies.hpp"
 
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/tenants.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <gtest/gtest.h>
@@ -11,7 +12,7 @@ using postrider::testing::backlog;
 
 namespace {
 
-class Tallies : public ::testing::Test, protected backlog {
+class Tallies : public ::testing::Test, protected test::backlog {
 protected:
   static tally of(int succeeded) {
     tally out;
@@ -60,16 +61,18 @@ TEST_F(Tallies, AddUpTheBytesOfADayFromManyNodes) {
       nodes.emplace_back([&] {
         store::catalog node{url};
         for (int round = 0; round < 10; ++round)
-          node.add_daily_bytes({{"t", 10}, {"u", 5}, {"v", 1}, {"none", 7}});
+          store::add_daily_bytes(node,
+                                 {{"t", 10}, {"u", 5}, {"v", 1}, {"none", 7}});
       });
   }
   store::catalog node{url};
-  const auto heard = node.add_daily_bytes({{"t", 3}, {"u", -5}, {"none", 1}});
+  const auto heard =
+      store::add_daily_bytes(node, {{"t", 3}, {"u", -5}, {"none", 1}});
   EXPECT_EQ(heard.bytes, (daily_intake::counts{{"t", 403}, {"u", 195}}));
   EXPECT_GT(heard.left.count(), 0);
   EXPECT_LE(heard.left, std::chrono::hours{24});
   db("update postrider.daily_bytes set day = day - 1");
-  EXPECT_EQ(node.add_daily_bytes({{"t", 3}}).bytes.at("t"), 3);
+  EXPECT_EQ(store::add_daily_bytes(node, {{"t", 3}}).bytes.at("t"), 3);
   store::tallies rows{url};
   EXPECT_FALSE(rows.forget());
   db("update postrider.daily_bytes set day = day - 9");

@@ -15,7 +15,7 @@ using store::health_move;
 
 namespace {
 
-class HealthStore : public ::testing::Test, protected backlog {
+class HealthStore : public ::testing::Test, protected test::backlog {
 protected:
   HealthStore() {
     key = std::stoll(endpoint({"order.*"}));

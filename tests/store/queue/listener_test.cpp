@@ -14,7 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 
-class Listener : public ::testing::Test, protected backlog {
+class Listener : public ::testing::Test, protected test::backlog {
 protected:
   Listener() {
     endpoint({"order.*"});

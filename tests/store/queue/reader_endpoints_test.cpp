@@ -1,4 +1,7 @@
 #include "store/catalog/catalog.hpp"
+#include "store/catalog/endpoints.hpp"
+#include "store/catalog/secrets.hpp"
+#include "store/catalog/tenants.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/backlog.hpp"
 #include "tests/support/eventually.hpp"
@@ -17,7 +20,7 @@ namespace {
 
 const std::string sealing_key(32, 'k');
 
-class ReaderOfEndpoints : public ::testing::Test, protected backlog {
+class ReaderOfEndpoints : public ::testing::Test, protected test::backlog {
 protected:
   ReaderOfEndpoints() {
     calm.use_secret_key(sealing_key);
@@ -42,15 +45,16 @@ protected:
 } // namespace
 
 TEST_F(ReaderOfEndpoints, HaveNoTimeoutUnlessTheyNameOne) {
-  calm.put_tenant("acme", "Acme");
+  store::put_tenant(calm, "acme", "Acme");
   auto wanted = fields();
   wanted.timeout = std::chrono::seconds{20};
-  const auto made = calm.create_endpoint("acme", "", wanted, {secret('a')});
+  const auto made =
+      store::create_endpoint(calm, "acme", "", wanted, {secret('a')});
   EXPECT_EQ(only()->timeout, std::chrono::seconds{20});
   EXPECT_EQ(only()->connect_timeout.count(), 0);
   endpoint_fields change;
   change.timeout = std::chrono::milliseconds{0};
-  calm.change_endpoint(made->id, change, std::nullopt);
+  store::change_endpoint(calm, made->id, change, std::nullopt);
   EXPECT_EQ(only()->timeout.count(), 0);
 }
 
@@ -62,8 +66,8 @@ TEST_F(ReaderOfEndpoints, ReadsAnEndpointAsItWasMade) {
   wanted.max_in_flight = 3;
   wanted.timeout = 20s;
   wanted.connect_timeout = 2s;
-  const auto made =
-      calm.create_endpoint("t", "u", wanted, {secret('b'), secret('a')});
+  const auto made = store::create_endpoint(calm, "t", "u", wanted,
+                                           {secret('b'), secret('a')});
   ASSERT_TRUE(made);
   const auto got = only();
   EXPECT_EQ(got->public_id, made->id);
@@ -85,14 +89,14 @@ TEST_F(ReaderOfEndpoints, ReadsAnEndpointAsItWasMade) {
 }
 
 TEST_F(ReaderOfEndpoints, SealsSecretsAtRest) {
-  calm.create_endpoint("t", "", fields(), {secret('a')});
+  store::create_endpoint(calm, "t", "", fields(), {secret('a')});
   EXPECT_EQ(db.one("select position('aaaaaaaa'::bytea in sealed) "
                    "from postrider.endpoint_secret"),
             "0");
 }
 
 TEST_F(ReaderOfEndpoints, LeavesOutSecretsThatExpired) {
-  calm.create_endpoint("t", "", fields(), {secret('b'), secret('a')});
+  store::create_endpoint(calm, "t", "", fields(), {secret('b'), secret('a')});
   db("update postrider.endpoint_secret set expires_at = now() - interval '1 s' "
      "where id = (select max(id) from postrider.endpoint_secret)");
   ASSERT_EQ(only()->keys.size(), 1u);
@@ -103,7 +107,7 @@ TEST_F(ReaderOfEndpoints, LeavesOutSecretsThatExpired) {
 }
 
 TEST_F(ReaderOfEndpoints, HasNoTargetWhenItsSecretWasTamperedWith) {
-  calm.create_endpoint("t", "", fields(), {secret('a')});
+  store::create_endpoint(calm, "t", "", fields(), {secret('a')});
   db("update postrider.endpoint_secret set sealed = set_byte(sealed, 20, "
      "get_byte(sealed, 20) # 1)");
   EXPECT_FALSE(only()->target) << "it would be sent unsigned";
@@ -113,9 +117,9 @@ TEST_F(ReaderOfEndpoints, HasNoTargetWhenItsSecretWasTamperedWith) {
 // L-07: what can't be signed yet is not given up.
 TEST_F(ReaderOfEndpoints, AreLockedUntilTheKeyOfEachLiveSecretIsThere) {
   const std::string newer(32, 'x');
-  calm.create_endpoint("t", "", fields(), {secret('a')});
+  store::create_endpoint(calm, "t", "", fields(), {secret('a')});
   calm.use_secret_key(newer + sealing_key);
-  calm.rotate_secret(only()->public_id, secret('b'), 1h, {});
+  store::rotate_secret(calm, only()->public_id, secret('b'), 1h, {});
   const auto got = only();
   EXPECT_TRUE(got->locked) << "the receiver may know the newest one only";
   EXPECT_TRUE(got->target);
@@ -136,7 +140,7 @@ TEST_F(ReaderOfEndpoints, AreLockedUntilTheKeyOfEachLiveSecretIsThere) {
 // SIG-04: a cached endpoint has to know when a secret of it runs out.
 TEST_F(ReaderOfEndpoints, ReadsWhenASecretExpires) {
   using std::chrono::system_clock;
-  calm.create_endpoint("t", "", fields(), {secret('b'), secret('a')});
+  store::create_endpoint(calm, "t", "", fields(), {secret('b'), secret('a')});
   db("update postrider.endpoint_secret set expires_at = now() "
      "+ interval '1 hour' where id = (select min(id) "
      "from postrider.endpoint_secret)");
@@ -150,7 +154,7 @@ TEST_F(ReaderOfEndpoints, ReadsWhenASecretExpires) {
 }
 
 TEST_F(ReaderOfEndpoints, HasNoTargetWhenTheRowCantBeSentTo) { // HDR-01
-  calm.create_endpoint("t", "", fields(), {});
+  store::create_endpoint(calm, "t", "", fields(), {});
   db("update postrider.endpoint set url = 'ftp://x', retry = 'never', "
      "headers = '[{\"name\": \"X-A\", \"value\": \"1\"}]'");
   EXPECT_FALSE(only()->target);
@@ -167,15 +171,15 @@ TEST_F(ReaderOfEndpoints, HasNoTargetWhenTheRowCantBeSentTo) { // HDR-01
 }
 
 TEST_F(ReaderOfEndpoints, FollowsChangesByVersion) {
-  const auto first = calm.create_endpoint("t", "", fields(), {});
-  const auto second = calm.create_endpoint("t", "", fields(), {});
+  const auto first = store::create_endpoint(calm, "t", "", fields(), {});
+  const auto second = store::create_endpoint(calm, "t", "", fields(), {});
   const auto seen = in.endpoint_version();
   EXPECT_EQ(in.endpoints_since(seen, 10).size(), 0u);
   EXPECT_EQ(in.endpoints_since(0, 1).at(0)->public_id, first->id);
   endpoint_fields slower;
   slower.max_in_flight = 1;
-  calm.change_endpoint(first->id, slower, {});
-  ASSERT_TRUE(calm.delete_endpoint(second->id));
+  store::change_endpoint(calm, first->id, slower, {});
+  ASSERT_TRUE(store::delete_endpoint(calm, second->id));
   const auto changed = in.endpoints_since(seen, 10);
   ASSERT_EQ(changed.size(), 2u);
   EXPECT_EQ(changed[0]->max_in_flight, 1);
