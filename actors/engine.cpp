@@ -107,7 +107,8 @@ public:
              std::function<void(const store::error&)> failed) {
     if (queries_.fetch_add(1) >= query_limit_) {
       --queries_;
-      return failed({store::error::kind::transient, "too many questions wait"});
+      return failed({store::error::kind::transient,
+                     "query queue is full (storage.query_queue)"});
     }
     auto call = std::shared_ptr<query_call>(
         new query_call{std::move(of), std::move(job), std::move(failed)},
@@ -291,7 +292,7 @@ private:
     out.loops = loops_;
     apply_live(*live(), out);
     out.give_up = [this](std::string why) {
-      options_.log(level::error, "engine", "giving up: " + why);
+      options_.log(level::error, "engine", "fatal error: " + why);
       const std::lock_guard lock{mutex_};
       gave_up_ = std::move(why);
     };

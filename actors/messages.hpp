@@ -240,7 +240,7 @@ public:
   query_call(asker of, job what, answer failed)
       : of_{std::move(of)}, job_{std::move(what)}, failed_{std::move(failed)} {}
   ~query_call() {
-    fail({store::error::kind::transient, "whoever was asked has failed"});
+    fail({store::error::kind::transient, "the query worker failed"});
   }
   query_call(const query_call&) = delete;
   query_call& operator=(const query_call&) = delete;

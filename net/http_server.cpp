@@ -155,13 +155,13 @@ private:
   void take(const std::shared_ptr<server::loop>& loop, tcp::socket socket) {
     const auto& options = shared_->options;
     if (shared_->connections >= options.max_connections)
-      return turn_away(std::move(socket), "too many connections are open");
+      return turn_away(std::move(socket), "too many open connections");
     boost::system::error_code gone;
     const auto who =
         server::guests::client_of(socket.remote_endpoint(gone).address());
     if (!shared_->clients.enter(who, options.max_connections_per_client))
       return turn_away(std::move(socket),
-                       "this client has too many connections open");
+                       "too many open connections from this client");
     ++shared_->connections;
     asio::post(
         loop->context(), [loop, who, socket = std::move(socket)]() mutable {

@@ -27,7 +27,7 @@ class descriptor {
 public:
   explicit descriptor(int number) : number_{number} {
     if (number < 0)
-      throw std::runtime_error{std::string{"can't open a socket: "}
+      throw std::runtime_error{std::string{"cannot open a socket: "}
                                + std::strerror(errno)};
   }
   ~descriptor() { ::close(number_); }
@@ -57,7 +57,7 @@ public:
         || ::bind(listener_.get(), generic, size) != 0
         || ::listen(listener_.get(), 4096) != 0
         || ::getsockname(listener_.get(), generic, &size) != 0)
-      throw std::runtime_error{"can't listen at " + address + ": "
+      throw std::runtime_error{"cannot listen on " + address + ": "
                                + std::strerror(errno)};
     port_ = ntohs(where.sin_port);
     watch(listener_.get());

@@ -252,9 +252,9 @@ void breaker_state::log_move(health_state was) {
   about.endpoint = endpoint_public_id(to->public_id);
   options.log(of.state == health_state::healthy ? level::info : level::warn,
               name,
-              "the endpoint was " + std::string{to_string(was)} + " and is "
-                  + std::string{to_string(of.state)}
-                  + " now: " + std::string{to_string(of.cause)},
+              "endpoint health changed from " + std::string{to_string(was)}
+                  + " to " + std::string{to_string(of.state)} + ": "
+                  + std::string{to_string(of.cause)},
               about);
 }
 

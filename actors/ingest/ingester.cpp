@@ -120,7 +120,7 @@ struct ingester_state {
   /// Whether it was stored is unknown: the callers repeat with their keys.
   void failed(const ingest_store_actor& store, const ingest_batch& calls,
               const caf::error& fault) {
-    options.log(level::warn, name, "a commit failed: " + text_of(fault));
+    options.log(level::warn, name, "commit failed: " + text_of(fault));
     for (const auto& call : calls)
       call->finish(ingest_call::verdict::unavailable, {});
     freed(store);

@@ -25,10 +25,10 @@ void node_state::drive(const store::lease& lease) {
   if (lease.crashes >= careful_after)
     options.partition.log(
         level::warn, name,
-        "partition " + std::to_string(lease.partition) + " was taken from "
+        "partition " + std::to_string(lease.partition) + " was taken over from "
             + std::to_string(lease.crashes)
-            + " holders in a row that had not given it back: carefully, one "
-              "delivery at a time");
+            + " consecutive owners that did not release it; isolating poison "
+              "messages, one delivery at a time");
   self->monitor(driver);
   self->send(driver, atom::renew_v, good_until);
   mine.insert_or_assign(lease.partition, driven{lease, driver, false});
@@ -51,14 +51,14 @@ void node_state::down(const caf::down_msg& what) {
   ++options.partition.counters->restarts;
   const auto wait = failures.failed(now());
   if (!wait) {
-    options.partition.log(level::error, name, "drivers fail too often");
+    options.partition.log(level::error, name,
+                          "partition owners exceeded the restart limit");
     self->quit(caf::exit_reason::unhandled_exception);
     return;
   }
   options.partition.log(level::error, name,
-                        "the driver of partition "
-                            + std::to_string(place->first)
-                            + " failed and is started again");
+                        "the owner of partition " + std::to_string(place->first)
+                            + " failed; restarting it");
   const bool draining = place->second.draining;
   drive(place->second.lease);
   // What was in flight is still brought to its end.

@@ -40,8 +40,8 @@ void node_state::watch_progress() {
   if (now_stuck.empty() != stuck.empty())
     options.partition.log(now_stuck.empty() ? level::info : level::error, name,
                           now_stuck.empty()
-                              ? "all moves again; takes leases again"
-                              : now_stuck + "; gives its leases up");
+                              ? "no longer stalled; acquiring leases again"
+                              : now_stuck + "; releasing all leases");
   stuck = std::move(now_stuck);
   if (stuck.empty() || stopping)
     return;
@@ -75,7 +75,7 @@ void node_state::ask() {
             out_of_touch = true;
             reaches_store(false);
             options.partition.log(level::warn, name,
-                                  "no heartbeat: " + text_of(fault));
+                                  "heartbeat failed: " + text_of(fault));
             leave_if_done();
           });
 }
@@ -164,7 +164,8 @@ void node_state::compare_clocks(std::chrono::milliseconds ahead) {
       skew == clock_skew::none ? level::info : level::warn, name,
       "this node's clock is " + std::to_string(ahead.count())
           + " ms ahead of the database's"
-          + (skew == clock_skew::none ? "" : "; see to its time service"));
+          + (skew == clock_skew::none ? ""
+                                      : "; check time synchronization (NTP)"));
 }
 
 void node_state::drop_lost(const lease_list& held) {
@@ -185,10 +186,10 @@ void node_state::drop_lost(const lease_list& held) {
 
 void node_state::balance(const store::heartbeat& got) {
   if (std::exchange(drain, got.drain) != got.drain)
-    options.partition.log(level::info, name,
-                          drain ? "is drained: gives its leases back and takes "
-                                  "none"
-                                : "is not drained any more");
+    options.partition.log(
+        level::info, name,
+        drain ? "draining: releasing all leases and acquiring none"
+              : "drain cancelled");
   if (drain || !options.takes_leases) {
     hungry = false;
     shed(active());
@@ -250,7 +251,7 @@ void node_state::acquire(int count) {
             meters().acquired.add(got.size());
             if (!got.empty())
               options.partition.log(level::info, name,
-                                    "took the lease of "
+                                    "acquired leases on "
                                         + std::to_string(got.size())
                                         + " partitions");
             if (stopping || drain || !stuck.empty()) {
@@ -266,7 +267,7 @@ void node_state::acquire(int count) {
           },
           [this](const caf::error& fault) {
             options.partition.log(level::warn, name,
-                                  "no leases: " + text_of(fault));
+                                  "cannot acquire leases: " + text_of(fault));
           });
 }
 

@@ -24,8 +24,8 @@ void node_state::give(const lease_list& leases) {
   meters().released.add(leases.size());
   for (const auto& one : leases)
     options.partition.log(level::info, name,
-                          "gives partition " + std::to_string(one.partition)
-                              + " back");
+                          "releasing the partition "
+                              + std::to_string(one.partition) + " lease");
   for (const auto& one : leases)
     releasing.insert(one.partition);
   returning.insert(returning.end(), leases.begin(), leases.end());
@@ -47,9 +47,10 @@ void node_state::give_next() {
       .then([done](bool) { done(); },
             [this, done](const caf::error& fault) {
               done();
-              options.partition.log(level::warn, name,
-                                    "a lease runs out by itself: "
-                                        + text_of(fault));
+              options.partition.log(
+                  level::warn, name,
+                  "cannot release a lease, leaving it to expire: "
+                      + text_of(fault));
             });
 }
 

@@ -35,8 +35,8 @@ std::int64_t seconds_of(const std::vector<day>& days) {
 }
 
 std::string reason_of(day_need need) {
-  return need == day_need::open ? "a delivery that is open"
-                                : "a dead letter that may be retried";
+  return need == day_need::open ? "a pending delivery"
+                                : "a retryable dead letter";
 }
 
 } // namespace
@@ -100,7 +100,7 @@ milliseconds cleaner::drop(const task& what) {
     break;
   case answer::needed:
     log_(level::info, name,
-         "keeps the " + which + " for " + reason_of(store_.need()));
+         "keeping the " + which + " for " + reason_of(store_.need()));
     break;
   case answer::busy:
     busy_ = true;

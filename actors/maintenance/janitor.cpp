@@ -72,10 +72,10 @@ struct janitor_state {
     if (options.counters->unsafe_settings.exchange(found) == found)
       return;
     if (found == 0)
-      options.log(level::info, name, "the database's settings are durable");
+      options.log(level::info, name, "database settings are durable");
     else
       options.log(level::warn, name,
-                  "the database may lose what was accepted: "
+                  "unsafe database settings can lose accepted events: "
                       + store::describe_settings(found));
   }
 
@@ -97,7 +97,8 @@ struct janitor_state {
     });
     const bool failed = done.flag == caf::rt_error;
     if (failed)
-      options.log(level::error, name, "upkeep failed: " + text_of(done.err));
+      options.log(level::error, name,
+                  "maintenance failed: " + text_of(done.err));
     return failed ? after_failure : between_upkeeps;
   }
 
@@ -110,7 +111,7 @@ struct janitor_state {
     if (done.flag == caf::rt_error) {
       options.counters->meters.upkeep.failed.add();
       options.log(level::error, name,
-                  "what is past its time stays: " + text_of(done.err));
+                  "retention cleanup failed: " + text_of(done.err));
     }
     return next;
   }

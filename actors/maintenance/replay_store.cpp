@@ -53,7 +53,8 @@ struct replay_store_state {
       made();
     }
     if (did && did->ended)
-      log(level::info, name, "done: " + operation_public_id(did->operation));
+      log(level::info, name,
+          "operation finished: " + operation_public_id(did->operation));
     return shortest_pause;
   }
 
@@ -69,7 +70,7 @@ struct replay_store_state {
 
   /// One that can't succeed would be tried for ever.
   void failed(const caf::error& why) {
-    log(level::error, name, "an operation does not go on: " + text_of(why));
+    log(level::error, name, "operation step failed: " + text_of(why));
     if (is_hopeless(why))
       static_cast<void>(watch.run<bool>(store_query::upkeep, [this] {
         replays->fail();

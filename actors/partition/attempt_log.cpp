@@ -27,8 +27,8 @@ log_fields about(const work& what, const attempt_result* result,
 }
 
 std::string answer_of(const attempt_result& result) {
-  return result.status ? "answered " + std::to_string(*result.status)
-                       : std::string{"gave no answer"};
+  return result.status ? "returned " + std::to_string(*result.status)
+                       : std::string{"did not respond"};
 }
 
 } // namespace
@@ -41,7 +41,7 @@ void write_attempt(const log_sink& log, const work& what,
     log(level::debug, component, "the receiver " + answer_of(*result), fields);
   if (plan.state == delivery_state::failed)
     log(level::info, component,
-        "a delivery failed for good: " + std::string{to_string(plan.reason)},
+        "delivery dead-lettered: " + std::string{to_string(plan.reason)},
         fields);
 }
 

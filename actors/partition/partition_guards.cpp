@@ -83,9 +83,11 @@ void partition_state::down(const caf::down_msg& what) {
   if (place == guards.end())
     return;
   ++options.counters->restarts;
-  options.log(level::error, name, "a breaker failed and is started again");
+  options.log(level::error, name,
+              "a circuit breaker actor failed; restarting it");
   if (!failures.failed(now())) {
-    options.log(level::error, name, "breakers fail too often");
+    options.log(level::error, name,
+                "circuit breaker actors exceeded the restart limit");
     self->quit(caf::exit_reason::unhandled_exception);
     return;
   }

@@ -60,8 +60,8 @@ void partition_state::inherit(const flights& left) {
     heirlooms.insert(one.what.row.id);
   }
   options.log(level::info, name,
-              "goes on with " + std::to_string(left.open.size())
-                  + " attempts that were in flight");
+              "resuming with " + std::to_string(left.open.size())
+                  + " in-flight attempts");
 }
 
 bool partition_state::is_outdated(const delivery& row) const {
@@ -93,7 +93,7 @@ bool partition_state::is_deadly(const work& what) {
   options.flights->forget(what.row.id);
   options.log(level::error, name,
               "delivery " + std::to_string(what.row.id)
-                  + " has ended its worker too often: it is failed");
+                  + " repeatedly crashed its worker; dead-lettering it");
   settle_unsent(what, {delivery_state::failed, end_reason::crashed, {}});
   trial_is_void(what);
   return true;

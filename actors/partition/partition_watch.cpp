@@ -44,7 +44,7 @@ void partition_state::watch_silence() {
   }
   for (const auto ticket : silent) {
     options.log(level::warn, name,
-                "an attempt gave no answer; it counts as failed");
+                "an attempt reported no result; counting it as failed");
     attempt_result unknown;
     unknown.error = attempt_error::internal;
     meters().duplicates_silent.add();

@@ -23,12 +23,12 @@ void question_inbox::put(query_call_ptr call, std::size_t most) {
   std::unique_lock lock{mutex_};
   if (stores_.empty()) {
     lock.unlock();
-    return call->fail(unanswered("the database is away"));
+    return call->fail(unanswered("database unavailable"));
   }
   const auto& of = call->of();
   if (!of.tenant.empty() && others_.waiting(of.tenant) >= most) {
     lock.unlock();
-    return call->fail(unanswered("too many questions of this tenant wait"));
+    return call->fail(unanswered("too many queued queries for this tenant"));
   }
   if (of.first)
     first_.push_back(std::move(call));
@@ -61,7 +61,7 @@ void question_inbox::close() {
     others_ = {};
   }
   for (const auto& call : left)
-    call->fail(unanswered("the database is away"));
+    call->fail(unanswered("database unavailable"));
 }
 
 query_call_ptr question_inbox::take(const query_store_actor& who) {

@@ -39,7 +39,7 @@ struct listener_state {
     } catch (const std::exception& fault) {
       if (pause == 100ms)
         log(level::warn, name,
-            "hears no wake-ups, the poll goes on: "
+            "LISTEN failed; falling back to polling: "
                 + std::string{fault.what()});
       self->delayed_send(self, pause, atom::tick_v);
       pause = std::min<std::chrono::milliseconds>(pause * 2, longest_pause);

@@ -63,10 +63,10 @@ struct read_store_state {
     const auto before = counters->locked_endpoints.exchange(now);
     if (now > 0 && before == 0)
       log(level::error, name,
-          "endpoints have secrets that no key of storage.secret_key_file "
-          "opens: their deliveries wait for it");
+          "no key in storage.secret_key_file decrypts the secrets of some "
+          "endpoints; their deliveries wait until the key is added");
     else if (now == 0 && before > 0)
-      log(level::info, name, "the secrets of all endpoints can be opened");
+      log(level::info, name, "all endpoint secrets can be decrypted");
   }
 
   store_watch watch;

@@ -42,7 +42,7 @@ void reader_state::answered() {
   busy = false;
   watch.done();
   if (!options.counters->storage_up.exchange(true))
-    options.log(level::info, name, "the database answers");
+    options.log(level::info, name, "database available");
 }
 
 void reader_state::ask_start() {
@@ -312,9 +312,7 @@ void reader_state::tell_changed(const endpoint& what) {
   log_fields about;
   about.endpoint = endpoint_public_id(what.public_id);
   options.log(level::info, name,
-              what.deleted ? "an endpoint was deleted"
-                           : "an endpoint was changed",
-              about);
+              what.deleted ? "endpoint deleted" : "endpoint updated", about);
 }
 
 } // namespace postrider::actors

@@ -59,7 +59,8 @@ struct reader_state {
       watch.done();
       if (options.counters->storage_up.exchange(false))
         options.log(level::warn, name,
-                    "reading waits for the database: " + text_of(fault));
+                    "cannot read from the database, retrying: "
+                        + text_of(fault));
       // What the lost answer held is found again; and it may have been a crash.
       window.restart(window.cursor());
       anew = true;

@@ -117,7 +117,7 @@ struct settler_state {
     if (is_hopeless(fault))
       batch_limit = std::max<std::size_t>(1, batch->size() / 2);
     options.log(level::warn, name,
-                "outcomes wait for the database: " + text_of(fault));
+                "cannot record outcomes, retrying: " + text_of(fault));
     box().put_back();
     // However many come meanwhile, a pause is a pause.
     resting = true;
@@ -130,7 +130,7 @@ struct settler_state {
     options.log(level::error, name,
                 "the outcome of delivery "
                     + std::to_string(lost.front().delivery)
-                    + " can't be written: " + text_of(fault));
+                    + " cannot be recorded: " + text_of(fault));
     tell(box().given_up(self->clock().now()));
     arm(options.delay);
   }

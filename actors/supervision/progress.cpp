@@ -21,7 +21,7 @@ std::string dead_loop(const std::vector<named_loop>& loops,
     const nanoseconds ticked{
         one.meters->ticked.load(std::memory_order_relaxed)};
     if (now - ticked > limits.loop)
-      return "the loop " + one.name + " does not turn";
+      return "event loop " + one.name + " is stalled";
   }
   return {};
 }

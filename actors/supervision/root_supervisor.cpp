@@ -194,11 +194,11 @@ struct root_state {
     ++options.node.partition.counters->restarts;
     options.store.log(level::error, name,
                       "an actor failed (" + caf::to_string(what.reason)
-                          + ") and is started anew");
+                          + "); restarting it");
     const auto wait = failures.failed(self->clock().now());
     if (!wait) {
       end_all();
-      options.give_up("actors failed too often");
+      options.give_up("actors exceeded the restart limit");
       return;
     }
     end_part(of);
@@ -354,7 +354,7 @@ root_supervisor_actor spawn_root_supervisor(caf::actor_system& system,
       [give_up](const caf::error& why) {
         if (why == caf::exit_reason::unhandled_exception
             || why == caf::sec::runtime_error)
-          give_up("the supervisor of all actors has failed");
+          give_up("the root supervisor failed");
       });
   return out;
 }

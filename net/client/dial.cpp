@@ -120,8 +120,9 @@ void dial::resolved(const lookup_result& found) {
     return refused(*why);
   result_.dns = lap(tools_.meters.dns);
   if (found.addresses.empty())
-    return fail(found.error,
-                found.fault.empty() ? "the name has no address" : found.fault);
+    return fail(found.error, found.fault.empty()
+                                 ? "the host name resolved to no address"
+                                 : found.fault);
   judge(found.addresses);
 }
 
@@ -136,8 +137,7 @@ void dial::judge(const std::vector<ip_address>& found) {
   for (const auto& each : found) {
     const auto here = is_this_machine(each);
     if (!here)
-      return fail(attempt_error::local_resources,
-                  "no descriptor is left to connect with");
+      return fail(attempt_error::local_resources, "out of file descriptors");
     auto why =
         tools_.settings->options.guard.refuse({each, where_.port, *here});
     POSTRIDER_IF_FAILS("defect.first_address",
@@ -232,10 +232,10 @@ void dial::begin_tls() {
   auto tls = tools_.settings->tls.connect(
       where_, result_.link->socket().native_handle());
   if (!tls)
-    return fail(attempt_error::local_resources, "TLS can't be set up");
+    return fail(attempt_error::local_resources, "TLS setup failed");
   if (as_ && as_->identity && !show_identity(tls.get(), *as_->identity))
     return fail(attempt_error::tls_failure,
-                "the endpoint's client certificate can't be used");
+                "cannot load the endpoint's client certificate");
   phase_ = phase::handshaking;
   result_.link->secure(std::move(tls));
   shake();
@@ -274,12 +274,12 @@ void dial::tick(steady::time_point now) {
     switch (phase_) {
     case phase::resolving:
     case phase::finding_proxy:
-      return fail(attempt_error::dns_unavailable, "the lookup took too long");
+      return fail(attempt_error::dns_unavailable, "DNS lookup timed out");
     case phase::connecting:
     case phase::tunnelling:
-      return fail(attempt_error::connect_timeout, "no answer to the connect");
+      return fail(attempt_error::connect_timeout, "connect timed out");
     case phase::handshaking:
-      return fail(attempt_error::tls_failure, "the handshake took too long");
+      return fail(attempt_error::tls_failure, "TLS handshake timed out");
     case phase::over:
       return;
     }
@@ -302,7 +302,7 @@ void dial::fail(attempt_error error, std::string detail) {
     tools_.names.invalidate(reaches_for_proxy() ? proxy()->host : where_.host);
   if (reaches_for_proxy() && error != attempt_error::local_resources) {
     error = attempt_error::proxy_failure;
-    detail = "the proxy can't be reached: " + detail;
+    detail = "cannot connect to the proxy: " + detail;
   }
   result_.link.reset();
   result_.error = error;

@@ -50,7 +50,7 @@ void dial::drive_tunnel() {
       return wait_for(tcp_socket::wait_write);
     if (what != transport::state::done)
       return tunnel_refused(attempt_error::connect_failed,
-                            "the proxy has ended the connection");
+                            "the proxy closed the connection");
     tunnel_->sent(bytes);
   }
   char buffer[2048];
@@ -60,7 +60,7 @@ void dial::drive_tunnel() {
       return wait_for(tcp_socket::wait_read);
     if (what != transport::state::done)
       return tunnel_refused(attempt_error::connect_failed,
-                            "the proxy has ended the connection");
+                            "the proxy closed the connection");
     const auto now = tunnel_->feed({buffer, bytes});
     if (now == tunnel::state::open)
       return reached();

@@ -51,7 +51,7 @@ void pool::submit(exchange_ptr work) {
   if (!serve(work)) {
     if (waiting_.size() == most_waiting)
       return settle(std::move(work), attempt_error::local_resources,
-                    "too many requests wait for a connection");
+                    "connection pool queue is full");
     waiting_.push_back(std::move(work));
   }
   count();
@@ -122,7 +122,7 @@ void pool::dialled(std::list<dialling>::iterator which, dial_result result) {
     serve_waiting();
     count();
     return settle(std::move(work), attempt_error::local_resources,
-                  "the kernel can't watch another socket");
+                  "cannot register the socket with epoll");
   }
   made->slot = connections_.size();
   connections_.push_back(made);

@@ -74,7 +74,7 @@ void pool::tick_waiting(steady::time_point now) {
   std::erase(waiting_, nullptr);
   for (auto& each : late)
     settle(std::move(each), attempt_error::local_resources,
-           "no connection became free");
+           "timed out waiting for a free connection");
 }
 
 void pool::shut_down() {

@@ -9,7 +9,7 @@ std::optional<std::string> refuse_request(const http_request& request) {
   if (target.port == 0 || target.host.empty() || !target.target.starts_with('/')
       || std::any_of(target.target.begin(), target.target.end(),
                      [](char c) { return c <= ' ' || c == 0x7f; }))
-    return "the URL can't be sent to";
+    return "invalid request URL";
   if (!request.headers.fault().empty())
     return request.headers.fault();
   return std::nullopt;

@@ -47,7 +47,7 @@ void ssl_release::operator()(ssl_ctx_st* context) const {
 tls_context::tls_context(const std::string& ca_file)
     : context_{SSL_CTX_new(TLS_client_method())} {
   if (!context_)
-    throw std::runtime_error{"OpenSSL can't be set up"};
+    throw std::runtime_error{"OpenSSL initialization failed"};
   auto* context = context_.get();
   SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
   SSL_CTX_set_security_level(context, 2);
@@ -69,9 +69,9 @@ tls_context::tls_context(const std::string& ca_file)
       SSL_CTX_load_verify_locations(context, ca_file.c_str(), nullptr) == 1;
   ERR_clear_error();
   if (!trusted)
-    throw std::runtime_error{"no certificates can be read from the CA file '"
+    throw std::runtime_error{"cannot read certificates from the CA file '"
                              + ca_file
-                             + "'; it must hold one or more in PEM format"};
+                             + "'; it must contain one or more in PEM format"};
 }
 
 ssl_ptr tls_context::connect(const url& where, int socket) const {
@@ -131,7 +131,7 @@ tls_fault explain_tls(const ssl_st* tls) {
     result.what = X509_verify_cert_error_string(verified);
   } else {
     const char* reason = ERR_reason_error_string(code);
-    result.what = reason ? reason : "the peer ended the connection";
+    result.what = reason ? reason : "connection closed by peer";
     result.alert = ERR_GET_LIB(code) == ERR_LIB_SSL
                    && ERR_GET_REASON(code) > SSL_AD_REASON_OFFSET;
   }

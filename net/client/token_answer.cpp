@@ -68,25 +68,25 @@ http_request token_question(const token_source& of) {
 std::variant<access_token, std::string>
 read_token(const attempt_result& result) {
   if (!result.status)
-    return "the token server gave no answer: "
+    return "no response from the token server: "
            + std::string{to_string(result.error)};
   if (*result.status != 200)
-    return "the token server answered " + std::to_string(*result.status);
+    return "the token server returned " + std::to_string(*result.status);
   const auto answer =
       nlohmann::json::parse(result.body_excerpt, nullptr, false);
   const auto text = answer.is_object()
                         ? answer.value("access_token", nlohmann::json{})
                         : nlohmann::json{};
   if (!text.is_string())
-    return "the token server's answer holds no access_token";
+    return "the token response has no access_token";
   access_token out{text.get<std::string>(), usual_life};
   if (out.text.empty() || out.text.size() > longest_token
       || !std::ranges::all_of(out.text,
                               [](char c) { return c > ' ' && c <= '~'; }))
-    return "the token server's access_token can't be sent in a header";
+    return "the token server's access_token is not a valid header value";
   const auto type = answer.value("token_type", nlohmann::json{});
   if (type.is_string() && !same_header_name(type.get<std::string>(), "bearer"))
-    return "the token server gives tokens of another type than Bearer";
+    return "the token server's token_type is not Bearer";
   const auto lasts = answer.value("expires_in", nlohmann::json{});
   if (lasts.is_number())
     out.lasts = std::chrono::seconds{static_cast<std::int64_t>(std::clamp(

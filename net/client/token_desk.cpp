@@ -38,7 +38,8 @@ void token_desk::submit(exchange_ptr work) {
   if (!from.asking && now < from.ask_again)
     return fail(std::move(work), from.fault);
   if (from.waiting.size() == most_awaiting)
-    return fail(std::move(work), "too many requests wait for a token");
+    return fail(std::move(work),
+                "too many requests are waiting for an OAuth token");
   const auto extras = work->request.extras; // outlives the work
   from.waiting.push_back(std::move(work));
   if (!std::exchange(from.asking, true))

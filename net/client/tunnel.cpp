@@ -42,8 +42,8 @@ attempt_error tunnel::error() const {
 
 std::string tunnel::detail() const {
   if (answer_.status() == 0)
-    return "the proxy has given no answer that can be read";
-  return "the proxy answered " + std::to_string(answer_.status());
+    return "invalid response from the proxy";
+  return "the proxy returned " + std::to_string(answer_.status());
 }
 
 } // namespace postrider::net::client

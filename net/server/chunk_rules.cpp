@@ -49,8 +49,8 @@ chunk_line find_line(std::string_view text, std::size_t begin) {
     return {};
   if (feed == begin || text[feed - 1] != '\r')
     return {0, 0,
-            framing_fault{400, "a line of the chunked body ends in a line "
-                               "feed alone"}};
+            framing_fault{
+                400, "a line of the chunked body ends in LF instead of CRLF"}};
   return {feed + 1, 0, {}};
 }
 
@@ -61,8 +61,7 @@ chunk_line read_chunk_line(std::string_view text, bool first) {
   std::size_t begin = first ? 0 : crlf.size();
   if (!crlf.starts_with(text.substr(0, begin)))
     return {0, 0,
-            framing_fault{400, "a chunk is longer than its size "
-                               "says"}};
+            framing_fault{400, "a chunk is longer than its declared size"}};
   auto line = find_line(text, begin);
   if (line.end != 0)
     line.fault =

@@ -79,7 +79,7 @@ void connection::check_deadline() {
   if (stage_ == stage::handling || loop_->now() < deadline_)
     return;
   if (stage_ == stage::body || (stage_ == stage::head && started_))
-    refuse({408, "the request took too long to arrive"});
+    refuse({408, "timed out reading the request"});
   else
     close();
 }

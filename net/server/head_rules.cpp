@@ -57,12 +57,12 @@ std::optional<fault> judge_coding(const request_head& head) {
   if (head.count(http::field::transfer_encoding) == 0)
     return {};
   if (head.version() == 10)
-    return fault{400, "Transfer-Encoding does not exist in HTTP/1.0"};
+    return fault{400, "Transfer-Encoding is not allowed in HTTP/1.0"};
   auto value = head[http::field::transfer_encoding];
   if (iequals(value, "chunked"))
     return {};
   if (http::token_list{value}.exists("chunked"))
-    return fault{501, "only the transfer coding `chunked` is known"};
+    return fault{501, "only the transfer coding `chunked` is supported"};
   return fault{400, "Transfer-Encoding is not exactly `chunked`"};
 }
 
@@ -70,7 +70,7 @@ std::optional<fault> judge_content(const request_head& head) {
   for (const auto& field : head) {
     if (field.name() == http::field::expect
         && !iequals(field.value(), "100-continue"))
-      return fault{417, "only `Expect: 100-continue` is known"};
+      return fault{417, "only `Expect: 100-continue` is supported"};
     if (field.name() == http::field::content_encoding
         && !iequals(field.value(), "identity"))
       return fault{415, "a compressed body is not accepted; send it without "
@@ -85,18 +85,18 @@ std::optional<fault> judge_request_line(const request_head& head) {
   string_view method = head.method_string();
   string_view target = head.target();
   if (head.method() == http::verb::connect)
-    return fault{405, "this server is no proxy"};
+    return fault{405, "proxy requests are not supported"};
   auto is_upper = [](char c) { return c >= 'A' && c <= 'Z'; };
   if (method.size() > max_method || !std::ranges::all_of(method, is_upper))
-    return fault{400, "the method must be 1 to 32 capital letters"};
+    return fault{400, "the method must be 1 to 32 uppercase letters"};
   if (target.size() > max_target)
     return fault{414, "the request target is longer than 8192 bytes"};
   if (!target.starts_with('/'))
     return fault{400, "the request target must start with a slash"};
   auto visible = [](char c) { return c > 0x20 && c < 0x7f && c != '#'; };
   if (!std::ranges::all_of(target, visible))
-    return fault{400, "the request target holds a byte that must be "
-                      "percent-encoded"};
+    return fault{
+        400, "the request target contains a byte that must be percent-encoded"};
   return {};
 }
 
@@ -109,12 +109,12 @@ std::optional<fault> judge_fields(const request_head& head) {
   if (hosts == 1 && !is_host(head[http::field::host]))
     return fault{400, "Host is not a host with an optional port"};
   if (head.count(http::field::content_length) > 1)
-    return fault{400, "Content-Length is given more than once"};
+    return fault{400, "duplicate Content-Length header"};
   if (!is_plain_number(head[http::field::content_length]))
     return fault{400, "Content-Length is not one plain decimal number"};
   for (const auto& field : head)
     if (imitates_framing(field.name_string()))
-      return fault{400, "a header imitates Content-Length or "
+      return fault{400, "a header name is confusable with Content-Length or "
                         "Transfer-Encoding"};
   if (auto found = judge_coding(head))
     return found;

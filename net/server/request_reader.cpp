@@ -31,7 +31,7 @@ framing_fault fault_of(const boost::beast::error_code& error,
   if (error == http::error::body_limit)
     return {413, "the body is larger than the limit"};
   if (error == http::error::bad_version && ends_in_version(text))
-    return {505, "only HTTP/1.1 and HTTP/1.0 are spoken here"};
+    return {505, "only HTTP/1.1 and HTTP/1.0 are supported"};
   return {400, "the request is not HTTP/1.1: " + error.message()};
 }
 
@@ -109,7 +109,7 @@ std::size_t request_reader::read_request_line(std::string_view text) {
   if (end == text.npos)
     return 0;
   if (text[end - 1] != '\r')
-    return refuse(400, "a line ends in a line feed alone");
+    return refuse(400, "a line ends in LF instead of CRLF");
   seen_ = 0;
   head_size_ = feed(text.substr(0, end + 1));
   if (!fault_)
@@ -128,7 +128,7 @@ std::size_t request_reader::read_fields(std::string_view text) {
     if (end == text.npos)
       return 0;
     if (end == line_ || text[end - 1] != '\r')
-      return refuse(400, "a line ends in a line feed alone");
+      return refuse(400, "a line ends in LF instead of CRLF");
     if (text[line_] == ' ' || text[line_] == '\t')
       return refuse(400, "a header is folded over two lines");
     if (end == line_ + 1)

@@ -19,7 +19,7 @@ public:
     if (to_)
       loop_->deliver(std::move(to_), serial_,
                      loop_->shared().options.refuse(
-                         500, "the request was dropped without an answer"));
+                         500, "the request was dropped without a response"));
   }
   answer_slot(const answer_slot&) = delete;
   answer_slot& operator=(const answer_slot&) = delete;
