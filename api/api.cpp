@@ -88,7 +88,7 @@ void answer_document(call& to) {
   if (method != "GET" && method != "HEAD")
     return answer(to, problem{405,
                               "method_not_allowed",
-                              "only GET can be done here",
+                              "only GET is allowed for this path",
                               {},
                               {{"Allow", "GET"}}});
   answer(to, net::server_response{

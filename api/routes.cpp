@@ -202,10 +202,10 @@ void dispatch(call_ptr request) {
   if (chosen)
     return make_once(std::move(request), enter);
   if (allowed.empty())
-    return answer(*request, not_found("this path does not exist"));
+    return answer(*request, not_found("path not found"));
   answer(*request, problem{405,
                            "method_not_allowed",
-                           "only " + allowed + " can be done here",
+                           "only " + allowed + " can be used with this path",
                            {},
                            {{"Allow", allowed}}});
 }

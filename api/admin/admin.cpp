@@ -78,11 +78,11 @@ net::http_server::handler make_admin(ports engine) {
         std::find_if(std::begin(pages), std::end(pages),
                      [&](const page& one) { return one.path == path; });
     if (found == std::end(pages))
-      response = to_response(not_found("this path does not exist"), path, id);
+      response = to_response(not_found("path not found"), path, id);
     else if (request.method != "GET" && request.method != "HEAD")
       response = to_response({405,
                               "method_not_allowed",
-                              "only GET can be done here",
+                              "only GET is allowed for this path",
                               {},
                               {{"Allow", "GET"}}},
                              path, id);

@@ -13,21 +13,22 @@ const shape config_shown{
     {{"config",
       R"({"type":"object","additionalProperties":{"type":"object",)"
       R"("additionalProperties":)"
-          + object_of(
-              {{"value", a_text, "As TOML; secrets are blanked.", always},
-               {"set_by", a_text, "", always},
-               {"in_force_after", in_force_after, "", always}})
+          + object_of({{"value", a_text,
+                        "The value as TOML, with secrets redacted.", always},
+                       {"set_by", a_text, "", always},
+                       {"in_force_after", in_force_after, "", always}})
           + "}}",
-      "By section and key.", always},
+      "Settings by section and key.", always},
      {"files", list_of(a_text), "", always},
      {"conflicts",
       list_of(object_of({{"key", a_text, "", always},
                          {"earlier", a_text, "", always},
                          {"later", a_text, "", always}})),
-      "Where one file took a key from another.", always},
+      "Keys for which one file overrides another.", always},
      {"last_reload_successful", a_flag, "", always},
      {"applied_at", a_time, "", always},
-     {"restart_required", list_of(a_text), "Keys that wait for it.", always}}};
+     {"restart_required", list_of(a_text),
+      "Changed keys that require a restart.", always}}};
 
 const shape changes_shown{
     "ConfigChanges",
@@ -49,19 +50,19 @@ std::vector<operation> config_operations() {
   return {
       {.handle = get_config,
        .id = "get_config",
-       .summary = "Show the configuration in force",
+       .summary = "Get the active configuration",
        .answer = &config_shown,
        .refusals = {{404, "not_found"}}},
       {.handle = check_config,
        .id = "check_config",
-       .summary = "Say what reading the configuration again would change",
+       .summary = "Preview a configuration reload",
        .answer = &changes_shown,
        .refusals = {{404, "not_found"},
                     {422, "config_invalid"},
                     {422, "validation_failed"}}},
       {.handle = reload_config,
        .id = "reload_config",
-       .summary = "Read the configuration again",
+       .summary = "Reload the configuration",
        .answer = &changes_shown,
        .refusals = {{404, "not_found"},
                     {422, "config_invalid"},

@@ -80,13 +80,13 @@ void run(
     void (*accept)(const call_ptr&, const config_report&) = leave_it) {
   const auto& config = request->on->engine.config;
   if (!config)
-    return answer(*request, not_found("this node has no configuration that "
-                                      "could be read again"));
+    return answer(*request,
+                  not_found("this node has no reloadable configuration"));
   if (!request->request.body.empty())
     return answer(*request, problem{422,
                                     "validation_failed",
-                                    "this call takes no body: the node reads "
-                                    "its own files and environment",
+                                    "the request body must be empty: the node "
+                                    "reads its own files and environment",
                                     {},
                                     {}});
   ((*config).*what)([request, accept](const config_report& report) {
@@ -123,7 +123,8 @@ void write_keys(json_writer& out, const std::vector<config::shown>& keys) {
 void get_config(call_ptr request) {
   const auto& config = request->on->engine.config;
   if (!config)
-    return answer(*request, not_found("this node tells no configuration"));
+    return answer(*request,
+                  not_found("this node does not expose its configuration"));
   const auto state = config->show();
   json_writer out;
   out.begin_object();

@@ -18,14 +18,15 @@ const shape node_shown{
      {"version", a_text, "", always},
      {"started_at", a_time, "", always},
      {"heartbeat_at", a_time, "", always},
-     {"silent_seconds", a_number, "Since its last heartbeat.", always},
-     {"leases", a_count, "Partitions that it drives.", always},
-     {"clock_ahead_seconds", a_number, "Of the database's clock.", always}}};
+     {"silent_seconds", a_number, "Seconds since the last heartbeat.", always},
+     {"leases", a_count, "Number of partitions the node owns.", always},
+     {"clock_ahead_seconds", a_number, "Clock skew relative to the database.",
+      always}}};
 
 const shape nodes_shown{
     "Nodes",
     object_of({{"data", list_of(R"({"$ref":"#/components/schemas/Node"})"),
-                "By name.", always},
+                "Nodes, sorted by name.", always},
                {"has_more", a_flag, "", always},
                {"next_cursor", or_null(a_text), "", always},
                {"prev_cursor", or_null(a_text), "", always}})};
@@ -36,15 +37,15 @@ std::vector<operation> node_operations() {
   return {
       {.handle = get_nodes,
        .id = "list_nodes",
-       .summary = "List the nodes",
+       .summary = "List nodes",
        .answer = &nodes_shown},
       {.handle = drain_node,
        .id = "drain_node",
-       .summary = "Let a node end its work and take no other",
+       .summary = "Drain a node: finish in-flight work and take no more",
        .answer = &node_shown},
       {.handle = undrain_node,
        .id = "undrain_node",
-       .summary = "Let a node work again",
+       .summary = "Return a drained node to service",
        .answer = &node_shown},
   };
 }

@@ -8,8 +8,7 @@ namespace postrider::api {
 namespace {
 
 problem no_node() {
-  return not_found("there is no such node; one that was started again has "
-                   "another id");
+  return not_found("node not found; a node gets a new id when it restarts");
 }
 
 void drain(call_ptr request, bool wanted) {

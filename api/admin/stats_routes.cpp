@@ -98,11 +98,10 @@ std::optional<problem> read_groups(const query_values& query, chart& into) {
   if (!text)
     return std::nullopt;
   if (*text != "tenant" && *text != "endpoint")
-    return bad_query(
-        "group_by must be tenant or endpoint; each outcome has a line of its "
-        "own anyway, and by type nothing is counted");
+    return bad_query("group_by must be tenant or endpoint; series are always "
+                     "split by outcome, and counts by type are not collected");
   if (into.of.endpoint)
-    return bad_query("give one of group_by and endpoint");
+    return bad_query("group_by and endpoint are mutually exclusive");
   into.by = *text == "tenant" ? store::tally_groups::tenants
                               : store::tally_groups::endpoints;
   return std::nullopt;
@@ -124,10 +123,10 @@ std::optional<problem> read_step(const query_values& query, chart& into) {
     return std::nullopt;
   const auto step = parse_duration(*text);
   if (!step || *step % grain != 0ms || *step > 24h)
-    return bad_query("step must be some five minutes, such as 5m or 1h, at "
-                     "most 24h");
+    return bad_query(
+        "step must be a multiple of 5 minutes, such as 5m or 1h, at most 24h");
   if (span / *step > (into.by ? most_points : most_points * 8))
-    return bad_query("step is too small for so long a time");
+    return bad_query("step is too small for this time range");
   into.step = *step;
   return std::nullopt;
 }
@@ -202,13 +201,14 @@ void begin_chart(json_writer& out, const chart& what) {
 void answer_groups(call& to, store::catalog& db, const chart& what) {
   const auto found = store::list_tallies(db, what.of, *what.by);
   if (!found)
-    return answer(to, problem{422,
-                              "too_many_groups",
-                              "there are more than "
-                                  + std::to_string(store::tally_group::most)
-                                  + ": name a tenant, or take a shorter time",
-                              {},
-                              {}});
+    return answer(
+        to, problem{422,
+                    "too_many_groups",
+                    "there are more than "
+                        + std::to_string(store::tally_group::most)
+                        + " groups: filter by tenant or shorten the time range",
+                    {},
+                    {}});
   json_writer out;
   begin_chart(out, what);
   out.key("groups").begin_array();

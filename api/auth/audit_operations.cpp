@@ -9,19 +9,20 @@ constexpr const char* some_values = R"({"type":["object","null"]})";
 
 const shape entry_shown{
     "AuditEntry",
-    "Of a change, written in its own transaction.",
+    "A record of a change, written in the same transaction as the change.",
     {{"at", a_time, "", always},
      {"actor", a_text,
-      "A key's id, `configuration` for the key of the configuration, or "
-      "`command_line`.",
+      "An API key id, `configuration` for the API key set in the "
+      "configuration, or `command_line`.",
       always},
-     {"name", a_text, "Of the key."},
+     {"name", a_text, "Name of the API key."},
      {"address", a_text, ""},
-     {"request", a_text, "The `X-Request-Id` of the call."},
-     {"action", a_text, "Such as `endpoint.changed`.", always},
-     {"object", a_text, "The id of what was changed."},
+     {"request", a_text, "The request's `X-Request-Id`."},
+     {"action", a_text, "The action, such as `endpoint.changed`.", always},
+     {"object", a_text, "Id of the changed resource."},
      {"tenant", a_text, ""},
-     {"before", some_values, "What differs, without secrets.", always},
+     {"before", some_values,
+      "Previous values of the changed fields, excluding secrets.", always},
      {"after", some_values, "", always}}};
 
 } // namespace
@@ -30,7 +31,7 @@ std::vector<operation> audit_operations() {
   return {
       {.handle = get_audit_log,
        .id = "list_audit_log",
-       .summary = "List who has changed what, the latest first",
+       .summary = "List audit log entries, newest first",
        .query = {{"actor", a_text, ""},
                  {"action", a_text, ""},
                  {"object", a_text, ""},

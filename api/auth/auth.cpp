@@ -21,7 +21,7 @@ problem unauthenticated(std::string detail) {
 }
 
 problem unknown_key() {
-  return unauthenticated("the key is not known");
+  return unauthenticated("invalid API key");
 }
 
 /// 401, or 429 for an address that has had enough of them.
@@ -30,12 +30,12 @@ void turn_away(call& request, problem why) {
                                                 stranger_watch::clock::now());
   if (wait.count() == 0)
     return answer(request, std::move(why));
-  answer(request, problem{429,
-                          "rate_limited",
-                          "too many calls without a good key came from this "
-                          "address",
-                          {},
-                          {{"Retry-After", std::to_string(wait.count())}}});
+  answer(request,
+         problem{429,
+                 "rate_limited",
+                 "too many failed authentication attempts from this address",
+                 {},
+                 {{"Retry-After", std::to_string(wait.count())}}});
 }
 
 std::variant<std::string_view, problem> read_bearer(const call& request) {

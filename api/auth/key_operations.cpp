@@ -18,11 +18,11 @@ std::string scope_list() {
 const shape new_key_body{
     "NewApiKey",
     "",
-    {{"name", text_up_to(255), "Whose it is, or what for."},
-     {"scopes", scope_list(), "`manage` includes `read`, `admin` includes all.",
-      always},
-     {"tenant", an_own_id, "It sees nothing of any other."},
-     {"expires_at", a_time, "Never, where this is absent."}}};
+    {{"name", text_up_to(255), "A label for the key's owner or purpose."},
+     {"scopes", scope_list(),
+      "`manage` includes `read`; `admin` includes all scopes.", always},
+     {"tenant", an_own_id, "Restricts the key to this tenant."},
+     {"expires_at", a_time, "If omitted, the key never expires."}}};
 
 namespace {
 
@@ -30,7 +30,7 @@ const shape key_shown{
     "ApiKey",
     "",
     {{"id", id_of_kind("key"), "", always},
-     {"key", a_text, "The key itself, shown this one time, when it is made."},
+     {"key", a_text, "The secret key, returned only on creation."},
      {"name", a_text, ""},
      {"scopes", scope_list(), "", always},
      {"tenant", a_text, ""},
@@ -43,7 +43,7 @@ std::vector<operation> key_operations() {
   return {
       {.handle = post_api_key,
        .id = "create_api_key",
-       .summary = "Make a key",
+       .summary = "Create an API key",
        .body = &new_key_body,
        .example = R"({"name":"shop","scopes":["ingest"],"tenant":"acme"})",
        .statuses = {201},
@@ -53,18 +53,18 @@ std::vector<operation> key_operations() {
                     {422, "unknown_tenant"}}},
       {.handle = get_api_keys,
        .id = "list_api_keys",
-       .summary = "List keys, newest first",
-       .query = {{"tenant", an_own_id, "Only those of this tenant alone."}},
+       .summary = "List API keys, newest first",
+       .query = {{"tenant", an_own_id, "Only keys restricted to this tenant."}},
        .answer = &key_shown,
        .page = true},
       {.handle = get_api_key,
        .id = "get_api_key",
-       .summary = "Show what a key is good for",
+       .summary = "Get an API key",
        .answer = &key_shown},
       {.handle = delete_api_key,
        .id = "delete_api_key",
-       .summary = "Delete a key",
-       .about = "Every node refuses it within 5 s.",
+       .summary = "Delete an API key",
+       .about = "All nodes reject the key within 5 s.",
        .statuses = {204}},
   };
 }

@@ -15,7 +15,7 @@ namespace postrider::api {
 namespace {
 
 problem no_key() {
-  return not_found("there is no such key");
+  return not_found("API key not found");
 }
 
 void write_key(json_writer& out, const store::api_key_row& row,
@@ -65,7 +65,7 @@ scopes read_scopes(object_reader& body, faults& found) {
                     + config::did_you_mean(*text, names));
   }
   if (index == 0)
-    body.fail("scopes", "out_of_range", "must name one scope at least");
+    body.fail("scopes", "out_of_range", "must contain at least one scope");
   return out;
 }
 
@@ -76,9 +76,9 @@ std::optional<time_ms> read_expiry(object_reader& body) {
   const auto at = parse_rfc3339(*text);
   if (!at)
     body.fail("expires_at", "bad_time",
-              "must be a time such as 2026-11-29T20:11:04Z");
+              "must be a timestamp such as 2026-11-29T20:11:04Z");
   else if (*at <= std::chrono::system_clock::now())
-    body.fail("expires_at", "out_of_range", "is over already");
+    body.fail("expires_at", "out_of_range", "must be in the future");
   return at;
 }
 
@@ -91,10 +91,11 @@ std::variant<store::new_api_key, problem> read_key(const call& request) {
         out.what.tenant = body.text("tenant");
         out.expires_at = read_expiry(body);
         if (out.what.tenant && !is_id(*out.what.tenant))
-          body.fail("tenant", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+          body.fail("tenant", "bad_id",
+                    "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
         if (out.what.tenant && out.what.may.allow(scope::admin))
           body.fail("scopes", "not_for_a_tenant",
-                    "admin is for no key of one tenant");
+                    "a tenant-scoped key cannot have the admin scope");
         return out;
       });
 }
@@ -110,20 +111,21 @@ void create(call& request, store::catalog& db, store::new_api_key wanted) {
   } catch (const store::error& error) {
     if (error.what_kind() != store::error::kind::conflict)
       throw;
-    return answer(
-        request, problem{409,
-                         "too_many_keys",
-                         "there are " + std::to_string(store::api_key_row::most)
-                             + " keys: delete those that nobody uses",
-                         {},
-                         {}});
+    return answer(request,
+                  problem{409,
+                          "too_many_keys",
+                          "reached the limit of "
+                              + std::to_string(store::api_key_row::most)
+                              + " API keys: delete unused keys",
+                          {},
+                          {}});
   }
   if (!row)
     return answer(request,
                   problem{422,
                           "unknown_tenant",
-                          "make the tenant first: PUT /v1/tenants/{id}",
-                          {{"/tenant", "unknown_tenant", "is not known"}},
+                          "create the tenant first: PUT /v1/tenants/{id}",
+                          {{"/tenant", "unknown_tenant", "does not exist"}},
                           {}});
   request.on->keys->forget();
   json_writer out;

@@ -49,7 +49,7 @@ void enter_by_id(call_ptr request, Parse parse, Find find,
 problem for_one_tenant(const std::string& tenant) {
   return {403,
           "tenant_mismatch",
-          "this key is good for the tenant " + tenant + " alone",
+          "this API key is valid for tenant " + tenant + " only",
           {},
           {}};
 }
@@ -95,8 +95,11 @@ void enter_as_tenant(call_ptr request) {
   case belongs::to_platform:
     return answer(
         *request,
-        problem{
-            403, "forbidden", "no key of one tenant is good for this", {}, {}});
+        problem{403,
+                "forbidden",
+                "a tenant-scoped API key cannot perform this operation",
+                {},
+                {}});
   }
 }
 

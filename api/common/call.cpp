@@ -15,17 +15,17 @@ problem problem_of(const store::error& error) {
   case kind::transient:
   case kind::broken:
     return try_again("storage_unavailable",
-                     "the database can't be used at the moment");
+                     "the database is temporarily unavailable");
   case kind::conflict:
   case kind::defect:
     break;
   }
-  return {500, "internal", "the database refused a statement", {}, {}};
+  return {500, "internal", "a database statement failed", {}, {}};
 }
 
 /// What is another tenant's and got as far as here.
 problem nothing_there() {
-  return not_found("there is nothing of this name");
+  return not_found("resource not found");
 }
 
 /// Refused before an event of it was looked at.

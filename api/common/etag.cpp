@@ -52,7 +52,7 @@ void answer_unchanged(call& to, std::int64_t version) {
 problem precondition_failed() {
   return {412,
           "precondition_failed",
-          "the ETag is not the present one; read it again",
+          "If-Match does not match the current ETag; fetch the resource again",
           {},
           {}};
 }

@@ -19,13 +19,13 @@ std::vector<header> read_headers(const json_value& object,
   std::vector<header> result;
   if (object.kind != json_kind::object) {
     found.add(at, "wrong_type",
-              "must be an object of names and texts, not "
+              "must be an object with string values, not "
                   + std::string{describe(object.kind)});
     return result;
   }
   auto members = members_of(object);
   if (members.size() > most_headers) {
-    found.add(at, "too_many", "must be at most 50 headers");
+    found.add(at, "too_many", "must contain at most 50 headers");
     return result;
   }
   for (auto& [name, value] : members) {
@@ -47,7 +47,7 @@ std::vector<header> read_headers(const json_value& object,
       found.add(pointer, "bad_header", *why);
     else if (is_masked(field) && nulls == null_member::refused)
       found.add(pointer, "bad_header",
-                "stands for a value that is not shown; give the value itself");
+                "is a masked placeholder; provide the actual value");
     else
       result.push_back(std::move(field));
   }

@@ -49,7 +49,7 @@ std::variant<list_place, problem> read_place(const query_values& query,
     auto [stop, error] = std::from_chars(limit->data(), end, place.limit);
     if (error != std::errc{} || stop != end || place.limit < 1
         || place.limit > highest_limit)
-      return bad_query("limit must be a whole number from 1 to 250");
+      return bad_query("limit must be an integer from 1 to 250");
   }
   if (auto cursor = query.find("cursor")) {
     const auto text = read_cursor(list, *cursor);
@@ -57,7 +57,7 @@ std::variant<list_place, problem> read_place(const query_values& query,
     if (!way || !is_key_of(way->key(), numbers))
       return problem{400,
                      "bad_cursor",
-                     "take the cursor from next_cursor of a page of this list",
+                     "cursor must be a next_cursor value returned by this list",
                      {},
                      {}};
     place.way = *std::move(way);

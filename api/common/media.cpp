@@ -61,7 +61,7 @@ std::optional<problem> refuse_accept(const call& request) {
       return {};
   return problem{406,
                  "not_acceptable",
-                 "answers are application/json; accept that",
+                 "the Accept header must allow application/json",
                  {},
                  {}};
 }

@@ -10,7 +10,7 @@ void read_span(object_reader& body, std::optional<time_ms>& since,
       *into = parse_rfc3339(*text);
       if (!*into)
         body.fail(name, "bad_time",
-                  "must be a time such as 2026-11-29T20:11:04Z");
+                  "must be a timestamp such as 2026-11-29T20:11:04Z");
     }
 }
 

@@ -14,7 +14,7 @@ constexpr std::size_t longest_name = 64;
 
 std::string unknown_detail(const std::string& name,
                            std::span<const std::string> known) {
-  std::string detail = "is not known here";
+  std::string detail = "is an unknown field";
   if (name.size() <= longest_name)
     detail += config::did_you_mean(name, known);
   return detail;
@@ -85,7 +85,7 @@ std::optional<std::string> plain_text(const json_value& value,
   auto text = unescape(value);
   if (!text || text->find('\0') != text->npos) {
     out.add(pointer, "bad_text",
-            "holds an unpaired surrogate or a NUL character");
+            "contains an unpaired surrogate or a NUL character");
     return {};
   }
   if (text->size() > longest) {
@@ -103,7 +103,7 @@ std::optional<std::string> object_reader::text(std::string_view name,
     return {};
   auto text = plain_text(*value, longest, at(name), faults_);
   if (text && text->empty()) {
-    fail(name, "too_short", "must not be empty; leave it out instead");
+    fail(name, "too_short", "must not be empty; omit it instead");
     return {};
   }
   return text;
@@ -141,10 +141,10 @@ std::optional<Int> object_reader::whole_from(std::string_view name, Int lowest,
       && number >= lowest && number <= highest)
     return number;
   if (value->kind != json_kind::number)
-    wrong_type(name, "a whole number");
+    wrong_type(name, "an integer");
   else
     fail(name, "out_of_range",
-         "must be a whole number from " + std::to_string(lowest) + " to "
+         "must be an integer from " + std::to_string(lowest) + " to "
              + std::to_string(highest));
   return {};
 }

@@ -51,7 +51,7 @@ std::vector<std::string> known_parameters(const route& what) {
 problem unknown_parameter(const std::string& name,
                           const std::vector<std::string>& names) {
   auto shown = name.substr(0, 64);
-  return bad_query("the parameter `" + shown + "` is not known here"
+  return bad_query("the parameter `" + shown + "` is unknown"
                    + config::did_you_mean(shown, names));
 }
 
@@ -90,7 +90,8 @@ read_parameters(const call& of, const std::vector<std::string>& names) {
     if (value->empty())
       return bad_query("the parameter `" + *name + "` is empty");
     if (result.find(*name))
-      return bad_query("the parameter `" + *name + "` is given twice");
+      return bad_query("the parameter `" + *name
+                       + "` is specified more than once");
     result.pairs_.emplace_back(std::move(*name), std::move(*value));
   }
   if (of.who.tenant
@@ -118,7 +119,7 @@ std::optional<problem> read_span(const query_values& query,
     *into = parse_rfc3339(*text);
     if (!*into)
       return bad_query(std::string{name}
-                       + " must be a time such as 2026-11-29T20:11:04Z");
+                       + " must be a timestamp such as 2026-11-29T20:11:04Z");
   }
   if (since && until && *since >= *until)
     return bad_query(std::string{until_name} + " must be later than "
@@ -141,7 +142,7 @@ std::variant<std::optional<std::string>, problem>
 read_type_pattern(const query_values& query) {
   auto type = query.find("type");
   if (type && !is_type_pattern(*type))
-    return bad_query("type must be an event type, or one that ends in .*");
+    return bad_query("type must be an event type or a pattern ending in .*");
   return type;
 }
 

@@ -33,7 +33,7 @@ problem bad_key() {
 problem in_progress() {
   return {409,
           "idempotency_in_progress",
-          "the first call with this Idempotency-Key is not answered yet",
+          "the original request with this Idempotency-Key is still in progress",
           {},
           {{"Retry-After", "1"}}};
 }
@@ -41,7 +41,7 @@ problem in_progress() {
 problem reused() {
   return {422,
           "idempotency_key_reused",
-          "another call was made with this Idempotency-Key",
+          "this Idempotency-Key was used for a different request",
           {},
           {}};
 }
@@ -49,8 +49,8 @@ problem reused() {
 problem unreadable() {
   return {409,
           "idempotency_answer_lost",
-          "the call was made, but its answer can't be read any more: the key "
-          "that seals it is another one by now",
+          "the request was processed, but its stored response cannot be "
+          "decrypted because the encryption key has changed",
           {},
           {}};
 }

@@ -13,9 +13,9 @@ problem too_many_operations() {
   return {409,
           "too_many_operations",
           "at most " + std::to_string(store::operation_row::most_of_tenant)
-              + " run for one tenant and "
+              + " operations can run per tenant and "
               + std::to_string(store::operation_row::most)
-              + " in all: wait for one, or cancel it by DELETE "
+              + " in total: wait for one to finish, or cancel one with DELETE "
                 "/v1/operations/{id}",
           {},
           {}};

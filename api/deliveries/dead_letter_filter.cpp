@@ -50,13 +50,13 @@ store::dead_letter_filter read_dead_letter_filter(object_reader& body) {
   filter.type = body.text("type");
   if (filter.type && !is_type_pattern(*filter.type))
     body.fail("type", "bad_type",
-              "must be an event type, or one that ends in .*");
+              "must be an event type or a pattern ending in .*");
   if (const auto code = body.whole("code", 100, 599))
     filter.status = {*code, *code};
   if (const auto text = body.text("code_class")) {
     if (filter.status)
       body.fail("code_class", "one_too_many",
-                "give one of code and code_class");
+                "code and code_class are mutually exclusive");
     filter.status = parse_status_class(*text);
     if (!filter.status)
       body.fail("code_class", "bad_class", "must be 1xx, 2xx, 3xx, 4xx or 5xx");

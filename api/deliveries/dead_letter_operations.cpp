@@ -22,44 +22,47 @@ std::vector<std::string_view> end_reasons() {
 }
 
 std::vector<member> delivery_members() {
-  return {{"id", id_of_kind("dlv"), "The `webhook-id`.", always},
-          {"event", id_of_kind("evt"), "", always},
-          {"endpoint", id_of_kind("ep"), "", always},
-          {"tenant", a_text, "", always},
-          {"state", one_of(delivery_states()), "", always},
-          {"reason", a_text, "Why it was given up."},
-          {"attempts", a_count, "Made so far.", always},
-          {"accepted_at", a_time, "Its event.", always},
-          {"due_at", a_time, "Of a retrying one: when it is tried again."},
-          {"ended_at", a_time, ""},
-          {"last_status_code", a_count, ""},
-          {"last_error", a_text, ""},
-          {"event_details", R"({"$ref":"#/components/schemas/Event"})",
-           "Where `include` asks for it; not there once the event is gone."},
-          {"attempts_made",
-           list_of(R"({"$ref":"#/components/schemas/Attempt"})"),
-           "The last ten, oldest first, where `include` asks for them."}};
+  return {
+      {"id", id_of_kind("dlv"), "Sent as the `webhook-id` header.", always},
+      {"event", id_of_kind("evt"), "", always},
+      {"endpoint", id_of_kind("ep"), "", always},
+      {"tenant", a_text, "", always},
+      {"state", one_of(delivery_states()), "", always},
+      {"reason", a_text, "Why the delivery was dead-lettered or cancelled."},
+      {"attempts", a_count, "Number of attempts so far.", always},
+      {"accepted_at", a_time, "When the event was accepted.", always},
+      {"due_at", a_time,
+       "Time of the next attempt, if the delivery is retrying."},
+      {"ended_at", a_time, ""},
+      {"last_status_code", a_count, ""},
+      {"last_error", a_text, ""},
+      {"event_details", R"({"$ref":"#/components/schemas/Event"})",
+       "The event, if requested with `include` and still retained."},
+      {"attempts_made", list_of(R"({"$ref":"#/components/schemas/Attempt"})"),
+       "The last ten attempts, oldest first, if requested with `include`."}};
 }
 
 member included_details() {
   return {"include",
           one_of({"event", "attempts", "event,attempts", "attempts,event"}),
-          "Each row brings its event, without the payload, and its last ten "
-          "attempts."};
+          "Embeds each delivery's event (without the payload), its last ten "
+          "attempts, or both."};
 }
 
 namespace {
 
 std::vector<member> filter_members() {
-  return {{"tenant", an_own_id, ""},
-          {"endpoint", id_of_kind("ep"), ""},
-          {"type", text_up_to(255), "Of the event, exactly this one."},
-          {"code", whole_number(100, 599), "The last status that came."},
-          {"code_class", one_of({"1xx", "2xx", "3xx", "4xx", "5xx"}), ""},
-          {"error", text_up_to(255), "What went wrong, such as `http_5xx`."},
-          {"reason", one_of(end_reasons()), "Why they were given up."},
-          {"since", a_time, "Given up at or after."},
-          {"until", a_time, "Given up before."}};
+  return {
+      {"tenant", an_own_id, ""},
+      {"endpoint", id_of_kind("ep"), ""},
+      {"type", text_up_to(255), "Event type (exact match)."},
+      {"code", whole_number(100, 599),
+       "HTTP status code of the last response."},
+      {"code_class", one_of({"1xx", "2xx", "3xx", "4xx", "5xx"}), ""},
+      {"error", text_up_to(255), "Error code, such as `http_5xx`."},
+      {"reason", one_of(end_reasons()), "Why the delivery was dead-lettered."},
+      {"since", a_time, "Dead-lettered at or after this time."},
+      {"until", a_time, "Dead-lettered before this time."}};
 }
 
 std::vector<member> listed_members() {
@@ -73,22 +76,23 @@ std::vector<member> order_members() {
   out.insert(
       out.end(),
       {{"expect_count", whole_number(0, std::numeric_limits<int>::max()),
-        "How many there are, by the summary with the same filter: nothing is "
-        "done when it is another number. Needed without a cursor."},
-       {"cursor", a_text, "`next_cursor` of the call before, to go on."}});
+        "The `count` from the summary with the same filter. Nothing is changed "
+        "if the actual count differs. Required unless `cursor` is set."},
+       {"cursor", a_text, "`next_cursor` from the previous response."}});
   return out;
 }
 
 std::vector<member> dead_letter_members() {
   auto out = delivery_members();
-  out.push_back({"error", a_text, "What went wrong, in one word.", always});
+  out.push_back({"error", a_text, "Error code.", always});
   return out;
 }
 
 } // namespace
 
 const shape dead_letter_order_body{
-    "DeadLetterOrder", "Which dead letters, and how many are expected.",
+    "DeadLetterOrder",
+    "A dead letter filter and the expected number of matches.",
     order_members()};
 
 namespace {
@@ -98,8 +102,8 @@ const shape dead_letter_shown{"DeadLetter", "", dead_letter_members()};
 const shape summary_shown{
     "DeadLetterSummary",
     "",
-    {{"count", a_count, "In all groups.", always},
-     {"groups", a_count, "In all.", always},
+    {{"count", a_count, "Total number of dead letters in all groups.", always},
+     {"groups", a_count, "Total number of groups.", always},
      {"data",
       list_of(object_of({{"endpoint", id_of_kind("ep"), "", always},
                          {"tenant", a_text, "", always},
@@ -110,12 +114,15 @@ const shape summary_shown{
       "The largest groups.", always}}};
 
 shape progress_of(std::string name, std::string what) {
-  return {std::move(name),
-          "A bounded number is done in one call: go on with the cursor.",
-          {{std::move(what), a_count, "", always},
-           {"skipped", a_count, "Changed meanwhile, or past help.", always},
-           {"has_more", a_flag, "", always},
-           {"next_cursor", or_null(a_text), "", always}}};
+  return {
+      std::move(name),
+      "Each request processes a limited batch; continue with `next_cursor`.",
+      {{std::move(what), a_count, "", always},
+       {"skipped", a_count,
+        "Dead letters that changed concurrently or can no longer be retried.",
+        always},
+       {"has_more", a_flag, "", always},
+       {"next_cursor", or_null(a_text), "", always}}};
 }
 
 const shape retried = progress_of("RetriedDeadLetters", "retried");
@@ -128,7 +135,7 @@ std::vector<operation> dead_letter_operations() {
   return {
       {.handle = get_dead_letters,
        .id = "list_dead_letters",
-       .summary = "List deliveries that were given up, newest first",
+       .summary = "List dead letters, newest first",
        .query = listed_members(),
        .answer = &dead_letter_shown,
        .page = true},
@@ -139,14 +146,14 @@ std::vector<operation> dead_letter_operations() {
        .answer = &summary_shown},
       {.handle = retry_dead_letters,
        .id = "retry_dead_letters",
-       .summary = "Try many dead letters again",
+       .summary = "Retry dead letters in bulk",
        .body = &dead_letter_order_body,
        .example = example,
        .answer = &retried,
        .refusals = {{409, "count_changed"}}},
       {.handle = purge_dead_letters,
        .id = "purge_dead_letters",
-       .summary = "Remove the record of many dead letters",
+       .summary = "Purge dead letters in bulk",
        .body = &dead_letter_order_body,
        .example = example,
        .answer = &purged,

@@ -34,10 +34,10 @@ std::variant<order, problem> read_order(const call& request) {
           if (const auto numbers = key ? numbers_of(*key, 2) : std::nullopt)
             wanted.from = {(*numbers)[0], (*numbers)[1]};
           else
-            body.fail("cursor", "bad_cursor", "take it from next_cursor");
+            body.fail("cursor", "bad_cursor", "must be a next_cursor value");
         } else if (!body.find("expect_count")) {
           body.fail("expect_count", "required",
-                    "is missing: give the count of GET "
+                    "is missing: use the count from GET "
                     "/v1/dead-letters/summary with the same filter");
         }
         wanted.expected = expected.value_or(0);
@@ -59,9 +59,10 @@ void carry_out(call& request, store::catalog& db,
       return answer(request,
                     problem{409,
                             "count_changed",
-                            "there are " + std::to_string(count) + " by now, "
+                            "the filter matches " + std::to_string(count)
+                                + " dead letters, but expect_count is "
                                 + std::to_string(wanted.expected)
-                                + " were expected; nothing was done",
+                                + "; nothing was changed",
                             {},
                             {}});
   }

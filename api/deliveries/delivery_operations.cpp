@@ -17,26 +17,27 @@ const shape attempt_shown{
      {"event", id_of_kind("evt"), "", always},
      {"endpoint", id_of_kind("ep"), "", always},
      {"tenant", a_text, "", always},
-     {"number", a_count, "0 for the first.", always},
-     {"sent", a_flag, "Whether a request was made.", always},
+     {"number", a_count, "Attempt number, starting at 0.", always},
+     {"sent", a_flag, "Whether a request was sent.", always},
      {"outcome", one_of({"succeeded", "failed", "cancelled"}), "", always},
      {"status_code", or_null(whole_number(0, 999)), "", always},
-     {"error", a_text, "What went wrong where no status came."},
-     {"final", a_flag, "It ended the delivery.", always},
-     {"reason", a_text, "Why the delivery was given up."},
+     {"error", a_text, "Error code, if no HTTP status was received."},
+     {"final", a_flag, "Whether this attempt ended the delivery.", always},
+     {"reason", a_text, "Why the delivery was dead-lettered or cancelled."},
      {"started_at", a_time, "", always},
      {"ended_at", a_time, "", always},
      {"duration_ms", a_count, "", always},
      {"node", a_text, ""},
-     {"origin", a_text, "Where it went, without the path."},
+     {"origin", a_text, "Origin of the request URL, without the path."},
      {"response",
-      object_of({{"body_excerpt", a_text, "Its beginning.", always}}), "",
-      always}}};
+      object_of({{"body_excerpt", a_text, "The start of the response body.",
+                  always}}),
+      "", always}}};
 
 const shape attempts_shown{
     "Attempts",
     object_of({{"data", list_of(R"({"$ref":"#/components/schemas/Attempt"})"),
-                "Oldest first.", always},
+                "Attempts, oldest first.", always},
                {"has_more", a_flag, "", always},
                {"next_cursor", or_null(a_text), "", always},
                {"prev_cursor", or_null(a_text), "", always}})};
@@ -52,8 +53,8 @@ std::vector<member> with_result(std::vector<member> others) {
 }
 
 constexpr std::string_view bounded_look =
-    "Looks for a bounded time, so with some filters a page may hold few, or "
-    "none, and still have a next one.";
+    "The scan is time-limited, so with some filters a page may be short or "
+    "empty even though more pages follow.";
 
 } // namespace
 
@@ -68,27 +69,29 @@ std::vector<operation> delivery_operations() {
             {"endpoint", id_of_kind("ep"), ""},
             {"event", id_of_kind("evt"), ""},
             included_details(),
-            {"type", a_text, "Of the event, exactly this one."},
+            {"type", a_text, "Event type (exact match)."},
             {"state", one_of(delivery_states()), ""},
-            {"reason", one_of(end_reasons()), "Why it was given up."},
-            {"attempt_gte", whole_number(0, 1'000), "So many at least."},
-            {"since", a_time, "Its event was accepted at or after."},
-            {"until", a_time, "Its event was accepted before."}}),
+            {"reason", one_of(end_reasons()),
+             "Why the delivery was dead-lettered or cancelled."},
+            {"attempt_gte", whole_number(0, 1'000),
+             "Minimum number of attempts."},
+            {"since", a_time, "Event accepted at or after this time."},
+            {"until", a_time, "Event accepted before this time."}}),
        .answer = &delivery_shown,
        .page = true},
       {.handle = get_delivery,
        .id = "get_delivery",
-       .summary = "Show a delivery",
+       .summary = "Get a delivery",
        .answer = &delivery_shown},
       {.handle = get_attempts_of,
        .id = "list_attempts_of_delivery",
-       .summary = "List the attempts of a delivery",
+       .summary = "List a delivery's attempts",
        .answer = &attempts_shown},
       {.handle = retry_delivery,
        .id = "retry_delivery",
-       .summary = "Try a delivery again",
-       .about = "Puts a failed or cancelled one back, or makes a retrying one "
-                "due now. It keeps its `webhook-id`.",
+       .summary = "Retry a delivery",
+       .about = "Requeues a failed or cancelled delivery, or skips the backoff "
+                "of a retrying one. The `webhook-id` is unchanged.",
        .statuses = {202},
        .answer = &scheduled,
        .refusals = {{409, "wrong_state"},
@@ -96,31 +99,32 @@ std::vector<operation> delivery_operations() {
                     {409, "event_dropped"}}},
       {.handle = cancel_delivery,
        .id = "cancel_delivery",
-       .summary = "Take a delivery back",
-       .about = "202 when a node may have it at hand and ends it within a "
-                "second or so; a request that is on its way ends as it does.",
+       .summary = "Cancel a delivery",
+       .about = "Returns 202 if a node may already have loaded the delivery; "
+                "that node cancels it within about a second. An in-flight "
+                "request is not aborted.",
        .statuses = {200, 202},
        .answer = &delivery_shown,
        .refusals = {{409, "wrong_state"}, {409, "too_many_cancelled"}}},
       {.handle = get_attempts,
        .id = "list_attempts",
-       .summary = "List attempts, the latest first",
+       .summary = "List attempts, newest first",
        .about = bounded_look,
        .query = with_result(
            {{"tenant", an_own_id, ""},
             {"endpoint", id_of_kind("ep"), ""},
             {"event", id_of_kind("evt"), ""},
-            {"type", a_text, "Of the event, exactly this one."},
+            {"type", a_text, "Event type (exact match)."},
             {"reason", one_of(end_reasons()),
-             "It was the last one, and the delivery given up for this."},
+             "Only final attempts of deliveries that ended for this reason."},
             {"outcome", one_of({"succeeded", "failed", "cancelled"}), ""},
-            {"since", a_time, "Recorded at or after."},
-            {"until", a_time, "Recorded before."}}),
+            {"since", a_time, "Recorded at or after this time."},
+            {"until", a_time, "Recorded before this time."}}),
        .answer = &attempt_shown,
        .page = true},
       {.handle = get_attempt,
        .id = "get_attempt",
-       .summary = "Show an attempt",
+       .summary = "Get an attempt",
        .answer = &attempt_shown},
   };
 }

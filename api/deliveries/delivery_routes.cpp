@@ -56,7 +56,7 @@ read_delivery_filter(const query_values& query) {
     const auto* end = text->data() + text->size();
     const auto [stop, fault] = std::from_chars(text->data(), end, least);
     if (fault != std::errc{} || stop != end || least < 0 || least > 1'000)
-      return bad_query("attempt_gte must be a whole number from 0 to 1000");
+      return bad_query("attempt_gte must be an integer from 0 to 1000");
     filter.attempts = least;
   }
   if (auto refused = read_span(query, filter.since, filter.until))
@@ -85,12 +85,12 @@ std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
       throw;
     return problem{409,
                    "too_many_cancelled",
-                   "too many deliveries of its endpoint are on their way out "
-                   "one by one: pause or disable the endpoint instead",
+                   "too many cancellations are pending for this endpoint: "
+                   "pause or disable the endpoint instead",
                    {},
                    {}};
   }
-  return problem{409, "wrong_state", "this delivery has ended", {}, {}};
+  return problem{409, "wrong_state", "this delivery has already ended", {}, {}};
 }
 
 } // namespace

@@ -118,7 +118,9 @@ void cancel_operation(call_ptr request) {
     const auto done = store::cancel_operation(db, id);
     if (done == store::cancel_operation_answer::ended)
       return answer(
-          of, problem{409, "wrong_state", "this operation has ended", {}, {}});
+          of,
+          problem{
+              409, "wrong_state", "this operation has already ended", {}, {}});
     const auto row = store::find_operation(db, id);
     row ? answer_operation(of, 200, *row) : answer(of, no_operation());
   });

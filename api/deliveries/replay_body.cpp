@@ -53,7 +53,7 @@ store::replay_filter read_replay_filter(const json_value& value,
   out.type = body.text("type");
   if (out.type && !is_type_pattern(*out.type))
     body.fail("type", "bad_type",
-              "must be an event type, or one that ends in .*");
+              "must be an event type or a pattern ending in .*");
   read_status(body, out);
   out.error = body.text("error");
   if (out.error)
@@ -61,8 +61,7 @@ store::replay_filter read_replay_filter(const json_value& value,
       body.fail("error", "unknown_error", std::move(fault));
   if (out.error && out.which != store::replay_choice::failed
       && out.which != store::replay_choice::cancelled)
-    body.fail("error", "not_together",
-              "is for those with the status failed or cancelled");
+    body.fail("error", "not_together", "requires status failed or cancelled");
   read_span(body, out.since, out.until);
   return out;
 }
@@ -89,8 +88,9 @@ std::variant<replay_wish, problem> read_replay(const call& request) {
                 [](object_reader& body, replay_wish& out, faults& found) {
                   const auto* filter = body.find("filter");
                   if (!filter)
-                    body.fail("filter", "required",
-                              "is missing: {} is all deliveries that failed");
+                    body.fail(
+                        "filter", "required",
+                        "is missing: use {} to select all failed deliveries");
                   else if (filter->kind != json_kind::object)
                     body.wrong_type("filter", "an object");
                   else
@@ -123,13 +123,15 @@ std::variant<replay_wish, problem> read_event_replay(const call& request) {
               pointer_to(body.at("endpoint_ids"), std::to_string(index));
           if (++index > most_endpoints)
             return body.fail("endpoint_ids", "too_many",
-                             "must be at most 100; leave it out for all");
+                             "must contain at most 100 ids; omit it to select "
+                             "all subscribed endpoints");
           if (const auto text = plain_text(one, 64, pointer, found))
             read_endpoint(*text, pointer, out.of.endpoints, found);
         }
         if (index == 0)
           body.fail("endpoint_ids", "too_few",
-                    "must name one endpoint; leave it out for all");
+                    "must contain at least one id; omit it to select all "
+                    "subscribed endpoints");
       });
 }
 

@@ -11,40 +11,41 @@ std::vector<std::string_view> choices() {
   return {store::replay_choices.begin(), store::replay_choices.end()};
 }
 
-const member rate_member{"rate_per_second", number_from(0.1, 10'000),
-                         "Deliveries made in a second, at most; 500 by "
-                         "default."};
+const member rate_member{
+    "rate_per_second", number_from(0.1, 10'000),
+    "Maximum deliveries created per second. Defaults to 500."};
 
 } // namespace
 
 const shape replay_filter_body{
     "ReplayFilter",
-    "All that is set has to hold.",
+    "All specified conditions must match.",
     {{"tenant", an_own_id, ""},
      {"endpoint", id_of_kind("ep"), ""},
-     {"type", text_up_to(255), "As a subscription names it: `order.*`."},
+     {"type", text_up_to(255), "Event type or pattern, such as `order.*`."},
      {"status", one_of(choices()),
-      "Which deliveries are made again; `failed` by default. `missing`: what "
-      "an "
-      "endpoint wants now and was never to get. `any`: all that would be made "
-      "if the events came now."},
+      "Which deliveries to replay. Defaults to `failed`. `missing`: events "
+      "that match an endpoint's current subscription but have no delivery to "
+      "it. `any`: every delivery that publishing the events now would create."},
      {"error", text_up_to(255),
-      "What went wrong, such as `http_5xx`; for `failed` and `cancelled`."},
-     {"since", a_time, "The event was accepted at or after."},
-     {"until", a_time, "… before."}}};
+      "Error code, such as `http_5xx`. Requires status `failed` or "
+      "`cancelled`."},
+     {"since", a_time, "Event accepted at or after this time."},
+     {"until", a_time, "Event accepted before this time."}}};
 
 const shape replay_body{
     "NewReplay",
     "",
     {{"filter", replay_filter_body.schema(), "", always},
      rate_member,
-     {"dry_run", a_flag, "Only counts what would be made."}}};
+     {"dry_run", a_flag, "Counts the deliveries without creating them."}}};
 
 const shape event_replay_body{
     "EventReplay",
     "",
     {{"endpoint_ids", list_of(id_of_kind("ep")),
-      "At most 100, whatever they want; without it all that want its type."},
+      "Up to 100 endpoints, regardless of their subscriptions. Defaults to all "
+      "endpoints subscribed to the event type."},
      rate_member}};
 
 namespace {
@@ -53,12 +54,16 @@ std::vector<member> operation_members() {
   return {
       {"id", id_of_kind("op"), "", always},
       {"kind", one_of({"replay", "retry"}),
-       "A retry makes no new deliveries: it puts back what failed.", always},
+       "A replay creates new deliveries; a retry requeues failed ones.",
+       always},
       {"state", one_of({"running", "done", "cancelled", "failed"}), "", always},
-      {"done", a_count, "Deliveries made so far.", always},
-      {"total", or_null(a_count), "Null: too many to count.", always},
+      {"done", a_count, "Deliveries created or requeued so far.", always},
+      {"total", or_null(a_count), "Null if there are too many to count.",
+       always},
       {"skipped", a_count,
-       "Not made: the endpoint is disabled or gone, or the event is.", always},
+       "Deliveries skipped because the endpoint is disabled or deleted, or the "
+       "event is no longer retained.",
+       always},
       {"filter",
        object_of({{"tenant", a_text, ""},
                   {"event", id_of_kind("evt"), ""},
@@ -79,9 +84,11 @@ const shape operation_shown{"Operation", "", operation_members()};
 const shape replay_begun{
     "ReplayBegun",
     R"({"anyOf":[{"$ref":"#/components/schemas/Operation"},)"
-        + object_of({{"would_replay", a_count, "With `dry_run`."},
+        + object_of({{"would_replay", a_count,
+                      "With `dry_run`: the number of deliveries that would be "
+                      "created."},
                      {"would_replay_at_least", a_count,
-                      "There are more than are counted."}})
+                      "A lower bound, if there are too many to count."}})
         + "]}"};
 
 } // namespace
@@ -90,9 +97,9 @@ std::vector<operation> replay_operations() {
   return {
       {.handle = post_replay,
        .id = "create_replay",
-       .summary = "Deliver many events again",
-       .about = "As new deliveries with a `webhook-id` of their own, made in "
-                "the background. 200 for a `dry_run`.",
+       .summary = "Replay events in bulk",
+       .about = "Creates new deliveries in the background, each with a new "
+                "`webhook-id`. Returns 200 for a `dry_run`.",
        .body = &replay_body,
        .example = R"({"filter":{"status":"succeeded",)"
                   R"("since":"2026-12-01T10:00:00Z"},"dry_run":true})",
@@ -101,10 +108,11 @@ std::vector<operation> replay_operations() {
        .refusals = {{404, "not_found"}, {409, "too_many_operations"}}},
       {.handle = replay_event,
        .id = "replay_event",
-       .summary = "Deliver an event again",
-       .about = "As new deliveries with a `webhook-id` of their own.",
+       .summary = "Replay an event",
+       .about = "Creates new deliveries, each with a new `webhook-id`.",
        .query = {{"tenant", an_own_id,
-                  "Makes `{id}` your own id of the event, too."}},
+                  "If set, `{id}` may also be a client-assigned event id in "
+                  "this tenant."}},
        .body = &event_replay_body,
        .example = R"({"rate_per_second":10})",
        .may_be_empty = true,
@@ -113,7 +121,7 @@ std::vector<operation> replay_operations() {
        .refusals = {{409, "too_many_operations"}, {410, "payload_erased"}}},
       {.handle = get_operations,
        .id = "list_operations",
-       .summary = "List long work such as replays, newest first",
+       .summary = "List background operations such as replays, newest first",
        .query = {{"tenant", an_own_id, ""},
                  {"state", one_of({"running", "done", "cancelled", "failed"}),
                   ""}},
@@ -121,12 +129,12 @@ std::vector<operation> replay_operations() {
        .page = true},
       {.handle = get_operation,
        .id = "get_operation",
-       .summary = "Show how far an operation is",
+       .summary = "Get an operation and its progress",
        .answer = &operation_shown},
       {.handle = cancel_operation,
        .id = "cancel_operation",
        .summary = "Cancel an operation",
-       .about = "What it has made stays.",
+       .about = "Deliveries already created are not cancelled.",
        .answer = &operation_shown,
        .refusals = {{409, "wrong_state"}}},
   };

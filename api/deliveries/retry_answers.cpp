@@ -20,15 +20,15 @@ std::optional<problem> refusal_of(store::retry_answer said) {
   case store::retry_answer::endpoint_disabled:
     return problem{409,
                    "endpoint_disabled",
-                   "its endpoint is disabled and nothing is sent to it: enable "
-                   "it first, POST /v1/endpoints/{id}/enable",
+                   "the endpoint is disabled: enable it first with POST "
+                   "/v1/endpoints/{id}/enable",
                    {},
                    {}};
   case store::retry_answer::event_dropped:
     return problem{409,
                    "event_dropped",
-                   "its event is not kept any more, by retention.events and "
-                   "retention.dead_letters, or its payload was erased",
+                   "the event is past retention (retention.events, "
+                   "retention.dead_letters) or its payload was erased",
                    {},
                    {}};
   }

@@ -76,7 +76,7 @@ read_status(const query_values& query) {
   const auto code = query.find("code");
   const auto whole = query.find("code_class");
   if (code && whole)
-    return bad_query("give one of code and code_class");
+    return bad_query("code and code_class are mutually exclusive");
   if (whole) {
     const auto span = parse_status_class(*whole);
     if (!span)
@@ -89,16 +89,15 @@ read_status(const query_values& query) {
   const auto* end = code->data() + code->size();
   const auto [stop, error] = std::from_chars(code->data(), end, status);
   if (error != std::errc{} || stop != end || status < 100 || status > 599)
-    return bad_query("code must be a status from 100 to 599");
+    return bad_query("code must be an HTTP status from 100 to 599");
   return std::optional{store::status_span{status, status}};
 }
 
 std::vector<member> result_parameters() {
-  return {{"code", whole_number(100, 599), "The status that came."},
+  return {{"code", whole_number(100, 599), "HTTP status code of the response."},
           {"code_class", one_of({"1xx", "2xx", "3xx", "4xx", "5xx"}), ""},
           {"error", a_text,
-           "What went wrong, in one word, such as `http_5xx` or "
-           "`connect_refused`."}};
+           "Error code, such as `http_5xx` or `connect_refused`."}};
 }
 
 } // namespace postrider::api

@@ -96,8 +96,8 @@ void read_certificate(object_reader& body, store::endpoint_fields& fields,
 problem masked_beside_others(std::string_view pointer) {
   faults found;
   found.add(std::string{pointer}, "masked",
-            "holds a value that is not shown beside others that differ; give "
-            "all of them, or leave the member out");
+            "mixes a masked placeholder with changed values; provide all "
+            "actual values or omit the field");
   return invalid_body(found);
 }
 

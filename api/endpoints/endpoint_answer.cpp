@@ -29,8 +29,8 @@ make_endpoint(store::catalog& db, const std::string& tenant,
       throw;
     return problem{409,
                    "uid_taken",
-                   "another endpoint of the same owner has this uid",
-                   {{"/uid", "uid_taken", "is taken"}},
+                   "another endpoint of the same tenant has this uid",
+                   {{"/uid", "uid_taken", "is already in use"}},
                    {}};
   }
 }

@@ -47,7 +47,7 @@ void reset(object_reader& body, store::endpoint_fields& fields) {
     fields.connect_timeout = milliseconds{0};
   for (auto name : {"url", "types"})
     if (body.is_null(name))
-      body.fail(name, "required", "can't be taken away");
+      body.fail(name, "required", "must not be null");
 }
 
 /// Splits a patch of the headers into those to take away and those to set.
@@ -82,7 +82,8 @@ endpoint_draft read_endpoint(const json_value& value,
   for (auto name : {"tenant", "uid"}) {
     const auto& id = name[0] == 't' ? draft.tenant : draft.uid;
     if (!id.empty() && !is_id(id))
-      body.fail(name, "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+      body.fail(name, "bad_id",
+                "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
   }
   for (auto name : {"url", "types"})
     if (!body.find(name) || body.is_null(name))

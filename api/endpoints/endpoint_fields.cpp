@@ -35,14 +35,14 @@ void read_types(object_reader& body, store::endpoint_fields& fields,
     return body.wrong_type("types", "an array of patterns");
   auto elements = elements_of(*value);
   if (elements.empty() || elements.size() > most_patterns)
-    return body.fail("types", "out_of_range", "must be 1 to 100 patterns");
+    return body.fail("types", "out_of_range", "must contain 1 to 100 patterns");
   std::vector<std::string> types;
   for (std::size_t i = 0; i < elements.size(); ++i) {
     auto pointer = pointer_to(body.at("types"), std::to_string(i));
     auto text = plain_text(elements[i], 255, pointer, found);
     if (text && !is_type_pattern(*text))
       found.add(pointer, "bad_pattern",
-                "must be an event type, one that ends in .*, or *");
+                "must be an event type, a pattern ending in .*, or *");
     else if (text)
       types.push_back(std::move(*text));
   }

@@ -42,101 +42,108 @@ constexpr const char* pattern_list =
 
 const shape endpoint_body{
     "NewEndpoint",
-    "Where to deliver what.",
-    {{"tenant", an_own_id, "Whose it is.", always},
-     {"uid", an_own_id, "Your own id of it, unique within the tenant."},
+    "A webhook URL with its subscriptions and delivery settings.",
+    {{"tenant", an_own_id, "The tenant that owns the endpoint.", always},
+     {"uid", an_own_id, "Client-assigned id, unique within the tenant."},
      {"url", R"({"type":"string","format":"uri","maxLength":2048})",
-      "Where deliveries go. Addresses and ports that may not be called are "
-      "refused.",
+      "Destination URL. Addresses and ports blocked by SSRF protection are "
+      "rejected.",
       always},
      {"types", pattern_list,
-      "Which events it wants: types, patterns that end in `.*`, or `*`.",
+      "Subscribed event types: exact names, patterns ending in `.*`, or `*`.",
       always},
      {"description", text_up_to(1024), ""},
      {"ordering", one_of({"none", "fifo"}),
-      "`fifo`: first attempts in the order of the events, one at a time."},
+      "`fifo` sends first attempts one at a time, in event order."},
      {"ordering_key", one_of({"endpoint", "event"}),
-      "What is kept in order: all of the endpoint, or each `ordering_key` of "
-      "its events by itself."},
+      "Ordering scope: the whole endpoint, or each event `ordering_key` "
+      "separately."},
      {"retry", retry_text,
-      "A policy's name, or the waits between attempts: see "
+      "A retry policy name or a custom backoff schedule. See "
       "docs/endpoints.md."},
-     {"headers", some_headers, "Sent along with each delivery; at most 50."},
-     {"max_in_flight", whole_number(1, 1000), "Requests at a time."},
-     {"rate", number_from(0.001, 100'000), "Attempts a second."},
+     {"headers", some_headers,
+      "Up to 50 custom headers sent with each delivery."},
+     {"max_in_flight", whole_number(1, 1000), "Maximum concurrent requests."},
+     {"rate", number_from(0.001, 100'000),
+      "Rate limit in attempts per second."},
      {"retry_statuses", text_up_to(255),
-      "Which statuses are tried again, such as `408,429,500-599`."},
+      "HTTP status codes to retry, such as `408,429,500-599`."},
      {"health_policy", one_of(health_policy_names()),
-      "By what it is judged to be ill."},
-     {"timeout_seconds", number_from(1, 60), "For a whole request."},
+      "Circuit breaker policy."},
+     {"timeout_seconds", number_from(1, 60), "Timeout for the entire request."},
      {"connect_timeout_seconds", number_from(0.1, 60), ""},
      {"signature", a_text,
-      "How deliveries are signed: `v1`, `v1 v1a`, or another sender's way, as "
-      "docs/endpoints.md says."},
+      "Signature scheme: `v1`, `v1 v1a`, or a custom scheme compatible with "
+      "another sender. See docs/endpoints.md."},
      {"auth", auth_object,
-      "What the receiver asks for to know its caller: basic, bearer or OAuth2 "
-      "client credentials."},
+      "Authentication to the receiver: basic, bearer or OAuth2 client "
+      "credentials."},
      {"client_certificate", certificate_object,
-      "Shown to receivers that ask for one (mutual TLS), in PEM."},
+      "PEM client certificate and key for mutual TLS."},
      {"secret", secret_text,
-      "Signs its deliveries: `whsec_` and base64, or for another sender's way "
-      "any text. Made where none is given."}}};
+      "Signing secret: `whsec_` followed by base64, or any text for a custom "
+      "signature scheme. Generated if omitted."}}};
 
 const shape endpoint_change_body =
     patch_of(endpoint_body, "EndpointChange",
-             "A merge patch (RFC 7396): what is absent stays, `null` is the "
-             "default again.",
+             "A JSON merge patch (RFC 7396): omitted fields are unchanged and "
+             "`null` restores the default.",
              {"tenant", "uid", "secret"});
 
 const shape secret_change_body{
     "SecretChange",
     "",
-    {{"secret", secret_text, "The new one; made where none is given."},
-     {"scheme", one_of({"v1", "v1a"}), "Which kind of key; `v1` by default."},
+    {{"secret", secret_text, "The new secret. Generated if omitted."},
+     {"scheme", one_of({"v1", "v1a"}),
+      "The signature scheme whose key to rotate. Defaults to `v1`."},
      {"grace_seconds", whole_number(0, 30 * 24 * 3600),
-      "How long those before it sign as well; a day by default."}}};
+      "How long previous secrets remain active. Defaults to one day."}}};
 
 const shape reason_body{
     "Reason",
     "",
-    {{"reason", text_up_to(500), "Kept with the endpoint and shown."}}};
+    {{"reason", text_up_to(500), "Stored and returned with the endpoint."}}};
 
 namespace {
 
 std::vector<member> health_members() {
-  return {
-      {"state", one_of({"healthy", "degraded", "suspended", "disabled"}), "",
-       always},
-      {"since", a_time, ""},
-      {"cause", a_text, ""},
-      {"origin", a_text, "Who said so."},
-      {"reason", a_text, "What an operator gave as one."},
-      {"trials_failed", a_count, "", always},
-      {"next_trial_at", a_time, ""},
-      {"suspended_since", a_time, ""},
-      {"retire_at", a_time, "When it will be disabled."},
-      {"not_before", a_time, "Until when its receiver wants to be left alone."},
-      {"paused", a_flag, "", always},
-      {"paused_at", a_time, ""},
-      {"paused_reason", a_text, ""},
-      {"releasing", a_flag, "What was held for it is going out.", always}};
+  return {{"state", one_of({"healthy", "degraded", "suspended", "disabled"}),
+           "", always},
+          {"since", a_time, ""},
+          {"cause", a_text, ""},
+          {"origin", a_text, "Who or what set the state."},
+          {"reason", a_text, "The reason given by an operator."},
+          {"trials_failed", a_count, "", always},
+          {"next_trial_at", a_time, ""},
+          {"suspended_since", a_time, ""},
+          {"retire_at", a_time,
+           "When the endpoint will be disabled automatically."},
+          {"not_before", a_time,
+           "End of the pause that the receiver requested with `Retry-After`."},
+          {"paused", a_flag, "", always},
+          {"paused_at", a_time, ""},
+          {"paused_reason", a_text, ""},
+          {"releasing", a_flag,
+           "Whether the backlog of held deliveries is draining.", always}};
 }
 
 std::vector<member> health_and_backlog() {
   auto out = health_members();
-  out.insert(out.end(),
-             {{"open", a_count, "Deliveries that have not ended."},
-              {"open_at_least", a_count, "Instead, where there are very many."},
-              {"held", a_count, ""},
-              {"held_at_least", a_count, ""},
-              {"oldest_held_at", a_time, ""}});
+  out.insert(
+      out.end(),
+      {{"open", a_count, "Number of pending deliveries."},
+       {"open_at_least", a_count,
+        "A lower bound that replaces `open` if there are too many to count."},
+       {"held", a_count, ""},
+       {"held_at_least", a_count, ""},
+       {"oldest_held_at", a_time, ""}});
   out.push_back({"lag_seconds", a_number,
                  "How long the oldest due delivery has waited.", always});
   out.push_back(
       {"limited_by",
        or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
-       "What keeps deliveries waiting, sampled each second.", always});
-  out.push_back({"remedy", a_text, "What to do about `limited_by`."});
+       "The current delivery bottleneck, sampled every second.", always});
+  out.push_back({"remedy", a_text, "Suggested fix for `limited_by`."});
   return out;
 }
 
@@ -152,22 +159,26 @@ const shape endpoint_shown{
      {"ordering", one_of({"none", "fifo"}), "", always},
      {"ordering_key", one_of({"endpoint", "event"}), "", always},
      {"retry", a_text, "", always},
-     {"headers", some_headers, "Secret ones are masked.", always},
+     {"headers", some_headers, "Sensitive header values are masked.", always},
      {"max_in_flight", a_count, "", always},
-     {"rate", or_null(a_number), "Null: none of its own.", always},
-     {"retry_statuses", or_null(a_text), "Null: the usual ones.", always},
-     {"health_policy", a_text, "", always},
-     {"timeout_seconds", or_null(a_number), "Null: the node's.", always},
-     {"connect_timeout_seconds", or_null(a_number), "Null: the node's.",
+     {"rate", or_null(a_number), "Null if the endpoint has no rate limit.",
       always},
+     {"retry_statuses", or_null(a_text),
+      "Null if the default status codes are retried.", always},
+     {"health_policy", a_text, "", always},
+     {"timeout_seconds", or_null(a_number),
+      "Null if the node's default applies.", always},
+     {"connect_timeout_seconds", or_null(a_number),
+      "Null if the node's default applies.", always},
      {"signature", a_text, "", always},
      {"auth", auth_object, "Secret values are masked.", always},
-     {"client_certificate", certificate_object, "Its key is masked.", always},
+     {"client_certificate", certificate_object, "The private key is masked.",
+      always},
      {"health", object_of(health_members()), "", always},
-     {"version", a_count, "As in the ETag.", always},
+     {"version", a_count, "Resource version, as in the ETag.", always},
      {"created_at", a_time, "", always},
      {"updated_at", a_time, "", always},
-     {"secret", a_text, "Shown this one time, when it is made."}}};
+     {"secret", a_text, "The signing secret, included only on creation."}}};
 
 const shape endpoint_health_shown{"EndpointHealth", "", health_and_backlog()};
 
@@ -179,26 +190,26 @@ std::vector<member> one_live(std::string name) {
 
 const shape live_secrets{"Secrets",
                          "",
-                         {{"secret", a_text, "The newest.", always},
+                         {{"secret", a_text, "The newest key.", always},
                           {"secrets", list_of(object_of(one_live("secret"))),
-                           "All that sign, newest first.", always}}};
+                           "All active keys, newest first.", always}}};
 
 const shape live_public_keys{
     "PublicKeys",
     "",
-    {{"public_key", a_text, "The newest.", always},
+    {{"public_key", a_text, "The newest key.", always},
      {"public_keys", list_of(object_of(one_live("public_key"))),
-      "All that sign, newest first.", always}}};
+      "All active keys, newest first.", always}}};
 
 const shape rotated_secret{
     "RotatedSecret",
     "",
-    {{"secret", a_text, "The new one of `v1`."},
-     {"public_key", a_text, "Of the new pair of `v1a`."},
+    {{"secret", a_text, "The new secret, for `v1`."},
+     {"public_key", a_text, "The new public key, for `v1a`."},
      {"secrets",
       list_of(object_of({{"created_at", a_time, "", always},
                          {"expires_at", or_null(a_time), "", always}})),
-      "All that sign, newest first.", always}}};
+      "All active keys, newest first.", always}}};
 
 operation by_operator(void (*handle)(call_ptr), std::string_view id,
                       std::string_view summary) {
@@ -218,7 +229,7 @@ std::vector<operation> endpoint_operations() {
   return {
       {.handle = post_endpoint,
        .id = "create_endpoint",
-       .summary = "Make an endpoint",
+       .summary = "Create an endpoint",
        .body = &endpoint_body,
        .example = R"({"tenant":"acme","url":"https://shop.example/hooks",)"
                   R"("types":["order.*"]})",
@@ -232,8 +243,8 @@ std::vector<operation> endpoint_operations() {
        .summary = "List endpoints, newest first",
        .query = {{"tenant", an_own_id, ""},
                  {"type", a_text,
-                  "Only those that want events of this type, also by a pattern "
-                  "such as `order.*`."},
+                  "Only endpoints subscribed to this event type, directly or "
+                  "through a pattern such as `order.*`."},
                  {"health",
                   one_of({"healthy", "degraded", "suspended", "disabled",
                           "paused"}),
@@ -242,12 +253,12 @@ std::vector<operation> endpoint_operations() {
        .page = true},
       {.handle = get_endpoint,
        .id = "get_endpoint",
-       .summary = "Show an endpoint",
+       .summary = "Get an endpoint",
        .answer = &endpoint_shown,
        .versioned = true},
       {.handle = patch_endpoint,
        .id = "change_endpoint",
-       .summary = "Change an endpoint",
+       .summary = "Update an endpoint",
        .body = &endpoint_change_body,
        .example = R"({"types":["order.*","refund.*"],"rate":null})",
        .answer = &endpoint_shown,
@@ -256,14 +267,14 @@ std::vector<operation> endpoint_operations() {
       {.handle = delete_endpoint,
        .id = "delete_endpoint",
        .summary = "Delete an endpoint",
-       .about = "Its open deliveries are cancelled, on record.",
+       .about = "Pending deliveries are recorded as cancelled.",
        .statuses = {204},
        .versioned = true},
       {.handle = rotate_secret,
        .id = "rotate_secret",
-       .summary = "Give an endpoint a new secret",
-       .about = "Those before it go on signing for a while, so that receivers "
-                "can change over.",
+       .summary = "Rotate an endpoint's signing secret",
+       .about = "Previous secrets remain active for a grace period so that "
+                "receivers can migrate.",
        .body = &secret_change_body,
        .example = R"({"grace_seconds":3600})",
        .may_be_empty = true,
@@ -272,26 +283,26 @@ std::vector<operation> endpoint_operations() {
        .refusals = {{409, "too_many_secrets"}}},
       {.handle = get_secret,
        .id = "get_secret",
-       .summary = "Show the secrets of an endpoint",
+       .summary = "Get an endpoint's signing secrets",
        .answer = &live_secrets,
        .refusals = {{409, "secret_locked"}}},
       {.handle = get_public_key,
        .id = "get_public_key",
-       .summary = "Show by what receivers verify `v1a` signatures",
+       .summary = "Get the public keys that verify `v1a` signatures",
        .answer = &live_public_keys,
        .refusals = {{409, "secret_locked"}}},
       {.handle = get_endpoint_health,
        .id = "get_endpoint_health",
-       .summary = "Show how an endpoint is and what waits for it",
+       .summary = "Get an endpoint's health and backlog",
        .answer = &endpoint_health_shown},
       by_operator(pause_endpoint, "pause_endpoint",
-                  "Hold what comes for an endpoint"),
+                  "Pause an endpoint and hold its deliveries"),
       by_operator(resume_endpoint, "resume_endpoint",
-                  "Let out what was held by a pause"),
+                  "Resume an endpoint and release held deliveries"),
       by_operator(disable_endpoint, "disable_endpoint",
-                  "Keep and send nothing for an endpoint"),
+                  "Disable an endpoint: stop queuing and sending deliveries"),
       by_operator(enable_endpoint, "enable_endpoint",
-                  "Take an endpoint for healthy again"),
+                  "Enable an endpoint and reset its circuit breaker"),
   };
 }
 

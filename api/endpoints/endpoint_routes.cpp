@@ -26,8 +26,8 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
     return answer(request,
                   problem{422,
                           "unknown_tenant",
-                          "make the tenant first: PUT /v1/tenants/{id}",
-                          {{"/tenant", "unknown_tenant", "is not known"}},
+                          "create the tenant first: PUT /v1/tenants/{id}",
+                          {{"/tenant", "unknown_tenant", "does not exist"}},
                           {}});
   request.on->engine.changed();
   answer_endpoint(request, 201, *row, draft.key->text());
@@ -50,8 +50,7 @@ void post_endpoint(call_ptr request) {
                          found);
   if (has_masks(draft.fields))
     found.add("", "masked",
-              "holds a value that stands for one that is not shown; give the "
-              "value itself");
+              "contains a masked placeholder; provide the actual value");
   if (!found.empty())
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, draft.tenant))

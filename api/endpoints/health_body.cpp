@@ -48,7 +48,8 @@ std::variant<std::string, problem> read_reason(const call& request) {
         if (characters(reason) > most_characters)
           body.fail("reason", "too_long", "must be at most 500 characters");
         else if (has_control(reason))
-          body.fail("reason", "bad_text", "must hold no control character");
+          body.fail("reason", "bad_text",
+                    "must not contain control characters");
         return reason;
       });
 }

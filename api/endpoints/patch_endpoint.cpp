@@ -14,7 +14,7 @@ constexpr int most_rounds = 5;
 
 problem too_many_headers() {
   faults found;
-  found.add("/headers", "too_many", "must be at most 50 headers");
+  found.add("/headers", "too_many", "must contain at most 50 headers");
   return invalid_body(found);
 }
 
@@ -71,7 +71,10 @@ void apply(call& request, store::catalog& db, const uuid& id,
     request.on->engine.changed();
     return answer_endpoint(request, 200, *row);
   }
-  answer(request, try_again("overloaded", "others keep changing it"));
+  answer(request,
+         try_again(
+             "overloaded",
+             "the endpoint is being modified concurrently; retry the request"));
 }
 
 } // namespace

@@ -22,7 +22,7 @@ std::optional<std::string> join_waits(const json_value& list,
     if (!wait)
       return {};
     if (!parse_duration(*wait)) {
-      found.add(pointer, "bad_wait", "must be a wait such as 30s, 5m or 2h");
+      found.add(pointer, "bad_wait", "must be a delay such as 30s, 5m or 2h");
       return {};
     }
     joined += joined.empty() ? "" : " ";
@@ -38,9 +38,11 @@ void add_option(object_reader& from, const std::string& name,
   if (!text)
     return;
   if (text->find_first_of(" =") != text->npos)
-    return from.fail(name, "bad_retry",
-                     name == "jitter" ? "must be such as 20% or 50-150%"
-                                      : "must be an age such as 24h");
+    return from.fail(
+        name, "bad_retry",
+        name == "jitter"
+            ? "must be a percentage or range such as 20% or 50-150%"
+            : "must be a duration such as 24h");
   into += (into.empty() ? "" : " ") + name + "=" + *text;
 }
 
@@ -54,7 +56,7 @@ std::optional<std::string> read_object(const json_value& value,
       waits && waits->kind == json_kind::array)
     text = join_waits(*waits, from.at("waits"), found).value_or("");
   else if (waits && waits->kind != json_kind::null)
-    from.wrong_type("waits", "an array of waits");
+    from.wrong_type("waits", "an array of delays");
   if (const auto attempts = from.whole("max_attempts", 1, 100))
     text +=
         (text.empty() ? "attempts=" : " attempts=") + std::to_string(*attempts);

@@ -15,9 +15,10 @@ const shape sample_result{
      {"type", a_text, "", always},
      {"outcome", one_of({"succeeded", "failed"}), "", always},
      {"status_code", or_null(a_count), "", always},
-     {"error", a_text, "What went wrong where no status came."},
+     {"error", a_text, "Error code, if no HTTP status was received."},
      {"detail", a_text, ""},
-     {"would_retry", a_flag, "Of a failed one: a delivery would be retried."},
+     {"would_retry", a_flag,
+      "On failure, whether a real delivery would be retried."},
      {"duration_ms", a_count, "", always},
      {"timings_ms",
       object_of({{"dns", a_count, "", always},
@@ -26,8 +27,9 @@ const shape sample_result{
                  {"first_byte", a_count, "", always}}),
       "", always},
      {"response",
-      object_of({{"body_excerpt", a_text, "Its beginning.", always}}), "",
-      always}}};
+      object_of({{"body_excerpt", a_text, "The start of the response body.",
+                  always}}),
+      "", always}}};
 
 } // namespace
 
@@ -35,9 +37,9 @@ std::vector<operation> sample_operations() {
   return {
       {.handle = test_endpoint,
        .id = "test_endpoint",
-       .summary = "Send a test to an endpoint now",
-       .about =
-           "Whatever its state; signed as a delivery is, and on no record.",
+       .summary = "Send a test event to an endpoint",
+       .about = "Sent immediately, regardless of the endpoint's state. The "
+                "request is signed like a delivery but not recorded.",
        .body = &sample_body,
        .example = R"({"type":"order.paid","payload":{"order":17}})",
        .may_be_empty = true,

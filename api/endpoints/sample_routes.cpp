@@ -72,13 +72,13 @@ void send(const call_ptr& request, store::catalog& db, const uuid& id,
   if (!what.to->target
       || !may_sign(*what.to, std::chrono::floor<std::chrono::seconds>(
                                  std::chrono::system_clock::now())))
-    return answer(*request,
-                  problem{409,
-                          "unusable",
-                          "its URL, a header or its secret can't be used as "
-                          "it stands",
-                          {},
-                          {}});
+    return answer(
+        *request,
+        problem{409,
+                "unusable",
+                "the endpoint's URL, secret or one of its headers is unusable",
+                {},
+                {}});
   what.row.id = aimed->number;
   what.row.partition = what.to->partition;
   what.row.event = event->id;
@@ -86,13 +86,14 @@ void send(const call_ptr& request, store::catalog& db, const uuid& id,
       what, [request, what](const attempt_result& result) {
         if (result.error == attempt_error::cancelled && !result.status)
           return answer(*request,
-                        try_again("draining", "this node is being stopped"));
+                        try_again("draining", "this node is shutting down"));
         json_writer out;
         write_result(out, what, result);
         answer_json(*request, 200, std::move(out));
       });
   if (!begun)
-    answer(*request, try_again("overloaded", "too many tests are under way"));
+    answer(*request,
+           try_again("overloaded", "too many test requests are in flight"));
 }
 
 } // namespace

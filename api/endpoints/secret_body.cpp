@@ -25,9 +25,10 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
     return std::nullopt;
   auto key = ed25519_key::parse(*text);
   if (!key)
-    body.fail("secret", "bad_secret",
-              "must be whsk_ and base64 of the 32 bytes of an ed25519 key, or "
-              "of these and the public key");
+    body.fail(
+        "secret", "bad_secret",
+        "must be whsk_ followed by a base64-encoded 32-byte ed25519 private "
+        "key, optionally with the public key appended before encoding");
   return key;
 }
 
@@ -54,7 +55,7 @@ bool takes_plain_secret(const store::endpoint_fields& of) {
 problem locked_secret() {
   return {409,
           "secret_locked",
-          "no master key of this node opens the secret "
+          "no master key on this node can decrypt the secret "
           "(storage.secret_key_file)",
           {},
           {}};

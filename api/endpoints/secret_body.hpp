@@ -15,8 +15,8 @@ namespace postrider::api {
 
 /// What is wrong with a secret that an endpoint can't sign with.
 inline constexpr std::string_view only_v1_secret =
-    "must be whsec_ and base64 of 24 to 64 bytes; with a signature in a header "
-    "of its own (signature) also any text of 16 to 256 visible characters";
+    "must be whsec_ followed by 24 to 64 base64-encoded bytes or, if signature "
+    "uses a custom header, any text of 16 to 256 visible characters";
 
 /// The member `secret`; nothing when it is absent, or wrong and noted.
 std::optional<signing_key> read_secret(object_reader& body);

@@ -15,8 +15,8 @@ namespace {
 problem too_many_secrets() {
   return {409,
           "too_many_secrets",
-          "five secrets of the endpoint are live: wait until the oldest has "
-          "expired, or end them all with grace_seconds 0",
+          "the endpoint already has five active secrets: wait for the oldest "
+          "to expire, or expire them all with grace_seconds 0",
           {},
           {}};
 }
@@ -28,7 +28,7 @@ problem no_text_secret() {
 }
 
 problem no_pair() {
-  return not_found("the endpoint signs by v1a no more, or never did: set its "
+  return not_found("the endpoint does not use v1a signatures: set its "
                    "signature to \"v1 v1a\"");
 }
 
@@ -97,8 +97,9 @@ void show_secrets(call_ptr request, bool asymmetric) {
         if (!found)
           return answer(of, no_endpoint());
         if (found->empty())
-          return answer(of, asymmetric ? no_pair()
-                                       : not_found("no secret of it is live"));
+          return answer(
+              of, asymmetric ? no_pair()
+                             : not_found("the endpoint has no active secret"));
         answer_secrets(of, *found, asymmetric ? "public_keys" : "secrets");
       });
 }

@@ -14,20 +14,21 @@ std::optional<url_refusal> refuse_target(const std::string& text,
   const auto& target = std::get<url>(parsed);
   if (auto why = guard.refuse_port(target.port))
     return url_refusal{blocked, "port " + std::to_string(target.port)
-                                    + " may not be called"};
+                                    + " is blocked by SSRF protection"};
   if (target.literal)
     if (const auto address = parse_ip(target.host))
       if (const auto why =
               guard.refuse({*address, target.port,
                             net::is_this_machine(*address).value_or(false)}))
-        return url_refusal{
-            blocked, target.host + " may not be called: " + std::string{*why}};
+        return url_refusal{blocked, target.host
+                                        + " is blocked by SSRF protection: "
+                                        + std::string{*why}};
   // No network that is not public may be called: it could only be refused
   // later, at every delivery.
   if (target.local_name() && guard.allow.empty())
     return url_refusal{blocked, target.host
-                                    + " is a name inside a network, and none "
-                                      "may be called (guard.allow)"};
+                                    + " is an internal host name, blocked by "
+                                      "SSRF protection (guard.allow)"};
   return std::nullopt;
 }
 

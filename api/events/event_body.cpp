@@ -31,7 +31,7 @@ void read_payload(object_reader& body, std::size_t max_payload,
   auto* base64 = body.find("payload_base64");
   if ((json == nullptr) == (base64 == nullptr))
     return body.fail("payload", json ? "ambiguous" : "required",
-                     "give exactly one of payload and payload_base64");
+                     "exactly one of payload and payload_base64 is required");
   if (json)
     event.payload = json->text;
   else
@@ -104,7 +104,7 @@ new_event read_sample(const json_value& value, std::size_t max_payload,
     event.type = std::move(*type);
     if (!is_event_type(event.type))
       body.fail("type", "bad_type",
-                "must be groups of A-Z a-z 0-9 _ joined by dots");
+                "must be dot-separated segments of A-Z a-z 0-9 _");
   }
   if (body.find("payload") || body.find("payload_base64"))
     read_payload(body, max_payload, event, found);
@@ -126,14 +126,16 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   object_reader body{value, new_event_body.names(), found};
   event.tenant = body.required_text("tenant");
   if (!event.tenant.empty() && !is_id(event.tenant))
-    body.fail("tenant", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+    body.fail("tenant", "bad_id",
+              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
   event.type = body.required_text("type");
   if (!event.type.empty() && !is_event_type(event.type))
     body.fail("type", "bad_type",
-              "must be groups of A-Z a-z 0-9 _ joined by dots");
+              "must be dot-separated segments of A-Z a-z 0-9 _");
   event.key = body.text("id").value_or("");
   if (!event.key.empty() && !is_id(event.key))
-    body.fail("id", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+    body.fail("id", "bad_id",
+              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
   read_payload(body, max_payload, event, found);
   read_content_type(body, event);
   read_kind(body, event);

@@ -15,8 +15,8 @@ std::variant<event_name, problem> read_event_name(const call& request) {
   if (name.id && !tenant)
     return name;
   if (!tenant)
-    return not_found("there is no such event; for an id of your own, add "
-                     "?tenant=");
+    return not_found(
+        "event not found; to look up a client-assigned id, add ?tenant=");
   name.tenant = std::move(*tenant);
   name.key = request.parameter;
   return name;

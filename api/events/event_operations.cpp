@@ -9,36 +9,38 @@ namespace {
 
 const shape accepted_event{
     "AcceptedEvent",
-    "The event and all its deliveries are in the database.",
+    "The event and all its deliveries are committed to the database.",
     {{"id", id_of_kind("evt"), "", always},
-     {"key", a_text, "Your own id, or the Idempotency-Key."},
-     {"duplicate", a_flag, "It was there already.", always},
-     {"deliveries", a_count, "To how many endpoints it goes.", always},
+     {"key", a_text, "The client-assigned id or Idempotency-Key."},
+     {"duplicate", a_flag, "Whether the event had already been accepted.",
+      always},
+     {"deliveries", a_count, "Number of deliveries, one per matching endpoint.",
+      always},
      {"accepted_at", a_time, "", always},
      {"warnings", list_of(one_fault()),
-      "Where its payload does not fit its type's schema, and that is taken."},
+      "Schema violations in a payload that was accepted anyway."},
      {"outcome",
       one_of({"succeeded", "failed", "partly", "pending", "no_receiver",
               "unknown"}),
-      "With `wait`: what became of its deliveries."},
+      "With `wait`: the overall delivery outcome."},
      {"outcomes", list_of(R"({"$ref":"#/components/schemas/Delivery"})"),
-      "With `wait`: the first 250 of them."}}};
+      "With `wait`: the first 250 deliveries."}}};
 
 const shape event_batch{"EventBatch",
                         list_of(R"({"$ref":"#/components/schemas/NewEvent"})")};
 
 const shape batch_results{
     "BatchResults",
-    "What became of each event; they are stored or refused one by one.",
+    "Per-event results. Each event is accepted or rejected independently.",
     {{"accepted", a_count, "", always},
      {"duplicates", a_count, "", always},
      {"rejected", a_count, "", always},
      {"results",
       list_of(object_of(
-          {{"index", a_count, "In the batch.", always},
+          {{"index", a_count, "Position in the batch.", always},
            {"id", id_of_kind("evt"), ""},
            {"status", whole_number(200, 599),
-            "What it would have been answered by itself.", always},
+            "The HTTP status the event would get if published alone.", always},
            {"deliveries", a_count, ""},
            {"warnings", list_of(one_fault()), ""},
            {"problem", R"({"$ref":"#/components/schemas/ItemProblem"})", ""}})),
@@ -49,24 +51,25 @@ const shape event_shown{
     "An event without its payload.",
     {{"id", id_of_kind("evt"), "", always},
      {"tenant", a_text, "", always},
-     {"key", a_text, "Your own id, or the Idempotency-Key."},
+     {"key", a_text, "The client-assigned id or Idempotency-Key."},
      {"type", a_text, "", always},
      {"kind", one_of({"event", "command"}), "", always},
      {"content_type", a_text, "", always},
-     {"headers", some_headers, "Secret ones are masked.", always},
+     {"headers", some_headers, "Sensitive header values are masked.", always},
      {"ordering_key", a_text, ""},
      {"correlation_id", a_text, ""},
      {"producer", a_text, ""},
      {"schema_version", a_text, ""},
      {"occurred_at", a_time, ""},
      {"accepted_at", a_time, "", always},
-     {"size", a_count, "Of the payload, in bytes.", always},
-     {"deliveries", a_count, "To how many endpoints it went.", always},
+     {"size", a_count, "Payload size in bytes.", always},
+     {"deliveries", a_count, "Number of endpoints the event was routed to.",
+      always},
      {"payload_erased_at", a_time, ""}}};
 
 const shape payload_bytes{"Payload",
-                          R"({"description":"The bytes as they came,)"
-                          R"( with their own media type."})"};
+                          R"({"description":"The original payload bytes,)"
+                          R"( with their media type."})"};
 
 const std::vector<refusal> ingest_refusals{{413, "payload_too_large"},
                                            {429, "rate_limited"},
@@ -74,8 +77,9 @@ const std::vector<refusal> ingest_refusals{{413, "payload_too_large"},
                                            {503, "overloaded"},
                                            {503, "draining"}};
 
-const member whose_key{"tenant", an_own_id,
-                       "Makes `{id}` your own id of the event, too."};
+const member whose_key{
+    "tenant", an_own_id,
+    "If set, `{id}` may also be a client-assigned event id in this tenant."};
 
 } // namespace
 
@@ -89,12 +93,12 @@ std::vector<operation> event_operations() {
   return {
       {.handle = post_event,
        .id = "publish_event",
-       .summary = "Accept an event",
-       .about = "Answers when the event and its deliveries are committed: 201, "
-                "or 200 for a repeat of the same `id` or `Idempotency-Key`.",
+       .summary = "Publish an event",
+       .about = "Responds once the event and its deliveries are committed: "
+                "201, or 200 for a duplicate `id` or `Idempotency-Key`.",
        .query = {{"wait", a_text,
-                  "Answers when its deliveries have ended, or after so long: "
-                  "`500ms`, `10s`, at most `60s`."}},
+                  "Waits up to this long for the deliveries to finish, such as "
+                  "`500ms` or `10s`; at most `60s`."}},
        .body = &new_event_body,
        .example =
            R"({"tenant":"acme","type":"order.paid","id":"order-17-paid",)"
@@ -104,8 +108,8 @@ std::vector<operation> event_operations() {
        .refusals = refused},
       {.handle = post_batch,
        .id = "publish_events",
-       .summary = "Accept many events",
-       .about = "As an array, or as lines of NDJSON.",
+       .summary = "Publish a batch of events",
+       .about = "Accepts a JSON array or NDJSON.",
        .body = &event_batch,
        .example = R"([{"tenant":"acme","type":"order.paid","payload":17}])",
        .answer = &batch_results,
@@ -113,22 +117,22 @@ std::vector<operation> event_operations() {
       {.handle = get_events,
        .id = "list_events",
        .summary = "List events, newest first",
-       .about = "Looks at a bounded number of events, so a page may hold few, "
-                "or none, and still have a next one.",
+       .about = "Scans a limited number of events, so a page may be short or "
+                "empty even though more pages follow.",
        .query = {{"tenant", an_own_id, ""},
-                 {"type", a_text, "Exactly this one."},
-                 {"since", a_time, "Accepted at or after."},
-                 {"until", a_time, "Accepted before."}},
+                 {"type", a_text, "Event type (exact match)."},
+                 {"since", a_time, "Accepted at or after this time."},
+                 {"until", a_time, "Accepted before this time."}},
        .answer = &event_shown,
        .page = true},
       {.handle = get_event,
        .id = "get_event",
-       .summary = "Show an event",
+       .summary = "Get an event",
        .query = {whose_key},
        .answer = &event_shown},
       {.handle = get_payload,
        .id = "get_event_payload",
-       .summary = "Fetch an event's payload",
+       .summary = "Get an event's payload",
        .query = {whose_key},
        .answer = &payload_bytes,
        .answer_type = "*/*",
@@ -136,8 +140,8 @@ std::vector<operation> event_operations() {
       {.handle = erase_payload,
        .id = "erase_event_payload",
        .summary = "Erase an event's payload",
-       .about = "For good, with its headers and what receivers have answered. "
-                "Its open deliveries are cancelled.",
+       .about = "Permanently erases the payload, the event's headers and the "
+                "receivers' responses. Pending deliveries are cancelled.",
        .query = {whose_key},
        .statuses = {204}},
   };

@@ -31,7 +31,7 @@ std::vector<std::string> read_unchecked(object_reader& body, faults& found) {
     if (word && std::ranges::any_of(*word, [](unsigned char c) {
           return c <= ' ' || c >= 0x7f;
         }))
-      found.add(at, "bad_keyword", "must be a keyword without blanks");
+      found.add(at, "bad_keyword", "must be a keyword without spaces");
     out.push_back(std::move(word).value_or(""));
     if (out.size() > most_unchecked) {
       body.fail("unchecked", "too_many",
@@ -51,7 +51,7 @@ store::validation read_validate(object_reader& body, bool has_schema) {
     if (*word == to_string(one)) {
       if (one != validation::off && !has_schema)
         body.fail("validate", "needs_a_schema",
-                  "must be off where there is no schema");
+                  "must be off if there is no schema");
       return one;
     }
   body.fail("validate", "unknown_value", "must be off, warn or reject");
@@ -63,7 +63,7 @@ void judge_sample(const store::event_type_fields& type, object_reader& body,
                   faults& found) {
   const auto rules = payload_rules::read(type.rules);
   if (!rules)
-    return body.fail("schema", "too_large", "can't be checked as it is");
+    return body.fail("schema", "too_large", "is too complex to compile");
   if (type.sample.empty())
     return;
   if (const auto wrong = rules->judge(type.sample))

@@ -45,8 +45,8 @@ void answer_event_type(call& to, int status, const store::event_type_row& row) {
 problem too_many_types() {
   return {409,
           "too_many_types",
-          "there are " + std::to_string(store::event_type_row::most)
-              + " event types: delete those that nobody sends",
+          "reached the limit of " + std::to_string(store::event_type_row::most)
+              + " event types: delete unused types",
           {},
           {}};
 }
@@ -86,9 +86,9 @@ void put_event_type(call_ptr request) {
     return answer(*request, malformed_json(*fault));
   faults found;
   if (!is_event_type(request->parameter))
-    found.add("", "bad_type",
-              "the name in the path must be groups of A-Z a-z 0-9 _ joined by "
-              "dots");
+    found.add(
+        "", "bad_type",
+        "the name in the path must be dot-separated segments of A-Z a-z 0-9 _");
   auto fields = read_event_type(std::get<json_value>(text), found);
   if (!found.empty())
     return answer(*request, invalid_body(found));

@@ -22,39 +22,40 @@ std::optional<problem> refusal_of(const ingest_result& result,
     if (source == key_source::header)
       return problem{422,
                      "idempotency_key_reused",
-                     "another event was sent with this Idempotency-Key",
+                     "this Idempotency-Key was used for a different event",
                      {},
                      {}};
     return problem{409,
                    "event_id_conflict",
-                   "another event was sent with this id",
+                   "this id was used for a different event",
                    {{"/id", "event_id_conflict", "belongs to another event"}},
                    {}};
   case status::unknown_tenant:
     return problem{422,
                    "unknown_tenant",
-                   "make the tenant first: PUT /v1/tenants/{id}",
-                   {{"/tenant", "unknown_tenant", "is not known"}},
+                   "create the tenant first: PUT /v1/tenants/{id}",
+                   {{"/tenant", "unknown_tenant", "does not exist"}},
                    {}};
   case status::not_one_receiver:
-    return problem{422,
-                   "not_one_receiver",
-                   "none or several endpoints want this command",
-                   {{"/type", "not_one_receiver",
-                     "must be wanted by exactly one endpoint"}},
-                   {}};
+    return problem{
+        422,
+        "not_one_receiver",
+        "this command matches no endpoint or more than one",
+        {{"/type", "not_one_receiver", "must match exactly one endpoint"}},
+        {}};
   case status::schema_mismatch:
     return problem{422,
                    "schema_mismatch",
-                   "the schema of its type does not allow this payload",
+                   "the payload does not match the event type's schema",
                    {fault_of(*result.mismatch)},
                    {}};
   case status::over_quota:
-    return problem{429,
-                   "tenant_quota",
-                   "the tenant has sent as many bytes today as it may in a day",
-                   {},
-                   {{"Retry-After", std::to_string(result.wait.count())}}};
+    return problem{
+        429,
+        "tenant_quota",
+        "the tenant has reached its daily payload quota (daily_bytes)",
+        {},
+        {{"Retry-After", std::to_string(result.wait.count())}}};
   }
   return problem{};
 }
@@ -76,9 +77,10 @@ std::optional<problem> refusal_of(const ingest_answer& answer) {
     return try_again("overloaded", "the queue is full; nothing was stored");
   case status::unavailable:
     return try_again("storage_unavailable",
-                     "send it again with the same id or key");
+                     "retry with the same id or Idempotency-Key");
   case status::draining:
-    return try_again("draining", "this node is stopping; nothing was stored");
+    return try_again("draining",
+                     "this node is shutting down; nothing was stored");
   }
   return problem{};
 }

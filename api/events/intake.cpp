@@ -64,8 +64,8 @@ std::optional<problem> refuse_flood(call& request, const std::string& tenant) {
       std::to_string(std::max<std::int64_t>(got.next_in.count(), 1));
   return problem{429,
                  "rate_limited",
-                 "the tenant has sent all that it may in a second; what others "
-                 "send is taken",
+                 "the tenant has exceeded its rate limit (ingest_rate); other "
+                 "tenants are not affected",
                  {},
                  {{"Retry-After", wait}}};
 }

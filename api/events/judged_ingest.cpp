@@ -27,7 +27,9 @@ std::optional<schema_mismatch> judge(const known_type& type,
                                      const new_event& event) {
   if (!type.rules)
     return schema_mismatch{
-        {}, {}, "has a schema that this node can't read: put it again"};
+        {},
+        {},
+        "has a schema that this node cannot load: PUT the event type again"};
   return judge_payload(*type.rules, event.payload, event.content_type);
 }
 

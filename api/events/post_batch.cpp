@@ -153,7 +153,7 @@ void post_batch(call_ptr request) {
   if (texts.size() > most)
     return answer(*request, problem{413,
                                     "payload_too_large",
-                                    "a batch holds at most "
+                                    "a batch may contain at most "
                                         + std::to_string(most) + " events",
                                     {},
                                     {}});

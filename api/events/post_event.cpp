@@ -31,8 +31,9 @@ key_source read_key(const call& request, new_event& event, faults& found) {
   if (!given)
     return event.key.empty() ? key_source::none : key_source::id;
   if (!event.key.empty() && event.key != *given) {
-    found.add("/id", "key_mismatch",
-              "differs from the Idempotency-Key header; give one of both");
+    found.add(
+        "/id", "key_mismatch",
+        "differs from the Idempotency-Key header; provide only one of them");
     return key_source::id;
   }
   auto source = event.key.empty() ? key_source::header : key_source::id;

@@ -85,11 +85,12 @@ std::variant<std::optional<patience>, problem> take_seat(const call& request) {
     return std::optional<patience>{};
   const auto span = parse_duration(*text, longest_wait);
   if (!span || span->count() <= 0)
-    return bad_query("wait must be a time such as 500ms or 10s, at most 60s");
+    return bad_query(
+        "wait must be a duration such as 500ms or 10s, at most 60s");
   if (!request.on->room->enter(asker_of(request).tenant))
     return try_again("overloaded",
-                     "too many calls wait for outcomes: nothing was stored; "
-                     "send it without wait, or later");
+                     "too many requests are waiting for outcomes: nothing was "
+                     "stored; retry later or without wait");
   return std::optional{std::chrono::steady_clock::now() + *span};
 }
 

@@ -7,23 +7,23 @@ namespace postrider::api {
 namespace {
 
 constexpr std::string_view introduction =
-    "Accepts events, keeps them in PostgreSQL and delivers them to webhook "
+    "Accepts events, stores them in PostgreSQL and delivers them to webhook "
     "endpoints.\n\n"
-    "Every call needs a key: `Authorization: Bearer <key>`. Every answer names "
-    "the request in `X-Request-Id`; every refusal is a problem document (RFC "
-    "9457) whose `code` says what it is. 429 and 503 carry `Retry-After`. "
-    "HEAD is answered wherever GET is.\n\n"
-    "Times are RFC 3339 in UTC; ids are opaque. Members and values may be "
-    "added to answers: ignore those that you don't know.";
+    "Every request requires an API key: `Authorization: Bearer <key>`. Every "
+    "response includes `X-Request-Id`. Errors are problem documents (RFC 9457) "
+    "with a machine-readable `code`. 429 and 503 responses include "
+    "`Retry-After`. HEAD is supported wherever GET is.\n\n"
+    "Timestamps are RFC 3339 in UTC; ids are opaque. Responses may gain new "
+    "fields and values: ignore unknown ones.";
 
 std::vector<member> problem_members() {
   return {{"type", R"({"type":"string","format":"uri"})", "", always},
           {"title", a_text, "", always},
           {"status", whole_number(400, 599), "", always},
-          {"code", a_text, "What went wrong, for programs.", always},
-          {"detail", a_text, "What to change.", always},
+          {"code", a_text, "Machine-readable error code.", always},
+          {"detail", a_text, "Human-readable explanation.", always},
           {"errors", list_of(one_fault()),
-           "What is wrong with the body, member by member."}};
+           "Validation errors in the request body, by field."}};
 }
 
 struct parameter {
@@ -36,25 +36,27 @@ struct parameter {
 const std::string page_size = whole_number(1, 250);
 
 const parameter parameters[] = {
-    {"limit", "query", page_size, "So many rows at most; 50 by default."},
+    {"limit", "query", page_size, "Maximum items per page. Defaults to 50."},
     {"cursor", "query", a_text,
-     "`next_cursor` of a page of the same list, for the one behind it."},
+     "Pagination cursor: `next_cursor` from the previous page of the same "
+     "list."},
     {"Idempotency-Key", "header", a_text,
-     "Of your choice, for one call: sent again within 24 h it is not made a "
-     "second time, and gets its first answer with `Idempotency-Replayed: "
-     "true`."},
+     "A unique, client-chosen key. A retry with the same key within 24 h is "
+     "not executed again and returns the original response with "
+     "`Idempotency-Replayed: true`."},
     {"If-Match", "header", a_text,
-     "The ETag that was read: with another version nothing is changed."},
+     "Applies the change only if this ETag matches the current version."},
     {"If-None-Match", "header", a_text,
-     "The ETag that is known: 304 while it is the present one."},
+     "Returns 304 if this ETag matches the current version."},
 };
 
 constexpr parameter on_the_wire[] = {
     {"webhook-id", "header", a_text,
-     "The delivery; the same on every attempt: drop repeats by it."},
-    {"webhook-timestamp", "header", a_text, "Of this attempt, in seconds."},
+     "Delivery id, identical on every attempt. Use it to deduplicate."},
+    {"webhook-timestamp", "header", a_text,
+     "Unix time of this attempt, in seconds."},
     {"webhook-signature", "header", a_text,
-     "One `v1,` entry for each live secret, as Standard Webhooks says."},
+     "One `v1,` entry per active secret, as specified by Standard Webhooks."},
 };
 
 void write_parameter(json_writer& out, const parameter& one) {
@@ -70,11 +72,12 @@ void write_parameter(json_writer& out, const parameter& one) {
 
 std::string one_fault() {
   return object_of(
-      {{"pointer", a_text, "The member that is wrong (RFC 6901).", always},
+      {{"pointer", a_text, "JSON Pointer (RFC 6901) to the invalid field.",
+        always},
        {"code", a_text, "", always},
        {"detail", a_text, "", always},
        {"schema_pointer", a_text,
-        "Which part of the event type's schema says so."}});
+        "JSON Pointer to the violated rule in the event type's schema."}});
 }
 
 void write_info(json_writer& out) {
@@ -100,7 +103,7 @@ void write_problems(json_writer& out) {
   auto whole = problem_members();
   // An item of a batch is no request of its own.
   out.key("ItemProblem").raw(object_of(whole));
-  whole.insert(whole.end(), {{"instance", a_text, "The path."},
+  whole.insert(whole.end(), {{"instance", a_text, "The request path."},
                              {"request_id", a_text, "", always}});
   out.key("Problem").raw(object_of(whole));
 }
@@ -109,20 +112,20 @@ void write_webhooks(json_writer& out) {
   out.key("webhooks").begin_object().key("delivery").begin_object();
   out.key("post").begin_object();
   out.key("operationId").string("receive_delivery");
-  out.key("summary").string("What your endpoint gets");
+  out.key("summary").string("Webhook request sent to your endpoint");
   out.key("security").begin_array().end_array();
   out.key("parameters").begin_array();
   for (const auto& one : on_the_wire)
     write_parameter(out, one);
   out.end_array();
   out.key("requestBody")
-      .raw(R"({"description":"The payload, byte for byte as it came.",)"
+      .raw(R"({"description":"The payload, byte for byte as published.",)"
            R"("content":{"*/*":{}}})");
   out.key("responses")
       .raw(R"({"2XX":{"description":"Delivered."},)"
            R"("410":{"description":"Suspends the endpoint."},)"
-           R"("default":{"description":"Tried again, or given up on record, )"
-           R"(by its status."}})");
+           R"("default":{"description":"Retried or dead-lettered, )"
+           R"(depending on the status code."}})");
   out.end_object().end_object().end_object();
 }
 

@@ -29,9 +29,9 @@ std::string page_of(const shape& row) {
       {{"data", list_of(schema_of(row)), "", always},
        {"has_more", a_flag, "", always},
        {"next_cursor", or_null(a_text),
-        "For the page behind this one; null: it is the last.", always},
+        "Cursor for the next page; null on the last page.", always},
        {"prev_cursor", or_null(a_text),
-        "For the page before this one; null: it is the first.", always}});
+        "Cursor for the previous page; null on the first page.", always}});
 }
 
 /// An unknown member is refused in a body, and may come in any answer.
@@ -117,7 +117,7 @@ private:
     for (const auto status : said.statuses)
       write_success(status, said);
     if (said.versioned && what.method == "GET")
-      out_.key("304").raw(R"({"description":"It has not changed."})");
+      out_.key("304").raw(R"({"description":"Not modified."})");
     write_refusals_of(what, said);
     out_.end_object().end_object();
   }
@@ -154,10 +154,10 @@ private:
 
   void write_success(int status, const operation& said) {
     out_.key(std::to_string(status)).begin_object();
-    out_.key("description").string(status == 201 ? "It was made." : "Done.");
+    out_.key("description").string(status == 201 ? "Created." : "Success.");
     if (said.versioned && status != 204)
       out_.key("headers").raw(
-          R"({"ETag":{"description":"Its version.","schema":{"type":"string"}}})");
+          R"({"ETag":{"description":"Version.","schema":{"type":"string"}}})");
     if (said.answer) {
       out_.key("content").begin_object().key(said.answer_type);
       out_.begin_object().key("schema").raw(

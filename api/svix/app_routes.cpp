@@ -31,7 +31,8 @@ std::variant<app_draft, problem> read_app(const call& request) {
     out.name = body.required_text("name");
     out.uid = body.text("uid").value_or("");
     if (!out.uid.empty() && !is_id(out.uid))
-      body.fail("uid", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+      body.fail("uid", "bad_id",
+                "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
     out.limits.rate = read_rate(body);
     refuse_unkept(body, {"metadata"});
     return out;
@@ -55,7 +56,7 @@ void answer_app(call& to, store::catalog& db, const std::string& id,
 problem is_the_operators() {
   return {409,
           "reserved_tenant",
-          "it is the tenant of Postrider's own operational events",
+          "this tenant is reserved for Postrider's operational events",
           {},
           {}};
 }
@@ -82,9 +83,9 @@ void post_app(call_ptr request) {
                 return answer_app(of, db, id, 200);
               answer(of, problem{409,
                                  "uid_taken",
-                                 "another application has this uid; with "
-                                 "get_if_exists=true it is the answer",
-                                 {{"/uid", "uid_taken", "is taken"}},
+                                 "another application has this uid; use "
+                                 "get_if_exists=true to return it",
+                                 {{"/uid", "uid_taken", "is already in use"}},
                                  {}});
             });
 }
@@ -116,7 +117,8 @@ void put_app(call_ptr request) {
   const std::string id{request->parameter};
   if (!is_id(id) || (!draft.uid.empty() && draft.uid != id)) {
     faults found;
-    found.add("/uid", "immutable", "is the application's id and stays");
+    found.add("/uid", "immutable",
+              "is the application's id and cannot be changed");
     return answer(*request, invalid_body(found));
   }
   if (id == store::operators_tenant)

@@ -32,14 +32,14 @@ std::optional<std::vector<std::string>> read_filter(object_reader& body,
   const auto elements = elements_of(*value);
   if (elements.empty() || elements.size() > most_types)
     body.fail("filterTypes", "out_of_range",
-              "must be 1 to 100 event types; null is all of them");
+              "must contain 1 to 100 event types, or be null for all types");
   std::vector<std::string> out;
   for (std::size_t i = 0; i < std::min(elements.size(), most_types); ++i) {
     const auto pointer = pointer_to(body.at("filterTypes"), std::to_string(i));
     auto text = plain_text(elements[i], 255, pointer, found);
     if (text && !is_type_pattern(*text))
       found.add(pointer, "bad_type",
-                "must be groups of A-Z a-z 0-9 _ joined by dots");
+                "must be dot-separated segments of A-Z a-z 0-9 _");
     else if (text)
       out.push_back(*std::move(text));
   }
@@ -53,7 +53,8 @@ endpoint_draft read_members(object_reader& body, body_use use,
   out.fields = read_fields(body, options.guard, found);
   out.uid = body.text("uid").value_or("");
   if (!out.uid.empty() && !is_id(out.uid))
-    body.fail("uid", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+    body.fail("uid", "bad_id",
+              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
   if (use != body_use::change && (!body.find("url") || body.is_null("url")))
     body.fail("url", "required", "is missing");
   out.fields.types = read_filter(body, found);
@@ -67,7 +68,8 @@ endpoint_draft read_members(object_reader& body, body_use use,
   }
   out.key = read_secret(body);
   if (out.key && use != body_use::create)
-    body.fail("secret", "immutable", "is changed by POST …/secret/rotate");
+    body.fail("secret", "immutable",
+              "can only be changed with POST …/secret/rotate");
   refuse_unkept(body, {"metadata", "channels"});
   const auto by_default = [&](std::string_view name) {
     return use == body_use::change ? body.is_null(name)

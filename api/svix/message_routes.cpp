@@ -34,10 +34,11 @@ new_event read_message(object_reader& body, const call& request,
   out.type = body.required_text("eventType");
   if (!out.type.empty() && !is_event_type(out.type))
     body.fail("eventType", "bad_type",
-              "must be groups of A-Z a-z 0-9 _ joined by dots");
+              "must be dot-separated segments of A-Z a-z 0-9 _");
   out.key = body.text("eventId").value_or("");
   if (!out.key.empty() && !is_id(out.key))
-    body.fail("eventId", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+    body.fail("eventId", "bad_id",
+              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
   if (const auto* payload = body.find("payload"))
     out.payload = payload->text;
   else

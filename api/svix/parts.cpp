@@ -9,7 +9,7 @@ namespace postrider::api::svix {
 namespace {
 
 problem no_message() {
-  return not_found("there is no such event");
+  return not_found("event not found");
 }
 
 bool is_empty(const json_value& value) {
@@ -44,14 +44,14 @@ std::variant<list_place, problem> read_iterator(const query_values& query,
     const auto [stop, error] = std::from_chars(limit->data(), end, place.limit);
     if (error != std::errc{} || stop != end || place.limit < 1
         || place.limit > highest_limit)
-      return bad_query("limit must be a whole number from 1 to 250");
+      return bad_query("limit must be an integer from 1 to 250");
   }
   if (const auto cursor = query.find("iterator")) {
     auto key = read_cursor(list, *cursor);
     if (!key || (numbers != 0 && !numbers_of(*key, numbers)))
       return problem{400,
                      "bad_cursor",
-                     "take the iterator from a page of this list",
+                     "iterator must be a value returned by this list",
                      {},
                      {}};
     place.key = *std::move(key);
@@ -63,8 +63,7 @@ void refuse_unkept(object_reader& body,
                    std::initializer_list<std::string_view> names) {
   for (const auto name : names)
     if (const auto* value = body.find(name); value && !is_empty(*value))
-      body.fail(name, "not_kept",
-                "Postrider has nothing of this kind: leave it out");
+      body.fail(name, "not_kept", "is not supported by Postrider: omit it");
 }
 
 std::optional<double> read_rate(object_reader& body) {

@@ -24,7 +24,7 @@ new_secret read_new_secret(object_reader& body) {
       key = *std::move(given);
     else
       body.fail("key", "bad_secret",
-                "must be whsec_ and base64 of 24 to 64 bytes");
+                "must be whsec_ followed by 24 to 64 base64-encoded bytes");
   }
   return {std::move(key), std::chrono::seconds{
                               body.whole("gracePeriodSeconds", 0, longest_grace)
@@ -75,8 +75,8 @@ void rotate_secret(call_ptr request) {
         if (done.what != verdict::rotated)
           return answer(of, problem{409,
                                     "too_many_secrets",
-                                    "too many secrets of the endpoint are "
-                                    "live: wait until the oldest has expired",
+                                    "the endpoint has too many active secrets: "
+                                    "wait for the oldest to expire",
                                     {},
                                     {}});
         of.on->engine.changed();

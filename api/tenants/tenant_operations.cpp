@@ -7,17 +7,18 @@ namespace postrider::api {
 
 const shape tenant_body{
     "TenantSettings",
-    "In a change what is absent stays; `null` is the configuration's.",
+    "In an update, omitted fields are unchanged and `null` restores the "
+    "configured default.",
     {{"name", text_up_to(255), ""},
      {"max_in_flight", whole_number(1, 100'000),
-      "Requests at a time on one node."},
-     {"rate", number_from(0.001, 1'000'000), "Attempts a second on one node."},
+      "Maximum concurrent delivery requests per node."},
+     {"rate", number_from(0.001, 1'000'000),
+      "Maximum attempts per second per node."},
      {"ingest_rate", number_from(0.001, 1'000'000),
-      "Events a second that it may send to one node; above: 429."},
+      "Maximum events published per second per node. Excess requests get 429."},
      {"daily_bytes", whole_number(1, store::most_daily_bytes),
-      "Bytes of payload that it may send to all nodes together in a day of "
-      "UTC; "
-      "above: 429."}}};
+      "Payload quota in bytes per UTC day, across all nodes. Excess requests "
+      "get 429."}}};
 
 namespace {
 
@@ -26,11 +27,15 @@ const shape tenant_shown{
     "",
     {{"id", a_text, "", always},
      {"name", a_text, "", always},
-     {"max_in_flight", or_null(a_count), "Null: the configuration's.", always},
-     {"rate", or_null(a_number), "Null: the configuration's.", always},
-     {"ingest_rate", or_null(a_number), "Null: the configuration's.", always},
-     {"daily_bytes", or_null(a_count), "Null: the configuration's.", always},
-     {"version", a_count, "As in the ETag.", always},
+     {"max_in_flight", or_null(a_count),
+      "Null if the configured default applies.", always},
+     {"rate", or_null(a_number), "Null if the configured default applies.",
+      always},
+     {"ingest_rate", or_null(a_number),
+      "Null if the configured default applies.", always},
+     {"daily_bytes", or_null(a_count),
+      "Null if the configured default applies.", always},
+     {"version", a_count, "Resource version, as in the ETag.", always},
      {"created_at", a_time, "", always}}};
 
 } // namespace
@@ -39,12 +44,12 @@ std::vector<operation> tenant_operations() {
   return {
       {.handle = get_tenants,
        .id = "list_tenants",
-       .summary = "List tenants by their id",
+       .summary = "List tenants by id",
        .answer = &tenant_shown,
        .page = true},
       {.handle = put_tenant,
        .id = "put_tenant",
-       .summary = "Make a tenant, or set its name",
+       .summary = "Create a tenant or set its name",
        .body = &tenant_body,
        .example = R"({"name":"Acme"})",
        .may_be_empty = true,
@@ -54,12 +59,12 @@ std::vector<operation> tenant_operations() {
        .refusals = {{409, "reserved_tenant"}}},
       {.handle = get_tenant,
        .id = "get_tenant",
-       .summary = "Show a tenant",
+       .summary = "Get a tenant",
        .answer = &tenant_shown,
        .versioned = true},
       {.handle = patch_tenant,
        .id = "change_tenant",
-       .summary = "Change a tenant",
+       .summary = "Update a tenant",
        .body = &tenant_body,
        .example = R"({"rate":500})",
        .may_be_empty = true,
@@ -68,9 +73,9 @@ std::vector<operation> tenant_operations() {
       {.handle = delete_tenant,
        .id = "delete_tenant",
        .summary = "Delete a tenant that has no endpoints",
-       .query =
-           {{"endpoints", one_of({"delete"}),
-             "Those that it has go with it, and all that waits for them."}},
+       .query = {{"endpoints", one_of({"delete"}),
+                  "Also deletes the tenant's endpoints and cancels their "
+                  "pending deliveries."}},
        .statuses = {204},
        .versioned = true,
        .refusals = {{400, "bad_query"},

@@ -58,8 +58,8 @@ store::tenant_limits limits_of(const store::tenant_change& body) {
 problem reserved() {
   return {409,
           "reserved_tenant",
-          "it is the tenant of Postrider's own operational events: it is there "
-          "and stays; its limits can be changed with PATCH",
+          "this tenant is reserved for Postrider's operational events and "
+          "cannot be created or deleted; use PATCH to change its limits",
           {},
           {}};
 }
@@ -99,12 +99,13 @@ void put_tenant(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
   if (!is_id(request->parameter))
-    return answer(*request, problem{422,
-                                    "validation_failed",
-                                    "a tenant's id must be 1 to 128 of A-Z "
-                                    "a-z 0-9 _ -",
-                                    {},
-                                    {}});
+    return answer(
+        *request,
+        problem{422,
+                "validation_failed",
+                "a tenant id must be 1 to 128 characters from A-Z a-z 0-9 _ -",
+                {},
+                {}});
   if (request->parameter == store::operators_tenant)
     return answer(*request, reserved());
   auto body = read_tenant(*request);
@@ -178,7 +179,9 @@ void delete_tenant(call_ptr request) {
     return answer(*request, std::move(*refused));
   const auto endpoints = std::get<query_values>(query).find("endpoints");
   if (endpoints && *endpoints != "delete")
-    return answer(*request, bad_query("endpoints can only be delete"));
+    return answer(
+        *request,
+        bad_query("the endpoints parameter only accepts the value delete"));
   const std::string id{request->parameter};
   change_guarded(std::move(request), [id, all = endpoints.has_value()](
                                          call& of, store::catalog& db,
@@ -189,8 +192,8 @@ void delete_tenant(call_ptr request) {
     case store::removal::in_use:
       return answer(of, problem{409,
                                 "wrong_state",
-                                "it has endpoints: delete them first, or with "
-                                "it by ?endpoints=delete",
+                                "the tenant has endpoints: delete them first, "
+                                "or add ?endpoints=delete",
                                 {},
                                 {}});
     case store::removal::reserved:

@@ -160,7 +160,7 @@ TEST_F(api_endpoints, CountsEveryFaultAndListsSome) {
     members += ",\"unknown" + std::to_string(i) + "\":1";
   auto body = problem_of(post(members));
   EXPECT_EQ(body.at("errors").size(), 20u);
-  EXPECT_EQ(body.at("detail"), "1000 things are wrong");
+  EXPECT_EQ(body.at("detail"), "1000 validation errors");
 }
 
 api::endpoint_patch patch_of(std::string_view text, api::faults& found) {

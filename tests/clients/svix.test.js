@@ -93,7 +93,7 @@ test("applications are made, found, changed and listed", async () => {
   assert.ok(names.includes("Uno") && names.includes("No uid"));
   assert.equal(new Set(names).size, names.length);
   const { detail } = await refusal(404, svix.application.get("nobody"));
-  assert.match(detail, /no such/);
+  assert.match(detail, /not found/);
 });
 
 test("a message arrives, and the library's verifier accepts it", async () => {
