@@ -94,8 +94,8 @@ void schema_compiler::checks(node schema, place at) {
     return;
   if (++parts_ > schema_bounds::parts)
     return fail(at, "too_large",
-                "with each $ref written out there are more than "
-                    + std::to_string(schema_bounds::parts) + " schemas in it");
+                "with every $ref expanded, contains more than "
+                    + std::to_string(schema_bounds::parts) + " subschemas");
   if (depth_ >= schema_bounds::depth)
     return fail(at, "too_deep",
                 "is nested more than " + std::to_string(schema_bounds::depth)
@@ -132,25 +132,24 @@ void schema_compiler::follow(node schema, place at) {
     if (member.name != "$ref" && !passes_by(member.name)
         && std::ranges::find(remarks, member.name) == std::end(remarks))
       fail(pointer_to(at, member.name), "beside_a_reference",
-           "draft 7 does not look at what stands beside $ref: put both into "
-           "an allOf");
+           "draft 7 ignores keywords next to $ref: wrap both in an allOf");
   const auto from = at + "/$ref";
   const auto& reference = *schema.find("$ref");
   const auto target = decode(reference.text);
   if (reference.what != json_node::type::string || !target.starts_with('#')
       || (target.size() > 1 && target[1] != '/'))
     return fail(from, "remote_reference",
-                "must lead to a place in this schema, such as "
-                "#/definitions/money: nothing is fetched");
+                "must be a local reference, such as #/definitions/money: "
+                "remote schemas are not fetched");
   const auto pointer = target.substr(1);
   const auto* found = find_place(root_, pointer);
   if (!found)
-    return fail(from, "unknown_reference", "leads to nothing in this schema");
+    return fail(from, "unknown_reference",
+                "does not resolve within this schema");
   if (std::ranges::find(following_, pointer) != following_.end()
       || pointer.empty())
     return fail(from, "endless_reference",
-                "leads back to where it stands: only what has an end can be "
-                "checked");
+                "is a circular reference: recursive schemas are not supported");
   following_.push_back(pointer);
   checks(*found, pointer);
   following_.pop_back();
@@ -172,13 +171,13 @@ void schema_compiler::see_to_others(node schema, place at) {
     if (name == "$schema") {
       if (!is_draft_7(member.text))
         fail(here, "unknown_draft",
-             "must be http://json-schema.org/draft-07/schema#: no other draft "
-             "is checked");
+             "must be http://json-schema.org/draft-07/schema#: other drafts "
+             "are not supported");
       continue;
     }
     fail(here, "unknown_keyword",
-         "is not checked" + config::did_you_mean(name, names)
-             + ": leave it out, or name it in `unchecked`");
+         "is not supported" + config::did_you_mean(name, names)
+             + ": remove it, or list it in `unchecked`");
   }
 }
 

@@ -20,7 +20,7 @@ struct type_name {
 
 constexpr type_name types[] = {
     {"null", "null"},       {"boolean", "true or false"},
-    {"number", "a number"}, {"integer", "a whole number"},
+    {"number", "a number"}, {"integer", "an integer"},
     {"string", "a string"}, {"array", "an array"},
     {"object", "an object"}};
 
@@ -75,7 +75,8 @@ std::span<const schema_compiler::keyword> schema_compiler::keywords() {
 void schema_compiler::count(std::string_view what, node value, place at,
                             std::string detail) {
   if (!is_count(value))
-    return fail(at, "wrong_type", "must be a whole number of digits alone");
+    return fail(at, "wrong_type",
+                "must be a non-negative integer, written with digits only");
   check(
       what, [&] { out_.raw(value.raw); }, at,
       detail.replace(detail.find('#'), 1, value.text));
@@ -98,7 +99,7 @@ void schema_compiler::pattern(std::string_view text, place at) {
            && patterns_.size() == schema_bounds::patterns + 1)
     fail(at, "too_large",
          "there are more than " + std::to_string(schema_bounds::patterns)
-             + " different patterns and formats in it");
+             + " distinct patterns and formats");
   out_.string(translated.text);
 }
 
@@ -186,7 +187,7 @@ void schema_compiler::multiple_of(node, node value, place at) {
   const decimal step{value.what == kind::number ? value.text : "0"};
   if (!step.is_positive() || step.digits() > 9)
     return fail(at, "out_of_range",
-                "must be a number above 0 in which at most 9 digits count");
+                "must be a positive number with at most 9 significant digits");
   number("multiple", value, at, "must be a multiple of");
 }
 
@@ -212,8 +213,8 @@ void schema_compiler::format(node, node value, place at) {
   const auto* known = find_format(value.text);
   if (value.what != kind::string || !known)
     return fail(at, "unknown_format",
-                "is not checked: use " + format_names()
-                    + ", or name `format` in `unchecked`");
+                "is not supported: use " + format_names()
+                    + ", or list `format` in `unchecked`");
   check(
       "pattern", [&] { pattern(known->pattern, at); }, at,
       "must be " + std::string{known->shown});

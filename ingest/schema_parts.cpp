@@ -31,17 +31,17 @@ std::span<const json_node> schema_compiler::members(node value, place at) {
 std::span<const json_node> schema_compiler::some(node value, place at) {
   const bool good = value.what == kind::array && !value.items.empty();
   if (!good)
-    fail(at, "wrong_type", "must be an array that is not empty");
+    fail(at, "wrong_type", "must be a non-empty array");
   return good ? std::span{value.items} : std::span<const json_node>{};
 }
 
 void schema_compiler::required(node, node value, place at) {
   if (value.what != kind::array)
-    return fail(at, "wrong_type", "must be an array of names");
+    return fail(at, "wrong_type", "must be an array of property names");
   for (std::size_t i = 0; i < value.items.size(); ++i) {
     const auto& name = value.items[i];
     if (name.what != kind::string)
-      return fail(step(at, i), "wrong_type", "must be a name");
+      return fail(step(at, i), "wrong_type", "must be a property name");
     check(
         "required", [&] { out_.string(name.text); }, step(at, i),
         "must have the member " + quoted(name.text));
@@ -113,7 +113,7 @@ void schema_compiler::dependencies(node, node value, place at) {
     for (const auto& other : member.items) {
       if (other.what != kind::string)
         return fail(here, "wrong_type",
-                    "must be a schema or an array of names");
+                    "must be a schema or an array of property names");
       const auto write = [&] {
         out_.begin_array().string(member.name).string(other.text).end_array();
       };
@@ -142,7 +142,7 @@ void schema_compiler::additional_items(node schema, node value, place at) {
   const auto* first = schema.find("items");
   if (!first || first->what != kind::array)
     return fail(at, "without_effect",
-                "says something only beside an array in items");
+                "has no effect unless `items` is an array");
   const auto write = [&] {
     out_.begin_array().number(std::ssize(first->items));
     rule(value, at);
@@ -209,7 +209,7 @@ void schema_compiler::condition(node schema, node value, place at) {
 /// `then` and `else` are read with their `if`.
 void schema_compiler::consequence(node schema, node, place at) {
   if (!schema.find("if"))
-    fail(at, "without_effect", "says something only beside an if");
+    fail(at, "without_effect", "has no effect without `if`");
 }
 
 } // namespace postrider::api

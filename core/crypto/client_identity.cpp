@@ -53,11 +53,11 @@ read_client_identity(std::string_view certificate, std::string_view key,
     return "the key must be a private key in PEM without a password";
   // Fewer, and TLS would refuse to use it.
   if (EVP_PKEY_get_security_bits(secret.get()) < least_security)
-    return "the key is too weak: take RSA with 2048 bits or more, or P-256";
+    return "the key is too weak: use RSA with 2048 bits or more, or P-256";
   const bool fits = X509_check_private_key(leaf.get(), secret.get()) == 1;
   ERR_clear_error();
   if (!fits)
-    return "the key does not belong to the first certificate";
+    return "the key does not match the first certificate";
   auto today = std::chrono::system_clock::to_time_t(now);
   if (X509_cmp_time(X509_get0_notAfter(leaf.get()), &today) < 0)
     return "the certificate has expired";

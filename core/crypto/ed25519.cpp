@@ -26,7 +26,7 @@ using digest_ptr = std::unique_ptr<EVP_MD_CTX, digest_deleter>;
 
 void must(bool good) {
   if (!good)
-    throw std::runtime_error("OpenSSL could not work with an ed25519 key");
+    throw std::runtime_error("an OpenSSL ed25519 key operation failed");
 }
 
 const unsigned char* octets(std::string_view bytes) {

@@ -140,7 +140,7 @@ std::string random_bytes(std::size_t count) {
   if (RAND_bytes(reinterpret_cast<unsigned char*>(bytes.data()),
                  static_cast<int>(count))
       != 1)
-    throw std::runtime_error("the system gave no random bytes");
+    throw std::runtime_error("the system random number generator failed");
   return bytes;
 }
 

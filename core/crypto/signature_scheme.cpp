@@ -25,7 +25,7 @@ std::optional<std::string_view> value_of(std::string_view word,
 std::optional<std::string> name_header(std::string_view name,
                                        signature_scheme& into) {
   if (into.other)
-    return "can have one header= or shop";
+    return "can have only one header= or shop";
   if (auto why = refuse_header({std::string{name}, ""}))
     return why;
   into.other.emplace().name = name;
@@ -70,12 +70,12 @@ std::optional<std::string> read_word(std::string_view word,
   else if (const auto name = value_of(word, "header="))
     return name_header(*name, into);
   else if (!into.other)
-    return "has no word `" + std::string{word}
-           + "` here: write v1, v1a, shop or header=NAME, and behind that "
+    return "has an unexpected option `" + std::string{word}
+           + "`: use v1, v1a, shop or header=NAME, optionally followed by "
              "sha512, base64, prefix=TEXT, stamp=s or stamp=ms";
   else if (!read_detail(word, *into.other))
-    return "has no word `" + std::string{word}
-           + "`: behind header=NAME there may be sha256, sha512, hex, base64, "
+    return "has an unexpected option `" + std::string{word}
+           + "`: header=NAME may be followed by sha256, sha512, hex, base64, "
              "prefix=TEXT, stamp=s and stamp=ms";
   return std::nullopt;
 }
@@ -100,7 +100,7 @@ parse_signature_scheme(std::string_view text) {
   signature_scheme out;
   std::set<std::string_view> seen;
   if (!std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
-    return "must be visible ASCII and blanks";
+    return "must be visible ASCII and spaces";
   while (true) {
     const auto begin = text.find_first_not_of(' ');
     if (begin == std::string_view::npos)
@@ -109,12 +109,12 @@ parse_signature_scheme(std::string_view text) {
     const auto word = text.substr(begin, end - begin);
     text.remove_prefix(end);
     if (!seen.insert(kind_of(word)).second)
-      return "says twice what its " + std::string{kind_of(word)} + " is";
+      return "specifies " + std::string{kind_of(word)} + " twice";
     if (auto why = read_word(word, out))
       return *std::move(why);
   }
   if (!out.v1 && !out.v1a && !out.other)
-    return "must name one of v1, v1a, shop and header=NAME";
+    return "must include v1, v1a, shop or header=NAME";
   if (out.other && out.other->prefix.size() > longest_prefix)
     return "has a prefix= of more than 64 bytes";
   if (out.other && !out.other->prefix.empty()

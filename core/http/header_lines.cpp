@@ -46,9 +46,9 @@ void header_lines::add(std::string_view prefix, std::string_view rest,
   text_ += rest;
   const auto name = std::string_view{text_}.substr(start);
   if (ends_a_name(name) || ends_a_line(value))
-    fault_ = "a header holds a byte that would end its line";
+    fault_ = "a header contains a line terminator or another forbidden byte";
   else if (frames_the_request(name))
-    fault_ = "the header '" + std::string{name} + "' is written by the client";
+    fault_ = "the header '" + std::string{name} + "' is set by the HTTP client";
   else {
     text_ += ": ";
     text_ += value;

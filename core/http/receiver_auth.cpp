@@ -53,15 +53,15 @@ std::optional<std::string> refuse_value(std::string_view type,
   // A password may be any text: it is sent in base64 (RFC 7617).
   if (type == "basic") {
     if (value.find('\0') != std::string::npos)
-      return "must not hold a NUL";
+      return "must not contain a NUL";
     if (name == "username" && value.find(':') != std::string::npos)
-      return "must not hold a colon, which would end it";
+      return "must not contain a colon";
     return std::nullopt;
   }
   if (!is_visible(value))
     return "must be visible ASCII";
   if (name == "token" && value.find(' ') != std::string::npos)
-    return "must not hold a blank";
+    return "must not contain a space";
   if (name == "client_auth" && value != "basic" && value != "body")
     return "must be basic or body";
   if (name == "token_url") {
@@ -95,7 +95,8 @@ std::optional<auth_fault> refuse_auth(const auth_members& given) {
     if (name == "type")
       continue;
     if (!knows(type->needed, name) && !knows(type->allowed, name))
-      return auth_fault{name, "does not belong to " + std::string{type->name}};
+      return auth_fault{name, "is not valid for auth type "
+                                  + std::string{type->name}};
     if (auto why = refuse_value(type->name, name, value))
       return auth_fault{name, *std::move(why)};
   }

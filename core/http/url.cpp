@@ -81,7 +81,7 @@ std::optional<url_fault> refuse_name(std::string_view host) {
     if (label.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_")
             != std::string_view::npos
         || label.front() == '-' || label.back() == '-')
-      return url_fault{"the host name may hold letters, digits, '-' and '_' "
+      return url_fault{"the host name may contain letters, digits, '-' and '_' "
                        "only, and no label may begin or end with '-'"};
     at = end + 1;
   }
@@ -94,8 +94,8 @@ host_or_fault normal_name(std::string_view written) {
   if (!ascii(host)) {
     auto converted = to_alabels(host);
     if (!converted)
-      return url_fault{"the host is no valid internationalised name; write it "
-                       "in lower case, or in its xn-- form"};
+      return url_fault{"the host is not a valid internationalised name; write "
+                       "it in lower case, or in its xn-- form"};
     host = std::move(*converted);
   }
   const bool dot = host.ends_with('.');
@@ -147,7 +147,7 @@ std::optional<url_fault> refuse_text(std::string_view text) {
     return url_fault{"the URL is longer than 2048 bytes"};
   for (const char c : text)
     if (static_cast<unsigned char>(c) <= 0x20 || c == 0x7f)
-      return url_fault{"the URL holds a space or a control character"};
+      return url_fault{"the URL contains a space or a control character"};
   return std::nullopt;
 }
 
@@ -174,7 +174,8 @@ std::optional<url_fault> read_host(const boost::urls::url_view& parsed,
   if (written.front() == '[') {
     const auto address = parse_ip(written.substr(1, written.size() - 2));
     if (!address || address->v4)
-      return url_fault{"the host in brackets is no IPv6 address without zone"};
+      return url_fault{
+          "the host in brackets must be an IPv6 address without a zone"};
     result.host = to_string(*address);
     result.literal = true;
     return std::nullopt;
@@ -215,9 +216,9 @@ std::variant<url, url_fault> parse_url(std::string_view text) {
   }
   const auto parsed = boost::urls::parse_uri(text);
   if (!parsed)
-    return url_fault{"not a URL as RFC 3986 writes it, such as "
-                     "https://example.com/hooks?x=1; odd characters must be "
-                     "percent-encoded"};
+    return url_fault{
+        "not a valid RFC 3986 URL, such as https://example.com/hooks?x=1; "
+        "special characters must be percent-encoded"};
   const auto scheme = parsed->scheme_id();
   if (scheme != boost::urls::scheme::http
       && scheme != boost::urls::scheme::https)
@@ -225,8 +226,8 @@ std::variant<url, url_fault> parse_url(std::string_view text) {
   if (!parsed->has_authority())
     return url_fault{"a URL must begin with http:// or https://"};
   if (parsed->has_userinfo())
-    return url_fault{"user name and password do not belong in a URL; use a "
-                     "header"};
+    return url_fault{
+        "user name and password are not allowed in the URL; use a header"};
   if (parsed->has_fragment())
     return url_fault{"the URL has a fragment (#), which is never sent"};
   url result;

@@ -30,13 +30,13 @@ std::string_view describe(error_code error) {
   case error_code::DEPTH_ERROR:
     return "arrays and objects are nested too deeply";
   case error_code::STRING_ERROR:
-    return "a string holds an escape that does not exist in JSON";
+    return "a string contains an invalid escape sequence";
   case error_code::T_ATOM_ERROR:
   case error_code::F_ATOM_ERROR:
   case error_code::N_ATOM_ERROR:
-    return "a word is none of true, false and null";
+    return "invalid literal: expected true, false or null";
   case error_code::NUMBER_ERROR:
-    return "a number is not written as JSON wants it";
+    return "invalid JSON number";
   case error_code::UTF8_ERROR:
     return "the text is not UTF-8";
   case error_code::EMPTY:
@@ -44,7 +44,7 @@ std::string_view describe(error_code error) {
   case error_code::UNESCAPED_CHARS:
     return "a control character in a string must be escaped";
   case error_code::UNCLOSED_STRING:
-    return "a string is not closed";
+    return "unterminated string";
   default:
     return "a value, comma, colon or bracket is missing or misplaced";
   }
@@ -63,7 +63,7 @@ json_fault explain(error_code error, std::string_view text) {
   }
   auto place = find_json_fault(text);
   if (place == text.size() && error == error_code::TAPE_ERROR)
-    return {place, "the JSON ends too early"};
+    return {place, "unexpected end of JSON input"};
   return {place, describe(error)};
 }
 

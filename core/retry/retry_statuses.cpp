@@ -72,7 +72,7 @@ std::string shown(std::string_view item) {
 
 std::string refusal(int number, std::string_view item, std::string_view what) {
   return "item " + std::to_string(number) + ", \"" + shown(item) + "\", "
-         + std::string{what} + "; write it like " + std::string{example};
+         + std::string{what} + "; example: " + std::string{example};
 }
 
 status_set usual_set() {
@@ -94,10 +94,10 @@ const status_set& usual_retry_statuses() {
 std::variant<status_set, std::string>
 parse_retry_statuses(std::string_view text) {
   if (trim(text).empty())
-    return "empty: it has to name statuses, like " + std::string{example};
+    return "empty: expected status codes, like " + std::string{example};
   if (text.size() > longest_expression)
     return "longer than " + std::to_string(longest_expression)
-           + " characters; write ranges, like " + std::string{example};
+           + " characters; use ranges, like " + std::string{example};
   status_set in;
   status_set out;
   bool only_out = true;
@@ -112,7 +112,7 @@ parse_retry_statuses(std::string_view text) {
     bool taken_out = item.front() == '!';
     auto span = read_status_range(item.substr(taken_out ? 1 : 0));
     if (!span)
-      return refusal(number, item, "is no status, range or class");
+      return refusal(number, item, "is not a status, range or class");
     if (span->first < lowest || span->first > highest || span->last < lowest
         || span->last > highest)
       return refusal(number, item, "is not within 300 to 599");

@@ -82,17 +82,18 @@ result read_attempts(std::string_view text, parts& into) {
   into.attempts = whole(text, 1, most_attempts);
   if (into.attempts)
     return std::nullopt;
-  return fault("attempts", quoted(text)
-                               + " is no number of attempts: 1 to 100, such as "
-                                 "attempts=7");
+  return fault(
+      "attempts",
+      quoted(text)
+          + " is not a valid number of attempts: 1 to 100, such as attempts=7");
 }
 
 result read_jitter(std::string_view text, parts& into) {
   const auto wrong = [&] {
     return fault("jitter",
                  quoted(text)
-                     + " is no jitter: write jitter=20% (up to 100%), or the "
-                       "range of the factor, jitter=50-150% (0 to 200)");
+                     + " is not a valid jitter: use jitter=20% (up to 100%), "
+                       "or a multiplier range, jitter=50-150% (0 to 200)");
   };
   if (!text.ends_with('%'))
     return wrong();
@@ -117,8 +118,10 @@ result read_max_age(std::string_view text, parts& into) {
   into.max_age = parse_duration(text, longest_max_age);
   if (into.max_age && *into.max_age >= 1s)
     return std::nullopt;
-  return fault("max_age",
-               quoted(text) + " is no age: 1s to 365d, such as max_age=24h");
+  return fault(
+      "max_age",
+      quoted(text)
+          + " is not a valid maximum age: 1s to 365d, such as max_age=24h");
 }
 
 result read_option(std::string_view name, std::string_view text, parts& into) {
@@ -134,8 +137,8 @@ result read_option(std::string_view name, std::string_view text, parts& into) {
   if (name == "max_age")
     return once(into.max_age.has_value(), read_max_age);
   return fault("", quoted(name)
-                       + " is no option of a retry policy: attempts=7, "
-                         "jitter=20% and max_age=24h are");
+                       + " is not a retry policy option: use attempts=7, "
+                         "jitter=20% or max_age=24h");
 }
 
 std::string policy_names() {
@@ -148,15 +151,17 @@ std::string policy_names() {
 result read_wait(std::string_view text, parts& into) {
   const auto wait = parse_duration(text);
   if (!wait && (text[0] < '0' || text[0] > '9'))
-    return fault("waits", quoted(text) + " is no policy (" + policy_names()
-                              + ") and no wait such as 30s, 5m or 2h");
+    return fault("waits", quoted(text) + " is not a retry policy ("
+                              + policy_names()
+                              + ") or a delay such as 30s, 5m or 2h");
   if (!wait)
     return fault("waits", quoted(text)
-                              + " is no wait: 1ms to 30d, such as 30s, 5m or "
-                                "2h, with blanks between them");
+                              + " is not a valid delay: 1ms to 30d, such as "
+                                "30s, 5m or 2h, separated by spaces");
   if (into.waits.size() == most_waits)
-    return fault("waits", "there are more than 50 waits: the last one repeats "
-                          "up to attempts=");
+    return fault(
+        "waits",
+        "at most 50 delays are allowed: the last one repeats up to attempts=");
   into.waits.push_back(*wait);
   return std::nullopt;
 }
@@ -199,14 +204,14 @@ retry_policy assemble(parts from) {
 
 retry_fault too_slow(const retry_policy& policy) {
   const auto worst = slowest(policy);
-  return fault("max_age",
-               "its waits come to " + shown(worst)
-                   + " at the slowest and max_age is " + shown(policy.max_age)
-                   + ", so that its last attempts could never be made: write "
-                   + (worst <= longest_max_age
-                          ? "max_age=" + age_above(worst) + ", or "
-                          : "")
-                   + "fewer or shorter waits");
+  return fault("max_age", "the delays total " + shown(worst)
+                              + " in the worst case but max_age is "
+                              + shown(policy.max_age)
+                              + ", so the last attempts might never run: use "
+                              + (worst <= longest_max_age
+                                     ? "max_age=" + age_above(worst) + ", or "
+                                     : "")
+                              + "fewer or shorter delays");
 }
 
 } // namespace
@@ -219,8 +224,8 @@ read_retry_policy(std::string_view text) {
   if (auto wrong = read_parts(text, given))
     return *std::move(wrong);
   if (given.waits.empty() && given.attempts != 1)
-    return fault("waits", "there is no wait: list them, such as 5s 30s 5m, or "
-                          "write attempts=1 for no retry at all");
+    return fault("waits", "no delays specified: list them, such as 5s 30s 5m, "
+                          "or use attempts=1 to disable retries");
   auto policy = assemble(std::move(given));
   if (slowest(policy) > policy.max_age)
     return too_slow(policy);

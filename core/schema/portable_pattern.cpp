@@ -69,7 +69,7 @@ public:
 private:
   std::size_t alternatives(int depth) {
     if (depth > deepest)
-      return fail("has groups within groups too deep");
+      return fail("has groups nested too deeply");
     std::size_t size = 1;
     while (!rest_.empty() && rest_.front() != ')') {
       if (take('|'))
@@ -77,7 +77,7 @@ private:
       else
         size += repeated(depth);
       if (size > largest)
-        return fail("is too large with its repetitions written out");
+        return fail("is too large once its repetitions are expanded");
     }
     return size;
   }
@@ -87,9 +87,9 @@ private:
     const auto size = atom(depth);
     const auto times = repetition();
     if (times && anchor)
-      return fail("repeats an anchor");
+      return fail("has a quantifier on an anchor");
     if (times && repetition())
-      return fail("repeats a repetition");
+      return fail("has consecutive quantifiers");
     return size * times.value_or(1);
   }
 
@@ -101,7 +101,8 @@ private:
     if (take('{')) {
       const auto least = number();
       if (!least)
-        return fail("has a { that begins no {2}, {2,} or {2,5}: write \\{");
+        return fail("has a { that does not start a quantifier such as {2}, "
+                    "{2,} or {2,5}: escape it as \\{");
       most = *least;
       out_ += '{' + std::to_string(*least);
       if (take(',')) {
@@ -112,7 +113,8 @@ private:
         }
       }
       if (!take('}') || most < *least || most > most_repeated)
-        return fail("has a { } that is not closed, falls or is above 255");
+        return fail(
+            "has a { } quantifier that is unclosed, out of order or above 255");
       out_ += '}';
     } else if (std::string_view{"*+?"}.find(rest_.front()) != rest_.npos) {
       out_ += rest_.front();
@@ -153,11 +155,11 @@ private:
     case '*':
     case '+':
     case '?':
-      return fail("repeats nothing");
+      return fail("has a quantifier with nothing to repeat");
     case '{':
     case '}':
     case ']':
-      return fail("has a {, } or ] by itself: write \\{, \\} or \\]");
+      return fail("has an unescaped {, } or ]: use \\{, \\} or \\]");
     default:
       append_literal(out_, point);
       return 1;
@@ -166,7 +168,7 @@ private:
 
   std::size_t group(int depth) {
     if (take('?') && !take(':'))
-      return fail("has a (? that is no (?:");
+      return fail("has an unsupported (? group: only (?: is allowed");
     out_ += "(?:";
     const auto size = alternatives(depth + 1);
     if (!take(')'))
@@ -201,7 +203,8 @@ private:
       const auto [stop, error] = std::from_chars(digits.data(), end, out, 16);
       if (error != std::errc{} || stop != end || digits.size() < length
           || out == 0 || (out >= 0xd800 && out <= 0xdfff)) {
-        fail("has a \\x or \\u without two or four digits of a character");
+        fail("has an invalid \\x or \\u escape: expected a character code of "
+             "two or four hex digits");
         return {};
       }
       rest_.remove_prefix(length);
@@ -213,7 +216,7 @@ private:
         return static_cast<unsigned char>(meant[known]);
     if (point >= 0x80 || point == '_' || (point >= '0' && point <= '9')
         || (point >= 'A' && point <= 'Z') || (point >= 'a' && point <= 'z')) {
-      fail("has a \\ before what it gives no meaning that is checked here");
+      fail("has an unsupported escape sequence");
       return {};
     }
     return point;
@@ -258,7 +261,7 @@ private:
     rest_.remove_prefix(1);
     const auto last = member();
     if (last && *last < *first)
-      fail("has a range within [ ] that falls");
+      fail("has a range within [ ] that is out of order");
     if (last) {
       out_ += '-';
       append_literal(out_, *last);

@@ -123,14 +123,14 @@ TEST(json_text, SaysWhatIsWrongAndWhere) {
     std::string_view what;
   } cases[] = {
       {"", 0, "there is no JSON"},
-      {R"({"a":[1,{"b":1e400,"c":1.}]})", 23, "a number"},
-      {R"({"a":1,"b":nulL})", 11, "a word"},
-      {R"({"a":1,"b\x":1})", 7, "a string holds an escape"},
+      {R"({"a":[1,{"b":1e400,"c":1.}]})", 23, "invalid JSON number"},
+      {R"({"a":1,"b":nulL})", 11, "invalid literal"},
+      {R"({"a":1,"b\x":1})", 7, "a string contains an invalid escape"},
       {"[1,\"a\nb\"]", 5, "a control character"},
       {R"({"a":1 "b":2})", 7, "a value, comma"},
       {R"({"a":1}})", 7, "a value, comma"},
-      {"{", 1, "the JSON ends"},
-      {R"({"a":"b)", 7, "a string is not closed"},
+      {"{", 1, "unexpected end of JSON"},
+      {R"({"a":"b)", 7, "unterminated string"},
       {"[\"\xc3(\"]", 2, "the text is not UTF-8"},
   };
   for (const auto& [text, offset, what] : cases) {

@@ -111,7 +111,7 @@ TEST_F(HttpClientIdentity, MustFitItsKey) {
     return what ? *what : "";
   };
   EXPECT_EQ(fault(one.certificate, one.key), "");
-  EXPECT_NE(fault(one.certificate, two.key).find("does not belong"),
+  EXPECT_NE(fault(one.certificate, two.key).find("does not match"),
             std::string::npos);
   EXPECT_NE(fault(one.key, one.key).find("certificate must"),
             std::string::npos);

@@ -65,7 +65,7 @@ TEST(SignatureScheme, RefusesWhatCantBeMeant) {
                            "header=X-\xc3\xa4",
                            "header=X-A\r\nX-B:"})
     EXPECT_NE(scheme_refusal(text), "") << text;
-  EXPECT_NE(scheme_refusal("v2").find("write v1"), std::string::npos)
+  EXPECT_NE(scheme_refusal("v2").find("use v1"), std::string::npos)
       << scheme_refusal("v2");
   EXPECT_NE(scheme_refusal("header=X-A prefix=" + std::string(65, 'x')), "");
 }

@@ -55,7 +55,7 @@ TEST(ReceiverAuth, RefusesWithTheMemberThatIsWrong) {
             "password: is missing");
   EXPECT_EQ(
       auth_refusal({{"type", "bearer"}, {"token", "x"}, {"username", "u"}}),
-      "username: does not belong to bearer");
+      "username: is not valid for auth type bearer");
   for (const auto* token : {"a\r\nX-B: 1", "a b", "", "\xc3\xa4"})
     EXPECT_NE(auth_refusal({{"type", "bearer"}, {"token", token}}), "")
         << token;

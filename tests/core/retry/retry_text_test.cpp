@@ -68,13 +68,13 @@ TEST(RetryText, RefusesWhatCouldOutliveItsAgeAndTellsBoth) {
   const auto fault = fault_of("1h 2h jitter=20% max_age=3h");
   EXPECT_EQ(fault.field, "max_age");
   EXPECT_EQ(fault.what,
-            "its waits come to 3h 36m at the slowest and max_age is 3h, so "
-            "that its last attempts could never be made: write max_age=4h, or "
-            "fewer or shorter waits");
+            "the delays total 3h 36m in the worst case but max_age is 3h, so "
+            "the last attempts might never run: use max_age=4h, or "
+            "fewer or shorter delays");
   for (auto text : {"24h attempts=100", "1h attempts=5 max_age=2h",
                     "1s 1ms max_age=1s", "1h jitter=0-101% max_age=1h"})
     EXPECT_EQ(fault_of(text).field, "max_age") << text;
-  EXPECT_EQ(fault_of("30d attempts=100").what.find("write max_age="),
+  EXPECT_EQ(fault_of("30d attempts=100").what.find("use max_age="),
             std::string::npos)
       << "no age is that long";
 }
@@ -84,7 +84,7 @@ TEST(RetryText, GivesAnAgeThatIsTakenThen) {
                            "7m 7m jitter=33% max_age=5m", "24h attempts=100",
                            "119s 2s max_age=1s", "119m 2m max_age=1s"}) {
     const auto what = fault_of(text).what;
-    const auto from = what.find("write ") + 6;
+    const auto from = what.find("use ") + 4;
     if (const auto age = text.find(" max_age="); age != text.npos)
       text.resize(age);
     policy_of(text + " " + what.substr(from, what.find(',', from) - from));
@@ -98,11 +98,11 @@ TEST(RetryText, TellsWhatIsWrongWithEachPart) {
     const char* part;
   } cases[] = {
       {"", "waits", "such as 5s 30s 5m"},
-      {"attempts=2", "waits", "attempts=1 for no retry"},
-      {"shopp", "waits", "`shopp` is no policy (default, shop, "},
-      {"5s 5x", "waits", "`5x` is no wait"},
+      {"attempts=2", "waits", "attempts=1 to disable retries"},
+      {"shopp", "waits", "`shopp` is not a retry policy (default, shop, "},
+      {"5s 5x", "waits", "`5x` is not a valid delay"},
       {"5s 31d", "waits", "1ms to 30d"},
-      {"default attempts=3", "waits", "`default` is no policy"},
+      {"default attempts=3", "waits", "`default` is not a retry policy"},
       {"5s attempts=0", "attempts", "1 to 100"},
       {"5s attempts=101", "attempts", "`101`"},
       {"5s attempts=", "attempts", "``"},
@@ -119,8 +119,8 @@ TEST(RetryText, TellsWhatIsWrongWithEachPart) {
       {"5s max_age=366d", "max_age", "365d"},
       {"1ms max_age=999ms", "max_age", "1s to 365d"},
       {"5s max_age=1h max_age=1h", "max_age", "twice"},
-      {"5s tries=3", "", "`tries` is no option"},
-      {"5s =3", "", "`` is no option"},
+      {"5s tries=3", "", "`tries` is not a retry policy option"},
+      {"5s =3", "", "`` is not a retry policy option"},
   };
   for (const auto& [text, field, part] : cases) {
     const auto fault = fault_of(text);
