@@ -17,7 +17,7 @@
 namespace postrider::app {
 
 void add_config_option(CLI::App& command, std::string& file) {
-  command.add_option("-c,--config", file, "The configuration file")
+  command.add_option("-c,--config", file, "Configuration file")
       ->envname("POSTRIDER_CONFIG")
       ->type_name("FILE");
 }
@@ -25,7 +25,7 @@ void add_config_option(CLI::App& command, std::string& file) {
 void add_set_option(CLI::App& command, std::vector<std::string>& settings) {
   command
       .add_option("--set", settings,
-                  "Set one key, over the file and the environment")
+                  "Set a key, overriding the file and the environment")
       ->type_name("KEY=VALUE")
       ->allow_extra_args(false);
 }
@@ -71,7 +71,7 @@ CLI::Validator number_or_none() {
                 || (fault == std::errc{} && stop == end && number > 0
                     && std::isfinite(number)))
               return {};
-            return fmt::format("\"{}\" is no number (write 20, 0.5 or none)",
+            return fmt::format("\"{}\" is not a number (write 20, 0.5 or none)",
                                given);
           },
           ""};
@@ -82,7 +82,7 @@ CLI::Validator size_or_none() {
             if (given == "none" || config::parse_size(given).value_or(0) > 0)
               return {};
             return fmt::format(
-                "\"{}\" is no size (write 500MiB, 10GiB or none)", given);
+                "\"{}\" is not a size (write 500MiB, 10GiB or none)", given);
           },
           ""};
 }

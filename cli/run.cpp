@@ -14,8 +14,9 @@
 int postrider::app::run_command_line(int argc, char** argv) {
   // A peer that goes away is an error of the write, not the end of us.
   std::signal(SIGPIPE, SIG_IGN);
-  CLI::App root{"Postrider keeps events in PostgreSQL and delivers them: in "
-                "order, signed, retried,\nnever lost.",
+  CLI::App root{"Postrider stores events durably in PostgreSQL and delivers "
+                "them as signed\n"
+                "webhooks, in order and with retries.",
                 "postrider"};
   root.require_subcommand(1);
   root.footer(exit_code_help);

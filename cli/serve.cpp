@@ -41,7 +41,7 @@ void migrate_when_there(const std::string& url) {
     } catch (const store::error& fault) {
       if (fault.what_kind() != store::error::kind::transient)
         throw;
-      complain(fmt::format("the database is not reachable, trying again: {}",
+      complain(fmt::format("the database is not reachable, retrying: {}",
                            fault.what()));
     }
     std::this_thread::sleep_for(pause);
@@ -88,19 +88,20 @@ void add_serve(CLI::App& root, action& chosen) {
   add_set_option(*command, options->settings);
   command
       ->add_option("--embedded", options->embedded,
-                   "Run a private PostgreSQL in this folder")
+                   "Run a private PostgreSQL in this directory")
       ->type_name("DIR");
   command
       ->add_option("--role", options->role,
-                   "What the node does: api takes events and answers calls, "
-                   "worker delivers (node.role)")
+                   "Node role: api serves the API, worker delivers, all does "
+                   "both (node.role)")
       ->check(one_of({"all", "api", "worker"}))
       ->type_name("ROLE");
   command->add_flag("--migrate", options->migrate,
-                    "Bring the schema up to date first");
+                    "Apply pending migrations first");
   command->footer(
-      "Several nodes on one database share its work. SIGTERM ends a node\n"
-      "politely: it finishes what is in flight and gives the rest back.\n\n"
+      "Nodes on the same database share the work. SIGTERM shuts down "
+      "gracefully:\n"
+      "the node finishes in-flight requests and releases its leases.\n\n"
       "EXAMPLES\n"
       "  postrider serve --config /etc/postrider/postrider.toml\n"
       "  postrider serve --embedded /var/lib/postrider\n"

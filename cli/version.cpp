@@ -14,7 +14,7 @@ namespace postrider::app {
 void add_version(CLI::App& root, action& chosen) {
   auto* command = root.add_subcommand("version", "Print the version");
   auto json = std::make_shared<bool>(false);
-  command->add_flag("--json", *json, "As one JSON document");
+  command->add_flag("--json", *json, "Print JSON");
   command->footer("EXAMPLES\n"
                   "  postrider version\n"
                   "  postrider version --json");

@@ -82,7 +82,7 @@ result set(const text_field& to, const value& given) {
   const auto* text = std::get_if<std::string>(&given);
   if (!text)
     return wrong(
-        fmt::format("{} is not a text (write it in quotes)", describe(given)));
+        fmt::format("{} is not a string (put it in quotes)", describe(given)));
   if (to.refuse && !text->empty())
     if (auto fault = to.refuse(*text))
       return wrong(fmt::format("{} {}", quote_openly(*text), *fault));
@@ -97,7 +97,7 @@ result set(const choice_field& to, const value& given) {
     *to.to = *text;
     return std::nullopt;
   }
-  return wrong(fmt::format("{} is none of {}{}", describe(given),
+  return wrong(fmt::format("{} is not one of {}{}", describe(given),
                            fmt::join(to.words, ", "),
                            text ? did_you_mean(*text, to.words) : ""));
 }
@@ -107,7 +107,7 @@ result set(const count_field& to, const value& given) {
   if (!number) {
     const auto* text = std::get_if<std::string>(&given);
     const auto meant = text ? to_number(*text) : std::nullopt;
-    return wrong(fmt::format("{} is not a whole number{}", describe(given),
+    return wrong(fmt::format("{} is not an integer{}", describe(given),
                              meant ? fmt::format(" (write {})", *meant) : ""));
   }
   if (*number < 0 || static_cast<std::size_t>(*number) < to.low

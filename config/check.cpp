@@ -14,22 +14,23 @@ std::vector<std::pair<std::string, std::string>> check(const config& whole) {
   if (delivery.heartbeat * 3 > delivery.lease)
     faults.emplace_back(
         "delivery.heartbeat",
-        fmt::format("{} is more than a third of delivery.lease ({}): one lost "
-                    "heartbeat would lose the partitions",
+        fmt::format("{} is more than a third of delivery.lease ({}): one "
+                    "missed heartbeat could expire the leases",
                     render_duration(delivery.heartbeat),
                     render_duration(delivery.lease)));
   if (delivery.lease <= whole.http.timeout)
     faults.emplace_back(
         "delivery.lease",
         fmt::format("{} is not longer than http.timeout ({}): a dead node's "
-                    "requests could still run when another takes over",
+                    "requests could still be in flight when another takes over",
                     render_duration(delivery.lease),
                     render_duration(whole.http.timeout)));
   if (delivery.stalled_after > 0ms && delivery.stalled_after < 1s)
-    faults.emplace_back("delivery.stalled_after",
-                        fmt::format("{} is below 1s: a busy machine would look "
-                                    "like one that stands still",
-                                    render_duration(delivery.stalled_after)));
+    faults.emplace_back(
+        "delivery.stalled_after",
+        fmt::format(
+            "{} is below 1s: a busy machine would be reported as stalled",
+            render_duration(delivery.stalled_after)));
   if (delivery.poll_min > delivery.poll_max)
     faults.emplace_back("delivery.poll_min",
                         fmt::format("{} is above delivery.poll_max ({})",

@@ -14,52 +14,52 @@ namespace {
 
 constexpr auto introduction = R"(# Configuration
 
-One TOML file, `--config FILE` or `POSTRIDER_CONFIG`. `postrider config example`
-prints it with every key and its default; this page is made from the same table
-(`postrider config docs`).
+Postrider reads one TOML file, named by `--config FILE` or `POSTRIDER_CONFIG`.
+`postrider config example` prints a file with every key and its default.
+`postrider config docs` generates this page.
 
-## Where a value comes from
+## Precedence
 
-What stands further down wins, each key by itself:
+For each key, later sources override earlier ones:
 
 1. the built-in default
 2. the file
-3. the files that it includes: `include = ["conf.d/*.toml"]`, relative to the
-   file, in the order of their names
+3. included files: `include = ["conf.d/*.toml"]`, relative to the
+   file, in name order
 4. the environment: `POSTRIDER_<SECTION>__<KEY>`, so `delivery.lease` is
    `POSTRIDER_DELIVERY__LEASE`. Typed as in the file; lists are split at commas
 5. `--set section.key=value`
 6. flags such as `--embedded`
 
-`postrider config show` prints every value that is in force and where it was
-set; secrets are blanked, and what one file took from another is listed.
+`postrider config show` prints every effective value and its source. It redacts
+secrets and lists keys that are set in more than one file.
 
-Nothing is replaced inside texts: there is no `${NAME}`.
+Variables such as `${NAME}` are not expanded in strings.
 
 ## Values
 
-| written | means |
+| Example | Type |
 |---|---|
 | `"250ms"`, `"5s"`, `"10m"`, `"2h"`, `"1d"` | a duration |
 | `"512B"`, `"256KiB"`, `"64MiB"`, `"1GiB"` | a size |
-| `"127.0.0.1:8080"`, `"[::]:8080"` | where to listen |
+| `"127.0.0.1:8080"`, `"[::]:8080"` | a listen address |
 | `["10.0.0.0/8", "fd00::/8"]` | networks |
-| `["5s", "1m", "1h"]` | durations, none shorter than the one before it |
+| `["5s", "1m", "1h"]` | durations in non-decreasing order |
 | `[25, 5432]` | ports |
-| `0.5`, `20` | a number, where it may have a fraction |
+| `0.5`, `20` | a number; some keys allow fractions |
 
 ## Secrets
 
-Each secret has a twin that names a file: `api.key_file = "/etc/postrider/api.key"`,
+Each secret can be read from a file: `api.key_file = "/etc/postrider/api.key"`,
 `POSTRIDER_API__KEY_FILE`. `credential:NAME` is the file `NAME` in
-`$CREDENTIALS_DIRECTORY` (systemd's `LoadCredential=`). To give both the secret
-and its file in one place is an error; so is a secret in `--set`, which every
-user of the machine could read. A file that everyone may read draws a warning.
+`$CREDENTIALS_DIRECTORY` (systemd's `LoadCredential=`). Setting both a secret
+and its file in the same source is an error. So is a secret in `--set`, where
+other local users could read it. A world-readable file causes a warning.
 
-## Checking
+## Validation
 
 `postrider check-config [FILE]` reads the configuration as `serve` does and
-tells all that is wrong, with the place and what would be right:
+reports every error with its location and a suggested fix:
 
 ```
 postrider.toml:3:9: error: delivery.lease: "5 minutes" is not a duration (write "5m")
@@ -69,28 +69,27 @@ postrider.toml:6:1: error: unknown key http.timout (did you mean timeout?)
 2 errors; nothing was applied
 ```
 
-| option | |
+| Option | Effect |
 |---|---|
 | `--effective` | also print every value and where it was set |
-| `--connect` | also try it: the database (schema, rights, unsafe settings, and whether `storage.secret_key` opens the secrets there), the CA file, the addresses to listen on |
+| `--connect` | also test the database (schema, privileges, unsafe settings, and whether `storage.secret_key` decrypts the stored secrets), the CA file and the listen addresses |
 | `--strict` | exit code 8 when there is a warning |
 
-It exits with 3 when something is wrong. `postrider config schema` prints the
+It exits with 3 on any error. `postrider config schema` prints the
 JSON Schema of the file for editors and pipelines.
 
 ## Reloading
 
-SIGHUP, `postrider config reload` or `POST /v1/config/reload` reads everything
-anew. All new parts (guard lists, trust store, limits, keys) are made first and
-then put in force together, while deliveries go on: requests that are under way
-end under the old ones, and connections opened under them are not used again.
-When anything is wrong nothing changes: the faults are logged and answered with
-422, and the node goes on with what it had.
+SIGHUP, `postrider config reload` or `POST /v1/config/reload` rereads the
+configuration. The new SSRF rules, trust store, limits and keys are loaded
+first, then applied together without interrupting delivery. In-flight requests
+finish with the old settings, and connections opened under those are not reused.
+If the configuration is invalid, the node logs the errors, returns them with
+status 422 and keeps its current configuration.
 
-Keys marked *restart* keep their old value until then; the log and the answer
-name those that have changed. `postrider config diff` (`POST /v1/config/check`)
-tells what a reload would change, without doing it; `GET /v1/config` shows what
-is in force.
+Keys marked *restart* keep their old value until a restart; the log and response
+list those that have changed. `postrider config diff` (`POST /v1/config/check`)
+previews a reload; `GET /v1/config` returns the active configuration.
 
 ## Keys
 )";
@@ -121,8 +120,9 @@ std::string documentation() {
   for (const auto& one : keys_of(defaults)) {
     if (one.section != section) {
       section = one.section;
-      text += fmt::format("\n### [{}]\n\n"
-                          "| key | default | in force after | |\n"
+      text += fmt::format("\n"
+                          "### [{}]\n\n"
+                          "| Key | Default | Applied on | Description |\n"
                           "|---|---|---|---|\n",
                           section);
     }

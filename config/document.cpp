@@ -102,14 +102,14 @@ document read_document(const std::string& path) {
   for (std::string line; std::getline(file, line); text += '\n') {
     text += read.lines.emplace_back(std::move(line));
     if (text.size() > largest) {
-      read.faults.push_back({path, "is larger than 1 MiB: that is no "
-                                   "configuration"});
+      read.faults.push_back(
+          {path, "exceeds the 1 MiB limit for a configuration file"});
       return read;
     }
   }
   if (!file.eof()) {
     read.faults.push_back(
-        {path, fmt::format("can't be read: {}", std::strerror(errno))});
+        {path, fmt::format("cannot be read: {}", std::strerror(errno))});
     return read;
   }
   read.for_everyone = is_for_everyone(path);

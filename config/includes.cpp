@@ -63,7 +63,7 @@ private:
           pattern && !pattern->empty())
         follow(from, where, *pattern);
       else
-        complain(from, where, "is not the name of a file");
+        complain(from, where, "is not a file name");
     }
   }
 
@@ -74,8 +74,8 @@ private:
     const auto names = matches(full);
     if (names.empty() && full.find_first_of("*?[") == std::string::npos)
       return complain(from, where,
-                      fmt::format("there is no file {} (a pattern such as "
-                                  "\"conf.d/*.toml\" may fit none)",
+                      fmt::format("file not found: {} (only a pattern such as "
+                                  "\"conf.d/*.toml\" may match nothing)",
                                   full));
     for (const auto& name : names)
       enter(from, where, name);
@@ -92,8 +92,9 @@ private:
       complain(from, where, fmt::format("{} is included twice", name));
     else if (chain_.size() >= deepest || all_.size() >= most_files)
       complain(from, where,
-               fmt::format("{} is not read: at most {} files, {} deep, are",
-                           name, most_files, deepest));
+               fmt::format(
+                   "cannot include {}: the limit is {} files, nested {} deep",
+                   name, most_files, deepest));
     else
       read(name);
   }

@@ -36,7 +36,7 @@ std::optional<std::string> refuse_proxy(std::string_view text) {
   const auto* where = std::get_if<url>(&parsed);
   if (where && !where->tls && where->target == "/")
     return std::nullopt;
-  return "must be http://host:port and nothing else; a password goes into "
+  return "must be exactly http://host:port; put credentials in "
          "http.proxy_credentials";
 }
 
@@ -46,114 +46,130 @@ constexpr auto live = applies::on_reload;
 
 std::vector<key> keys_of(config& c) {
   return {
-      {"node", "name", "Shown in attempts and logs. Empty: the host's name.",
+      {"node", "name",
+       "Node name shown in attempts and logs. Empty: the host name.",
        text_field{&c.node.name, refuse_unprintable}},
       {"node", "role",
-       "all; api: takes events and answers calls, delivers nothing; worker:\n"
-       "delivers, and has no API listener.",
+       "all: serve the API and deliver. api: serve the API only. worker: "
+       "deliver\n"
+       "only, with no API listener.",
        choice_field{&c.node.role, {"all", "api", "worker"}}},
-      {"node", "threads", "HTTP loops. 0: one per core, at most 8.",
+      {"node", "threads",
+       "Number of HTTP event loops. 0: one per core, at most 8.",
        count_field{&c.node.threads, 0, 64}},
 
-      {"api", "listen", "Where events come in.", listen_field{&c.api.listen}},
-      {"api", "key", "A bearer key that is good for everything.",
+      {"api", "listen", "Listen address of the API.",
+       listen_field{&c.api.listen}},
+      {"api", "key", "Bearer API key with full access.",
        secret_field{&c.api.key, read_api_key, false, "/etc/postrider/api.key"},
        live},
-      {"api", "max_body", "A larger request body is refused with 413.",
+      {"api", "max_body", "Maximum request body size; larger requests get 413.",
        size_field{&c.api.max_body, 1 << 10, 64 << 20}, live},
-      {"api", "max_batch", "Events in one batch request.",
+      {"api", "max_batch", "Maximum events per batch request.",
        count_field{&c.api.max_batch, 1, 10'000}, live},
       {"api", "queue_limit",
-       "Events accepted from the network and not yet committed; above: 503.",
+       "Maximum events received but not yet committed; further requests get "
+       "503.",
        count_field{&c.api.queue_limit, 1, 1'000'000}, live},
-      {"api", "header_timeout", "For the whole head of a request.",
+      {"api", "header_timeout",
+       "Timeout for reading the request line and headers.",
        duration_field{&c.api.header_timeout, 100ms, 10min}},
-      {"api", "body_timeout", "For the whole body of a request.",
+      {"api", "body_timeout", "Timeout for reading the request body.",
        duration_field{&c.api.body_timeout, 100ms, 10min}},
-      {"api", "idle_timeout", "An unused connection is closed after this.",
+      {"api", "idle_timeout", "Idle connections are closed after this time.",
        duration_field{&c.api.idle_timeout, 1s, 1h}},
-      {"api", "max_connections", "Connections open at once; above: 503.",
+      {"api", "max_connections",
+       "Maximum open connections; further connections get 503.",
        count_field{&c.api.max_connections, 1, 1'000'000}},
       {"api", "max_connections_per_client",
-       "Of them, those of one address, or one /64 of IPv6; above: 503. Behind "
-       "a\nproxy that is one client. 0: three quarters.",
+       "Maximum open connections per IP address or IPv6 /64; further ones get\n"
+       "503. A reverse proxy counts as one client. 0: 75% of the total limit.",
        count_field{&c.api.max_connections_per_client, 0, 1'000'000}},
 
-      {"admin", "listen", "Health checks.", listen_field{&c.admin}},
+      {"admin", "listen", "Listen address for health checks and metrics.",
+       listen_field{&c.admin}},
 
       {"storage", "url",
-       "The database, such as postgresql://postrider@db/postrider.",
+       "Database URL, such as postgresql://postrider@db/postrider.",
        secret_field{&c.storage.url, read_line, false,
                     "/etc/postrider/database-url"}},
       {"storage", "secret_key",
-       "32 bytes in base64 that encrypt the endpoints' secrets at rest.\n"
-       "Make one: openssl rand -base64 32\n"
-       "Further lines hold other keys, which only decrypt.",
+       "Master key (32 bytes, base64) that encrypts endpoint secrets at rest.\n"
+       "Generate one: openssl rand -base64 32\n"
+       "Keys on further lines are used only for decryption.",
        secret_field{&c.storage.secret_key, read_secret_key, true,
                     "/etc/postrider/secret.key"},
        live},
-      {"storage", "query_connections", "For the API's questions and changes.",
+      {"storage", "query_connections",
+       "Database connections for API queries and updates.",
        count_field{&c.storage.query_connections, 1, 64}},
       {"storage", "query_queue",
-       "Questions of the API that wait for one of them; above: 503.",
+       "Maximum API queries waiting for a connection; further requests get "
+       "503.",
        count_field{&c.storage.query_queue, 1, 100'000}, live},
-      {"storage", "statement_timeout",
-       "How long the database may take for one statement.",
+      {"storage", "statement_timeout", "Timeout for one SQL statement.",
        duration_field{&c.storage.statement_timeout, 100ms, 10min}},
       {"storage", "unsafe_settings",
-       "Whether a node serves a database that has fsync, full_page_writes or\n"
-       "synchronous_commit off, for a database or role too, and so may lose "
-       "what\nwas accepted. \"warn\" says so at the start and in /readyz; "
-       "with \"refuse\"\nthe node is not ready.",
+       "What to do if fsync, full_page_writes or synchronous_commit is off "
+       "(also\n"
+       "per database or role), which can lose accepted events. \"warn\" "
+       "reports\n"
+       "it at startup and in /readyz; \"refuse\" marks the node not ready.",
        choice_field{&c.storage.unsafe_settings, {"warn", "refuse"}}},
 
       {"ingest", "connections",
-       "Writers of new events; all but the first are for what would wait "
-       "behind a long commit.",
+       "Database connections for new events. Those after the first are used "
+       "only\n"
+       "when events would wait behind a slow commit.",
        count_field{&c.ingest.connections, 1, 64}},
-      {"ingest", "batch_max", "Events committed together.",
+      {"ingest", "batch_max", "Maximum events per commit.",
        count_field{&c.ingest.batch_max, 1, 10'000}, live},
       {"ingest", "timeout",
-       "How long a commit of new events may take; above: 503, and it is "
-       "cancelled.",
+       "Timeout for committing new events. On expiry the commit is cancelled "
+       "and\n"
+       "its requests get 503.",
        duration_field{&c.ingest.timeout, 100ms, 10min}},
 
       {"delivery", "lease",
-       "How long a silent node keeps its partitions. Longer than "
-       "http.timeout,\n"
-       "so that a dead node's requests have ended when another takes over.",
+       "How long a node keeps its partitions without a heartbeat. Must exceed\n"
+       "http.timeout, so that a dead node's requests end before a takeover.",
        duration_field{&c.delivery.lease, 1s, 10min}},
-      {"delivery", "heartbeat", "At most a third of the lease.",
+      {"delivery", "heartbeat",
+       "Lease renewal interval; at most a third of the lease.",
        duration_field{&c.delivery.heartbeat, 100ms, 3min}},
       {"delivery", "stalled_after",
-       "When a loop or an actor has stood still for so long, the node is not\n"
-       "ready and gives its leases up. 0s: half of the lease, at least 2 s.",
+       "If an event loop or actor stalls for this long, the node becomes not\n"
+       "ready and releases its leases. 0s: half the lease, at least 2 s.",
        duration_field{&c.delivery.stalled_after, 0ms, 10min}},
-      {"delivery", "window", "Deliveries read and not yet settled.",
+      {"delivery", "window",
+       "Prefetch buffer size: deliveries read with no outcome recorded yet.",
        count_field{&c.delivery.window, 1, 1'000'000}, live},
-      {"delivery", "window_bytes", "Their payloads together.",
+      {"delivery", "window_bytes",
+       "Maximum total payload size in the prefetch buffer.",
        size_field{&c.delivery.window_bytes, 1 << 20, std::size_t{64} << 30},
        live},
       {"delivery", "per_endpoint",
-       "The share of one endpoint in the window; less when the window fills.",
+       "Maximum prefetched deliveries per endpoint; lower as the buffer fills.",
        count_field{&c.delivery.per_endpoint, 1, 100'000}, live},
-      {"delivery", "poll_min", "The wait between reads while there is work.",
+      {"delivery", "poll_min", "Poll interval while there is work.",
        duration_field{&c.delivery.poll_min, 1ms, 10s}, live},
-      {"delivery", "poll_max",
-       "The wait between reads when there has been no work for a while.",
+      {"delivery", "poll_max", "Poll interval when idle.",
        duration_field{&c.delivery.poll_max, 1ms, 60s}, live},
       {"delivery", "notify",
-       "Whether nodes tell each other of new events (NOTIFY), and listen to\n"
-       "producers that do. The poll goes on either way.",
+       "Use LISTEN/NOTIFY to announce new events to other nodes and to "
+       "receive\n"
+       "notifications from nodes and producers. Polling continues either way.",
        choice_field{&c.delivery.notify, {"on", "off"}}},
-      {"delivery", "settle_max", "Outcomes written together.",
+      {"delivery", "settle_max", "Maximum outcomes recorded per batch.",
        count_field{&c.delivery.settle_max, 1, 10'000}, live},
-      {"delivery", "settle_delay", "How long an outcome waits for company.",
+      {"delivery", "settle_delay",
+       "Maximum time an outcome waits for its batch to fill.",
        duration_field{&c.delivery.settle_delay, 0ms, 1s}, live},
       {"delivery", "retry_after_max",
-       "A receiver's Retry-After is followed up to here.",
+       "Upper limit on a receiver's Retry-After delay.",
        duration_field{&c.delivery.retry_after_max, 1s, 24h}, live},
-      {"delivery", "header_prefix", "Of Event-Id, Sequence and Attempt.",
+      {"delivery", "header_prefix",
+       "Prefix of the Event-Id, Sequence and Attempt headers.",
        text_field{&c.delivery.header_prefix, refuse_prefix}, live},
 
       {"health", "degraded_after",
@@ -183,14 +199,16 @@ std::vector<key> keys_of(config& c) {
        "last repeating, and no min_outage.",
        durations_field{&c.health.cooldowns, 1s, 30 * 24h, 20}, live},
       {"health", "max_suspended",
-       "An endpoint that is suspended for so long is disabled.",
+       "An endpoint that stays suspended for this long is disabled.",
        duration_field{&c.health.max_suspended, 1min, 365 * 24h}, live},
       {"health", "on_suspended",
-       "New deliveries of a suspended endpoint: hold keeps them, shed cancels\n"
-       "them on record.",
+       "What to do with new deliveries to a suspended endpoint: hold keeps "
+       "them,\n"
+       "shed records them as cancelled.",
        choice_field{&c.health.on_suspended, {"hold", "shed"}}, live},
       {"health", "held_max",
-       "Deliveries held for one endpoint; above, the oldest are cancelled.",
+       "Maximum held deliveries per endpoint; beyond it the oldest are\n"
+       "cancelled.",
        count_field{&c.health.held_max, 1, 1'000'000'000}, live},
       {"health", "ramp_start",
        "Lowest starting rate, in requests per second, after a recovery or a\n"
@@ -198,112 +216,114 @@ std::vector<key> keys_of(config& c) {
        count_field{&c.health.ramp_start, 1, 100'000}, live},
 
       {"retention", "events",
-       "Events and their payloads are dropped by whole days when they are "
-       "older\n"
-       "and nothing needs them: no open delivery, no dead letter that may be\n"
-       "retried. 0s: never.",
+       "Retention of events and payloads. Older days are dropped whole, "
+       "unless\n"
+       "they have pending deliveries or retryable dead letters. 0s: forever.",
        duration_field{&c.retention.events, 0ms, 3650 * 24h}},
       {"retention", "attempts",
-       "The record of attempts, and with it of ended deliveries. Kept at "
-       "least\n"
-       "as long as dead letters. 0s: for ever.",
+       "Retention of attempts and finished deliveries. They are kept at least "
+       "as\n"
+       "long as dead letters. 0s: forever.",
        duration_field{&c.retention.attempts, 0ms, 3650 * 24h}},
       {"retention", "dead_letters",
-       "How long after its end a delivery that failed or was cancelled can be\n"
-       "retried. 0s: for ever.",
+       "How long a failed or cancelled delivery stays retryable. 0s: forever.",
        duration_field{&c.retention.dead_letters, 0ms, 3650 * 24h}},
       {"retention", "keys",
-       "How long an event's id, or idempotency key, is known: the same one "
-       "later\nis a new event. 0s: for ever.",
+       "Deduplication period for event IDs and idempotency keys. Reusing one\n"
+       "later creates a new event. 0s: forever.",
        duration_field{&c.retention.keys, 0ms, 3650 * 24h}},
-      {"retention", "audit_log",
-       "How long it is known who has changed what. 0s: for ever.",
+      {"retention", "audit_log", "Retention of the audit log. 0s: forever.",
        duration_field{&c.retention.audit_log, 0ms, 3650 * 24h}},
-      {"retention", "every", "How often is looked for what can be dropped.",
+      {"retention", "every", "Interval between retention runs.",
        duration_field{&c.retention.every, 1s, 24h}},
 
       {"limits", "tenant_max_in_flight",
-       "Attempts of one tenant at the same time on this node, for tenants\n"
-       "that name no number themselves.",
+       "Default limit on concurrent attempts per tenant on this node.",
        count_field{&c.limits.tenant_max_in_flight, 1, 100'000}, live},
       {"limits", "tenant_rate",
-       "Attempts of one tenant a second on this node, for tenants that name\n"
-       "no number themselves. 0: no limit.",
+       "Default limit on attempts per second per tenant on this node. 0: no\n"
+       "limit.",
        number_field{&c.limits.tenant_rate, 0, 1'000'000}, live},
       {"limits", "tenant_ingest_rate",
-       "Events that one tenant may send to this node's API in a second, for\n"
-       "tenants that name no number themselves; above: 429. 0: no limit.",
+       "Default limit on events per second that a tenant may send to this "
+       "node's\n"
+       "API; further requests get 429. 0: no limit.",
        number_field{&c.limits.tenant_ingest_rate, 0, 1'000'000}, live},
       {"limits", "tenant_daily_bytes",
-       "Bytes of payload that one tenant may send to the API of all nodes "
-       "together\nin a day (UTC), for tenants that name no number themselves; "
-       "above: 429.\n0B: no limit.",
+       "Default daily (UTC) quota of payload bytes that a tenant may send to "
+       "the\n"
+       "API, across all nodes; further requests get 429. 0B: no limit.",
        size_field{&c.limits.tenant_daily_bytes, 0, std::size_t{1} << 50}, live},
       {"limits", "tenant_endpoints",
-       "Endpoints that one tenant may have; 0: no limit.",
+       "Maximum endpoints per tenant. 0: no limit.",
        count_field{&c.limits.tenant_endpoints, 0, 1'000'000}, live},
-      {"limits", "tenant_keys",
-       "Keys of the API that one tenant may have; 0: no limit.",
+      {"limits", "tenant_keys", "Maximum API keys per tenant. 0: no limit.",
        count_field{&c.limits.tenant_keys, 0, 10'000}, live},
 
       {"http", "connect_timeout",
-       "For lookup, connect and handshake, for endpoints that name none\n"
-       "themselves.",
+       "Timeout for DNS lookup, connect and TLS handshake, unless the "
+       "endpoint\n"
+       "sets its own.",
        duration_field{&c.http.connect_timeout, 100ms, 60s}, live},
       {"http", "timeout",
-       "From the start of an attempt to its end, for endpoints that name none\n"
-       "themselves.",
+       "Timeout for a whole attempt, unless the endpoint sets its own.",
        duration_field{&c.http.timeout, 1s, 60s}, live},
-      {"http", "idle_timeout", "An unused connection is closed after this.",
+      {"http", "idle_timeout", "Idle connections are closed after this time.",
        duration_field{&c.http.idle_timeout, 1s, 10min}, live},
-      {"http", "max_idle_per_origin", "Unused connections kept per origin.",
+      {"http", "max_idle_per_origin", "Idle connections kept per origin.",
        count_field{&c.http.max_idle_per_origin, 0, 10'000}, live},
       {"http", "max_connection_age",
-       "A connection is not used again after this, so that a name that moved\n"
-       "is looked up anew.",
+       "Connections older than this are not reused, so DNS changes take "
+       "effect.",
        duration_field{&c.http.max_connection_age, 1s, 24h}, live},
       {"http", "max_connections",
-       "Connections open at once in each HTTP loop; more requests wait.",
+       "Maximum open connections per HTTP event loop; further requests wait.",
        count_field{&c.http.max_connections, 1, 100'000}, live},
       {"http", "response_limit",
-       "Read of a response's body before the connection is closed instead.",
+       "Maximum response body size to read; beyond it the connection is "
+       "closed.",
        size_field{&c.http.response_limit, 1 << 10, 16 << 20}, live},
-      {"http", "response_excerpt", "Kept of it with a failed attempt.",
+      {"http", "response_excerpt",
+       "How much of the response body is stored with a failed attempt.",
        size_field{&c.http.response_excerpt, 0, 64 << 10}, live},
-      {"http", "ca_file", "PEM bundle to trust. Empty: the system's.",
+      {"http", "ca_file",
+       "CA bundle in PEM format. Empty: the system trust store.",
        text_field{&c.http.ca_file}, live},
       {"http", "proxy",
-       "An HTTP proxy that all requests go through, such as\n"
-       "\"http://proxy.internal:3128\". It has to open tunnels (CONNECT) to\n"
-       "addresses. Empty: none.",
+       "HTTP proxy for all outgoing requests, such as\n"
+       "\"http://proxy.internal:3128\". It must allow CONNECT to IP "
+       "addresses.\n"
+       "Empty: none.",
        text_field{&c.http.proxy, refuse_proxy}, live},
-      {"http", "proxy_credentials", "user:password, if the proxy wants them.",
+      {"http", "proxy_credentials",
+       "Proxy credentials as user:password, if required.",
        secret_field{&c.http.proxy_credentials, read_line, false,
                     "/etc/postrider/proxy-credentials"},
        live},
-      {"http", "user_agent", "Empty: postrider/<version>.",
+      {"http", "user_agent", "User-Agent header. Empty: postrider/<version>.",
        text_field{&c.http.user_agent, refuse_unprintable}, live},
 
       {"guard", "allow",
-       "Networks that may be called although they are not public, such as\n"
-       "[\"10.1.0.0/16\"]. Everything internal is refused otherwise.",
+       "SSRF protection: non-public networks that endpoints may use, such as\n"
+       "[\"10.1.0.0/16\"]. All other internal addresses are blocked.",
        networks_field{&c.guard.allow}, live},
-      {"guard", "deny", "Networks that may never be called.",
+      {"guard", "deny", "SSRF protection: networks that are always blocked.",
        networks_field{&c.guard.deny}, live},
       {"guard", "ports",
-       "Ports that may be called beside 80, 443 and those above 1023 that no\n"
-       "database or broker uses, such as [25, 5432].",
+       "SSRF protection: extra ports to allow, such as [25, 5432]. Allowed by\n"
+       "default: 80, 443 and ports above 1023, except database and broker "
+       "ports.",
        ports_field{&c.guard.ports}, live},
 
       {"shutdown", "delay",
-       "Not ready any more but still serving, until load balancers have\n"
-       "noticed. Behind one: longer than its health check takes.",
+       "How long the node keeps serving at shutdown after it reports not "
+       "ready.\n"
+       "Set it longer than the load balancer takes to fail its health check.",
        duration_field{&c.shutdown.delay, 0ms, 10min}, live},
-      {"shutdown", "timeout",
-       "For requests in flight when the node is stopped.",
+      {"shutdown", "timeout", "How long shutdown waits for in-flight requests.",
        duration_field{&c.shutdown.timeout, 0ms, 10min}, live},
 
-      {"log", "level", "The least that is written: debug, info, warn or error.",
+      {"log", "level", "Minimum log level: debug, info, warn or error.",
        choice_field{&c.log.level, {"debug", "info", "warn", "error"}}, live},
   };
 }

@@ -59,14 +59,14 @@ public:
       const origin from{"--set " + path};
       const auto known = keys_.find(path);
       if (equals == one.size())
-        blame(path, from, "write KEY=VALUE, such as delivery.lease=30s");
+        blame(path, from, "expected KEY=VALUE, such as delivery.lease=30s");
       else if (!known)
         blame("", from, unknown_setting(keys_, path).what);
       else if (!known->by_file
                && std::holds_alternative<secret_field>(known->which->where))
         blame(path, from,
-              fmt::format("a secret on the command line is seen by every user "
-                          "of the machine: use {}_file",
+              fmt::format("a secret on the command line is visible to all "
+                          "local users: use {}_file",
                           path));
       else
         take_text(*known, from, one.substr(equals + 1));
@@ -132,7 +132,7 @@ private:
         secrets_[known->which] = {known->by_file, *text, from.for_everyone};
       else
         blame(path, out_.origins[path],
-              fmt::format("{}.{}: is not a text (write it in quotes)",
+              fmt::format("{}.{}: is not a string (put it in quotes)",
                           one.section, one.name));
     } else if (auto wrong = assign(known->which->where, one.content)) {
       const bool inside = wrong->item && *wrong->item < one.items_at.size();
@@ -167,12 +167,12 @@ private:
         return out_.faults.push_back(out_.about(path + "_file", content.fault));
       text = std::move(content.text);
       if (content.for_everyone)
-        warn(path + "_file", fmt::format("every user of this machine can read "
-                                         "{} (mend it: chmod o-r {})",
-                                         given.text, given.text));
+        warn(path + "_file",
+             fmt::format("{} is world-readable (fix: chmod o-r {})", given.text,
+                         given.text));
     } else if (given.for_everyone) {
-      warn(path, fmt::format("every user of this machine can read this file "
-                             "(name a file of its own with {}_file)",
+      warn(path, fmt::format("this file is world-readable (move the secret to "
+                             "a separate file with {}_file)",
                              path));
     }
     if (auto wrong = to.decode(text, *to.to))

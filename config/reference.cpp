@@ -25,18 +25,19 @@ void comment(std::string& text, std::string_view lines) {
 std::string reference_file() {
   config defaults;
   std::string text;
-  comment(text,
-          "postrider.toml: every key with its default.\n"
-          "(L): a changed value is in force after a reload, by SIGHUP or\n"
-          "`postrider config reload`; (R): after a restart.\n"
-          "Each key is read from the environment too, which wins:\n"
-          "delivery.lease is POSTRIDER_DELIVERY__LEASE. Durations are written "
-          "250ms,\n"
-          "5s, 2h; sizes 256KiB, 64MiB. Secrets come from the file that "
-          "<key>_file\n"
-          "names; credential:NAME is a file in $CREDENTIALS_DIRECTORY.\n");
+  comment(
+      text,
+      "postrider.toml: every key with its default.\n"
+      "(L): applied on reload (SIGHUP or `postrider config reload`).\n"
+      "(R): applied on restart.\n"
+      "Environment variables override this file:\n"
+      "delivery.lease is POSTRIDER_DELIVERY__LEASE. Durations are written "
+      "250ms,\n"
+      "5s, 2h; sizes 256KiB, 64MiB. Secrets are read from the file named by\n"
+      "<key>_file; credential:NAME is a file in $CREDENTIALS_DIRECTORY.\n");
   text += "\n";
-  comment(text, "Further files, by name; what they set wins over this one.");
+  comment(text,
+          "Files to include, in name order; their values override this file.");
   text += "# include = [\"conf.d/*.toml\"]\n";
   std::string section;
   for (const auto& key : keys_of(defaults)) {

@@ -84,8 +84,8 @@ std::string description(const key& one) {
   auto out = one.comment;
   std::replace(out.begin(), out.end(), '\n', ' ');
   return out
-         + (one.when == applies::on_reload ? " In force after a reload."
-                                           : " In force after a restart.");
+         + (one.when == applies::on_reload ? " Applied on reload."
+                                           : " Applied on restart.");
 }
 
 void add(const key& one, json& section) {
@@ -101,7 +101,7 @@ void add(const key& one, json& section) {
   const auto twin = one.name + "_file";
   into[twin] = text();
   into[twin]["description"] =
-      "The file that holds it, or credential:NAME. " + description(one);
+      "File containing the secret, or credential:NAME. " + description(one);
   if (secret->file_only)
     return;
   into[one.name] = std::move(made);
@@ -113,13 +113,13 @@ void add(const key& one, json& section) {
 std::string json_schema() {
   config defaults;
   json out{{"$schema", "https://json-schema.org/draft/2020-12/schema"},
-           {"title", "The configuration of Postrider"},
+           {"title", "Postrider configuration"},
            {"type", "object"},
            {"additionalProperties", false},
            {"properties",
             {{"include",
-              {{"description", "Further files, relative to this one; what they "
-                               "set wins, in the order of their names."},
+              {{"description", "Files to include, relative to this one; they "
+                               "override it, in name order."},
                {"type", "array"},
                {"items", {{"type", "string"}, {"minLength", 1}}}}}}}};
   for (const auto& one : keys_of(defaults)) {

@@ -35,20 +35,20 @@ secret_content read_secret_file(const std::string& name,
     if (!folder)
       return {{},
               "names a credential, but CREDENTIALS_DIRECTORY is not set (use "
-              "LoadCredential= in the unit, or a file's name)",
+              "LoadCredential= in the unit, or a file path)",
               false};
     path = *folder + "/" + path.substr(credential.size());
   }
   std::ifstream file{path, std::ios::binary};
   if (!file)
-    return {{}, "can't read " + path + ": " + std::strerror(errno), false};
+    return {{}, "cannot read " + path + ": " + std::strerror(errno), false};
   std::string text(file_limit + 1, '\0');
   file.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<std::size_t>(file.gcount()));
   if (file.bad() || (text.empty() && !file.eof()))
-    return {{}, "can't read " + path, false};
+    return {{}, "cannot read " + path, false};
   if (text.size() > file_limit)
-    return {{}, path + " is larger than 64 KiB: that is no secret", false};
+    return {{}, path + " exceeds the 64 KiB limit for a secret", false};
   if (trim(text).empty())
     return {{}, path + " is empty", false};
   struct stat found {};
@@ -73,8 +73,8 @@ std::optional<std::string> read_api_key(std::string_view content,
   if (text.size() < 16 || text.size() > 256
       || !std::all_of(text.begin(), text.end(),
                       [](char c) { return c > ' ' && c <= '~'; }))
-    return "must be 16 to 256 printable ASCII characters without a space "
-           "(make one: openssl rand -hex 32)";
+    return "must be 16 to 256 printable ASCII characters without spaces "
+           "(generate one: openssl rand -hex 32)";
   into = text;
   return std::nullopt;
 }
@@ -86,14 +86,14 @@ std::optional<std::string> read_secret_key(std::string_view content,
     const auto end = std::min(rest.find('\n'), rest.size());
     const auto bytes = decode_base64(trim(rest.substr(0, end)));
     if (!bytes || bytes->size() != secret_box::key_size)
-      return "must hold base64 of exactly 32 bytes (make one: openssl rand "
-             "-base64 32), or several keys, each on a line of its own";
+      return "must contain exactly 32 bytes in base64 (generate one: openssl "
+             "rand -base64 32), or several keys, one per line";
     keys += *bytes;
     rest = trim(rest.substr(end));
   }
   if (keys.size() > secret_box::key_size * secret_box::most_keys)
-    return "must hold at most 8 keys: take out those that nothing is sealed "
-           "with any more (postrider secrets status)";
+    return "must contain at most 8 keys: remove unused ones (postrider secrets "
+           "status)";
   into = std::move(keys);
   return std::nullopt;
 }

@@ -31,7 +31,8 @@ std::string show(const reading& from) {
                         fmt::format("{} = {}", one.name, one.value), one.where);
   }
   if (!from.conflicts.empty())
-    text += "\n# Set in more than one file; the last one counts:\n";
+    text += "\n"
+            "# Set in more than one file; the last one wins:\n";
   for (const auto& one : from.conflicts)
     text += fmt::format("# {}: {}, then {}\n", one.key, one.earlier, one.later);
   return text;

@@ -9,7 +9,7 @@ namespace postrider::config {
 namespace {
 
 constexpr auto look_up =
-    "there is no such key (postrider config example lists all)";
+    "unknown key (postrider config example lists all keys)";
 
 } // namespace
 
@@ -17,9 +17,8 @@ unknown unknown_in_file(const key_table& keys, const std::string& section,
                         const std::string& name) {
   std::string what;
   if (section.empty())
-    what = fmt::format("unknown key {}: keys stand in sections, such as "
-                       "[delivery]",
-                       name);
+    what = fmt::format(
+        "unknown key {}: keys belong in sections, such as [delivery]", name);
   else if (keys.knows_section(section))
     what = fmt::format("unknown key {}.{}", section, name);
   else
@@ -39,7 +38,7 @@ unknown unknown_variable(const key_table& keys, const named_key& meant) {
   const auto close = keys.suggest(meant.section, meant.name);
   if (!close)
     return {look_up};
-  return {fmt::format("there is no such key (did you mean {}?)",
+  return {fmt::format("unknown key (did you mean {}?)",
                       environment_name(close->section, close->name))};
 }
 
@@ -49,8 +48,8 @@ unknown unknown_setting(const key_table& keys, const std::string& path) {
                                   path.substr(std::min(dot + 1, path.size())));
   if (!close)
     return {look_up};
-  return {fmt::format("there is no such key (did you mean {}.{}?)",
-                      close->section, close->name)};
+  return {fmt::format("unknown key (did you mean {}.{}?)", close->section,
+                      close->name)};
 }
 
 } // namespace postrider::config

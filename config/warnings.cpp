@@ -25,17 +25,18 @@ void judge_allowed(const std::string& text, found& out) {
   static constexpr std::array metadata{"169.254.169.254", "fd00:ec2::254",
                                        "168.63.129.16", "100.100.100.200"};
   if (network->prefix == 0) {
-    out.emplace_back("guard.allow",
-                     fmt::format("contains {}: every internal host can be "
-                                 "called by whoever may create an endpoint",
-                                 text));
+    out.emplace_back(
+        "guard.allow",
+        fmt::format("contains {}: anyone who can create an endpoint can reach "
+                    "every internal host (SSRF)",
+                    text));
     return;
   }
   for (const auto* address : metadata)
     if (covers(*network, address)) {
       out.emplace_back("guard.allow",
-                       fmt::format("{} contains {}: the cloud's metadata "
-                                   "service can be called",
+                       fmt::format("{} contains {}: endpoints can reach the "
+                                   "cloud metadata service (SSRF)",
                                    text, address));
       return;
     }
@@ -49,8 +50,8 @@ std::vector<std::pair<std::string, std::string>> doubts(const config& whole) {
     judge_allowed(one, out);
   if (whole.shutdown.timeout < whole.http.timeout)
     out.emplace_back("shutdown.timeout",
-                     fmt::format("{} is shorter than http.timeout ({}): a stop "
-                                 "may cut off requests that would have ended",
+                     fmt::format("{} is shorter than http.timeout ({}): "
+                                 "shutdown may abort in-flight requests",
                                  render_duration(whole.shutdown.timeout),
                                  render_duration(whole.http.timeout)));
   return out;

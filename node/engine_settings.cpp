@@ -19,8 +19,8 @@ std::vector<ip_network> networks(const std::vector<std::string>& texts) {
     if (auto network = parse_network(text))
       out.push_back(*network);
     else
-      throw std::runtime_error{"guard: \"" + text
-                               + "\" is no network; write 10.0.0.0/8"};
+      throw std::runtime_error{
+          "guard: \"" + text + "\" is not a CIDR network, such as 10.0.0.0/8"};
   return out;
 }
 

@@ -152,7 +152,7 @@ public:
     if (!state.storage_up)
       return "waiting for the database";
     return std::to_string(state.partitions) + " partitions, "
-           + std::to_string(state.in_window) + " deliveries at hand";
+           + std::to_string(state.in_window) + " deliveries buffered";
   }
 
   bool ready() const {
@@ -178,7 +178,8 @@ private:
     if (delay.count() == 0)
       return;
     log_(actors::level::info, "node",
-         "not ready any more; stops in " + config::render_duration(delay));
+         "marked not ready; shutting down in "
+             + config::render_duration(delay));
     std::unique_lock lock{mutex_};
     hurry_.wait_for(lock, delay, [this] { return hurried_; });
   }
@@ -284,7 +285,8 @@ private:
   std::vector<api::health_check> started() const {
     if (!started_)
       started_ = ready();
-    return {{"started", started_, started_ ? "" : "it was not ready yet"}};
+    return {{"started", started_,
+             started_ ? "" : "the node has not become ready yet"}};
   }
 
   std::vector<actors::named_loop> loops() const {

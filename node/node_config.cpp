@@ -25,8 +25,8 @@ config::reading read_node_config(const node_sources& sources) {
   auto& whole = read.whole;
   if (!sources.embedded.empty()) {
     if (!whole.storage.url.empty())
-      read.faults.push_back(read.about(
-          "storage.url", "and --embedded exclude each other: keep one"));
+      read.faults.push_back(
+          read.about("storage.url", "and --embedded are mutually exclusive"));
     try {
       use_local_keys(sources.embedded, whole);
     } catch (const std::exception& fault) {
@@ -37,10 +37,11 @@ config::reading read_node_config(const node_sources& sources) {
   }
   const auto& file = sources.from.file;
   require(read, file, whole.storage.url, "storage.url",
-          "_file (or storage.url) is not set: name the database, or use "
+          "_file (or storage.url) is not set: set the database URL, or use "
           "serve --embedded DIR");
-  require(read, file, whole.storage.secret_key, "storage.secret_key",
-          "_file is not set (make one: openssl rand -base64 32 > secret.key)");
+  require(
+      read, file, whole.storage.secret_key, "storage.secret_key",
+      "_file is not set (generate one: openssl rand -base64 32 > secret.key)");
   return read;
 }
 

@@ -17,14 +17,14 @@ api::health_check check_clock(std::chrono::milliseconds ahead) {
   return {"clock", false,
           "this node's clock is " + std::to_string(std::abs(seconds))
               + (seconds > 0 ? " s ahead of" : " s behind")
-              + " the database's; receivers may refuse its signatures"};
+              + " the database's; receivers may reject its signatures"};
 }
 
 api::health_check check_settings(unsigned unsafe, bool refuse) {
   if (unsafe == 0)
     return {"durability", true, ""};
   return {"durability", !refuse,
-          "unsafe: what was accepted may be lost, as the database has "
+          "unsafe: accepted events can be lost because the database has "
               + store::describe_settings(unsafe)};
 }
 
@@ -34,8 +34,8 @@ api::health_check check_secrets(std::uint64_t locked) {
     return {"secrets", true, ""};
   return {"secrets", true,
           "the deliveries of " + std::to_string(locked)
-              + " endpoints wait for a master key that "
-                "storage.secret_key_file does not hold"};
+              + " endpoints are waiting for a master key missing from "
+                "storage.secret_key_file"};
 }
 
 } // namespace
@@ -46,9 +46,9 @@ std::vector<api::health_check> readiness(const node_facts& of) {
       {"role", true, of.role},
       {"engine", of.gave_up.empty(), of.gave_up},
       {"migrations", state.migrated,
-       state.migrated ? "" : "the schema was not seen yet"},
+       state.migrated ? "" : "the schema has not been verified yet"},
       {"storage", state.storage_up,
-       state.storage_up ? "" : "the database does not answer"},
+       state.storage_up ? "" : "database unavailable"},
       {"progress", of.stalled.empty(), of.stalled},
       {"leases", state.leased,
        state.leased ? "" : "waiting for a share of the partitions"},

@@ -77,8 +77,8 @@ void refuse_other_encoding(pqxx::work& tx) {
   const auto encoding = tx.exec1("show server_encoding")[0].as<std::string>();
   if (encoding != "UTF8")
     throw error{error::kind::broken,
-                fmt::format("the database's encoding is {}; postrider needs "
-                            "one made with `encoding 'UTF8'`",
+                fmt::format("the database's encoding is {}; postrider needs a "
+                            "database created with `encoding 'UTF8'`",
                             encoding)};
 }
 
@@ -98,12 +98,12 @@ void refuse_strangers(const std::map<int, applied>& done) {
                               "migrations, and {} are needed",
                               number, row.name, known.size(), row.least)};
     if (mine != known.end() && row.checksum != mine->checksum)
-      throw error{error::kind::broken,
-                  fmt::format("migration {} in the database is not the one of "
-                              "this binary (checksum {:.12} instead of "
-                              "{:.12}): run the postrider that applied it, or "
-                              "use a new database",
-                              mine->name, row.checksum, mine->checksum)};
+      throw error{
+          error::kind::broken,
+          fmt::format("migration {} in the database does not match this binary "
+                      "(checksum {:.12} instead of {:.12}): run the postrider "
+                      "that applied it, or use a new database",
+                      mine->name, row.checksum, mine->checksum)};
   }
 }
 

@@ -110,8 +110,7 @@ bool holds(double value, const std::string& relation, double bound) {
 std::string parse_assertion(const std::string& text, bench_assertion& into) {
   const auto at = text.find_first_of("<>");
   if (at == std::string::npos)
-    return fmt::format("\"{}\" holds no comparison: write such as p99<50ms",
-                       text);
+    return fmt::format("\"{}\" is not a comparison, such as p99<50ms", text);
   into.text = text;
   into.metric = text.substr(0, at);
   into.relation = text.substr(at, text.compare(at + 1, 1, "=") == 0 ? 2 : 1);
@@ -119,17 +118,17 @@ std::string parse_assertion(const std::string& text, bench_assertion& into) {
       !is_latency(into.metric) && into.metric != "rate" && into.metric != "wal"
       && kind != "cpu" && kind != "memory")
     return fmt::format(
-        "\"{}\" is no metric: use rate, p50, p90, p99, p99.9, max, wal, cpu, "
-        "memory, or one of the last two of a process: {}",
+        "\"{}\" is not a metric: use rate, p50, p90, p99, p99.9, max, wal, "
+        "cpu, memory, or per-process cpu or memory: {}",
         into.metric, fmt::format("cpu.{}", fmt::join(processes, ", cpu.")));
   const auto rest = text.substr(at + into.relation.size());
   const auto* end = rest.data() + rest.size();
   const auto [stop, fault] = std::from_chars(rest.data(), end, into.bound);
   if (fault != std::errc{})
-    return fmt::format("\"{}\" is no number", rest);
+    return fmt::format("\"{}\" is not a number", rest);
   const auto unit = unit_of(into.metric, std::string{stop, end});
   if (unit == 0)
-    return fmt::format("\"{}\" is no unit of {}: use {}",
+    return fmt::format("\"{}\" is not a unit of {}: use {}",
                        std::string{stop, end}, into.metric,
                        units_of(into.metric));
   into.bound *= unit;

@@ -94,7 +94,7 @@ bench_stage::~bench_stage() {
     database_->free_leases();
     remove_endpoints();
   } catch (const std::exception& fault) {
-    say(fmt::format("the endpoints of the benchmark are still there: {}",
+    say(fmt::format("cannot remove the benchmark's endpoints: {}",
                     fault.what()));
   }
 }
@@ -113,16 +113,15 @@ void bench_stage::open_database() {
   database_ = std::make_unique<store::workbench>(url_);
   if (!options_.among_foreign && database_->foreign(tenants()))
     throw refused_database{
-        "this database holds events or endpoints of other tenants: use one of "
-        "the benchmark's own, or say --among-foreign-data"};
+        "this database contains events or endpoints of other tenants: use a "
+        "dedicated database, or pass --among-foreign-data"};
   if (database_->in_use())
     throw refused_database{
-        "a node is at work on this database, or one ended a moment ago without "
-        "giving its leases back: stop it, or wait until they have expired"};
+        "a node is running on this database, or just exited without releasing "
+        "its leases: stop it, or wait for the leases to expire"};
   if (database_->anything_open(tenants()))
-    throw refused_database{
-        "this database holds open deliveries of the benchmark's tenants, of an "
-        "earlier run that did not end: use a new database"};
+    throw refused_database{"this database contains pending deliveries from an "
+                           "unfinished benchmark run: use a new database"};
   first_delivery_ = database_->last_delivery();
 }
 
@@ -202,8 +201,10 @@ void bench_stage::start_node() {
 
 void bench_stage::stop(node_handle& one) {
   if (!one.stop())
-    throw std::runtime_error{fmt::format(
-        "the node did not end politely; its log ends:\n{}", one.last_words())};
+    throw std::runtime_error{
+        fmt::format("the node did not shut down gracefully; last log lines:\n"
+                    "{}",
+                    one.last_words())};
 }
 
 void bench_stage::stop_node() {
@@ -234,8 +235,8 @@ void bench_stage::start_at_work(std::size_t nodes) {
 
 void bench_stage::settle() {
   if (!database_->settle())
-    say("this database account may not write a checkpoint: one may fall into "
-        "the measured time");
+    say("this database role cannot run CHECKPOINT: a checkpoint may occur "
+        "during the measurement");
 }
 
 meter bench_stage::start_meter() {

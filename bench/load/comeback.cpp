@@ -28,8 +28,8 @@ std::uint64_t publish_until_held(bench_stage& stage, std::uint64_t held) {
   while (static_cast<std::uint64_t>(stage.database().held(endpoint)) < held) {
     if (monotonic_now() - began > patience)
       throw std::runtime_error{
-          "the endpoint turns everything away, and what is published for it "
-          "is not held: see the node's log"};
+          "the endpoint rejects every request, but its deliveries are not "
+          "being held: see the node's log"};
     const auto more = std::min(batch, held);
     write_backlog(stage, stage.targets(), published, more);
     published += more;
@@ -57,7 +57,7 @@ void judge_moves(const store::workbench::health_moves& moves,
     phase.facts.emplace_back(fmt::format("health_{}", way),
                              static_cast<std::uint64_t>(count));
     report.verdicts.push_back(
-        {fmt::format("1 to {} changes of health {}", most_moves, way),
+        {fmt::format("1 to {} health transitions {}", most_moves, way),
          phase.name, static_cast<double>(count),
          count >= 1 && count <= most_moves});
   }
@@ -90,7 +90,7 @@ bench_report bench_comeback(bench_stage& stage,
   const auto began = monotonic_now();
   stage.receiver().measure_from(began);
   stage.receiver().answer(204);
-  const auto end = stage.wait_until_delivered(published, "coming back");
+  const auto end = stage.wait_until_delivered(published, "recovering");
   phase.used = meter.stop(static_cast<double>(end.at - began) / 1e6);
   phase.count = stage.receiver().totals().unique;
   stage.judge(published, report, phase);

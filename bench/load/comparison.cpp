@@ -66,7 +66,8 @@ void compare_settings(const bench_base& base, bench_report& report) {
     if (name != "database" && name != "set"
         && (now == report.settings.end() || now->second != value))
       report.faults.push_back(fmt::format(
-          "the base was measured with {}={}: use the same here", name, value));
+          "the baseline was measured with {}={}: use the same setting", name,
+          value));
   }
 }
 
@@ -75,7 +76,7 @@ void compare_settings(const bench_base& base, bench_report& report) {
 std::string read_base(const std::string& file, bench_base& into) {
   std::ifstream from{file};
   if (!from)
-    return fmt::format("{} can't be read", file);
+    return fmt::format("{} cannot be read", file);
   try {
     const auto read = json::parse(from);
     into.scenario = read.at("scenario").get<std::string>();
@@ -83,7 +84,7 @@ std::string read_base(const std::string& file, bench_base& into) {
       into.settings.emplace_back(name, value.get<std::string>());
     into.figures = figures_of(read);
   } catch (const json::exception&) {
-    return fmt::format("{} is no report of a benchmark", file);
+    return fmt::format("{} is not a benchmark report", file);
   }
   return {};
 }
@@ -102,14 +103,14 @@ void compare(const bench_base& base, double tolerance, bench_report& report) {
     report.compared.push_back({was.phase, was.name, was.value, *value, ratio});
     if (judged(was.name))
       report.verdicts.push_back(
-          {fmt::format("{} within {:g} % of the base", was.name, tolerance),
+          {fmt::format("{} within {:g} % of the baseline", was.name, tolerance),
            was.phase, *value, ratio <= 1 + tolerance / 100});
   }
   for (const auto& phase : missing)
-    report.faults.push_back(fmt::format(
-        "{}: the base has figures of it and this run has not", phase));
+    report.faults.push_back(
+        fmt::format("{}: measured in the baseline but not in this run", phase));
   if (report.compared.empty())
-    report.faults.emplace_back("nothing could be compared with the base");
+    report.faults.emplace_back("nothing could be compared with the baseline");
 }
 
 } // namespace postrider::app

@@ -72,7 +72,7 @@ void deep_run::write(store::bench_rows::endpoint_ids endpoints,
 
 void deep_run::hold_rows() {
   rows_->pause(stage_.sick_ids().front());
-  write(stage_.sick_ids(), options_.held, true, "writing what is held");
+  write(stage_.sick_ids(), options_.held, true, "writing held deliveries");
 }
 
 bench_phase deep_run::part(const std::string& name, std::uint64_t backlog) {
@@ -128,7 +128,7 @@ bench_report bench_deep(bench_stage& stage, const deep_options& options) {
   phase.facts.emplace_back("cpu_percent_of_small",
                            static_cast<std::uint64_t>(percent));
   report.verdicts.push_back(
-      {fmt::format("cpu each within {:g} % of a small backlog's",
+      {fmt::format("cpu per delivery within {:g} % of a small backlog's",
                    options.tolerance),
        phase.name, percent, percent <= 100 + options.tolerance});
   report.phases.push_back(std::move(phase));

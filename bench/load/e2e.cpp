@@ -110,7 +110,8 @@ bench_report bench_e2e(bench_stage& stage, const e2e_options& options) {
       stage.pause(5ms);
   }
   const auto counts = tally.counts();
-  stage.wait_until_delivered(counts.accepted, "waiting for the last");
+  stage.wait_until_delivered(counts.accepted,
+                             "waiting for remaining deliveries");
   stage.judge(counts.accepted, report, phase, {&tally});
   phase.latencies.emplace_back("accepted", tally.latencies());
   phase.latencies.emplace_back("arrived", stage.receiver().latencies());

@@ -33,7 +33,7 @@ bench_report bench_fanout(bench_stage& stage, const fanout_options& options) {
         [&] { return stage.wait_until_delivered(deliveries, name); });
     phase.latencies.emplace_back("arrived", stage.receiver().latencies());
     report.verdicts.push_back(
-        {fmt::format("settled within {} ms", options.within.count()), name,
+        {fmt::format("completed within {} ms", options.within.count()), name,
          phase.used.seconds * 1e6,
          phase.used.seconds
              <= std::chrono::duration<double>(options.within).count()});

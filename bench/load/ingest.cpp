@@ -101,9 +101,10 @@ bench_report bench_ingest(bench_stage& stage, const ingest_options& options) {
   auto meter = stage.start_meter();
   const auto began = monotonic_now();
   stage.database().free_leases();
-  const auto end = stage.wait_until_delivered(accepted, "delivering them");
+  const auto end =
+      stage.wait_until_delivered(accepted, "delivering the events");
   bench_phase phase;
-  phase.name = "delivering them";
+  phase.name = "delivering the events";
   phase.used = meter.stop(static_cast<double>(end.at - began) / 1e6);
   phase.count = stage.receiver().totals().unique;
   stage.judge(accepted, report, phase);

@@ -29,7 +29,7 @@ void judge_delay(const std::string& alone, const isolation_bounds& bounds,
   });
   if (base == all.end() || base->latencies.back().second.count() == 0
       || all.back().latencies.back().second.count() == 0)
-    throw std::logic_error{"nothing was measured that could be compared"};
+    throw std::logic_error{"no comparable measurements"};
   auto& phase = report.phases.back();
   const auto longer = p99(phase) - p99(*base);
   phase.facts.emplace_back(

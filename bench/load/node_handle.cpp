@@ -59,9 +59,10 @@ void node_handle::go() {
 
 void node_handle::check() {
   if (const auto code = process_.status())
-    throw std::runtime_error{
-        fmt::format("the node ended by itself with code {}; its log ends:\n{}",
-                    *code, last_lines(log_, 12))};
+    throw std::runtime_error{fmt::format(
+        "the node exited unexpectedly with code {}; last log lines:\n"
+        "{}",
+        *code, last_lines(log_, 12))};
 }
 
 std::string node_handle::last_words() const {

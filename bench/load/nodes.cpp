@@ -43,7 +43,8 @@ bench_report bench_nodes(bench_stage& stage, const nodes_options& options) {
   phase.facts.emplace_back("cpu_percent_of_one_node",
                            static_cast<std::uint64_t>(percent));
   report.verdicts.push_back(
-      {fmt::format("cpu each within {:g} % of one node's", options.tolerance),
+      {fmt::format("cpu per delivery within {:g} % of one node's",
+                   options.tolerance),
        phase.name, percent, percent <= 100 + options.tolerance});
   report.phases.push_back(std::move(phase));
   return report;

@@ -67,14 +67,14 @@ std::string receiver_handle::black_hole_url(std::size_t endpoint) const {
 
 void receiver_handle::tell(const std::string& line) {
   if (!process_.write(line + "\n"))
-    throw std::runtime_error{"the benchmark's receiver has ended"};
+    throw std::runtime_error{"the benchmark's receiver exited"};
 }
 
 std::string receiver_handle::ask(const std::string& line) {
   tell(line);
   const auto answer = process_.read_line();
   if (!answer)
-    throw std::runtime_error{"the benchmark's receiver has ended"};
+    throw std::runtime_error{"the benchmark's receiver exited"};
   return *answer;
 }
 
@@ -112,7 +112,7 @@ arrival_totals receiver_handle::totals() {
   numbers >> t.arrived >> t.unique >> t.duplicates >> t.inversions >> t.retries
       >> t.turned_away >> t.foreign >> t.verified >> t.forged >> t.last;
   if (!numbers)
-    throw std::runtime_error{"the benchmark's receiver talks nonsense"};
+    throw std::runtime_error{"invalid response from the benchmark's receiver"};
   return t;
 }
 
@@ -136,7 +136,7 @@ receiver_handle::pace receiver_handle::paced() {
 log_histogram receiver_handle::latencies() {
   log_histogram read;
   if (!read.unpack(ask("latencies")))
-    throw std::runtime_error{"the benchmark's receiver talks nonsense"};
+    throw std::runtime_error{"invalid response from the benchmark's receiver"};
   return read;
 }
 

@@ -39,11 +39,11 @@ std::string phase_text(const bench_phase& phase) {
     text += fmt::format(" {} {:.0f} MiB ", part.name,
                         static_cast<double>(part.memory) / bytes_per_mib);
   text.back() = '\n';
-  text += fmt::format(
-      "  {:<14} {:.0f} bytes each\n"
-      "  {:<14} {:.2f} busy, {:.2f} of them with the work of others\n",
-      "wal", phase.each(static_cast<double>(used.wal) / 1e6), "cores",
-      used.busy_cores, used.other_cores);
+  text +=
+      fmt::format("  {:<14} {:.0f} bytes each\n"
+                  "  {:<14} {:.2f} busy, {:.2f} of them in other processes\n",
+                  "wal", phase.each(static_cast<double>(used.wal) / 1e6),
+                  "cores", used.busy_cores, used.other_cores);
   for (const auto& [name, count] : phase.facts)
     text += fmt::format("  {:<14} {}\n", name, count);
   return text;
@@ -98,7 +98,8 @@ std::string to_text(const bench_report& report) {
   if (!report.kinds.empty())
     text += kinds_text(report.kinds);
   if (!report.compared.empty())
-    text += "\nbeside the base\n";
+    text += "\n"
+            "compared with the baseline\n";
   for (const auto& one : report.compared)
     text +=
         fmt::format("  {:<14} {:.4g} to {:.4g}, {:.0f} %   {}\n", one.figure,
@@ -110,7 +111,7 @@ std::string to_text(const bench_report& report) {
   for (const auto& one : report.faults)
     text += fmt::format("FAULT: {}\n", one);
   if (report.faults.empty())
-    text += "nothing lost, nothing twice, in order, well signed\n";
+    text += "no losses, no duplicates, in order, signatures valid\n";
   return text;
 }
 

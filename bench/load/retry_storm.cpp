@@ -55,7 +55,7 @@ bench_report bench_retry_storm(bench_stage& stage,
                    rows.make_due(stage.endpoint_ids()));
                due != options.events) {
       report.faults.push_back(
-          fmt::format("{}: {} of {} deliveries wait for their retry", name, due,
+          fmt::format("{}: {} of {} deliveries are awaiting retry", name, due,
                       options.events));
     }
     report.phases.push_back(std::move(phase));

@@ -27,7 +27,7 @@ int report_on(bench_stage& stage, const bench_options& options,
     file.close();
     if (!file)
       throw std::runtime_error{
-          fmt::format("can't write {}", options.report_file)};
+          fmt::format("cannot write {}", options.report_file)};
   }
   return report.good() ? exit_done : exit_not_met;
 }

@@ -109,7 +109,7 @@ bench_phase sick_run::steady(const std::string& name) {
   number_ += load.planned();
   auto phase = measure_steady(stage_, name, load, report_);
   accepted_ += load.tally().counts().accepted;
-  stage_.wait_until_delivered(accepted_, "waiting for the last");
+  stage_.wait_until_delivered(accepted_, "waiting for remaining deliveries");
   add_latencies(stage_, load, phase);
   return phase;
 }

@@ -63,7 +63,7 @@ bench_report bench_skew(bench_stage& stage, const skew_options& options) {
   phase.facts.emplace_back("hot_sent", crowded.accepted);
   phase.facts.emplace_back("hot_refused", crowded.refused);
   accepted += crowded.accepted + beside.tally().counts().accepted;
-  stage.wait_until_delivered(accepted, "waiting for the last");
+  stage.wait_until_delivered(accepted, "waiting for remaining deliveries");
   add_latencies(stage, beside, phase);
   bench_phase whole;
   whole.name = "all";

@@ -47,9 +47,8 @@ bench_report bench_slow_receiver(bench_stage& stage,
   const auto requests = stage.receiver().totals().arrived;
   const auto resident = resident_memory(stage.node().pid());
   if (!reached.complete)
-    report.faults.push_back(
-        fmt::format("{} requests came to be in flight, of {}", requests,
-                    options.in_flight));
+    report.faults.push_back(fmt::format("only {} of {} requests were in flight",
+                                        requests, options.in_flight));
   auto phase = measure_work(
       stage, "answered", [&] { stage.receiver().release(); },
       [&] {

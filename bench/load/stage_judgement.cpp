@@ -101,18 +101,19 @@ void bench_stage::judge(std::uint64_t accepted, bench_report& report,
   complain(seen.duplicates > 0,
            fmt::format("{} arrived more than once", seen.duplicates));
   complain(misplaced > 0,
-           fmt::format("{} first attempts came out of order", misplaced));
+           fmt::format("{} first attempts arrived out of order", misplaced));
   complain(seen.forged > 0,
-           fmt::format("{} of {} signatures looked at were wrong", seen.forged,
+           fmt::format("{} of {} checked signatures were invalid", seen.forged,
                        seen.verified));
   complain(seen.foreign > 0,
-           fmt::format("{} requests were none of this run", seen.foreign));
+           fmt::format("{} requests did not belong to this run", seen.foreign));
   complain(open != left_open,
-           left_open == 0 ? fmt::format("{} deliveries are still open", open)
-                          : fmt::format("{} deliveries are open, not {}", open,
-                                        left_open));
+           left_open == 0
+               ? fmt::format("{} deliveries are still pending", open)
+               : fmt::format("{} deliveries are pending, expected {}", open,
+                             left_open));
   complain(static_cast<std::uint64_t>(stored.succeeded) != accepted,
-           fmt::format("the database says that {} were delivered, of {}",
+           fmt::format("the database records {} of {} as delivered",
                        stored.succeeded, accepted));
   phase.facts = {{"arrived", seen.arrived},
                  {"unique", seen.unique},
@@ -129,10 +130,9 @@ void bench_stage::judge_attempts(bench_report& report, bench_phase& phase) {
   const auto sent =
       static_cast<std::uint64_t>(database_->since(all_, first_delivery_).sent);
   if (sent != came)
-    report.faults.push_back(
-        fmt::format("{}: {} requests came, but {} attempts are on record as "
-                    "sent",
-                    phase.name, came, sent));
+    report.faults.push_back(fmt::format(
+        "{}: {} requests arrived, but {} attempts are recorded as sent",
+        phase.name, came, sent));
   phase.facts.emplace_back("requests", came);
   phase.facts.emplace_back("attempts_sent", sent);
 }

@@ -82,7 +82,7 @@ std::uint64_t add_steady_phase(bench_stage& stage, const std::string& name,
                                std::uint64_t before) {
   auto phase = measure_steady(stage, name, load, report);
   const auto accepted = before + load.tally().counts().accepted;
-  stage.wait_until_delivered(accepted, "waiting for the last");
+  stage.wait_until_delivered(accepted, "waiting for remaining deliveries");
   add_latencies(stage, load, phase);
   report.phases.push_back(std::move(phase));
   return accepted;

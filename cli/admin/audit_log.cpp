@@ -37,24 +37,27 @@ int list(const entry_list& options) {
 void add_audit_log(CLI::App& root, action& chosen) {
   auto [listing, given] = add_client_command<entry_list>(
       root, chosen, "audit-log",
-      "Who has changed what, the latest first; --json shows old and new values",
+      "Show the audit log, newest first; --json adds old and new values",
       "  postrider audit-log --since 24h\n"
       "  postrider audit-log --object ep_… --json",
       list);
   listing
       ->add_option("--actor", given->actor,
-                   "Only by this key (key_…), configuration or command_line")
+                   "Filter by actor: key_…, configuration or command_line")
       ->type_name("ID");
   listing
       ->add_option("--action", given->action,
-                   "Only of this kind, such as endpoint.changed")
+                   "Filter by action, such as endpoint.changed")
       ->type_name("ACTION");
-  listing->add_option("--object", given->object, "Only what was done to this")
+  listing
+      ->add_option("--object", given->object,
+                   "Filter by the ID of the changed object")
       ->type_name("ID");
   add_tenant_option(*listing, given->tenant);
-  listing->add_option("--since", given->since, "Since a time, or since so long")
+  listing
+      ->add_option("--since", given->since, "Start time, or an age such as 24h")
       ->type_name("TIME");
-  listing->add_option("--until", given->until, "Before a time")
+  listing->add_option("--until", given->until, "End time (exclusive)")
       ->type_name("TIME");
   add_limit_options(*listing, *given);
 }

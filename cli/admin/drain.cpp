@@ -36,12 +36,12 @@ std::vector<std::string> nodes_called(api_session& api,
 std::string node_called(api_session& api, const std::string& called) {
   const auto found = nodes_called(api, called);
   if (found.empty())
-    throw failure{
-        exit_not_found,
-        fmt::format("there is no node {}\ntry: postrider nodes", called)};
+    throw failure{exit_not_found, fmt::format("node {} not found\n"
+                                              "try: postrider nodes",
+                                              called)};
   if (found.size() > 1)
     throw failure{exit_refused,
-                  fmt::format("{} nodes are called {}: name one by its id\n"
+                  fmt::format("{} nodes are named {}: specify the node ID\n"
                               "try: postrider nodes",
                               found.size(), called)};
   return found.front();
@@ -56,20 +56,21 @@ int wait_until_drained(api_session& api, const drain_options& options,
                        stop_signals& signals, std::string row) {
   const auto id = json_member(row, "id");
   const auto first = leases_of(row);
-  work_progress progress{options, "given back",
+  work_progress progress{options, "released",
                          static_cast<std::uint64_t>(first)};
   while (json_member(row, "state") != "drained") {
     if (signals.wait_for(look_every)) {
       fmt::print(stderr,
-                 "{} goes on giving its leases back: {} are left\n"
+                 "{} is still draining: {} leases left\n"
                  "try: postrider drain --node {} --undo\n",
                  options.node, leases_of(row), id);
       return exit_interrupted;
     }
     const auto now = nodes_called(api, id);
     if (now.empty())
-      throw failure{exit_failed,
-                    fmt::format("{} has left meanwhile", options.node)};
+      throw failure{
+          exit_failed,
+          fmt::format("{} left the cluster while draining", options.node)};
     row = now.front();
     if (const auto state = json_member(row, "state");
         state != "draining" && state != "drained" && state != "stalled")
@@ -104,18 +105,19 @@ int drain(const drain_options& options) {
 void add_drain(CLI::App& root, action& chosen) {
   const auto [command, options] = add_client_command<drain_options>(
       root, chosen, "drain",
-      "Have a node give all its leases back and take none; waits until it has",
+      "Make a node release all its leases and acquire none; waits until done",
       "  postrider drain --node worker-2\n"
       "  postrider drain --node worker-2 --undo",
       drain);
   command
       ->add_option("--node", options->node,
-                   "Its name, or its id (postrider nodes)")
+                   "Node name or ID (see postrider nodes)")
       ->required()
       ->type_name("NAME|ID");
-  command->add_flag("--undo", options->undo, "It takes leases again");
+  command->add_flag("--undo", options->undo,
+                    "Let the node acquire leases again");
   command->add_flag("--no-wait", options->no_wait,
-                    "Don't wait until it has given all back");
+                    "Do not wait for the drain to finish");
 }
 
 } // namespace postrider::app

@@ -19,10 +19,10 @@ bool make_first_key(const std::string& url, const fs::path& file) {
   if (!store::list_api_keys(db, {.limit = 1}).rows.empty())
     return false;
   if (fs::exists(file))
-    throw std::runtime_error{fmt::format(
-        "{} is there already, and no key of the API is in the database: name "
-        "another file, or remove this one",
-        file.string())};
+    throw std::runtime_error{
+        fmt::format("{} already exists, but the database has no API key: "
+                    "choose another file or remove this one",
+                    file.string())};
   // The file first: a key that nobody could read again would be good for ever.
   const auto key = api::fresh_key();
   write_secret_file(file, key);

@@ -25,14 +25,14 @@ int health(const health_options& options) {
   const auto answer = node.call("GET", options.ready ? "/readyz" : "/healthz");
   if (answer.status == 0)
     throw failure{exit_unreachable,
-                  fmt::format("{} does not answer ({})\n"
+                  fmt::format("{} is not responding ({})\n"
                               "try: --url with the address of admin.listen",
                               url, answer.fault)};
   if (answer.status != 200 && answer.status != 503)
-    throw failure{exit_failed,
-                  fmt::format("{} answered {}: is it the admin listener of a "
-                              "node?",
-                              url, answer.status)};
+    throw failure{
+        exit_failed,
+        fmt::format("{} returned {}: is it the admin listener of a node?", url,
+                    answer.status)};
   if (options.json)
     fmt::print("{}\n", answer.body);
   else if (!options.quiet)
@@ -46,24 +46,26 @@ void add_health(CLI::App& root, action& chosen) {
   auto options = std::make_shared<health_options>();
   options->timeout = std::chrono::seconds{5};
   auto* verb = root.add_subcommand(
-      "health", "Ask a node's admin listener how it is; for container checks");
-  verb->footer("Exit code 0 when all is well, 1 when not, 4 without an "
-               "answer.\n\n"
-               "EXAMPLES\n"
-               "  postrider health --ready --quiet\n"
-               "  postrider health --url http://127.0.0.1:9090");
+      "health",
+      "Check a node's health on its admin listener, for container probes");
+  verb->footer(
+      "Exit code 0 if healthy, 1 if unhealthy, 4 if there is no response.\n\n"
+      "EXAMPLES\n"
+      "  postrider health --ready --quiet\n"
+      "  postrider health --url http://127.0.0.1:9090");
   verb->add_flag("--ready", options->ready,
-                 "Whether it takes part in the work, not only lives");
+                 "Check readiness instead of liveness");
   verb->add_option("--url", options->url,
-                   "The admin listener (from the configuration, else "
+                   "Admin listener URL (default: from the configuration, or "
                    "http://127.0.0.1:9090)")
       ->envname("POSTRIDER_ADMIN_URL")
       ->type_name("URL");
   add_config_option(*verb, options->config);
   add_duration_option(*verb, "--timeout", options->timeout,
-                      "How long to wait for an answer (5s)");
-  verb->add_flag("--json", options->json, "The answer as it came");
-  verb->add_flag("-q,--quiet", options->quiet, "Only the exit code");
+                      "Response timeout (default 5s)");
+  verb->add_flag("--json", options->json, "Print the raw response");
+  verb->add_flag("-q,--quiet", options->quiet,
+                 "Print nothing; only set the exit code");
   verb->callback(
       [&chosen, options] { chosen = [options] { return health(*options); }; });
 }

@@ -60,17 +60,18 @@ int create_key(const key_options& options) {
   api_session api{options};
   print_object(options, api.call("POST", "/v1/api-keys", out.take()));
   if (!options.quiet)
-    fmt::print(stderr, "the key is shown this one time: keep it in a file\n");
+    fmt::print(stderr, "the key is shown only once: save it now\n");
   return exit_done;
 }
 
 int delete_key(const get_options& options) {
   api_session api{options};
   api.get(path_of_key(options.id)); // what is not there needs no question
-  confirm(options,
-          fmt::format("delete the key {}; calls that come with it are refused",
-                      options.id),
-          1, {});
+  confirm(
+      options,
+      fmt::format("delete the key {}; requests that use it will be rejected",
+                  options.id),
+      1, {});
   api.call("DELETE", path_of_key(options.id));
   tell_done(options, "deleted", options.id);
   return exit_done;
@@ -79,40 +80,41 @@ int delete_key(const get_options& options) {
 } // namespace
 
 void add_keys(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "keys", "Keys of the API");
+  auto* noun = add_noun(root, "keys", "Manage API keys");
   auto [listing, list_given] = add_client_command<key_list>(
-      *noun, chosen, "list", "Keys, the newest first", "  postrider keys list",
-      list_keys);
+      *noun, chosen, "list", "List API keys, newest first",
+      "  postrider keys list", list_keys);
   add_tenant_option(*listing, list_given->tenant);
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "What a key is good for",
+      *noun, chosen, "get", "Show an API key's permissions",
       "  postrider keys get key_…", get_key);
-  add_id(*getting, get_given->id, "The key's id, not the key");
+  add_id(*getting, get_given->id, "Key ID (not the secret key)");
   auto [making, given] = add_client_command<key_options>(
-      *noun, chosen, "create", "Make a key; prints it once",
+      *noun, chosen, "create", "Create an API key and print it once",
       "  postrider keys create --name shop --scopes ingest --tenant acme\n"
       "  postrider keys create --name ci --scopes ingest,read --expires 720h",
       create_key);
-  making->add_option("--name", given->name, "For people")->type_name("TEXT");
+  making->add_option("--name", given->name, "Human-readable label")
+      ->type_name("TEXT");
   making
       ->add_option("--scopes", given->scopes,
-                   "What it is good for: ingest, read, manage, admin")
+                   "Scopes to grant: ingest, read, manage, admin")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->required()
       ->check(one_of({"ingest", "read", "manage", "admin"}))
       ->type_name("SCOPE");
   add_tenant_option(*making, given->tenant)
-      ->description("Good for this tenant alone");
+      ->description("Restrict the key to this tenant");
   add_duration_option(*making, "--expires", given->expires,
-                      "Good for so long; for ever without");
+                      "Key lifetime (default: never expires)");
   auto [removing, remove_given] = add_client_command<get_options>(
-      *noun, chosen, "delete", "Delete a key; it is refused within 4 s",
+      *noun, chosen, "delete", "Delete an API key; takes effect within 4 s",
       "  postrider keys delete key_…\n"
       "  postrider keys delete key_… --yes",
       delete_key);
-  add_id(*removing, remove_given->id, "The key's id, not the key");
+  add_id(*removing, remove_given->id, "Key ID (not the secret key)");
 }
 
 } // namespace postrider::app

@@ -33,10 +33,9 @@ int up(store::migrator& schema, const std::string& url,
     fmt::print("the schema is up to date\n");
   const auto& file = options.admin_key_file;
   if (!file.empty())
-    fmt::print("{}\n",
-               make_first_key(url, file)
-                   ? fmt::format("made the first key of the API: {}", file)
-                   : "the API has keys already: none was made");
+    fmt::print("{}\n", make_first_key(url, file)
+                           ? fmt::format("created the first API key: {}", file)
+                           : "API keys already exist: none was created");
   return exit_done;
 }
 
@@ -105,7 +104,7 @@ int with_schema(const migrate_options& options, verb work) {
 } // namespace
 
 void add_migrate(CLI::App& root, action& chosen) {
-  auto* command = root.add_subcommand("migrate", "The schema of the database");
+  auto* command = root.add_subcommand("migrate", "Manage the database schema");
   command->require_subcommand(1);
   command->footer("EXAMPLES\n"
                   "  postrider migrate up --config postrider.toml\n"
@@ -123,16 +122,15 @@ void add_migrate(CLI::App& root, action& chosen) {
     return std::pair{made, given};
   };
   const auto [upward, given] =
-      add("up", "Apply what is missing; safe from several nodes at once", up);
+      add("up", "Apply pending migrations; safe to run concurrently", up);
   upward
       ->add_option("--admin-key-file", given->admin_key_file,
-                   "Where no key of the API is made yet, make one that is good "
-                   "for everything, and write it to this file")
+                   "If no API key exists, create one with full access and "
+                   "write it to this file")
       ->type_name("FILE");
   const auto [listing, listed] =
-      add("status", "List the migrations; exit code 1 when some are missing",
-          status);
-  listing->add_flag("--json", listed->json, "One JSON document");
+      add("status", "List migrations; exit code 1 if any are pending", status);
+  listing->add_flag("--json", listed->json, "Print JSON");
 }
 
 } // namespace postrider::app

@@ -32,8 +32,8 @@ int list(const client_options& options) {
 void add_nodes(CLI::App& root, action& chosen) {
   add_client_command<client_options>(
       root, chosen, "nodes",
-      "The nodes: state, role, leases held, seconds since the last heartbeat,\n"
-      "how far the clock is ahead of the database's",
+      "List nodes with state, role, leases, heartbeat age in seconds\n"
+      "and clock offset from the database",
       "  postrider nodes\n"
       "  postrider nodes --json",
       list);

@@ -27,8 +27,8 @@ int with_keys(const secrets_options& options, secrets_verb work) {
   const auto& [url, keys] =
       std::tie(config->storage.url, config->storage.secret_key);
   if (url.empty() || keys.empty())
-    throw failure{exit_config, "no database or no key: set storage.url_file "
-                               "and storage.secret_key_file"};
+    throw failure{exit_config, "database or master key not configured: set "
+                               "storage.url_file and storage.secret_key_file"};
   try {
     return work(options, url, store::box_of(keys));
   } catch (const store::error& fault) {
@@ -41,13 +41,13 @@ int with_keys(const secrets_options& options, secrets_verb work) {
 
 std::string_view meaning(const store::sealing_key& one) {
   if (!one.at_hand)
-    return "missing: add it to the file, or the deliveries of its endpoints "
-           "wait";
+    return "missing: add it to the key file to resume deliveries to its "
+           "endpoints";
   if (one.seals)
-    return "seals what is new";
+    return "encrypts new secrets";
   return one.secrets + one.answers > 0
-             ? "opens what it has sealed: postrider secrets reseal"
-             : "is not needed any more";
+             ? "decrypts only; to re-encrypt, run postrider secrets reseal"
+             : "no longer needed";
 }
 
 int status(const secrets_options& options, const std::string& url,
@@ -108,12 +108,12 @@ int reseal(const secrets_options& options, const std::string& url,
   if (options.json)
     fmt::print("{{\"resealed\":{},\"unreadable\":{}}}\n", done, unreadable);
   else
-    fmt::print("resealed {}; {}\n", done,
+    fmt::print("re-encrypted {}; {}\n", done,
                unreadable > 0
-                   ? fmt::format("{} can't be opened with the keys at hand: "
-                                 "postrider secrets status",
+                   ? fmt::format("{} cannot be decrypted with the configured "
+                                 "keys: postrider secrets status",
                                  unreadable)
-                   : "everything is under the first key now");
+                   : "all secrets now use the first key");
   return unreadable > 0 ? exit_partly : exit_done;
 }
 
@@ -124,12 +124,12 @@ void add_secrets_verb(CLI::App& noun, action& chosen, const std::string& name,
   auto* made = noun.add_subcommand(name, description);
   made->footer("EXAMPLES\n  " + example);
   add_config_option(*made, given->config);
-  made->add_flag("--json", given->json, "One JSON document");
+  made->add_flag("--json", given->json, "Print JSON");
   if (work == reseal) {
-    made->add_option("--batch", given->batch, "Secrets in one transaction")
+    made->add_option("--batch", given->batch, "Secrets per transaction")
         ->check(CLI::Range(1, 10'000))
         ->type_name("N");
-    made->add_flag("-q,--quiet", given->quiet, "No progress");
+    made->add_flag("-q,--quiet", given->quiet, "Do not show progress");
   }
   made->callback([&chosen, given, work] {
     chosen = [given, work] { return with_keys(*given, work); };
@@ -140,15 +140,14 @@ void add_secrets_verb(CLI::App& noun, action& chosen, const std::string& name,
 
 void add_secrets(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "secrets",
-                        "The master keys under which endpoints' secrets stand");
+                        "Manage the master keys that encrypt endpoint secrets");
   add_secrets_verb(*noun, chosen, "status",
-                   "Which keys are in use; exit code 8 when one is missing",
+                   "Show the master keys in use; exit code 8 if one is missing",
                    "postrider secrets status --config postrider.toml", status);
-  add_secrets_verb(
-      *noun, chosen, "reseal",
-      "Encrypt everything under the first key of the file; safe to stop "
-      "and to start anew, beside running nodes",
-      "postrider secrets reseal --config postrider.toml", reseal);
+  add_secrets_verb(*noun, chosen, "reseal",
+                   "Re-encrypt all secrets with the first key in the file; "
+                   "safe to interrupt and rerun while nodes are running",
+                   "postrider secrets reseal --config postrider.toml", reseal);
 }
 
 } // namespace postrider::app

@@ -53,7 +53,7 @@ int create(const tenant_options& options) {
 int update(const tenant_options& options) {
   const auto body = body_of(options);
   if (body == "{}")
-    throw failure{exit_usage, "nothing to change was given\n"
+    throw failure{exit_usage, "no changes specified\n"
                               "try: postrider tenants update --help"};
   api_session api{options};
   print_object(options, api.call("PATCH", path_of(options.id), body));
@@ -61,20 +61,22 @@ int update(const tenant_options& options) {
 }
 
 void add_members(CLI::App& verb, tenant_options& into) {
-  verb.add_option("--name", into.name, "For people")->type_name("TEXT");
+  verb.add_option("--name", into.name, "Human-readable label")
+      ->type_name("TEXT");
   verb.add_option("--max-in-flight", into.max_in_flight,
-                  "Attempts at the same time on one node, or none")
+                  "Maximum concurrent attempts per node, or none")
       ->check(number_or_none())
       ->type_name("N");
-  verb.add_option("--rate", into.rate, "Attempts a second on one node, or none")
+  verb.add_option("--rate", into.rate,
+                  "Maximum attempts per second per node, or none")
       ->check(number_or_none())
       ->type_name("N");
   verb.add_option("--ingest-rate", into.ingest_rate,
-                  "Events a second that it may send to one node, or none")
+                  "Maximum events accepted per second per node, or none")
       ->check(number_or_none())
       ->type_name("N");
   verb.add_option("--daily-bytes", into.daily_bytes,
-                  "Payload that it may send in a day, such as 10GiB, or none")
+                  "Daily payload quota, such as 10GiB, or none")
       ->check(size_or_none())
       ->type_name("SIZE");
 }
@@ -99,38 +101,38 @@ int remove(const removal& options) {
 } // namespace
 
 void add_tenants(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "tenants", "The platform's customers");
-  auto [listing, list_given] =
-      add_client_command<list_options>(*noun, chosen, "list", "Tenants by id",
-                                       "  postrider tenants list\n"
-                                       "  postrider tenants list --all --plain",
-                                       list);
+  auto* noun = add_noun(root, "tenants", "Manage tenants");
+  auto [listing, list_given] = add_client_command<list_options>(
+      *noun, chosen, "list", "List tenants by ID",
+      "  postrider tenants list\n"
+      "  postrider tenants list --all --plain",
+      list);
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "One tenant", "  postrider tenants get acme",
+      *noun, chosen, "get", "Show a tenant", "  postrider tenants get acme",
       get_tenant);
-  add_id(*getting, get_given->id, "The tenant");
+  add_id(*getting, get_given->id, "Tenant ID");
   auto [making, make_given] = add_client_command<tenant_options>(
-      *noun, chosen, "create", "Make a tenant, or set all of one anew",
+      *noun, chosen, "create", "Create or replace a tenant",
       "  postrider tenants create acme --name 'Acme Inc.' --rate 100", create);
-  add_id(*making, make_given->id, "Letters, digits, _ and -");
+  add_id(*making, make_given->id, "Tenant ID: letters, digits, _ and -");
   add_members(*making, *make_given);
   auto [changing, change_given] = add_client_command<tenant_options>(
-      *noun, chosen, "update", "Change what is given, leave the rest",
+      *noun, chosen, "update", "Update only the specified fields",
       "  postrider tenants update acme --max-in-flight 50\n"
       "  postrider tenants update acme --rate none",
       update);
-  add_id(*changing, change_given->id, "The tenant");
+  add_id(*changing, change_given->id, "Tenant ID");
   add_members(*changing, *change_given);
   auto [removing, remove_given] = add_client_command<removal>(
       *noun, chosen, "delete",
-      "Delete a tenant that has no endpoints left; its events stay on record",
+      "Delete a tenant that has no endpoints; its events are kept",
       "  postrider tenants delete acme\n"
       "  postrider tenants delete acme --endpoints --yes",
       remove);
-  add_id(*removing, remove_given->id, "The tenant");
+  add_id(*removing, remove_given->id, "Tenant ID");
   removing->add_flag("--endpoints", remove_given->endpoints,
-                     "With its endpoints, and what waits for them");
+                     "Also delete its endpoints and cancel their deliveries");
 }
 
 } // namespace postrider::app

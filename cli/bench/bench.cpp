@@ -15,21 +15,22 @@ namespace {
 
 void add_deliver(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "deliver", "Drain a backlog: how fast can it be delivered?");
+      "deliver", "Measure delivery throughput on a backlog");
   struct given {
     bench_options all;
     deliver_options own;
   };
   auto options = std::make_shared<given>();
-  command->add_option("--events", options->own.events, "In the backlog")
+  command->add_option("--events", options->own.events, "Events in the backlog")
       ->check(CLI::Range(1, 100'000'000))
       ->type_name("N")
       ->capture_default_str();
   add_bench_options(*command, options->all);
   command->footer(
-      "The backlog is written first; then the database is vacuumed and a\n"
-      "checkpoint written. The clock runs from the node's start until the\n"
-      "receiver has everything and the database says that nothing is left.\n\n"
+      "Writes a backlog, then runs VACUUM and CHECKPOINT. Measures from node\n"
+      "startup until the receiver has every event and the database has no "
+      "pending\n"
+      "deliveries.\n\n"
       "EXAMPLES\n"
       "  postrider bench deliver\n"
       "  postrider bench deliver --events 1000000 --endpoints 1000\n"
@@ -45,14 +46,14 @@ void add_deliver(CLI::App& bench, action& chosen) {
 
 void add_ingest(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "ingest", "Accept events by HTTP and by SQL: how fast?");
+      "ingest", "Measure ingest throughput over HTTP and SQL");
   struct given {
     bench_options all;
     ingest_options own;
   };
   auto options = std::make_shared<given>();
   auto& own = options->own;
-  command->add_option("--events", own.events, "In each of the ways")
+  command->add_option("--events", own.events, "Events per ingest method")
       ->check(CLI::Range(1, 100'000'000))
       ->type_name("N")
       ->capture_default_str();
@@ -67,20 +68,20 @@ void add_ingest(CLI::App& bench, action& chosen) {
       ->transform(CLI::CheckedTransformer(names))
       ->type_name("WAY")
       ->delimiter(',');
-  command->add_option("--batch", own.batch, "Events in a batch")
+  command->add_option("--batch", own.batch, "Events per batch")
       ->check(CLI::Range(1, 1000))
       ->type_name("N")
       ->capture_default_str();
-  command->add_option("--connections", own.connections, "Work at once")
+  command
+      ->add_option("--connections", own.connections, "Concurrent connections")
       ->check(CLI::Range(1, 1000))
       ->type_name("N")
       ->capture_default_str();
   add_bench_options(*command, options->all);
   command->footer(
-      "A closed loop: each connection sends its next request when the last\n"
-      "was answered. Nothing is sent to receivers meanwhile; at the end all "
-      "is\n"
-      "delivered and checked.\n\n"
+      "Closed loop: each connection waits for a response before its next "
+      "request.\n"
+      "Events are delivered and verified only after the measurement.\n\n"
       "EXAMPLES\n"
       "  postrider bench ingest\n"
       "  postrider bench ingest --by http --connections 64 --events 50000\n"
@@ -96,43 +97,43 @@ void add_ingest(CLI::App& bench, action& chosen) {
 
 void add_e2e(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "e2e", "Send steadily: how long until an event arrives?");
+      "e2e", "Measure end-to-end latency at a steady rate");
   struct given {
     bench_options all;
     e2e_options own;
   };
   auto options = std::make_shared<given>();
   auto& own = options->own;
-  auto* rate = command->add_option("--rate", own.rate, "Events a second")
+  auto* rate = command->add_option("--rate", own.rate, "Events per second")
                    ->check(CLI::Range(0.1, 1e6))
                    ->type_name("N")
                    ->capture_default_str();
   command
       ->add_flag_callback(
           "--closed-loop", [&own] { own.rate = 0; },
-          "As fast as answers come; latencies then hide every wait")
+          "Send as fast as responses arrive; latency then omits queueing")
       ->excludes(rate);
   add_duration_option(*command, "--duration", own.duration,
-                      "What is measured (default 20s)");
+                      "Measurement time (default 20s)");
   add_duration_option(*command, "--warmup", own.warm_up,
-                      "What is sent before that (default 3s)");
+                      "Warm-up time (default 3s)");
   command
       ->add_option_function<std::string>(
           "--by", [&own](const std::string& way) { own.sql = way == "sql"; },
           "http or sql; one event in each request or transaction")
       ->check(CLI::IsMember({"http", "sql"}));
-  command->add_option("--connections", own.connections, "Work at once")
+  command
+      ->add_option("--connections", own.connections, "Concurrent connections")
       ->check(CLI::Range(1, 1000))
       ->type_name("N")
       ->capture_default_str();
   add_bench_options(*command, options->all);
   command->footer(
-      "An open loop: each event has its moment, whether or not the ones "
-      "before\n"
-      "it were answered, and latency counts from that moment to the arrival "
-      "of\n"
-      "the whole request. A stall is thus seen by every event that it "
-      "delays.\n\n"
+      "Open loop: events are sent on schedule, regardless of earlier "
+      "responses.\n"
+      "Latency runs from the scheduled time until the whole webhook arrives, "
+      "so a\n"
+      "stall counts for every event it delays (no coordinated omission).\n\n"
       "EXAMPLES\n"
       "  postrider bench e2e --rate 200 --assert 'p99<50ms'\n"
       "  postrider bench e2e --rate 5000 --duration 1m --warmup 10s\n"
@@ -151,7 +152,7 @@ void add_e2e(CLI::App& bench, action& chosen) {
 
 void add_bench(CLI::App& root, action& chosen) {
   auto* command = root.add_subcommand(
-      "bench", "Measure on this machine, and check what arrives");
+      "bench", "Run benchmarks on this machine and verify the deliveries");
   command->require_subcommand(1);
   add_deliver(*command, chosen);
   add_ingest(*command, chosen);
@@ -161,10 +162,12 @@ void add_bench(CLI::App& root, action& chosen) {
   add_bench_extremes(*command, chosen);
   add_bench_parts(*command, chosen);
   command->footer(
-      "Runs a database, a node and a receiver, each in processes of their\n"
-      "own. Anything lost, twice, out of order or badly signed makes the run\n"
-      "fail: exit code 8. The node takes its settings from the configuration\n"
-      "file, the environment and --set, as `serve` does.\n\n"
+      "Runs a database, a node and a receiver as separate processes. A lost,\n"
+      "duplicate, out-of-order or incorrectly signed delivery fails the run "
+      "with\n"
+      "exit code 8. As with `serve`, the node reads the configuration file, "
+      "the\n"
+      "environment and --set.\n\n"
       "EXAMPLES\n"
       "  postrider bench deliver --events 20000\n"
       "  postrider bench sick\n"

@@ -7,44 +7,48 @@ namespace {
 
 void add_fanout(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "fanout", "One event to many endpoints: when has the last one got it?");
+      "fanout", "Measure fan-out time of one event to many endpoints");
   auto options = std::make_shared<given<fanout_options>>();
   auto& own = options->own;
   add_count(*command, "--endpoints", own.endpoints, 100'000,
-            "That want the event");
-  add_count(*command, "--events", own.events, 1'000, "One after the other");
+            "Subscribed endpoints");
+  add_count(*command, "--events", own.events, 1'000,
+            "Events to publish sequentially");
   add_duration_option(*command, "--within", own.within,
-                      "Fail when one takes longer (default 2s)");
+                      "Fail if an event takes longer (default 2s)");
   add_bench_options(*command, options->all, false);
-  command->footer(
-      "From just before an event is published until its last delivery is\n"
-      "settled. The first one opens connections, which the next ones find.\n\n"
-      "EXAMPLES\n"
-      "  postrider bench fanout\n"
-      "  postrider bench fanout --endpoints 1000 --within 500ms");
+  command->footer("Measures from just before an event is published until its "
+                  "last outcome is\n"
+                  "recorded. The first event opens connections; later events "
+                  "reuse them.\n\n"
+                  "EXAMPLES\n"
+                  "  postrider bench fanout\n"
+                  "  postrider bench fanout --endpoints 1000 --within 500ms");
   run_with(*command, chosen, options, bench_fanout);
 }
 
 void add_slow_receiver(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "slow-receiver", "Receivers take long: what do open requests cost?");
+      "slow-receiver", "Measure the memory cost of in-flight requests");
   auto options = std::make_shared<given<slow_receiver_options>>();
   auto& own = options->own;
   add_count(*command, "--in-flight", own.in_flight, 50'000,
-            "Requests, each to an endpoint of its own");
+            "Concurrent requests, one per endpoint");
   command
       ->add_option("--keep-memory", own.most_memory,
-                   "Fail when the node has more resident")
+                   "Fail if the node's resident memory exceeds this")
       ->check(CLI::Range(1, 1'000'000))
       ->type_name("MIB")
       ->capture_default_str();
   add_bench_options(*command, options->all, false);
   command->footer(
-      "No request is answered until all are in flight. Then the memory of the\n"
-      "node is looked at, and all are answered. http.timeout is 60s unless\n"
-      "--set says otherwise. Node and receiver need a file descriptor for "
-      "each:\n"
-      "see `ulimit -n`.\n\n"
+      "The receiver delays its responses until all requests are in flight and "
+      "the\n"
+      "node's memory is sampled. http.timeout is 60s unless overridden by "
+      "--set.\n"
+      "Node and receiver each need one file descriptor per request: see "
+      "`ulimit\n"
+      "-n`.\n\n"
       "EXAMPLES\n"
       "  postrider bench slow-receiver\n"
       "  postrider bench slow-receiver --in-flight 1000 --keep-memory 100");
@@ -53,21 +57,22 @@ void add_slow_receiver(CLI::App& bench, action& chosen) {
 
 void add_retry_storm(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "retry-storm", "All retries are due at once: how fast do they go?");
+      "retry-storm", "Measure throughput when all retries are due at once");
   auto options = std::make_shared<given<retry_storm_options>>();
   auto& own = options->own;
-  add_count(*command, "--endpoints", own.endpoints, 100'000, "So many receive");
+  add_count(*command, "--endpoints", own.endpoints, 100'000,
+            "Number of endpoints");
   add_count(*command, "--events", own.events, 10'000'000, "Deliveries");
   add_count(*command, "--failures", own.failures, 9,
-            "Attempts of each that are turned away");
+            "Failed attempts per delivery");
   add_bench_options(*command, options->all, false);
   command->footer(
-      "Each receiver answers the first attempts of a delivery with 503. When\n"
-      "all have been made every retry is made due at the same moment and a "
-      "new\n"
-      "node takes them. Health is told to look away, for what is held comes "
-      "at\n"
-      "a pace of its own: see `comeback`.\n\n"
+      "Receivers return 503 for the first attempts of each delivery. All "
+      "retries\n"
+      "then become due at once and a new node sends them. The circuit breaker "
+      "is\n"
+      "kept closed, because held deliveries drain at their own rate: see\n"
+      "`comeback`.\n\n"
       "EXAMPLES\n"
       "  postrider bench retry-storm\n"
       "  postrider bench retry-storm --events 200000 --endpoints 1000");
@@ -75,34 +80,35 @@ void add_retry_storm(CLI::App& bench, action& chosen) {
     // As many in a row make an endpoint sick whatever the setting.
     if (options->own.events > 999 * options->own.endpoints)
       throw CLI::ValidationError{"--events",
-                                 "fewer than a thousand for each endpoint"};
+                                 "must be fewer than 1000 per endpoint"};
   });
   run_with(*command, chosen, options, bench_retry_storm);
 }
 
 void add_idle(CLI::App& bench, action& chosen) {
-  auto* command = bench.add_subcommand(
-      "idle", "Many endpoints get nothing: what do they cost?");
+  auto* command =
+      bench.add_subcommand("idle", "Measure the overhead of idle endpoints");
   auto options = std::make_shared<given<idle_options>>();
   auto& own = options->own;
-  add_count(*command, "--idle", own.idle, 1'000'000, "That nothing comes for");
+  add_count(*command, "--idle", own.idle, 1'000'000,
+            "Number of idle endpoints");
   add_count(*command, "--endpoints", own.endpoints, 100'000,
-            "That events come for");
-  add_rate(*command, "--rate", own.rate, "Events a second");
+            "Number of active endpoints");
+  add_rate(*command, "--rate", own.rate, "Events per second");
   add_duration_option(*command, "--duration", own.duration,
-                      "What is measured (default 15s)");
+                      "Measurement time (default 15s)");
   command
       ->add_option("--keep-bytes", own.most_bytes,
-                   "Fail when the node has more resident for each idle one")
+                   "Fail if resident memory per idle endpoint exceeds this")
       ->check(CLI::Range(1, 1'000'000))
       ->type_name("BYTES")
       ->capture_default_str();
   add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail when p99 is longer by more (default 50ms)");
+                      "Fail if p99 rises by more than this (default 50ms)");
   add_bench_options(*command, options->all, false);
   command->footer(
-      "An open loop, as in `e2e`, with one node; then the idle endpoints are\n"
-      "made and the same is done with a new node.\n\n"
+      "Runs an open loop, as in `e2e`, then creates the idle endpoints and\n"
+      "repeats the run with a new node.\n\n"
       "EXAMPLES\n"
       "  postrider bench idle\n"
       "  postrider bench idle --idle 10000 --duration 5s");
@@ -111,55 +117,56 @@ void add_idle(CLI::App& bench, action& chosen) {
 
 void add_deep(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "deep", "Millions wait: does a delivery cost more than of a few?");
+      "deep", "Measure the cost per delivery with a deep backlog");
   auto options = std::make_shared<given<deep_options>>();
   auto& own = options->own;
-  add_count(*command, "--endpoints", own.endpoints, 100'000, "So many receive");
-  add_count(*command, "--backlog", own.backlog, 100'000'000, "So many wait");
+  add_count(*command, "--endpoints", own.endpoints, 100'000,
+            "Number of endpoints");
+  add_count(*command, "--backlog", own.backlog, 100'000'000,
+            "Size of the deep backlog");
   add_count(*command, "--drain", own.drain, 100'000'000,
-            "Deliver so many of them; the small backlog is as large");
-  command->add_option("--held", own.held, "Deliveries held beside them")
+            "Deliveries to measure; also the size of the small backlog");
+  command->add_option("--held", own.held, "Additional held deliveries")
       ->check(CLI::Range(0, 10'000'000))
       ->type_name("N")
       ->capture_default_str();
   command->add_flag("--snapshot", own.snapshot,
-                    "Another session holds a snapshot, as a long report does");
+                    "Hold a snapshot in another session, like a long query");
   add_percent(*command, "--keep-cpu", own.tolerance, 1e6,
-              "Fail when a delivery costs more CPU by more");
+              "Fail if CPU per delivery rises by more than this");
   add_bench_options(*command, options->all, false);
-  command->footer(
-      "A small backlog is drained; then a deep one is written in large\n"
-      "statements, and as many of it are delivered. What is compared is the "
-      "CPU\n"
-      "of all processes for one delivery.\n\n"
-      "EXAMPLES\n"
-      "  postrider bench deep\n"
-      "  postrider bench deep --backlog 10000000 --snapshot\n"
-      "  postrider bench deep --held 1000000");
+  command->footer("Drains a small backlog, then bulk-loads a deep one and "
+                  "delivers the same\n"
+                  "number of events from it. Compares CPU per delivery across "
+                  "all processes.\n\n"
+                  "EXAMPLES\n"
+                  "  postrider bench deep\n"
+                  "  postrider bench deep --backlog 10000000 --snapshot\n"
+                  "  postrider bench deep --held 1000000");
   command->parse_complete_callback([options] {
     if (options->own.drain > options->own.backlog)
-      throw CLI::ValidationError{"--drain", "no more than --backlog"};
+      throw CLI::ValidationError{"--drain", "must not exceed --backlog"};
   });
   run_with(*command, chosen, options, bench_deep);
 }
 
 void add_several_nodes(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "nodes", "Several nodes share the work: what does a delivery cost?");
+      "nodes", "Measure the cost per delivery with several nodes");
   auto options = std::make_shared<given<nodes_options>>();
   auto& own = options->own;
-  add_count(*command, "--nodes", own.nodes, 16, "On one database");
-  add_count(*command, "--endpoints", own.endpoints, 100'000, "So many receive");
-  add_count(*command, "--events", own.events, 100'000'000, "In each part");
+  add_count(*command, "--nodes", own.nodes, 16, "Nodes sharing the database");
+  add_count(*command, "--endpoints", own.endpoints, 100'000,
+            "Number of endpoints");
+  add_count(*command, "--events", own.events, 100'000'000, "Events per phase");
   add_percent(*command, "--keep-cpu", own.tolerance, 1e6,
-              "Fail when a delivery costs more CPU by more");
+              "Fail if CPU per delivery rises by more than this");
   add_bench_options(*command, options->all, false);
   command->footer(
-      "One producer publishes as fast as it can, 500 events in a transaction,\n"
-      "while one node delivers; then once more with several, each with its "
-      "share\n"
-      "of the partitions. What is compared is the CPU of all processes for "
-      "one.\n\n"
+      "One producer publishes at full speed, 500 events per transaction, "
+      "while\n"
+      "one node delivers. The run is repeated with several nodes sharing the\n"
+      "partitions. Compares CPU per delivery across all processes.\n\n"
       "EXAMPLES\n"
       "  postrider bench nodes\n"
       "  postrider bench nodes --nodes 5 --events 300000");

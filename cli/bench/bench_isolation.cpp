@@ -7,35 +7,38 @@ namespace {
 
 void add_sick(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "sick", "Some receivers never answer: what do the others lose?");
+      "sick", "Measure how unresponsive endpoints affect healthy ones");
   auto options = std::make_shared<given<sick_options>>();
   auto& own = options->own;
-  add_count(*command, "--endpoints", own.endpoints, 100'000, "In all");
+  add_count(*command, "--endpoints", own.endpoints, 100'000,
+            "Total number of endpoints");
   add_count(*command, "--sick", own.sick, 99'999,
-            "Of them: lead to a black hole");
+            "Number of endpoints that never respond");
   add_count(*command, "--events", own.events, 100'000'000,
-            "Backlog of the healthy ones");
+            "Backlog of the healthy endpoints");
   add_count(*command, "--sick-backlog", own.sick_backlog, 1'000'000,
-            "Of each sick one");
+            "Backlog per unresponsive endpoint");
   add_rate(*command, "--rate", own.rate,
-           "New events a second for the healthy ones");
+           "New events per second for healthy endpoints");
   add_rate(*command, "--sick-rate", own.sick_rate,
-           "Likewise for the sick ones");
+           "New events per second for unresponsive endpoints");
   add_duration_option(*command, "--duration", own.duration,
-                      "What is measured of the new events (default 15s)");
+                      "Measurement time for new events (default 15s)");
   add_count(*command, "--rounds", own.rounds, 99,
-            "The backlog is drained so often, alone and beside");
+            "Rounds, each with and without unresponsive endpoints");
   add_percent(*command, "--keep-rate", own.bounds.least_share, 1e6,
-              "Fail when less than this percentage of the rate is left");
+              "Fail if throughput falls below this percentage of the baseline");
   add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail when p99 is longer by more (default 50ms)");
+                      "Fail if p99 rises by more than this (default 50ms)");
   add_bench_options(*command, options->all, false);
   command->footer(
-      "In turns: the healthy endpoints alone, and beside sick ones with a\n"
-      "backlog of their own and new events all the time. Each part has a new\n"
-      "node, which drains a backlog; in the first round it then takes new\n"
-      "events for --duration. The rates are compared round by round, and the\n"
-      "median counts. http.timeout is 2s unless --set says otherwise.\n\n"
+      "Alternates between healthy endpoints alone and alongside unresponsive "
+      "ones\n"
+      "that have their own backlog and steady traffic. In each phase a new "
+      "node\n"
+      "drains a backlog; in the first round it then handles new events for\n"
+      "--duration. The result is the median of the per-round rate ratios.\n"
+      "http.timeout is 2s unless overridden by --set.\n\n"
       "EXAMPLES\n"
       "  postrider bench sick\n"
       "  postrider bench sick --endpoints 1000 --sick 900 --rounds 5");
@@ -48,23 +51,26 @@ void add_sick(CLI::App& bench, action& chosen) {
 
 void add_neighbour(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "neighbour", "One tenant has a backlog: how long do nine others wait?");
+      "neighbour", "Measure how one tenant's backlog delays nine others");
   auto options = std::make_shared<given<neighbour_options>>();
   auto& own = options->own;
   add_count(*command, "--endpoints", own.endpoints, 100'000,
-            "Of the tenant with the backlog");
-  add_count(*command, "--backlog", own.backlog, 100'000'000, "Its events");
-  add_rate(*command, "--rate", own.rate, "Events a second of each of the nine");
+            "Endpoints of the backlogged tenant");
+  add_count(*command, "--backlog", own.backlog, 100'000'000,
+            "Events in the backlog");
+  add_rate(*command, "--rate", own.rate,
+           "Events per second for each of the other nine tenants");
   add_way(*command, own.sql);
   add_duration_option(*command, "--duration", own.duration,
-                      "What is measured (default 15s)");
+                      "Measurement time (default 15s)");
   add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail when p99 is longer by more (default 50ms)");
+                      "Fail if p99 rises by more than this (default 50ms)");
   add_bench_options(*command, options->all, false);
   command->footer(
-      "An open loop, as in `e2e`: nine tenants with two endpoints each, alone\n"
-      "and then while the backlog of a tenth is drained. It ends early when\n"
-      "nothing of the backlog is left.\n\n"
+      "Open loop, as in `e2e`: nine tenants with two endpoints each, first "
+      "alone,\n"
+      "then while a tenth tenant's backlog drains. Stops early if the backlog\n"
+      "empties.\n\n"
       "EXAMPLES\n"
       "  postrider bench neighbour\n"
       "  postrider bench neighbour --backlog 100000 --by sql");
@@ -73,25 +79,27 @@ void add_neighbour(CLI::App& bench, action& chosen) {
 
 void add_skew(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "skew", "One endpoint has most of the load: what do the others lose?");
+      "skew", "Measure how a hot endpoint affects the others");
   auto options = std::make_shared<given<skew_options>>();
   auto& own = options->own;
   add_count(*command, "--endpoints", own.endpoints, 100'000,
-            "Beside the hot one");
+            "Number of other endpoints");
   add_count(*command, "--hot-endpoints", own.hot_endpoints, 10'000,
-            "Hot ones; more than one are a tenant of their own");
-  add_percent(*command, "--hot", own.hot, 99.9, "What they get of the load");
-  add_rate(*command, "--rate", own.rate, "Events a second, in all");
+            "Number of hot endpoints; several get a separate tenant");
+  add_percent(*command, "--hot", own.hot, 99.9,
+              "Share of the load sent to hot endpoints");
+  add_rate(*command, "--rate", own.rate, "Total events per second");
   add_way(*command, own.sql);
   add_duration_option(*command, "--duration", own.duration,
-                      "What is measured (default 15s)");
+                      "Measurement time (default 15s)");
   add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail when p99 is longer by more (default 50ms)");
+                      "Fail if p99 rises by more than this (default 50ms)");
   add_bench_options(*command, options->all, false);
   command->footer(
-      "An open loop, as in `e2e`: the others with their part of the load\n"
-      "alone, and then beside the hot one with the rest of it. Latencies are\n"
-      "those of the others.\n\n"
+      "Open loop, as in `e2e`: the other endpoints first run alone with their\n"
+      "share of the load, then with the hot endpoint taking the rest. "
+      "Latencies\n"
+      "exclude the hot endpoint.\n\n"
       "EXAMPLES\n"
       "  postrider bench skew\n"
       "  postrider bench skew --hot-endpoints 20 --rate 5000 --by sql");
@@ -100,20 +108,22 @@ void add_skew(CLI::App& bench, action& chosen) {
 
 void add_comeback(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "comeback", "A receiver is back: how fast comes what was held?");
+      "comeback", "Measure backlog drain after an endpoint recovers");
   auto options = std::make_shared<given<comeback_options>>();
   auto& own = options->own;
-  add_rate(*command, "--rate", own.rate, "Limit of its endpoint, a second");
+  add_rate(*command, "--rate", own.rate,
+           "Endpoint rate limit, in requests per second");
   add_count(*command, "--held", own.held, 900'000,
-            "Deliveries that are held when it comes back");
+            "Held deliveries at the time of recovery");
   add_bench_options(*command, options->all, false);
-  command->footer(
-      "The receiver answers 503 until so much is held for its endpoint, then\n"
-      "204. The peak of any second may not be above the rate and its burst of\n"
-      "20 ms. health.cooldowns is 1s unless --set says otherwise.\n\n"
-      "EXAMPLES\n"
-      "  postrider bench comeback\n"
-      "  postrider bench comeback --rate 200 --held 5000");
+  command->footer("The receiver returns 503 until --held deliveries are held, "
+                  "then 204. No\n"
+                  "second may exceed the rate limit plus its 20 ms burst. "
+                  "health.cooldowns is\n"
+                  "1s unless overridden by --set.\n\n"
+                  "EXAMPLES\n"
+                  "  postrider bench comeback\n"
+                  "  postrider bench comeback --rate 200 --held 5000");
   run_with(*command, chosen, options, bench_comeback);
 }
 

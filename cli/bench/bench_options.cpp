@@ -17,11 +17,11 @@ void add_bench_options(CLI::App& command, bench_options& into,
                        bool with_endpoints) {
   auto& stage = into.stage;
   if (with_endpoints)
-    command.add_option("--endpoints", stage.endpoints, "So many receive")
+    command.add_option("--endpoints", stage.endpoints, "Number of endpoints")
         ->check(CLI::Range(1, 100'000))
         ->type_name("N")
         ->capture_default_str();
-  command.add_option("--payload", stage.payload, "Bytes of JSON in an event")
+  command.add_option("--payload", stage.payload, "JSON payload size in bytes")
       ->check(CLI::Range(64, 200'000))
       ->type_name("BYTES")
       ->capture_default_str();
@@ -31,19 +31,21 @@ void add_bench_options(CLI::App& command, bench_options& into,
       ->type_name("N")
       ->capture_default_str();
   command
-      .add_option("--database-url-file", stage.database_url_file,
-                  "Work on the database whose URL this file holds (else on a "
-                  "private one)")
+      .add_option(
+          "--database-url-file", stage.database_url_file,
+          "File containing the database URL (default: a private database)")
       ->type_name("FILE");
   command.add_flag("--among-foreign-data", stage.among_foreign,
-                   "Even when it holds events of other tenants");
+                   "Allow a database that contains other tenants' events");
   command
       .add_option("--dir", stage.folder,
-                  "Keep the private database here (else it is temporary)")
+                  "Directory for the private database (default: temporary)")
       ->type_name("DIR");
   add_config_option(command, stage.config_file);
   add_set_option(command, stage.settings);
-  command.add_option("--report", into.report_file, "Write the results as JSON")
+  command
+      .add_option("--report", into.report_file,
+                  "Write a JSON report to this file")
       ->type_name("FILE");
   command
       .add_option_function<std::vector<std::string>>(
@@ -56,8 +58,7 @@ void add_bench_options(CLI::App& command, bench_options& into,
               into.assertions.push_back(one);
             }
           },
-          "Fail unless it holds: a figure such as p99, rate or cpu.node "
-          "against a bound")
+          "Fail unless a metric such as p99, rate or cpu.node meets this bound")
       ->type_name("METRIC<BOUND");
   auto* compared =
       command
@@ -69,16 +70,15 @@ void add_bench_options(CLI::App& command, bench_options& into,
                   throw CLI::ValidationError{"--compare", wrong};
                 if (base.scenario != name)
                   throw CLI::ValidationError{"--compare",
-                                             file + " is of `bench "
+                                             file + " is a report from `bench "
                                                  + base.scenario + "`"};
                 into.base = std::move(base);
               },
-              "Fail when CPU, WAL or the node's memory is above that of this "
-              "report")
+              "Fail if CPU, WAL or node memory exceeds this baseline report")
           ->type_name("FILE");
   command
       .add_option("--tolerance", into.tolerance,
-                  "By more than so much, with --compare")
+                  "Allowed regression for --compare")
       ->check(CLI::Range(0.0, 1e6))
       ->type_name("PERCENT")
       ->capture_default_str()

@@ -55,7 +55,7 @@ failure no_answer(const std::string& url, const std::string& fault) {
   const bool late = fault.ends_with("timeout") || fault == "timeout_response";
   return {late && fault != "connect_timeout" ? exit_timed_out
                                              : exit_unreachable,
-          fmt::format("{} does not answer ({}): is it running?\n"
+          fmt::format("{} is not responding ({}): is it running?\n"
                       "try: --url URL or POSTRIDER_URL{}",
                       url, fault, late ? ", or a longer --timeout" : "")};
 }
@@ -116,7 +116,7 @@ void for_each_row(std::string_view body,
   const auto read = api::read_json(body);
   const auto* document = std::get_if<api::json_value>(&read);
   if (!document || document->kind != api::json_kind::object)
-    throw failure{exit_failed, "the server's answer is no page of a list"};
+    throw failure{exit_failed, "the server's response is not a paginated list"};
   for (const auto& member : api::members_of(*document))
     if (member.key == "data" && member.value.kind == api::json_kind::array)
       for (const auto& row : api::elements_of(member.value))

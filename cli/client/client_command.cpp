@@ -10,26 +10,27 @@ namespace postrider::app {
 
 void add_client_options(CLI::App& command, client_options& into) {
   command
-      .add_option("--url", into.url, "The node's API (http://127.0.0.1:8080)")
+      .add_option("--url", into.url, "API URL (default http://127.0.0.1:8080)")
       ->envname("POSTRIDER_URL")
       ->type_name("URL")
       ->group(client_options_group);
   command
       .add_option("--token-file", into.token_file,
-                  "File that holds the bearer key")
+                  "File containing the API key")
       ->envname("POSTRIDER_TOKEN_FILE")
       ->type_name("FILE")
       ->group(client_options_group);
   command
-      .add_option("-c,--config", into.config,
-                  "A node's file: its address and key, where not given")
+      .add_option(
+          "-c,--config", into.config,
+          "Node configuration file that supplies the default URL and key")
       ->envname("POSTRIDER_CONFIG")
       ->type_name("FILE")
       ->group(client_options_group);
   add_duration_option(command, "--timeout", into.timeout,
-                      "How long to wait for an answer (15s)")
+                      "Response timeout (default 15s)")
       ->group(client_options_group);
-  command.add_flag("--json", into.json, "One JSON document; of streams, lines")
+  command.add_flag("--json", into.json, "Print JSON (JSON Lines for streams)")
       ->group(client_options_group);
   command
       .add_flag("--plain", into.plain, "Tab-separated lines without a header")
@@ -38,29 +39,30 @@ void add_client_options(CLI::App& command, client_options& into) {
       ->check(one_of({"auto", "always", "never"}))
       ->type_name("WHEN")
       ->group(client_options_group);
-  command.add_flag("-q,--quiet", into.quiet, "Only data and errors")
+  command.add_flag("-q,--quiet", into.quiet, "Print only data and errors")
       ->group(client_options_group);
   command
-      .add_flag("-v,--verbose", into.verbose, "Each request, on standard error")
+      .add_flag("-v,--verbose", into.verbose,
+                "Log each request to standard error")
       ->group(client_options_group);
-  command.add_flag("--no-input", into.no_input, "Never ask")
+  command.add_flag("--no-input", into.no_input, "Never prompt")
       ->group(client_options_group);
-  command.add_flag("-y,--yes", into.yes, "Do it without asking")
+  command.add_flag("-y,--yes", into.yes, "Skip the confirmation prompt")
       ->group(client_options_group);
 }
 
 CLI::Option* add_tenant_option(CLI::App& command, std::string& into) {
-  return command.add_option("--tenant", into, "Only this tenant's")
+  return command.add_option("--tenant", into, "Filter by tenant")
       ->envname("POSTRIDER_TENANT")
       ->type_name("ID");
 }
 
 void add_limit_options(CLI::App& command, list_options& into) {
-  command.add_option("--limit", into.limit, "Show at most so many")
+  command.add_option("--limit", into.limit, "Maximum number of results")
       ->check(CLI::Range(std::size_t{1}, std::size_t{10'000'000}))
       ->type_name("N")
       ->capture_default_str();
-  command.add_flag("--all", into.all, "Show all of them");
+  command.add_flag("--all", into.all, "Show all results");
 }
 
 CLI::App* add_noun(CLI::App& root, const std::string& name,

@@ -14,8 +14,8 @@ void confirm(const client_options& options, const std::string& what,
              std::int64_t count, std::optional<std::int64_t> expected) {
   if (expected && *expected != count)
     throw failure{exit_refused,
-                  fmt::format("there are {}, {} were expected: nothing was "
-                              "done\ntry: --expect {}, if that is right",
+                  fmt::format("found {}, expected {}: nothing was done\n"
+                              "try: --expect {}, if that is right",
                               count, *expected, count)};
   const bool terminal = ::isatty(STDIN_FILENO) == 1
                         && ::isatty(STDERR_FILENO) == 1 && !options.no_input;

@@ -26,12 +26,13 @@ int print_end(const client_options& options, const std::string& body) {
   if (options.json)
     fmt::print("{}\n", body);
   else
-    fmt::print("{}: {} replayed{}\n", state, count_in(body, "done"),
-               skipped == 0
-                   ? ""
-                   : fmt::format(", {} left out: their endpoint is disabled, "
-                                 "or it or the event is gone",
-                                 skipped));
+    fmt::print(
+        "{}: {} replayed{}\n", state, count_in(body, "done"),
+        skipped == 0
+            ? ""
+            : fmt::format(
+                ", {} skipped: endpoint disabled or deleted, or event deleted",
+                skipped));
   if (state == "cancelled")
     return exit_refused;
   if (state == "failed")
@@ -52,7 +53,7 @@ int follow_operation(api_session& api, const client_options& options,
     while (json_member(body, "state") == "running") {
       if (signals.wait_for(between_looks)) {
         throw failure{exit_interrupted,
-                      fmt::format("{} goes on without this command\n"
+                      fmt::format("{} continues in the background\n"
                                   "try: postrider operations cancel {}",
                                   id, id)};
       }

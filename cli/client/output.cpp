@@ -149,7 +149,8 @@ void list_output::finish(bool more) {
   if (count_ == 0)
     std::fputs("none\n", stderr);
   else if (more)
-    fmt::print(stderr, "the first {}; --limit N or --all shows more\n", count_);
+    fmt::print(stderr, "showing the first {}; --limit N or --all shows more\n",
+               count_);
 }
 
 void print_object(const client_options& options, std::string_view json) {

@@ -27,7 +27,7 @@ exit_code code_of(int status) {
 
 std::string_view next_step(std::string_view code) {
   if (code == "unauthenticated" || code == "forbidden")
-    return "try: name the file with the key, --token-file FILE or "
+    return "try: pass the API key with --token-file FILE or "
            "POSTRIDER_TOKEN_FILE";
   if (code == "unknown_tenant")
     return "try: postrider tenants create ID";
@@ -64,8 +64,8 @@ failure failure_of(int status, std::string_view body) {
   const auto code = json_member(body, "code");
   if (code.empty())
     return {code_of(status),
-            fmt::format("the server answered {}, and not as Postrider does: "
-                        "is --url its API?",
+            fmt::format("unexpected response with status {}: does --url point "
+                        "to the Postrider API?",
                         status)};
   auto text = fmt::format("{}: {} ({})", json_member(body, "title"),
                           json_member(body, "detail"), code);

@@ -18,8 +18,8 @@ std::string time_argument(const std::string& option, const std::string& text) {
   const auto ago = parse_duration(text);
   if (!ago)
     throw failure{exit_usage,
-                  fmt::format("{}: \"{}\" is no time: write how long ago (15m, "
-                              "24h) or 2026-11-29T20:11:04Z",
+                  fmt::format("{}: \"{}\" is not a valid time: use an age "
+                              "(15m, 24h) or 2026-11-29T20:11:04Z",
                               option, text)};
   return api::to_rfc3339(
       std::chrono::time_point_cast<std::chrono::milliseconds>(

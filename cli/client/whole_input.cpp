@@ -17,7 +17,7 @@ std::string whole_input(const std::string& option, const std::string& file) {
   std::string bytes{std::istreambuf_iterator<char>{in}, {}};
   // A folder opens, and fails when it is read.
   if (!in.is_open() || in.bad())
-    throw failure{exit_usage, fmt::format("{}: can't read {}", option, file)};
+    throw failure{exit_usage, fmt::format("{}: cannot read {}", option, file)};
   return bytes;
 }
 

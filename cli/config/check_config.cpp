@@ -59,7 +59,7 @@ int check(const check_options& options) {
   if (options.strict && (tried != grade::good || !read.warnings.empty()))
     return exit_not_met;
   if (read.warnings.empty() && !options.connect)
-    fmt::print(stderr, "the configuration is good\n");
+    fmt::print(stderr, "the configuration is valid\n");
   return exit_done;
 }
 
@@ -67,29 +67,32 @@ int check(const check_options& options) {
 
 void add_check_config(CLI::App& root, action& chosen) {
   auto* command = root.add_subcommand(
-      "check-config", "Read the configuration as serve does, tell all faults");
+      "check-config", "Validate the configuration and report all errors");
   auto options = std::make_shared<check_options>();
   // Either form names the file.
-  command->add_option("file", options->file, "The configuration file")
+  command->add_option("file", options->file, "Configuration file")
       ->envname("POSTRIDER_CONFIG")
       ->type_name("FILE");
-  command->add_option("-c,--config", options->file, "The same")
+  command
+      ->add_option("-c,--config", options->file,
+                   "Configuration file (alternative to the argument)")
       ->type_name("FILE");
   add_set_option(*command, options->settings);
-  command->add_flag("--embedded", options->embedded,
-                    "For serve --embedded: no database and keys are needed");
+  command->add_flag(
+      "--embedded", options->embedded,
+      "Validate for serve --embedded, which needs no database URL or keys");
   command->add_flag("--effective", options->effective,
                     "Print every value and where it was set");
   command->add_flag("--connect", options->connect,
-                    "Try the database, the CA file, the addresses");
+                    "Also test the database, CA file and listen addresses");
   command->add_flag("--strict", options->strict,
                     "Exit code 8 when there is a warning");
-  command->footer("Exit code 3 when something is wrong.\n\n"
-                  "EXAMPLES\n"
-                  "  postrider check-config postrider.toml\n"
-                  "  postrider check-config postrider.toml --effective "
-                  "--strict\n"
-                  "  postrider check-config postrider.toml --connect");
+  command->footer(
+      "Exit code 3 if the configuration is invalid.\n\n"
+      "EXAMPLES\n"
+      "  postrider check-config postrider.toml\n"
+      "  postrider check-config postrider.toml --effective --strict\n"
+      "  postrider check-config postrider.toml --connect");
   command->callback(
       [&chosen, options] { chosen = [options] { return check(*options); }; });
 }

@@ -53,7 +53,7 @@ void add_show(CLI::App& config, action& chosen) {
   auto options = std::make_shared<show_options>();
   add_config_option(*verb, options->file);
   add_set_option(*verb, options->settings);
-  verb->footer("Of this machine's file and environment; a running node's:\n"
+  verb->footer("Reads the local file and environment. For a running node, use\n"
                "postrider config running.\n\n"
                "EXAMPLES\n"
                "  postrider config show --config postrider.toml");
@@ -64,12 +64,13 @@ void add_show(CLI::App& config, action& chosen) {
 } // namespace
 
 void add_config(CLI::App& root, action& chosen) {
-  auto* command = root.add_subcommand("config", "About the configuration");
+  auto* command =
+      root.add_subcommand("config", "Inspect and reload the configuration");
   command->require_subcommand(1);
   add_show(*command, chosen);
   add_config_client(*command, chosen);
   add_text(*command, chosen, "example",
-           "Print every key with its default and what it is for",
+           "Print every key with its default and description",
            "example > postrider.toml", config::reference_file);
   add_text(*command, chosen, "schema", "Print the JSON Schema of the file",
            "schema > postrider.schema.json", config::json_schema);

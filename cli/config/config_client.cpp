@@ -29,10 +29,10 @@ void print_changes(const std::string& report) {
     fmt::print("{}: {} -> {}{}\n", text_in(one, "key"), text_in(one, "before"),
                text_in(one, "after"),
                text_in(one, "in_force_after") == "restart"
-                   ? "  (after a restart)"
+                   ? "  (restart required)"
                    : "");
   if (changes.empty())
-    fmt::print(stderr, "nothing differs\n");
+    fmt::print(stderr, "no changes\n");
 }
 
 int ask_for_changes(const client_options& options, const char* path) {
@@ -82,18 +82,19 @@ int running(const client_options& options) {
 
 void add_config_client(CLI::App& config, action& chosen) {
   add_client_command<client_options>(
-      config, chosen, "running", "What a node goes by, and who has set it",
+      config, chosen, "running",
+      "Show a running node's settings and their sources",
       "  postrider config running --plain", running);
   constexpr const char* codes =
-      "\n\nExit code 3 when the node finds a fault; nothing has changed then.";
+      "\n\n"
+      "Exit code 3 if the configuration is invalid; nothing is applied.";
   add_client_command<client_options>(
-      config, chosen, "reload",
-      "Have a node read its configuration again and put it in force",
+      config, chosen, "reload", "Reload a running node's configuration",
       std::string{"  postrider config reload --token-file api.key"} + codes,
       reload);
   add_client_command<client_options>(
       config, chosen, "diff",
-      "What a reload of a node would change, and what needs a restart",
+      "Show what a reload would change and what needs a restart",
       std::string{"  postrider config diff --token-file api.key"} + codes,
       diff);
 }

@@ -20,8 +20,8 @@ finding check_trust(const config::config& with) {
   try {
     net::make_settings(live_options(with).http);
     return {"ca_file", grade::good,
-            file.empty() ? "the system's certificates are trusted"
-                         : file + " can be read"};
+            file.empty() ? "using the system trust store"
+                         : file + " is readable"};
   } catch (const std::exception& fault) {
     return {"ca_file", grade::bad, fault.what()};
   }

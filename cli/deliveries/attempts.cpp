@@ -46,9 +46,8 @@ int list(const attempt_list& options) {
                        {"ENDPOINT", "endpoint"},
                        {"DELIVERY", "delivery"},
                        {"ID", "id"}});
-  throw failure{exit_usage,
-                "--delivery shows all attempts of one delivery: leave the "
-                "other filters out"};
+  throw failure{exit_usage, "--delivery shows all attempts of one delivery and "
+                            "cannot be combined with other filters"};
 }
 
 int get_attempt(const get_options& options) {
@@ -60,38 +59,40 @@ int get_attempt(const get_options& options) {
 } // namespace
 
 void add_attempts(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "attempts", "Requests that were sent");
+  auto* noun = add_noun(root, "attempts", "Inspect delivery attempts");
   auto [listing, list_given] = add_client_command<attempt_list>(
-      *noun, chosen, "list", "Attempts, the latest first",
+      *noun, chosen, "list", "List attempts, newest first",
       "  postrider attempts list --outcome failed --since 15m\n"
       "  postrider attempts list --delivery dlv_…",
       list);
-  listing->add_option("--delivery", list_given->delivery, "Of one delivery")
+  listing
+      ->add_option("--delivery", list_given->delivery,
+                   "Show all attempts of this delivery")
       ->type_name("ID");
   add_tenant_option(*listing, list_given->tenant);
-  listing->add_option("--endpoint", list_given->endpoint, "Only to this one")
+  listing->add_option("--endpoint", list_given->endpoint, "Filter by endpoint")
       ->type_name("ID");
-  listing->add_option("--event", list_given->event, "Only of this event")
+  listing->add_option("--event", list_given->event, "Filter by event")
       ->type_name("ID");
   add_type_option(*listing, list_given->type);
-  listing->add_option("--outcome", list_given->outcome, "Only with this one")
+  listing->add_option("--outcome", list_given->outcome, "Filter by outcome")
       ->check(one_of({"succeeded", "failed", "cancelled"}))
       ->type_name("OUTCOME");
   add_reason_option(*listing, list_given->reason);
   add_result_options(*listing, list_given->result);
   listing
       ->add_option("--since", list_given->since,
-                   "Ended since a time, or so long ago")
+                   "Finished since this time or age")
       ->type_name("TIME");
-  listing->add_option("--until", list_given->until, "Ended before")
+  listing->add_option("--until", list_given->until, "Finished before this time")
       ->type_name("TIME");
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "One attempt with the start of its response",
+      *noun, chosen, "get", "Show an attempt and the start of its response",
       "  postrider attempts get att_…\n"
       "  postrider attempts get att_… --json",
       get_attempt);
-  add_id(*getting, get_given->id, "The attempt");
+  add_id(*getting, get_given->id, "Attempt ID");
 }
 
 } // namespace postrider::app

@@ -107,7 +107,7 @@ int treat(const dead_letter_options& options, const std::string& verb) {
   confirm(options,
           fmt::format("{} {} dead letter{}{}", verb, count,
                       count == 1 ? "" : "s",
-                      verb == "purge" ? ", for good" : ""),
+                      verb == "purge" ? " permanently" : ""),
           count, options.expected);
   const auto past = verb == "purge" ? "purged" : "retried";
   std::int64_t done = 0;
@@ -129,13 +129,12 @@ int treat(const dead_letter_options& options, const std::string& verb) {
   if (options.json)
     fmt::print("{{\"{}\":{},\"skipped\":{}}}\n", past, done, skipped);
   else
-    fmt::print(
-        "{} {}{}\n", past, done,
-        skipped == 0
-            ? ""
-            : fmt::format(", {} left alone: changed meanwhile, or their "
-                          "endpoint is disabled, or it or the payload is gone",
-                          skipped));
+    fmt::print("{} {}{}\n", past, done,
+               skipped == 0
+                   ? ""
+                   : fmt::format(", {} skipped: changed concurrently, endpoint "
+                                 "disabled or deleted, or payload deleted",
+                                 skipped));
   return skipped == 0 ? exit_done : exit_partly;
 }
 
@@ -149,24 +148,24 @@ int purge(const dead_letter_options& options) {
 
 void add_filter(CLI::App& verb, dead_letter_options& into) {
   add_tenant_option(verb, into.tenant);
-  verb.add_option("--endpoint", into.endpoint, "Only to this one")
+  verb.add_option("--endpoint", into.endpoint, "Filter by endpoint")
       ->type_name("ID");
   add_type_option(verb, into.type);
   add_result_options(verb, into.result);
   add_reason_option(verb, into.reason);
-  verb.add_option("--since", into.since,
-                  "Given up since a time, or so long ago")
+  verb.add_option("--since", into.since, "Dead-lettered since this time or age")
       ->type_name("TIME");
-  verb.add_option("--until,--older-than", into.until, "Given up before")
+  verb.add_option("--until,--older-than", into.until,
+                  "Dead-lettered before this time")
       ->type_name("TIME");
 }
 
 } // namespace
 
 void add_dead_letters(CLI::App& root, action& chosen) {
-  auto* noun =
-      add_noun(root, "dead-letters",
-               "Deliveries that failed and were neither put back nor replayed");
+  auto* noun = add_noun(
+      root, "dead-letters",
+      "Manage failed deliveries that have not been retried or replayed");
   const auto add = [&](const char* name, const char* description,
                        const char* examples,
                        int (*work)(const dead_letter_options&)) {
@@ -179,26 +178,26 @@ void add_dead_letters(CLI::App& root, action& chosen) {
       [&](const client_command<dead_letter_options>& to) {
         to.command
             ->add_option("--expect", to.options->expected,
-                         "Refuse unless there are so many")
+                         "Abort unless exactly this many match")
             ->type_name("N");
         to.command->add_flag("--dry-run", to.options->dry_run,
-                             "Only count them");
+                             "Count matches without changing anything");
       };
   const auto listing =
-      add("list", "Dead letters, newest first",
+      add("list", "List dead letters, newest first",
           "  postrider dead-letters list --error timeout_response\n"
           "  postrider dead-letters list --tenant acme --since 24h",
           list);
   add_limit_options(*listing.command, *listing.options);
-  add("summary", "How many, by endpoint and error",
+  add("summary", "Count dead letters by endpoint and error",
       "  postrider dead-letters summary --tenant acme", summary);
   add_treatment(
-      add("retry", "Put them back, each with three more attempts",
+      add("retry", "Retry dead letters, with three more attempts each",
           "  postrider dead-letters retry --endpoint ep_…\n"
           "  postrider dead-letters retry --error http_5xx --yes --expect 120",
           retry));
   add_treatment(
-      add("purge", "Remove all record of them but their events",
+      add("purge", "Delete dead letters and their history; events are kept",
           "  postrider dead-letters purge --older-than 30d --dry-run\n"
           "  postrider dead-letters purge --tenant acme --yes --expect 12",
           purge));

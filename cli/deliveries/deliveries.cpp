@@ -77,36 +77,38 @@ int treat(const many_options& options, const char* verb,
   }
   if (failed == 0)
     return exit_done;
-  complain(fmt::format("{} of {} were refused", failed, options.ids.size()));
+  complain(fmt::format("{} of {} were rejected", failed, options.ids.size()));
   return failed == options.ids.size() ? exit_refused : exit_partly;
 }
 
 int retry(const many_options& options) {
-  return treat(options, "retry", [](int) { return "will be tried again"; });
+  return treat(options, "retry", [](int) { return "will be retried"; });
 }
 
 int cancel(const many_options& options) {
   return treat(options, "cancel", [](int status) {
-    return status == 200 ? "is cancelled"
-                         : "is being cancelled, unless it is arriving just now";
+    return status == 200
+               ? "is cancelled"
+               : "is being cancelled; an in-flight attempt may still succeed";
   });
 }
 
 } // namespace
 
 void add_deliveries(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "deliveries", "What is to be brought, and was");
+  auto* noun =
+      add_noun(root, "deliveries", "Inspect, retry and cancel deliveries");
   auto [listing, list_given] = add_client_command<delivery_list>(
-      *noun, chosen, "list", "Deliveries, newest first",
+      *noun, chosen, "list", "List deliveries, newest first",
       "  postrider deliveries list --state retrying\n"
       "  postrider deliveries list --endpoint ep_… --limit 500 --plain",
       list);
   add_tenant_option(*listing, list_given->tenant);
-  listing->add_option("--endpoint", list_given->endpoint, "Only to this one")
+  listing->add_option("--endpoint", list_given->endpoint, "Filter by endpoint")
       ->type_name("ID");
-  listing->add_option("--event", list_given->event, "Only of this event")
+  listing->add_option("--event", list_given->event, "Filter by event")
       ->type_name("ID");
-  listing->add_option("--state", list_given->state, "Only in this state")
+  listing->add_option("--state", list_given->state, "Filter by state")
       ->check(one_of(
           {"queued", "retrying", "held", "succeeded", "failed", "cancelled"}))
       ->type_name("STATE");
@@ -115,36 +117,37 @@ void add_deliveries(CLI::App& root, action& chosen) {
   add_result_options(*listing, list_given->result);
   listing
       ->add_option("--min-attempts", list_given->attempts,
-                   "Only with so many attempts at least")
+                   "Minimum number of attempts")
       ->type_name("N");
   listing
       ->add_option("--since", list_given->since,
-                   "Of events since a time, or so long ago")
+                   "Events accepted since this time or age")
       ->type_name("TIME");
-  listing->add_option("--until", list_given->until, "Of events before a time")
+  listing
+      ->add_option("--until", list_given->until,
+                   "Events accepted before this time")
       ->type_name("TIME");
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "One delivery",
+      *noun, chosen, "get", "Show a delivery",
       "  postrider deliveries get dlv_…\n"
       "  postrider attempts list --delivery dlv_…",
       get_delivery);
-  add_id(*getting, get_given->id, "The delivery");
+  add_id(*getting, get_given->id, "Delivery ID");
   const auto add_treatment = [&](const char* name, const char* description,
                                  const char* examples,
                                  int (*work)(const many_options&)) {
     auto [verb, given] = add_client_command<many_options>(
         *noun, chosen, name, description, examples, work);
-    verb->add_option("id", given->ids, "The deliveries")
+    verb->add_option("id", given->ids, "Delivery IDs")
         ->required()
         ->type_name("ID");
   };
-  add_treatment("retry",
-                "Try failed or cancelled ones again, or waiting ones now",
+  add_treatment("retry", "Retry failed, cancelled or waiting deliveries now",
                 "  postrider deliveries retry dlv_…\n"
                 "  postrider dead-letters retry --endpoint ep_…",
                 retry);
-  add_treatment("cancel", "Send open ones no more",
+  add_treatment("cancel", "Cancel pending deliveries",
                 "  postrider deliveries cancel dlv_…", cancel);
 }
 

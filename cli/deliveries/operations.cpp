@@ -42,23 +42,25 @@ int cancel_operation(const get_options& options) {
 } // namespace
 
 void add_operations(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "operations", "Long work, such as replays");
+  auto* noun = add_noun(root, "operations",
+                        "Manage long-running operations, such as replays");
   auto [listing, list_given] = add_client_command<operation_list>(
-      *noun, chosen, "list", "Operations, the newest first",
+      *noun, chosen, "list", "List operations, newest first",
       "  postrider operations list", list_operations);
   add_tenant_option(*listing, list_given->tenant);
-  listing->add_option("--state", list_given->state, "Only in this state")
+  listing->add_option("--state", list_given->state, "Filter by state")
       ->check(one_of({"running", "done", "cancelled", "failed"}))
       ->type_name("STATE");
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "How far one has come",
+      *noun, chosen, "get", "Show an operation's progress",
       "  postrider operations get op_…", get_operation);
-  add_id(*getting, get_given->id, "The operation");
+  add_id(*getting, get_given->id, "Operation ID");
   auto [ending, end_given] = add_client_command<get_options>(
-      *noun, chosen, "cancel", "Stop one; what it has done stays",
+      *noun, chosen, "cancel",
+      "Cancel an operation; completed work is not undone",
       "  postrider operations cancel op_…", cancel_operation);
-  add_id(*ending, end_given->id, "The operation");
+  add_id(*ending, end_given->id, "Operation ID");
 }
 
 } // namespace postrider::app

@@ -52,12 +52,12 @@ int replay(const replay_options& options) {
     if (options.json)
       fmt::print("{}\n", counted);
     else
-      fmt::print("{}{} deliveries to make\n", exact.empty() ? "at least " : "",
-                 count);
+      fmt::print("{}{} deliveries to create\n",
+                 exact.empty() ? "at least " : "", count);
     return exit_done;
   }
   confirm(options,
-          fmt::format("make {}{} new deliveries",
+          fmt::format("create {}{} new deliveries",
                       exact.empty() ? "at least " : "", count),
           std::strtoll(count.c_str(), nullptr, 10), options.expected);
   const auto started = api.call(
@@ -76,37 +76,39 @@ int replay(const replay_options& options) {
 
 void add_replay(CLI::App& root, action& chosen) {
   auto [verb, given] = add_client_command<replay_options>(
-      root, chosen, "replay", "Deliver many events again, as new deliveries",
+      root, chosen, "replay", "Replay events in bulk as new deliveries",
       "  postrider replay --endpoint ep_… --since 2h\n"
       "  postrider replay --status missing --endpoint ep_… --dry-run\n"
       "  postrider replay --tenant acme --status any --since 1d --rate 50",
       replay);
   add_tenant_option(*verb, given->tenant);
-  verb->add_option("--endpoint", given->endpoint, "Only to this one")
+  verb->add_option("--endpoint", given->endpoint, "Filter by endpoint")
       ->type_name("ID");
-  verb->add_option("--type", given->type, "Only of this type, such as order.*")
+  verb->add_option("--type", given->type,
+                   "Filter by event type, such as order.*")
       ->type_name("TYPE");
   verb->add_option("--status", given->status,
-                   "Those that ended so; what an endpoint never had; or any: "
-                   "as though the events came now")
+                   "Filter by outcome; missing: events an endpoint never had; "
+                   "any: route all events as if new")
       ->check(one_of({"failed", "cancelled", "succeeded", "missing", "any"}))
       ->type_name("STATUS");
   verb->add_option("--error", given->error,
-                   "Only with this one, as dead-letters summary shows it")
+                   "Filter by error, as shown by dead-letters summary")
       ->type_name("ERROR");
   verb->add_option("--since", given->since,
-                   "Events accepted since a time, or so long ago")
+                   "Events accepted since this time or age")
       ->type_name("TIME");
-  verb->add_option("--until", given->until, "Events accepted before")
+  verb->add_option("--until", given->until, "Events accepted before this time")
       ->type_name("TIME");
-  verb->add_option("--rate", given->rate, "Deliveries a second; 500 without")
+  verb->add_option("--rate", given->rate, "Deliveries per second (default 500)")
       ->check(CLI::Range(0.1, 10'000.0))
       ->type_name("N");
   verb->add_option("--expect", given->expected,
-                   "Refuse unless there are so many")
+                   "Abort unless exactly this many match")
       ->type_name("N");
-  verb->add_flag("--dry-run", given->dry_run, "Only count them");
-  verb->add_flag("--detach", given->detach, "Do not wait for the end");
+  verb->add_flag("--dry-run", given->dry_run,
+                 "Count matches without changing anything");
+  verb->add_flag("--detach", given->detach, "Do not wait for completion");
 }
 
 } // namespace postrider::app

@@ -11,11 +11,12 @@ void result_filter::add_to(query_text& query) const {
 }
 
 void add_result_options(CLI::App& command, result_filter& into) {
-  command.add_option("--code", into.code, "Only with this status, or class")
+  command
+      .add_option("--code", into.code, "Filter by HTTP status or status class")
       ->type_name("503|5xx");
   command
       .add_option("--error", into.error,
-                  "Only with this error, such as connect_refused")
+                  "Filter by error, such as connect_refused")
       ->type_name("WORD");
 }
 
@@ -23,14 +24,14 @@ void add_reason_option(CLI::App& command, std::string& into) {
   std::vector<std::string> known;
   for (auto i = 1; i <= static_cast<int>(end_reason::payload_erased); ++i)
     known.emplace_back(to_string(static_cast<end_reason>(i)));
-  command.add_option("--reason", into, "Only given up for this reason")
+  command
+      .add_option("--reason", into, "Filter by the reason the delivery ended")
       ->check(one_of(known))
       ->type_name("REASON");
 }
 
 void add_type_option(CLI::App& command, std::string& into) {
-  command.add_option("--type", into, "Only of events of this type")
-      ->type_name("TYPE");
+  command.add_option("--type", into, "Filter by event type")->type_name("TYPE");
 }
 
 } // namespace postrider::app

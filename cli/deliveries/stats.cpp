@@ -83,25 +83,26 @@ int show_series(const series_options& options) {
 
 void add_stats(CLI::App& root, action& chosen) {
   auto [verb, given] = add_client_command<series_options>(
-      root, chosen, "stats", "What became of deliveries over time",
+      root, chosen, "stats", "Show delivery statistics over time",
       "  postrider stats --since 2h\n"
       "  postrider stats --tenant acme --group-by endpoint --step 24h\n"
       "  postrider stats --metric duration_ms --endpoint ep_…",
       show_series);
-  verb->add_option("--metric", given->metric, "deliveries without")
+  verb->add_option("--metric", given->metric,
+                   "Metric to show (default deliveries)")
       ->check(one_of({"deliveries", "duration_ms"}))
       ->type_name("WHAT");
   add_tenant_option(*verb, given->tenant);
-  verb->add_option("--endpoint", given->endpoint, "Only of this one")
+  verb->add_option("--endpoint", given->endpoint, "Filter by endpoint")
       ->type_name("ID");
   verb->add_option("--since", given->since,
-                   "From a time on, or from so long ago; 24h without, 8 days "
-                   "are kept")
+                   "Start time or age (default 24h); 8 days are kept")
       ->type_name("TIME");
-  verb->add_option("--until", given->until, "Before a time")->type_name("TIME");
-  verb->add_option("--step", given->step, "One row for so long, 5m at least")
+  verb->add_option("--until", given->until, "End time (exclusive)")
+      ->type_name("TIME");
+  verb->add_option("--step", given->step, "Interval per row, at least 5m")
       ->type_name("DURATION");
-  verb->add_option("--group-by", given->group_by, "Rows for each of them")
+  verb->add_option("--group-by", given->group_by, "Group rows by this field")
       ->check(one_of({"tenant", "endpoint"}))
       ->type_name("WHAT");
 }

@@ -62,7 +62,7 @@ int follow(const tail_options& options) {
   do {
     const auto found = recent.next();
     if (found.cut && !options.quiet)
-      fmt::print(stderr, "too many to show: some were left out\n");
+      fmt::print(stderr, "too many attempts to show: some were skipped\n");
     for (const auto& row : found.rows) {
       if (!wanted(options, row))
         continue;
@@ -77,27 +77,28 @@ int follow(const tail_options& options) {
 
 void add_tail(CLI::App& root, action& chosen) {
   auto [verb, given] = add_client_command<tail_options>(
-      root, chosen, "tail", "Show attempts as they end, until Ctrl-C",
+      root, chosen, "tail", "Show attempts as they finish, until Ctrl-C",
       "  postrider tail --outcome failed\n"
       "  postrider tail --endpoint ep_… --status 5xx\n"
       "  postrider tail --last 0 --json | jq .status_code",
       follow);
-  verb->add_option("--endpoint", given->endpoint, "Only to this one")
+  verb->add_option("--endpoint", given->endpoint, "Filter by endpoint")
       ->type_name("ID");
-  verb->add_option("--outcome", given->outcome, "Only with this one")
+  verb->add_option("--outcome", given->outcome, "Filter by outcome")
       ->check(one_of({"succeeded", "failed", "cancelled"}))
       ->type_name("OUTCOME");
   verb->add_option("--status", given->status,
-                   "Only 503, 5xx, or an error such as connect_refused")
+                   "Filter by status (503, 5xx) or error (connect_refused)")
       ->type_name("STATUS");
-  verb->add_option("--last", given->last, "Begin with so many earlier ones")
+  verb->add_option("--last", given->last,
+                   "Number of earlier attempts to show first")
       ->check(CLI::Range(std::size_t{0}, std::size_t{250}))
       ->type_name("N")
       ->capture_default_str();
-  verb->add_option("--count", given->count, "End after so many")
+  verb->add_option("--count", given->count, "Exit after this many attempts")
       ->type_name("N");
   add_duration_option(*verb, "--interval", given->interval,
-                      "Between two looks (1s)");
+                      "Poll interval (default 1s)");
 }
 
 } // namespace postrider::app

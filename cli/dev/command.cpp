@@ -11,7 +11,7 @@ namespace postrider::app {
 
 void add_dev(CLI::App& root, action& chosen) {
   auto* command = root.add_subcommand(
-      "dev", "Everything in one process: database, traffic, receiver");
+      "dev", "Run a local demo with a database, traffic and a receiver");
   struct given {
     dev_options options;
     std::chrono::milliseconds duration{0};
@@ -21,14 +21,15 @@ void add_dev(CLI::App& root, action& chosen) {
       ->check(CLI::Range(0.0, 20'000.0))
       ->capture_default_str();
   add_duration_option(*command, "--for", all->duration,
-                      "End by itself, with a report");
+                      "Stop after this time and print a report");
   add_duration_option(*command, "--drain", all->options.drain,
                       "Longest wait for deliveries at the end (default 10s)");
   command
       ->add_option("--dir", all->options.folder,
-                   "Keep the database here (else it is temporary)")
+                   "Database directory (default: temporary)")
       ->type_name("DIR");
-  command->add_option("--port", all->options.port, "Of the API; 0: any free")
+  command
+      ->add_option("--port", all->options.port, "API port; 0 picks a free port")
       ->capture_default_str();
   command
       ->add_option("--log-level", all->options.log_level,
@@ -36,9 +37,10 @@ void add_dev(CLI::App& root, action& chosen) {
       ->check(CLI::IsMember({"debug", "info", "warn", "error"}))
       ->capture_default_str();
   command->footer(
-      "Ctrl-C stops the traffic, waits up to --drain for pending deliveries\n"
-      "and reports; a second one ends at once. Exit code 8 when anything is\n"
-      "undelivered, out of order or badly signed.\n\n"
+      "Ctrl-C stops the traffic, waits up to --drain for pending deliveries "
+      "and\n"
+      "prints a report; a second Ctrl-C exits immediately. Exit code 8 if\n"
+      "anything is undelivered, out of order or incorrectly signed.\n\n"
       "EXAMPLES\n"
       "  postrider dev\n"
       "  postrider dev --rate 1000 --for 30s\n"

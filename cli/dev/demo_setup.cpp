@@ -61,7 +61,7 @@ void set_up_demo(const std::string& database, api_client& api, receiver& into) {
     auto rules = rules_of(endpoint, secret);
     if (answer.status != 201 || !rules.key)
       throw std::runtime_error{
-          fmt::format("can't make the endpoint {}: {} {} {}", endpoint.path,
+          fmt::format("cannot create the endpoint {}: {} {} {}", endpoint.path,
                       answer.status, answer.body, answer.fault)};
     into.serve(endpoint.path, std::move(rules));
   }

@@ -155,11 +155,11 @@ void demo_traffic::send_by_sql() {
     }
     next = std::max(next + pause, clock::now() - 1s);
     if (!psql_.write(statement_of(make_demo_event(options_.run, number))))
-      return note("psql has ended");
+      return note("psql exited");
     for (;;) {
       const auto answer = psql_.read_line();
       if (!answer)
-        return note("psql has ended");
+        return note("psql exited");
       if (*answer == end_mark)
         break;
       const auto bar = answer->find('|');

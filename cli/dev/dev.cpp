@@ -87,7 +87,7 @@ config::config demonstration::configure() {
   made.guard.allow = {"127.0.0.0/8"};
   made.log.level = options_.log_level;
   use_local_keys(folder_.path(), made);
-  say("making the schema");
+  say("creating the schema");
   store::migrator{made.storage.url}.up();
   return made;
 }
@@ -130,18 +130,16 @@ void demonstration::introduce() const {
              receiver_.url("/"));
   for (const auto& endpoint : demo_endpoints())
     fmt::print(" {}", endpoint.path);
-  fmt::print(
-      " (one answers 503 now and then)\n"
-      "\n"
-      "Send an event of your own, by HTTP or in SQL:\n"
-      "  curl -sS -H \"Authorization: Bearer $(cat {0})\" -H 'Content-Type: "
-      "application/json' -d '{{\"tenant\":\"{1}\",\"type\":\"order.paid\","
-      "\"payload\":{{\"order\":1}}}}' http://{2}:{3}/v1/events\n"
-      "  psql '{4}' -c \"select * from postrider.publish('{1}', 'order.paid', "
-      "'{{\\\"order\\\":2}}')\"\n"
-      "\n"
-      "Ctrl-C ends it.\n\n",
-      key, demo_tenant, loopback, node_.api_port(), postgres_.url());
+  fmt::print(" (one occasionally returns 503)\n\n"
+             "Send an event of your own, by HTTP or in SQL:\n"
+             "  curl -sS -H \"Authorization: Bearer $(cat {0})\" -H "
+             "'Content-Type: application/json' -d "
+             "'{{\"tenant\":\"{1}\",\"type\":\"order.paid\",\"payload\":{{"
+             "\"order\":1}}}}' http://{2}:{3}/v1/events\n"
+             "  psql '{4}' -c \"select * from postrider.publish('{1}', "
+             "'order.paid', '{{\\\"order\\\":2}}')\"\n\n"
+             "Press Ctrl-C to stop.\n\n",
+             key, demo_tenant, loopback, node_.api_port(), postgres_.url());
   std::fflush(stdout);
 }
 

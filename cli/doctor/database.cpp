@@ -39,15 +39,16 @@ check_result check_clock(const store::database_facts& found) {
     return out;
   // Receivers compare webhook-timestamp with their own clock.
   out.what = skew > 60s ? verdict::fail : verdict::warn;
-  out.hint = "set both clocks by NTP: receivers refuse old signatures";
+  out.hint =
+      "synchronize both clocks with NTP: receivers reject stale signatures";
   return out;
 }
 
 check_result check_settings(const store::database_facts& found) {
   check_result out{"settings", verdict::ok, "durable"};
   if (found.read_only)
-    return {"settings", verdict::fail, "the database takes no writes",
-            "name the primary in storage.url"};
+    return {"settings", verdict::fail, "the database is read-only",
+            "point storage.url at the primary"};
   if (found.unsafe.empty())
     return out;
   return {"settings", verdict::fail,
@@ -61,14 +62,14 @@ check_result check_connections(const store::database_facts& found) {
       fmt::format("{} of {}", found.connections, found.max_connections)};
   if (found.max_connections - found.connections < 20) {
     out.what = verdict::warn;
-    out.hint = "a node needs about ten: raise max_connections";
+    out.hint = "a node needs about ten connections: raise max_connections";
   }
   return out;
 }
 
 check_result check_rights(const store::database_facts& found) {
   if (found.missing_rights.empty())
-    return {"rights", verdict::ok, "all that a node needs"};
+    return {"rights", verdict::ok, "all required privileges granted"};
   return {"rights", verdict::fail,
           fmt::format("missing: {}", fmt::join(found.missing_rights, ", ")),
           "connect as the role that ran postrider migrate up"};
@@ -93,7 +94,7 @@ check_result check_partitions(const store::database_facts& found) {
     return out;
   out.found = days < 0 ? "none for today" : "none for tomorrow";
   out.what = days < 0 ? verdict::fail : verdict::warn;
-  out.hint = "a running node makes them: start one, or see its log";
+  out.hint = "a running node creates them: start one, or check its log";
   return out;
 }
 
@@ -123,9 +124,9 @@ check_result check_retention(const store::database_facts& found,
   out.what = verdict::warn;
   out.hint =
       events > attempts
-          ? "an open delivery or a dead letter needs them, or no node can drop "
-            "them: see the janitor's log"
-          : "no node can drop them: see the janitor's log";
+          ? "a pending delivery or dead letter needs them, or retention is "
+            "failing: check the janitor log entries"
+          : "retention is not dropping them: check the janitor log entries";
   return out;
 }
 
@@ -149,7 +150,7 @@ check_results check_database(const std::string& url,
     out.push_back(check_retention(found, kept));
   } catch (const store::error& fault) {
     out.push_back({"database", verdict::fail, fault.what(),
-                   "see storage.url, and whether the server runs"});
+                   "check storage.url and that the server is running"});
   }
   return out;
 }
@@ -166,14 +167,14 @@ check_result check_master_keys(const std::string& url,
       missing += one.at_hand ? 0 : one.secrets;
       older += one.at_hand && !one.seals ? one.secrets : 0;
     }
-    out.found = fmt::format("open {} of {} secrets", all - missing, all);
+    out.found = fmt::format("decrypt {} of {} secrets", all - missing, all);
     if (missing > 0) {
       out.what = verdict::fail;
-      out.hint = "add the key that the others were sealed with to "
+      out.hint = "add the key that encrypted the others to "
                  "storage.secret_key_file: postrider secrets status";
     } else if (older > 0) {
       out.what = verdict::warn;
-      out.found += fmt::format(", {} by an older key", older);
+      out.found += fmt::format(", {} with an older key", older);
       out.hint = "postrider secrets reseal";
     }
   } catch (const store::error& fault) {

@@ -42,7 +42,7 @@ check_results all_checks(const doctor_options& options) {
     settings = node_settings(options.config);
     if (!settings)
       out.push_back({"configuration", verdict::fail,
-                     "the environment holds a bad value",
+                     "an environment variable has an invalid value",
                      "postrider check-config"});
   } catch (const std::exception& fault) {
     out.push_back({"configuration", verdict::fail, fault.what(),
@@ -50,7 +50,7 @@ check_results all_checks(const doctor_options& options) {
   }
   out.push_back(check_certificates(settings ? settings->http.ca_file : ""));
   if (settings && settings->storage.url.empty())
-    out.push_back({"database", verdict::warn, "none is named",
+    out.push_back({"database", verdict::warn, "not configured",
                    "--config FILE, or POSTRIDER_STORAGE__URL_FILE"});
   else if (settings)
     for (auto& one : check_database(settings->storage.url,
@@ -104,19 +104,21 @@ int doctor(const doctor_options& options) {
 
 void add_doctor(CLI::App& root, action& chosen) {
   auto* verb = root.add_subcommand(
-      "doctor", "See whether this machine and the database are fit for a node");
+      "doctor", "Check that this machine and the database can run a node");
   auto options = std::make_shared<doctor_options>();
   add_config_option(*verb, options->config);
   verb->add_option("--resolve", options->resolve,
-                   "Look this name up too, such as a receiver's")
+                   "Also resolve this host name, such as a receiver's")
       ->type_name("HOST");
-  verb->add_flag("--json", options->json, "One JSON document");
+  verb->add_flag("--json", options->json, "Print JSON");
   verb->add_option("--color", options->color, "When to use colours")
       ->check(one_of({"auto", "always", "never"}))
       ->type_name("WHEN");
-  verb->add_flag("-q,--quiet", options->quiet, "Only what is not ok");
-  verb->footer("A line for each check: ok, warn or FAIL, what was found, what "
-               "to do.\nExit code 8 when a check failed. Changes nothing.\n\n"
+  verb->add_flag("-q,--quiet", options->quiet,
+                 "Show only warnings and failures");
+  verb->footer("Prints one line per check: ok, warn or FAIL, the finding and a "
+               "fix. Exit\n"
+               "code 8 if a check fails. Changes nothing.\n\n"
                "EXAMPLES\n"
                "  postrider doctor --config postrider.toml\n"
                "  postrider doctor --resolve hooks.example.com --quiet");

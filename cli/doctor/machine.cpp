@@ -46,7 +46,7 @@ check_result check_open_files() {
   ::getrlimit(RLIMIT_NOFILE, &limit);
   check_result out{"open files", verdict::ok,
                    limit.rlim_cur == RLIM_INFINITY
-                       ? "without limit"
+                       ? "unlimited"
                        : fmt::format("at most {}", limit.rlim_cur)};
   if (limit.rlim_cur >= wanted_files)
     return out;
@@ -58,16 +58,16 @@ check_result check_open_files() {
 }
 
 check_result check_resolver(const std::string& name) {
-  check_result out{"resolver", verdict::ok, "localhost is found"};
+  check_result out{"resolver", verdict::ok, "localhost resolves"};
   if (const auto why = look_up("localhost"); !why.empty())
     return {"resolver", verdict::fail, fmt::format("localhost: {}", why),
-            "see /etc/hosts and /etc/nsswitch.conf"};
+            "check /etc/hosts and /etc/nsswitch.conf"};
   if (name.empty())
     return out;
   if (const auto why = look_up(name); !why.empty())
     return {"resolver", verdict::fail, fmt::format("{}: {}", name, why),
-            "see /etc/resolv.conf, and whether the name server answers"};
-  out.found += fmt::format(", {} too", name);
+            "check /etc/resolv.conf and that the name server responds"};
+  out.found += fmt::format(", {} resolves", name);
   return out;
 }
 
@@ -81,7 +81,7 @@ check_result check_certificates(const std::string& file) {
       return out;
     } catch (const std::exception& fault) {
       return {"certificates", verdict::fail, fault.what(),
-              "http.ca_file has to name a file of PEM certificates"};
+              "http.ca_file must name a file of PEM certificates"};
     }
   }
   const fs::path bundle =
@@ -93,7 +93,7 @@ check_result check_certificates(const std::string& file) {
   else if (fs::is_directory(folder, none) && !fs::is_empty(folder, none))
     out.found = folder.string();
   else
-    return {"certificates", verdict::fail, "no trusted certificates are here",
+    return {"certificates", verdict::fail, "no trusted CA certificates found",
             "install ca-certificates, or set http.ca_file"};
   return out;
 }

@@ -45,10 +45,9 @@ void write_headers(api::json_writer& out,
   for (const auto& one : headers) {
     const auto colon = one.find(':');
     if (colon == std::string::npos)
-      throw failure{exit_usage,
-                    fmt::format("--header: \"{}\" is no header: write "
-                                "\"Name: value\"",
-                                one)};
+      throw failure{exit_usage, fmt::format("--header: \"{}\" is not a valid "
+                                            "header: expected \"Name: value\"",
+                                            one)};
     out.key(one.substr(0, colon));
     const auto value = one.find_first_not_of(" \t", colon + 1);
     if (value == std::string::npos)
@@ -75,8 +74,9 @@ void write_certificate(api::json_writer& out, const endpoint_options& options) {
     return;
   }
   if (certificate.empty() != key.empty())
-    throw failure{exit_usage, "--client-certificate and --client-key belong "
-                              "together"};
+    throw failure{
+        exit_usage,
+        "--client-certificate and --client-key must be used together"};
   if (certificate.empty())
     return;
   out.key("client_certificate").begin_object();
@@ -91,8 +91,9 @@ std::string with_auth(std::string object, const std::string& file) {
     return object;
   const auto auth = file == "none" ? "null" : file_of("--auth-file", file);
   if (const auto why = json_fault(auth); !why.empty())
-    throw failure{exit_usage,
-                  fmt::format("--auth-file: {} holds no JSON: {}", file, why)};
+    throw failure{
+        exit_usage,
+        fmt::format("--auth-file: {} is not valid JSON: {}", file, why)};
   object.pop_back();
   return object + (object.size() > 1 ? "," : "") + "\"auth\":" + auth + "}";
 }
@@ -147,7 +148,7 @@ int create(const endpoint_options& options) {
 int update(const endpoint_options& options) {
   const auto body = body_of(options);
   if (body == "{}")
-    throw failure{exit_usage, "nothing to change was given\n"
+    throw failure{exit_usage, "no changes specified\n"
                               "try: postrider endpoints update --help"};
   api_session api{options};
   print_object(
@@ -162,83 +163,85 @@ void add_members(CLI::App& verb, endpoint_options& into) {
       ->delimiter(',')
       ->allow_extra_args(false)
       ->type_name("TYPE");
-  verb.add_option("--description", into.description, "For people")
+  verb.add_option("--description", into.description, "Human-readable label")
       ->type_name("TEXT");
-  verb.add_option("--ordering", into.ordering, "Of first attempts")
+  verb.add_option("--ordering", into.ordering, "Ordering of first attempts")
       ->check(one_of({"fifo", "none"}))
       ->type_name("HOW");
-  verb.add_option("--ordering-key", into.ordering_key, "What makes a stream")
+  verb.add_option("--ordering-key", into.ordering_key,
+                  "How events are grouped into ordered streams")
       ->check(one_of({"endpoint", "event"}))
       ->type_name("WHAT");
   verb.add_option("--retry", into.retry,
-                  "A policy's name, or waits such as \"5s 1m 1h attempts=5 "
-                  "jitter=20%\"")
+                  "Retry policy name, or a schedule such as \"5s 1m 1h "
+                  "attempts=5 jitter=20%\"")
       ->type_name("POLICY");
   verb.add_option("--header", into.headers,
-                  "To send along, \"Name: value\"; without a value it goes")
+                  "Custom header, \"Name: value\"; omit the value to remove it")
       ->allow_extra_args(false)
       ->type_name("HEADER");
   verb.add_option("--max-in-flight", into.max_in_flight,
-                  "Requests at the same time")
+                  "Maximum concurrent requests")
       ->type_name("N");
-  verb.add_option("--rate", into.rate, "Requests a second, or none")
+  verb.add_option("--rate", into.rate, "Maximum requests per second, or none")
       ->check(number_or_none())
       ->type_name("N");
   verb.add_option("--retry-statuses", into.retry_statuses,
-                  "To try again, such as 408,429,500-599,!501, or none")
+                  "Statuses to retry, such as 408,429,500-599,!501, or none")
       ->type_name("STATUSES");
   verb.add_option("--health-policy", into.health_policy,
-                  "By which it is judged, such as default or shop")
+                  "Circuit breaker policy, such as default or shop")
       ->type_name("POLICY");
-  verb.add_option(
-          "--signature", into.signature,
-          "How it is signed, such as \"v1 v1a\" or \"header=X-Signature "
-          "stamp=s\"")
+  verb.add_option("--signature", into.signature,
+                  "Signature scheme, such as \"v1 v1a\" or "
+                  "\"header=X-Signature stamp=s\"")
       ->type_name("WORDS");
   verb.add_option("--auth-file", into.auth_file,
-                  "How its receiver knows us: a file with the member auth in "
+                  "Credentials for the receiver: a file with the auth field as "
                   "JSON, or none")
       ->type_name("FILE");
   verb.add_option("--client-certificate", into.certificate_file,
-                  "Shown to a receiver that asks for one, in PEM, or none")
+                  "Client certificate for mutual TLS (PEM), or none")
       ->type_name("FILE");
-  verb.add_option("--client-key", into.key_file, "Its private key, in PEM")
+  verb.add_option("--client-key", into.key_file,
+                  "Private key of the client certificate (PEM)")
       ->type_name("FILE");
   add_duration_option(verb, "--request-timeout", into.request_timeout,
-                      "For a whole request");
+                      "Request timeout");
   add_duration_option(verb, "--connect-timeout", into.connect_timeout,
-                      "For the connection");
+                      "Connect timeout");
 }
 
 } // namespace
 
 void add_endpoint_changes(CLI::App& endpoints, action& chosen) {
   auto [making, make_given] = add_client_command<endpoint_options>(
-      endpoints, chosen, "create", "Make an endpoint; prints its secret",
+      endpoints, chosen, "create",
+      "Create an endpoint and print its signing secret",
       "  postrider endpoints create https://example.com/hooks --tenant acme "
       "\\\n"
       "    --types order.paid,order.cancelled",
       create);
-  making->add_option("target", make_given->target, "Where to deliver")
+  making->add_option("target", make_given->target, "Destination URL")
       ->required()
       ->type_name("URL");
   add_tenant_option(*making, make_given->tenant)
-      ->description("Whose it is")
+      ->description("Tenant that owns the endpoint")
       ->required();
-  making->add_option("--uid", make_given->uid, "Your own id for it")
+  making->add_option("--uid", make_given->uid, "Your own ID for the endpoint")
       ->type_name("ID");
   add_members(*making, *make_given);
   making
       ->add_option("--secret-file", make_given->secret_file,
-                   "A signing secret of yours instead of a new one")
+                   "Use this signing secret instead of generating one")
       ->type_name("FILE");
   auto [changing, change_given] = add_client_command<endpoint_options>(
-      endpoints, chosen, "update", "Change what is given, leave the rest",
+      endpoints, chosen, "update", "Update only the specified fields",
       "  postrider endpoints update ep_… --max-in-flight 8 --retry shop\n"
       "  postrider endpoints update ep_… --target https://example.com/new",
       update);
-  add_id(*changing, change_given->id, "The endpoint");
-  changing->add_option("--target", change_given->target, "Where to deliver")
+  add_id(*changing, change_given->id, "Endpoint ID");
+  changing->add_option("--target", change_given->target, "Destination URL")
       ->type_name("URL");
   add_members(*changing, *change_given);
 }

@@ -30,7 +30,7 @@ int operate(const operate_options& options, const char* verb,
     const auto open = json_member(now, "open");
     const auto many = json_member(now, "open_at_least");
     confirm(options,
-            fmt::format("disable {} and cancel what is open for it ({})",
+            fmt::format("disable {} and cancel its pending deliveries ({})",
                         options.id,
                         many.empty() ? open : fmt::format("{} or more", many)),
             1, {});
@@ -70,29 +70,28 @@ void add_endpoint_health(CLI::App& endpoints, action& chosen) {
       endpoints, chosen, "health",
       "Show an endpoint's health, its lag and what limits it",
       "  postrider endpoints health ep_…", health);
-  add_id(*showing, show_given->id, "The endpoint");
+  add_id(*showing, show_given->id, "Endpoint ID");
   const auto add = [&](const char* verb, const char* description,
                        const char* examples,
                        int (*work)(const operate_options&)) {
     auto [command, given] = add_client_command<operate_options>(
         endpoints, chosen, verb, description, examples, work);
-    add_id(*command, given->id, "The endpoint");
+    add_id(*command, given->id, "Endpoint ID");
     command
         ->add_option("--reason", given->reason,
-                     "Why, for whoever looks at it next")
+                     "Reason to record with the change")
         ->type_name("TEXT");
   };
-  add("pause", "Hold all deliveries until it is resumed",
+  add("pause", "Pause an endpoint and hold its deliveries",
       "  postrider endpoints pause ep_… --reason 'maintenance until noon'",
       pause);
-  add("resume", "Let a paused one go on; what was held goes out in order",
+  add("resume", "Resume a paused endpoint; held deliveries are sent in order",
       "  postrider endpoints resume ep_…", resume);
-  add("disable",
-      "Send nothing any more: what is open and what comes is cancelled",
+  add("disable", "Disable an endpoint; cancels pending and future deliveries",
       "  postrider endpoints disable ep_… --reason 'contract ended'\n"
       "  postrider endpoints disable ep_… --yes",
       disable);
-  add("enable", "Take an endpoint for healthy again, whatever it is now",
+  add("enable", "Reset an endpoint to healthy from any state",
       "  postrider endpoints enable ep_…\n"
       "  postrider dead-letters retry --endpoint ep_… --reason "
       "endpoint_disabled",

@@ -61,21 +61,21 @@ int show_stats(const stats_options& options) {
 void add_endpoint_sample(CLI::App& endpoints, action& chosen) {
   auto [verb, given] = add_client_command<sample_options>(
       endpoints, chosen, "test",
-      "Send a sample event now, whatever its state, and show the answer",
+      "Send a test event, in any endpoint state, and show the response",
       "  postrider endpoints test ep_…\n"
       "  postrider endpoints test ep_… --type order.paid --data @order.json",
       send_sample);
-  add_id(*verb, given->id, "The endpoint");
-  verb->add_option("--type", given->type, "postrider.test without")
+  add_id(*verb, given->id, "Endpoint ID");
+  verb->add_option("--type", given->type, "Event type (default postrider.test)")
       ->type_name("TYPE");
-  verb->add_option("--data", given->data, "Its payload: JSON, @FILE, or -")
+  verb->add_option("--data", given->data, "Payload: JSON, @FILE, or -")
       ->type_name("JSON");
   auto [showing, wanted] = add_client_command<stats_options>(
       endpoints, chosen, "stats",
-      "What became of its deliveries, and how long it takes to answer",
+      "Show an endpoint's delivery outcomes and response times",
       "  postrider endpoints stats ep_… --window 7d", show_stats);
-  add_id(*showing, wanted->id, "The endpoint");
-  showing->add_option("--window", wanted->window, "How far back, 24h without")
+  add_id(*showing, wanted->id, "Endpoint ID");
+  showing->add_option("--window", wanted->window, "Time range (default 24h)")
       ->check(one_of({"1h", "24h", "7d"}))
       ->type_name("SPAN");
 }

@@ -36,7 +36,8 @@ int rotate(const rotate_options& options) {
                                              path_segment(options.id)),
                                  out.take()));
   if (options.secret_file.empty() && !options.quiet)
-    fmt::print(stderr, "give it to the receiver before the others expire\n");
+    fmt::print(stderr,
+               "give it to the receiver before the previous secrets expire\n");
   return exit_done;
 }
 
@@ -60,34 +61,35 @@ int show_public_key(const get_options& options) {
 
 void add_endpoint_secret(CLI::App& endpoints, action& chosen) {
   auto [secret, secret_of] = add_client_command<get_options>(
-      endpoints, chosen, "secret", "The secrets that it signs with",
+      endpoints, chosen, "secret", "Show an endpoint's signing secrets",
       "  postrider endpoints secret ep_…", show_secret);
-  add_id(*secret, secret_of->id, "The endpoint");
+  add_id(*secret, secret_of->id, "Endpoint ID");
   auto [pair, pair_of] = add_client_command<get_options>(
       endpoints, chosen, "public-key",
-      "What its receiver verifies v1a signatures with",
+      "Show the public key that verifies v1a signatures",
       "  postrider endpoints public-key ep_…", show_public_key);
-  add_id(*pair, pair_of->id, "The endpoint");
+  add_id(*pair, pair_of->id, "Endpoint ID");
   auto [rotating, given] = add_client_command<rotate_options>(
       endpoints, chosen, "rotate-secret",
-      "Sign with a new secret; those before it go on for a while",
+      "Rotate the signing secret, with a grace period for old ones",
       "  postrider endpoints rotate-secret ep_… --grace 2h\n"
       "  postrider endpoints rotate-secret ep_… --at-once   # it has leaked",
       rotate);
-  add_id(*rotating, given->id, "The endpoint");
-  auto* grace = add_duration_option(*rotating, "--grace", given->grace,
-                                    "How long the others go on signing, 24h");
+  add_id(*rotating, given->id, "Endpoint ID");
+  auto* grace = add_duration_option(
+      *rotating, "--grace", given->grace,
+      "How long previous secrets keep signing (default 24h)");
   rotating
       ->add_flag("--at-once", given->at_once,
-                 "The others sign no more from now on")
+                 "Expire previous secrets immediately")
       ->excludes(grace);
   rotating
       ->add_option("--secret-file", given->secret_file,
-                   "A signing secret of yours instead of a new one")
+                   "Use this signing secret instead of generating one")
       ->type_name("FILE");
   rotating
       ->add_option("--scheme", given->scheme,
-                   "v1a: the pair of keys that signs by ed25519")
+                   "Secret to rotate; v1a is the Ed25519 key pair")
       ->check(one_of({"v1", "v1a"}))
       ->type_name("SCHEME");
 }

@@ -52,10 +52,11 @@ int remove(const delete_options& options) {
   for (const auto& id : options.ids)
     api.get(path_of(id)); // nothing is done when one of them is not there
   const auto count = std::ssize(options.ids);
-  confirm(options,
-          fmt::format("delete {} endpoint{} and cancel what waits for {}",
-                      count, count == 1 ? "" : "s", count == 1 ? "it" : "them"),
-          count, options.expected);
+  confirm(
+      options,
+      fmt::format("delete {} endpoint{} and cancel pending deliveries to {}",
+                  count, count == 1 ? "" : "s", count == 1 ? "it" : "them"),
+      count, options.expected);
   for (const auto& id : options.ids) {
     api.call("DELETE", path_of(id));
     tell_done(options, "deleted", id);
@@ -66,9 +67,9 @@ int remove(const delete_options& options) {
 } // namespace
 
 void add_endpoints(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "endpoints", "Where events are delivered");
+  auto* noun = add_noun(root, "endpoints", "Manage webhook endpoints");
   auto [listing, list_given] = add_client_command<endpoint_list>(
-      *noun, chosen, "list", "Endpoints, newest first",
+      *noun, chosen, "list", "List endpoints, newest first",
       "  postrider endpoints list --tenant acme\n"
       "  postrider endpoints list --health suspended\n"
       "  postrider endpoints list --all --plain | cut -f1",
@@ -76,34 +77,35 @@ void add_endpoints(CLI::App& root, action& chosen) {
   add_tenant_option(*listing, list_given->tenant);
   listing
       ->add_option("--type", list_given->type,
-                   "Only those that want events of this type")
+                   "Filter by subscribed event type")
       ->type_name("TYPE");
   listing
       ->add_option("--health", list_given->health,
-                   "Only in this state, or paused in any")
+                   "Filter by health state; paused matches any paused endpoint")
       ->check(
           one_of({"healthy", "degraded", "suspended", "disabled", "paused"}))
       ->type_name("STATE");
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "One endpoint", "  postrider endpoints get ep_…",
-      get_endpoint);
-  add_id(*getting, get_given->id, "The endpoint");
+      *noun, chosen, "get", "Show an endpoint",
+      "  postrider endpoints get ep_…", get_endpoint);
+  add_id(*getting, get_given->id, "Endpoint ID");
   add_endpoint_changes(*noun, chosen);
   add_endpoint_health(*noun, chosen);
   add_endpoint_secret(*noun, chosen);
   add_endpoint_sample(*noun, chosen);
   auto [removing, remove_given] = add_client_command<delete_options>(
-      *noun, chosen, "delete", "Delete endpoints; what waits is cancelled",
+      *noun, chosen, "delete",
+      "Delete endpoints and cancel their pending deliveries",
       "  postrider endpoints delete ep_…\n"
       "  postrider endpoints delete ep_… ep_… --yes --expect 2",
       remove);
-  removing->add_option("id", remove_given->ids, "The endpoints")
+  removing->add_option("id", remove_given->ids, "Endpoint IDs")
       ->required()
       ->type_name("ID");
   removing
       ->add_option("--expect", remove_given->expected,
-                   "Refuse unless there are so many")
+                   "Abort unless exactly this many match")
       ->type_name("N");
 }
 

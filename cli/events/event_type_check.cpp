@@ -47,7 +47,7 @@ schema_given ask_for_schema(const payload_check_options& options) {
 
 schema_given schema_of(const payload_check_options& options) {
   if (options.schema.empty() == options.type.empty())
-    throw failure{exit_usage, "name a type, or --schema FILE\n"
+    throw failure{exit_usage, "specify an event type or --schema FILE\n"
                               "try: postrider event-types check --help"};
   if (options.schema.empty())
     return ask_for_schema(options);
@@ -87,7 +87,7 @@ int check_payload(const payload_check_options& options) {
   if (wrong.empty() && !options.data.empty()) {
     const auto ready = payload_rules::read(rules);
     if (!ready)
-      throw failure{exit_refused, "the schema is too large to be checked"};
+      throw failure{exit_refused, "the schema is too large to validate"};
     if (auto mismatch = api::judge_payload(
             *ready, whole_input("--data", options.data), "application/json"))
       wrong.push_back({"/payload" + mismatch->pointer, "schema_mismatch",
@@ -100,9 +100,7 @@ int check_payload(const payload_check_options& options) {
 } // namespace
 
 void add_unchecked_option(CLI::App& command, std::vector<std::string>& into) {
-  command
-      .add_option("--unchecked", into,
-                  "Keywords of the schema that are to be passed by")
+  command.add_option("--unchecked", into, "Schema keywords to ignore")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->type_name("KEYWORD");
@@ -111,16 +109,16 @@ void add_unchecked_option(CLI::App& command, std::vector<std::string>& into) {
 void add_event_type_check(CLI::App& noun, action& chosen) {
   auto [checking, given] = add_client_command<payload_check_options>(
       noun, chosen, "check",
-      "Hold a payload against a type's schema, or a schema against what can be "
-      "checked",
+      "Validate a payload against a schema, or check that a schema is "
+      "supported",
       "  postrider event-types check order.paid --data order.json\n"
       "  postrider event-types check --schema schema.json --data order.json",
       check_payload);
-  checking->add_option("type", given->type, "The type whose schema it is")
+  checking->add_option("type", given->type, "Event type whose schema to use")
       ->type_name("TYPE");
   checking
       ->add_option("--schema", given->schema,
-                   "A schema in a file: asks no node")
+                   "Local schema file; needs no running node")
       ->type_name("FILE");
   checking
       ->add_option("--data", given->data, "The payload; - is standard input")

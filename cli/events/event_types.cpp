@@ -66,10 +66,12 @@ int put_type(const type_options& options) {
 int delete_type(const get_options& options) {
   api_session api{options};
   api.get(path_of_type(options.id)); // what is not there needs no question
-  confirm(options,
-          fmt::format("delete the event type {}; its events are judged no more",
-                      options.id),
-          1, {});
+  confirm(
+      options,
+      fmt::format(
+          "delete the event type {}; its events will no longer be validated",
+          options.id),
+      1, {});
   api.call("DELETE", path_of_type(options.id));
   tell_done(options, "deleted", options.id);
   return exit_done;
@@ -77,25 +79,25 @@ int delete_type(const get_options& options) {
 
 void add_put(CLI::App& noun, action& chosen) {
   auto [making, given] = add_client_command<type_options>(
-      noun, chosen, "put", "Make an event type, or set all of one anew",
+      noun, chosen, "put", "Create or replace an event type",
       "  postrider event-types put order.paid --schema order.json --validate "
       "reject\n"
       "  postrider event-types put order.paid --description 'An order is paid'",
       put_type);
-  add_id(*making, given->id, "The type, such as order.paid");
-  making->add_option("--description", given->description, "For people")
+  add_id(*making, given->id, "Event type, such as order.paid");
+  making
+      ->add_option("--description", given->description, "Human-readable label")
       ->type_name("TEXT");
   making
       ->add_option("--schema", given->schema,
-                   "A JSON Schema of draft 7 for its payloads; - is standard "
-                   "input")
+                   "JSON Schema (draft 7) for payloads; - is standard input")
       ->type_name("FILE");
   making
       ->add_option("--validate", given->validate,
-                   "What becomes of an event that breaks it (warn)")
+                   "Action when a payload fails validation (default warn)")
       ->check(one_of({"off", "warn", "reject"}))
       ->type_name("HOW");
-  making->add_option("--sample", given->sample, "A payload to show")
+  making->add_option("--sample", given->sample, "Example payload")
       ->type_name("FILE");
   add_unchecked_option(*making, given->unchecked);
 }
@@ -104,20 +106,21 @@ void add_put(CLI::App& noun, action& chosen) {
 
 void add_event_types(CLI::App& root, action& chosen) {
   auto* noun =
-      add_noun(root, "event-types", "What events there are, and their schemas");
+      add_noun(root, "event-types", "Manage event types and their schemas");
   auto [listing, list_given] = add_client_command<list_options>(
-      *noun, chosen, "list", "Event types by name",
+      *noun, chosen, "list", "List event types by name",
       "  postrider event-types list", list_types);
   add_limit_options(*listing, *list_given);
   auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "One event type with its schema",
+      *noun, chosen, "get", "Show an event type and its schema",
       "  postrider event-types get order.paid --json", get_type);
-  add_id(*getting, get_given->id, "The type");
+  add_id(*getting, get_given->id, "Event type");
   add_put(*noun, chosen);
   auto [removing, remove_given] = add_client_command<get_options>(
-      *noun, chosen, "delete", "Forget a type; its events are judged no more",
+      *noun, chosen, "delete",
+      "Delete an event type; its events are no longer validated",
       "  postrider event-types delete order.paid --yes", delete_type);
-  add_id(*removing, remove_given->id, "The type");
+  add_id(*removing, remove_given->id, "Event type");
   add_event_type_check(*noun, chosen);
 }
 

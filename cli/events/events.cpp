@@ -59,7 +59,7 @@ int payload(const one_event& options) {
       std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size()
       && std::fflush(stdout) == 0;
   if (!written)
-    throw failure{exit_failed, "the payload could not be written out"};
+    throw failure{exit_failed, "cannot write the payload"};
   return exit_done;
 }
 
@@ -67,8 +67,8 @@ int erase(const one_event& options) {
   api_session api{options};
   api.get(path_of(options, "")); // what is not there needs no question
   confirm(options,
-          fmt::format("erase the payload of {}, for good; what is open of it "
-                      "is cancelled",
+          fmt::format("permanently erase the payload of {} and cancel its "
+                      "pending deliveries",
                       options.id),
           1, {});
   api.call("DELETE", path_of(options, "/payload"));
@@ -98,9 +98,9 @@ int replay_event(const replayed_event& options) {
 } // namespace
 
 void add_events(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "events", "What happened");
+  auto* noun = add_noun(root, "events", "Inspect, replay and erase events");
   auto [listing, list_given] = add_client_command<event_list>(
-      *noun, chosen, "list", "Events, newest first",
+      *noun, chosen, "list", "List events, newest first",
       "  postrider events list --tenant acme --type order.paid\n"
       "  postrider events list --since 1h --limit 1000 --plain",
       list);
@@ -108,9 +108,9 @@ void add_events(CLI::App& root, action& chosen) {
   add_type_option(*listing, list_given->type);
   listing
       ->add_option("--since", list_given->since,
-                   "Accepted since a time, or so long ago")
+                   "Accepted since this time or age")
       ->type_name("TIME");
-  listing->add_option("--until", list_given->until, "Accepted before")
+  listing->add_option("--until", list_given->until, "Accepted before this time")
       ->type_name("TIME");
   add_limit_options(*listing, *list_given);
   const auto add_one = [&](const char* name, const char* description,
@@ -121,18 +121,18 @@ void add_events(CLI::App& root, action& chosen) {
     add_id(*verb, given->id, "evt_…, or your own id with --tenant");
     add_tenant_option(*verb, given->tenant);
   };
-  add_one("get", "One event without its payload",
+  add_one("get", "Show an event without its payload",
           "  postrider events get evt_…\n"
           "  postrider events get order-17-paid --tenant acme",
           get_event);
-  add_one("payload", "The payload, byte for byte as it came",
+  add_one("payload", "Print the payload exactly as received",
           "  postrider events payload evt_… > order.json", payload);
-  add_one("erase", "Erase the payload and the headers; the event stays",
+  add_one("erase", "Erase an event's payload and headers; its record is kept",
           "  postrider events erase evt_…\n"
           "  postrider events erase order-17-paid --tenant acme --yes",
           erase);
   auto [again, given] = add_client_command<replayed_event>(
-      *noun, chosen, "replay", "Deliver one event again, as new deliveries",
+      *noun, chosen, "replay", "Replay one event as new deliveries",
       "  postrider events replay evt_…\n"
       "  postrider events replay evt_… --endpoint ep_…",
       replay_event);
@@ -140,7 +140,7 @@ void add_events(CLI::App& root, action& chosen) {
   add_tenant_option(*again, given->tenant);
   again
       ->add_option("--endpoint", given->endpoints,
-                   "Only to these; without, to all that want it now")
+                   "Endpoints to replay to (default: all current subscribers)")
       ->type_name("ID");
 }
 

@@ -29,8 +29,7 @@ std::string event_of(const send_options& options) {
   if (const auto fault = json_fault(data); !fault.empty())
     throw failure{
         exit_usage,
-        fmt::format("--data is not JSON ({}): mend it, or name what it is with "
-                    "--content-type",
+        fmt::format("--data is not JSON ({}): fix it, or set --content-type",
                     fault)};
   return event + fmt::format(",\"payload\":{}}}", data);
 }
@@ -52,10 +51,10 @@ int send(const send_options& options) {
   if (!options.lines.empty())
     return send_lines(options);
   if (options.type.empty())
-    throw failure{exit_usage, "what type is the event?\n"
+    throw failure{exit_usage, "an event type is required\n"
                               "try: postrider send order.paid --tenant ID"};
   if (options.tenant.empty())
-    throw failure{exit_usage, "--tenant is required: whose event it is"};
+    throw failure{exit_usage, "--tenant is required"};
   return options.repeat > 1 ? send_repeatedly(options) : send_one(options);
 }
 
@@ -63,7 +62,7 @@ int send(const send_options& options) {
 
 void add_send(CLI::App& root, action& chosen) {
   auto [verb, given] = add_client_command<send_options>(
-      root, chosen, "send", "Send one event or many",
+      root, chosen, "send", "Publish one or more events",
       "  postrider send order.paid --tenant acme --data '{\"order\": 17}'\n"
       "  postrider send order.paid --tenant acme --data @order.json --id "
       "order-17\n"
@@ -71,44 +70,47 @@ void add_send(CLI::App& root, action& chosen) {
       "  postrider send ping --tenant acme --repeat 1000 --rate 100\n"
       "  postrider send --ndjson events.ndjson --tenant acme",
       send);
-  verb->add_option("type", given->type, "Such as order.paid")
+  verb->add_option("type", given->type, "Event type, such as order.paid")
       ->type_name("TYPE");
-  add_tenant_option(*verb, given->tenant)->description("Whose event it is");
+  add_tenant_option(*verb, given->tenant)
+      ->description("Tenant that owns the event");
   verb->add_option("--data", given->data,
                    "The payload: JSON, @FILE, or - for standard input")
       ->type_name("DATA");
   verb->add_option("--content-type", given->content_type,
-                   "Of a payload that is not JSON")
+                   "Content type of a non-JSON payload")
       ->type_name("TYPE");
   verb->add_option("--id", given->id,
-                   "Your own id; sending it again changes nothing")
+                   "Your own event ID, used as the idempotency key")
       ->type_name("ID");
   verb->add_option("--ordering-key", given->ordering_key,
                    "Events with the same key arrive in order")
       ->type_name("KEY");
   auto* lines =
       verb->add_option("--ndjson", given->lines,
-                       "Events as the API takes them, a line each; - for "
-                       "standard input. TYPE and --tenant fill in")
+                       "File of events in API format, one per line; - for "
+                       "standard input. TYPE and --tenant are defaults")
           ->type_name("FILE");
-  verb->add_option("--skip", given->skip, "Leave out so many lines")
+  verb->add_option("--skip", given->skip, "Number of lines to skip")
       ->needs(lines)
       ->type_name("N");
   auto* repeat =
-      verb->add_option("--repeat", given->repeat, "Send it so often")
+      verb->add_option("--repeat", given->repeat,
+                       "Number of times to send the event")
           ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000'000}))
           ->excludes(lines)
           ->type_name("N");
-  verb->add_option("--rate", given->rate, "Of them, a second")
+  verb->add_option("--rate", given->rate, "Events per second, with --repeat")
       ->check(CLI::Range(0.001, 1e6))
       ->needs(repeat)
       ->type_name("N");
   auto* wait =
       verb->add_flag("--wait", given->wait,
-                     "Until its deliveries have ended; prints the attempts")
+                     "Wait for the deliveries to finish and print the attempts")
           ->excludes(lines);
-  add_duration_option(*verb, "--wait-limit", given->wait_limit,
-                      "Exit code 124 when it takes longer (60s)")
+  add_duration_option(
+      *verb, "--wait-limit", given->wait_limit,
+      "Exit with code 124 after waiting this long (default 60s)")
       ->needs(wait);
 }
 

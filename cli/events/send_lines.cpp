@@ -38,9 +38,9 @@ std::string completed(const numbered_line& line, const send_options& options) {
   const auto* event = std::get_if<api::json_value>(&read);
   if (!event || event->kind != api::json_kind::object)
     throw failure{exit_usage,
-                  fmt::format("--ndjson: line {} is no JSON object: {}",
+                  fmt::format("--ndjson: line {} is not a JSON object: {}",
                               line.number,
-                              event ? "write {\"type\": …, \"payload\": …}"
+                              event ? "expected {\"type\": …, \"payload\": …}"
                                     : json_fault(line.text))};
   std::string more;
   const auto add = [&](std::string_view name, const std::string& value) {
@@ -124,7 +124,7 @@ private:
     const auto first = numbers_.front();
     const auto why =
         answer.status == 0
-            ? failure{exit_unreachable, fmt::format("{} does not answer ({})",
+            ? failure{exit_unreachable, fmt::format("{} is not responding ({})",
                                                     api_.url(), answer.fault)}
             : failure_of(answer.status, answer.body);
     return {why.code(),
@@ -172,7 +172,7 @@ int send_lines(const send_options& options) {
     file.open(options.lines, std::ios::binary);
     if (!file)
       throw failure{exit_usage,
-                    fmt::format("--ndjson: can't read {}", options.lines)};
+                    fmt::format("--ndjson: cannot read {}", options.lines)};
   }
   auto& in = options.lines == "-" ? std::cin : file;
   batches out{options};

@@ -71,7 +71,7 @@ int conclude(const send_options& options, tally& all, double seconds) {
     fmt::print("{{\"accepted\":{},\"refused\":{},\"seconds\":{:.3f}}}\n",
                accepted, refused, seconds);
   else
-    fmt::print("{} accepted in {:.1f} s, {} refused\n", accepted, seconds,
+    fmt::print("{} accepted in {:.1f} s, {} rejected\n", accepted, seconds,
                refused);
   if (refused == 0)
     return exit_done;
@@ -79,10 +79,10 @@ int conclude(const send_options& options, tally& all, double seconds) {
   const auto why =
       first.status == 0
           ? failure{exit_unreachable,
-                    fmt::format("{} ({})", "the node does not answer",
+                    fmt::format("{} ({})", "the node is not responding",
                                 first.fault)}
           : failure_of(first.status, first.body);
-  complain(fmt::format("the first refusal: {}", why.what()));
+  complain(fmt::format("first error: {}", why.what()));
   return accepted > 0 ? exit_partly : why.code();
 }
 
@@ -90,11 +90,9 @@ int conclude(const send_options& options, tally& all, double seconds) {
 
 int send_repeatedly(const send_options& options) {
   if (!options.id.empty())
-    throw failure{exit_usage, "--id names one event: leave it out with "
-                              "--repeat"};
+    throw failure{exit_usage, "--id cannot be used with --repeat"};
   if (options.wait)
-    throw failure{exit_usage, "--wait is for one event: leave it out with "
-                              "--repeat"};
+    throw failure{exit_usage, "--wait cannot be used with --repeat"};
   const auto event = event_of(options);
   stop_signals signals;
   tally all;

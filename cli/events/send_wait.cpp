@@ -66,7 +66,7 @@ int wait_for_deliveries(api_session& api, const send_options& options,
   print_attempts(api, options, now);
   if (now.open > 0)
     throw failure{exit_timed_out,
-                  fmt::format("{} of {} are still open\n"
+                  fmt::format("{} of {} are still pending\n"
                               "try: postrider deliveries list --event {}",
                               now.open, now.ids.size(), event)};
   if (now.succeeded == now.ids.size())

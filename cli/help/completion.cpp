@@ -13,10 +13,10 @@
 namespace postrider::app {
 
 void add_completion(CLI::App& root, action& chosen) {
-  auto* command = root.add_subcommand(
-      "completion", "Print a script that completes commands for a shell");
+  auto* command =
+      root.add_subcommand("completion", "Print a shell completion script");
   auto shell = std::make_shared<std::string>();
-  command->add_option("shell", *shell, "The shell")
+  command->add_option("shell", *shell, "Shell name")
       ->required()
       ->check(one_of({"bash", "zsh", "fish"}))
       ->type_name("SHELL");

@@ -45,7 +45,7 @@ std::string complaint(const CLI::App& app, const CLI::ParseError& found) {
         config::did_you_mean(word.substr(0, word.find('=')), options_of(app)));
   const auto commands = commands_of(app);
   if (commands.empty())
-    return fmt::format("\"{}\" is one argument too many", word);
+    return fmt::format("unexpected argument \"{}\"", word);
   return fmt::format("unknown command \"{}\"{}", word,
                      config::did_you_mean(word, commands));
 }

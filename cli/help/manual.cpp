@@ -101,7 +101,8 @@ void add_leaves(const described_command& command, std::string& out) {
     else if (option.names.empty() || option.names.front() != "--help")
       out += item(option);
   if (shared)
-    out += ".PP\nAnd those of every command that talks to a node.\n";
+    out += ".PP\n"
+           "Also accepts the options common to all API client commands.\n";
   if (const auto text = closing(command.footer); !text.empty())
     out += ".PP\n" + text;
 }
@@ -120,13 +121,13 @@ const described_command* with_shared(const described_command& command) {
 constexpr const char* exit_status = R"(.SH EXIT STATUS
 .TP
 0
-Done.
+Success.
 .TP
 1
-Failed while running.
+Runtime error.
 .TP
 2
-Wrong usage.
+Usage error.
 .TP
 3
 The configuration is invalid.
@@ -138,13 +139,13 @@ The server or the database is not reachable.
 Not found.
 .TP
 6
-Refused: state, precondition or permission.
+Rejected: state, precondition or permission.
 .TP
 7
-Partly done; the summary says what failed.
+Partial failure; the summary says what failed.
 .TP
 8
-A check was not met.
+A check failed.
 .TP
 124
 Timed out.
@@ -160,12 +161,13 @@ std::string manual_page(const described_command& root,
   auto out =
       fmt::format(".TH POSTRIDER 1 \"\" \"postrider {}\" \"Postrider\"\n"
                   ".SH NAME\n"
-                  "postrider \\- keep events in PostgreSQL and deliver them\n"
+                  "postrider \\- webhook delivery engine backed by PostgreSQL\n"
                   ".SH SYNOPSIS\n"
                   ".B postrider\n"
                   ".I command\n"
                   ".RI [ options ]\n"
-                  ".SH DESCRIPTION\n{}\n"
+                  ".SH DESCRIPTION\n"
+                  "{}\n"
                   ".SH COMMANDS\n",
                   roff(version), roff(one_line(root.description)));
   add_leaves(root, out);

@@ -40,11 +40,11 @@ void check(const listen_options& options) {
   if (!options.registered)
     return;
   if (options.tenant.empty())
-    throw failure{exit_usage, "--register needs --tenant: whose endpoint it "
-                              "is"};
+    throw failure{exit_usage, "--register needs --tenant"};
   if (!options.secret_file.empty())
-    throw failure{exit_usage, "--register has the endpoint's own secret: "
-                              "leave --secret-file out"};
+    throw failure{
+        exit_usage,
+        "--register uses the endpoint's own secret: omit --secret-file"};
 }
 
 /// Counts and shows what arrives, one at a time.
@@ -107,7 +107,7 @@ int listen(const listen_options& options) {
       };
     here.serve("", rules);
     if (!options.quiet)
-      fmt::print(stderr, "listening on {}, Ctrl-C ends\n", here.url("/"));
+      fmt::print(stderr, "listening on {}, Ctrl-C to stop\n", here.url("/"));
     while (!signals.wait_for(20ms))
       if (shown.complete())
         break;
@@ -116,25 +116,25 @@ int listen(const listen_options& options) {
     onwards->stop();
   here.stop();
   if (!options.quiet)
-    fmt::print(stderr, "{} arrived, {} badly signed\n", shown.seen(),
-               shown.wrong());
+    fmt::print(stderr, "{} received, {} with invalid signatures\n",
+               shown.seen(), shown.wrong());
   return shown.wrong() == 0 ? exit_done : exit_not_met;
 }
 
 void add_misbehaviour(CLI::App& verb, receiver_rules& into) {
-  verb.add_option("--status", into.status, "What is answered")
+  verb.add_option("--status", into.status, "HTTP status to return")
       ->check(CLI::Range(200, 599))
       ->capture_default_str();
   verb.add_option("--fail-rate", into.fail_rate,
-                  "The share answered with 503 instead, 0 to 1")
+                  "Fraction of requests that get 503, 0 to 1")
       ->check(CLI::Range(0.0, 1.0))
       ->type_name("SHARE");
   verb.add_option("--drop-rate", into.drop_rate,
-                  "The share whose connection is closed unanswered, 0 to 1")
+                  "Fraction of requests closed without a response, 0 to 1")
       ->check(CLI::Range(0.0, 1.0))
       ->type_name("SHARE");
   add_duration_option(verb, "--latency", into.latency,
-                      "The wait before each answer");
+                      "Delay before each response");
 }
 
 } // namespace
@@ -151,29 +151,32 @@ void add_listen(CLI::App& root, action& chosen) {
       ->type_name("ADDR")
       ->capture_default_str();
   verb->add_option("--secret-file", given->secret_file,
-                   "File with the endpoint's secret; signatures are checked, "
-                   "and a wrong one makes the exit code 8")
+                   "Verify signatures with the secret in this file; exit code "
+                   "8 if any is invalid")
       ->type_name("FILE");
-  verb->add_option("--print", given->print, "What is shown of each")
+  verb->add_option("--print", given->print, "What to print for each request")
       ->check(one_of({"headers", "body", "json", "none"}))
       ->type_name("WHAT")
       ->capture_default_str();
   verb->add_option("--forward", given->forward,
-                   "Pass each on, and answer what comes back")
+                   "Forward requests to this URL and relay the response")
       ->type_name("URL");
-  verb->add_option("--count", given->count, "End after this many")
+  verb->add_option("--count", given->count, "Exit after this many requests")
       ->type_name("N");
   add_misbehaviour(*verb, given->rules);
   verb->add_flag("--register", given->registered,
-                 "Be an endpoint of the node until the end");
-  add_tenant_option(*verb, given->tenant)->description("Whose endpoint");
-  verb->add_option("--types", given->types, "What it wants, with --register")
+                 "Register as an endpoint until exit");
+  add_tenant_option(*verb, given->tenant)
+      ->description("Tenant of the endpoint, with --register");
+  verb->add_option("--types", given->types,
+                   "Event types to subscribe to, with --register")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->type_name("TYPE")
       ->capture_default_str();
-  verb->add_option("--public-url", given->public_url,
-                   "Where the node reaches it, with --register")
+  verb->add_option(
+          "--public-url", given->public_url,
+          "URL at which the node reaches this listener, with --register")
       ->type_name("URL");
 }
 

@@ -29,7 +29,7 @@ registration::registration(const client_options& options,
   id_ = json_member(made, "id");
   key_ = signing_key::parse(json_member(made, "secret"));
   if (!key_)
-    throw failure{exit_failed, "the node gave no signing secret"};
+    throw failure{exit_failed, "the node returned no signing secret"};
   fmt::print(stderr, "registered {}\n", id_);
 }
 

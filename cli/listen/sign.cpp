@@ -83,12 +83,12 @@ std::string header_in(std::string_view lines, std::string_view name) {
       return std::string{line.substr(first, last - first + 1)};
   }
   throw failure{exit_not_met,
-                fmt::format("does not verify: there is no header {}", name)};
+                fmt::format("verification failed: missing header {}", name)};
 }
 
 int verify(const verify_options& options) {
   if (options.secret_file.empty() == options.public_key.empty())
-    throw failure{exit_usage, "give one of --secret-file and --public-key"};
+    throw failure{exit_usage, "specify either --secret-file or --public-key"};
   const auto headers = whole_input("--headers", options.headers);
   const auto body = whole_input("--body", options.body);
   const auto id = header_in(headers, "webhook-id");
@@ -96,8 +96,9 @@ int verify(const verify_options& options) {
   const auto signature = header_in(headers, "webhook-signature");
   const auto at = number_of(timestamp);
   if (!at || *at < 0 || *at > latest)
-    throw failure{exit_not_met, "does not verify: webhook-timestamp is not in "
-                                "seconds since 1970"};
+    throw failure{
+        exit_not_met,
+        "verification failed: webhook-timestamp is not a Unix time in seconds"};
   const auto signed_at = std::chrono::sys_seconds{seconds{*at}};
   bool fits = false;
   if (!options.public_key.empty())
@@ -107,13 +108,13 @@ int verify(const verify_options& options) {
         verify_signature(read_signing_key("--secret-file", options.secret_file),
                          id, timestamp, signature, body, signed_at, seconds{1});
   if (!fits)
-    throw failure{exit_not_met,
-                  "does not verify: no signature fits; another secret, or the "
-                  "body was changed on its way"};
+    throw failure{exit_not_met, "verification failed: no signature matches; "
+                                "wrong secret or modified body"};
   if (std::chrono::abs(now() - signed_at) > options.tolerance)
     throw failure{exit_not_met,
-                  fmt::format("does not verify: signed {} s from now, "
-                              "allowed are {} s\ntry: --tolerance DURATION",
+                  fmt::format("verification failed: the timestamp is off by {} "
+                              "s, the tolerance is {} s\n"
+                              "try: --tolerance DURATION",
                               now().time_since_epoch().count() - *at,
                               options.tolerance.count() / 1'000)};
   fmt::print("verified {}\n", id);
@@ -133,14 +134,14 @@ void add_sign(CLI::App& root, action& chosen) {
   verb->add_option("--id", options->id, "The webhook-id")
       ->required()
       ->type_name("ID");
-  verb->add_option("--body", options->body, "File; - for standard input")
+  verb->add_option("--body", options->body, "Body file; - for standard input")
       ->type_name("FILE")
       ->capture_default_str();
   verb->add_option("--timestamp", options->timestamp,
-                   "Seconds since 1970 (now)")
+                   "Unix time in seconds (default: now)")
       ->check(CLI::Range(std::int64_t{0}, latest))
       ->type_name("SECONDS");
-  verb->add_flag("--json", options->json, "As one JSON document");
+  verb->add_flag("--json", options->json, "Print JSON");
   verb->footer("EXAMPLES\n"
                "  postrider sign --secret-file endpoint.secret --id msg_1 "
                "--body order.json");
@@ -150,29 +151,30 @@ void add_sign(CLI::App& root, action& chosen) {
 
 void add_verify(CLI::App& root, action& chosen) {
   auto* verb = root.add_subcommand(
-      "verify", "Check the signature of a webhook that was received");
+      "verify", "Verify the signature of a received webhook");
   auto options = std::make_shared<verify_options>();
   verb->add_option("--secret-file", options->secret_file,
                    "File with the endpoint's secret")
       ->type_name("FILE");
-  verb->add_option("--public-key", options->public_key,
-                   "In its place, the endpoint's public key (whpk_…): v1a")
+  verb->add_option(
+          "--public-key", options->public_key,
+          "Verify v1a with this public key (whpk_…) instead of a secret")
       ->type_name("KEY");
   verb->add_option("--headers", options->headers,
-                   "File of the request's headers, a line each")
+                   "File of request headers, one per line")
       ->required()
       ->type_name("FILE");
-  verb->add_option("--body", options->body, "File; - for standard input")
+  verb->add_option("--body", options->body, "Body file; - for standard input")
       ->type_name("FILE")
       ->capture_default_str();
   add_duration_option(*verb, "--tolerance", options->tolerance,
-                      "How far its time may be from now (5m)");
-  verb->footer("Exit code 8 when it does not verify.\n\n"
+                      "Timestamp tolerance (default 5m)");
+  verb->footer("Exit code 8 if verification fails.\n\n"
                "EXAMPLES\n"
                "  postrider verify --secret-file endpoint.secret --headers "
                "headers.txt --body body.json\n"
-               "  postrider verify --secret-file s --headers h --tolerance "
-               "30d < body.json");
+               "  postrider verify --secret-file s --headers h --tolerance 30d "
+               "< body.json");
   verb->callback(
       [&chosen, options] { chosen = [options] { return verify(*options); }; });
 }

@@ -23,10 +23,11 @@ signing_key read_signing_key(const std::string& option,
                              const std::string& file) {
   if (auto key = signing_key::parse(read_secret_line(option, file)))
     return *key;
-  throw failure{exit_usage,
-                fmt::format("{}: {} holds no signing secret (whsec_ and "
-                            "base64)",
-                            option, file)};
+  throw failure{
+      exit_usage,
+      fmt::format(
+          "{}: {} does not contain a signing secret (whsec_ and base64)",
+          option, file)};
 }
 
 } // namespace postrider::app

@@ -58,8 +58,8 @@ fs::path find_postgres_programs(const fs::path& cluster) {
       version.empty()
           ? std::
               string{"PostgreSQL is not installed: apt-get install postgresql"}
-          : fmt::format("{} was made by PostgreSQL {}, which is not installed: "
-                        "apt-get install postgresql-{}",
+          : fmt::format("{} was created by PostgreSQL {}, which is not "
+                        "installed: apt-get install postgresql-{}",
                         cluster.string(), version, version)};
 }
 

@@ -31,7 +31,7 @@ constexpr std::string_view owner = "postrider"; // of the cluster, in SQL
 // What may be tuned in the cluster's own file; what must hold is given on the
 // command line.
 constexpr std::string_view settings = R"(
-# Written by postrider when it made this cluster.
+# Written by postrider when it created this cluster.
 shared_buffers = 512MB
 max_wal_size = 4GB
 checkpoint_timeout = 15min
@@ -55,9 +55,9 @@ bool wait_until(std::chrono::milliseconds limit,
 
 void give_to(const fs::path& path, const std::optional<unix_user>& user) {
   if (user && ::chown(path.c_str(), user->uid, user->gid) != 0)
-    throw std::runtime_error{fmt::format("can't give {} to {}: {}",
-                                         path.string(), user->name,
-                                         std::strerror(errno))};
+    throw std::runtime_error{
+        fmt::format("cannot change the owner of {} to {}: {}", path.string(),
+                    user->name, std::strerror(errno))};
 }
 
 } // namespace
@@ -69,10 +69,10 @@ embedded_postgres::embedded_postgres(fs::path folder, bool temporary)
       user_{service_user()} {
   if ((socket_folder_ / socket_name).string().size()
       >= sizeof(sockaddr_un::sun_path))
-    throw std::runtime_error{fmt::format(
-        "{} is too long a name for a folder with a Unix socket: choose one of "
-        "at most {} bytes",
-        folder_.string(), sizeof(sockaddr_un::sun_path) - 20)};
+    throw std::runtime_error{
+        fmt::format("{} is too long for a Unix socket directory: use a path of "
+                    "at most {} bytes",
+                    folder_.string(), sizeof(sockaddr_un::sun_path) - 20)};
   programs_ = find_postgres_programs(data_);
   prepare_folder();
   lock();
@@ -107,7 +107,7 @@ void embedded_postgres::prepare_folder() {
   fs::create_directories(folder_, fault);
   if (fault)
     throw std::runtime_error{
-        fmt::format("can't make {}: {}", folder_.string(), fault.message())};
+        fmt::format("cannot create {}: {}", folder_.string(), fault.message())};
   if (fs::is_empty(folder_)) {
     fs::permissions(folder_, fs::perms::owner_all);
     give_to(folder_, user_);
@@ -118,8 +118,8 @@ void embedded_postgres::prepare_folder() {
            user_});
   if (reached.status != 0)
     throw std::runtime_error{fmt::format(
-        "{} can't be used by {}, under which PostgreSQL runs: choose an empty "
-        "folder in a place that this account can reach, such as /var/lib",
+        "{} is not accessible to {}, which runs PostgreSQL: use an empty "
+        "directory that the account can access, such as one under /var/lib",
         folder_.string(), user_ ? user_->name : "this account")};
   fs::create_directories(socket_folder_);
   fs::permissions(socket_folder_, fs::perms::owner_all);
@@ -131,11 +131,11 @@ void embedded_postgres::lock() {
   lock_ = ::open(name.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (lock_ < 0)
     throw std::runtime_error{
-        fmt::format("can't open {}: {}", name.string(), std::strerror(errno))};
+        fmt::format("cannot open {}: {}", name.string(), std::strerror(errno))};
   if (::flock(lock_, LOCK_EX | LOCK_NB) != 0) {
     ::close(lock_);
     throw std::runtime_error{fmt::format(
-        "another postrider uses {}: stop it, or choose another folder",
+        "another postrider uses {}: stop it, or choose another directory",
         folder_.string())};
   }
 }
@@ -161,8 +161,9 @@ void embedded_postgres::make_cluster(bool temporary) {
                             user_},
                            "create database postrider\n");
   if (created.status != 0)
-    throw std::runtime_error{
-        fmt::format("can't make the database:\n{}", created.output)};
+    throw std::runtime_error{fmt::format("cannot create the database:\n"
+                                         "{}",
+                                         created.output)};
   fs::rename(unfinished, data_);
 }
 
@@ -174,10 +175,10 @@ void embedded_postgres::clear_leftovers() {
   const bool ended =
       wait_until(30s, [&] { return !serves_cluster(left->pid, data_); });
   if (!ended)
-    throw std::runtime_error{fmt::format(
-        "a PostgreSQL of an earlier run (process {}) still serves {}: end it "
-        "with `kill -INT {}`",
-        left->pid, data_.string(), left->pid)};
+    throw std::runtime_error{
+        fmt::format("PostgreSQL from an earlier run (process {}) is still "
+                    "running in {}: stop it with `kill -INT {}`",
+                    left->pid, data_.string(), left->pid)};
   // Its number may belong to any process by now, which would make PostgreSQL
   // refuse to start.
   fs::remove(data_ / "postmaster.pid");
@@ -197,9 +198,10 @@ void embedded_postgres::start() {
     launch(log);
   }
   if (server_->status())
-    throw std::runtime_error{fmt::format("PostgreSQL did not start; {} ends:\n"
-                                         "{}",
-                                         log.string(), last_lines(log, 8))};
+    throw std::runtime_error{
+        fmt::format("PostgreSQL did not start; last lines of {}:\n"
+                    "{}",
+                    log.string(), last_lines(log, 8))};
 }
 
 void embedded_postgres::launch(const fs::path& log) {

@@ -42,7 +42,7 @@ struct log::state {
     const auto verdict = of.judge(component, std::chrono::steady_clock::now());
     if (verdict.left_out > 0)
       text += " (" + std::to_string(verdict.left_out)
-              + " lines like it were left out)";
+              + " similar lines suppressed)";
     return verdict.pass;
   }
 

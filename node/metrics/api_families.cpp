@@ -14,13 +14,14 @@ void add_route(page& to, const api::route_meters& of, const std::string& route,
   // Only what was seen: the whole cross of routes and statuses is large.
   for (std::size_t i = 0; i < of.statuses.size(); ++i)
     if (of.statuses[i].value() > 0)
-      to.counter("postrider_http_requests_total", "Calls of the API answered.",
+      to.counter("postrider_http_requests_total", "API requests completed.",
                  of.statuses[i],
                  {{"route", route},
                   {"method", method},
                   {"code", status_text(api::known_statuses[i])}});
   to.histogram("postrider_http_request_duration_seconds",
-               "From a whole request to its answer.", of.duration, nanoseconds,
+               "Time from a fully received request to its response.",
+               of.duration, nanoseconds,
                {{"route", route}, {"method", method}});
 }
 
@@ -33,9 +34,9 @@ void add_api(page& to, const sources& from) {
     add_route(to, all[i], std::string{known[i].path},
               std::string{known[i].method});
   add_route(to, all.back(), "other", "other");
-  to.gauge("postrider_http_requests_in_flight", "Calls being handled.",
+  to.gauge("postrider_http_requests_in_flight", "API requests in flight.",
            static_cast<double>(from.calls.in_flight), {{"listener", "api"}});
-  to.gauge("postrider_http_connections", "Open connections of callers.",
+  to.gauge("postrider_http_connections", "Open API client connections.",
            static_cast<double>(from.api ? from.api->connections() : 0),
            {{"listener", "api"}});
   to.gauge("postrider_http_connections", "",

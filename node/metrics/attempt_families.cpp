@@ -7,8 +7,7 @@ namespace {
 constexpr auto attempts = "postrider_attempts_total";
 
 void add_outcomes(page& to, const actors::settle_meters& from) {
-  to.counter(attempts, "Attempts whose outcome this node has written.",
-             from.succeeded,
+  to.counter(attempts, "Attempts recorded by this node.", from.succeeded,
              {{"outcome", "succeeded"}, {"error", ""}, {"code_class", "2xx"}});
   constexpr std::array classes{"other", "1xx", "2xx", "3xx", "4xx", "5xx"};
   for (std::size_t i = 0; i < classes.size(); ++i)
@@ -23,7 +22,7 @@ void add_outcomes(page& to, const actors::settle_meters& from) {
                               static_cast<attempt_error>(i))}},
                 {"code_class", ""}});
   constexpr auto duration = "postrider_attempt_duration_seconds";
-  constexpr auto help = "From the start of an attempt to its outcome.";
+  constexpr auto help = "Time from the start of an attempt to its outcome.";
   to.histogram(duration, help, from.succeeded_duration, nanoseconds,
                {{"outcome", "succeeded"}});
   to.histogram(duration, help, from.failed_duration, nanoseconds,
@@ -36,8 +35,8 @@ void add_retries(page& to, const actors::settle_meters& from) {
       // Only what was seen: there are many steps and many reasons.
       if (i == 0 || from.retries[step][i].value() > 0)
         to.counter("postrider_retries_scheduled_total",
-                   "Retries put down, by the step of the ladder (10: that one "
-                   "and later ones).",
+                   "Retries scheduled, by retry schedule step (10 includes "
+                   "later steps).",
                    from.retries[step][i],
                    {{"step", std::to_string(step + 1)},
                     {"reason", i == 0 ? "status"
@@ -52,10 +51,10 @@ void add_attempts(page& to, const sources& from) {
   add_outcomes(to, all.settle);
   add_retries(to, all.settle);
   to.gauge("postrider_attempts_in_flight",
-           "Requests under way or waiting for a connection.",
+           "Requests in flight or waiting for a connection.",
            static_cast<double>(from.engine.connections().active));
   to.gauge("postrider_attempts_limit",
-           "Connections that may be open; further requests wait.",
+           "Connection limit; further requests are queued.",
            static_cast<double>(from.limits().connections));
   std::uint64_t signatures = 0;
   distribution signing;
@@ -63,10 +62,10 @@ void add_attempts(page& to, const sources& from) {
     signatures += one.signed_v1.value();
     one.signing.add_to(signing);
   }
-  to.counter("postrider_signatures_total", "Signatures made.",
+  to.counter("postrider_signatures_total", "Signatures computed.",
              static_cast<double>(signatures), {{"scheme", "v1"}});
   to.histogram("postrider_signature_duration_seconds",
-               "Time to make and sign the headers of an attempt.",
+               "Time to build and sign the headers of an attempt.",
                quick_times::bounds(), signing, nanoseconds, {{"scheme", "v1"}});
 }
 

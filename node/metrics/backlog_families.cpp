@@ -4,44 +4,47 @@ namespace postrider::app::metrics {
 
 void add_backlog(page& to, const sources& from) {
   const auto& state = from.engine.state();
-  to.gauge("postrider_window_deliveries",
-           "Deliveries that this node has read and not yet settled.",
-           static_cast<double>(state.in_window));
-  to.gauge("postrider_window_limit", "How many it may be.",
+  to.gauge(
+      "postrider_window_deliveries",
+      "Deliveries in the prefetch buffer: read, with no outcome recorded yet.",
+      static_cast<double>(state.in_window));
+  to.gauge("postrider_window_limit",
+           "Capacity of the prefetch buffer, in deliveries.",
            static_cast<double>(from.limits().window));
-  to.gauge("postrider_window_bytes", "Their payloads.",
+  to.gauge("postrider_window_bytes", "Payload bytes in the prefetch buffer.",
            static_cast<double>(state.window_bytes));
-  to.gauge("postrider_outcomes_unwritten", "Outcomes that wait to be written.",
+  to.gauge("postrider_outcomes_unwritten", "Outcomes waiting to be recorded.",
            static_cast<double>(state.unsettled));
-  to.counter("postrider_deliveries_late_total",
-             "Deliveries found behind the reader's cursor: their transaction "
-             "took longer than others.",
-             static_cast<double>(state.late));
-  to.counter("postrider_deliveries_handed_over_total",
-             "Deliveries that this node committed and began without reading "
-             "them.",
-             static_cast<double>(state.handed_over));
+  to.counter(
+      "postrider_deliveries_late_total",
+      "Deliveries found behind the read cursor because they committed late.",
+      static_cast<double>(state.late));
+  to.counter(
+      "postrider_deliveries_handed_over_total",
+      "Deliveries committed by this node and started without a database read.",
+      static_cast<double>(state.handed_over));
   to.gauge("postrider_handover_deliveries",
-           "Deliveries that this node has committed and its reader has not "
-           "come to; 2000 at most, others are read.",
+           "Deliveries committed by this node and cached for its reader; "
+           "beyond 2000, they are read from the database.",
            static_cast<double>(state.handing_over));
   to.gauge("postrider_recent_events_bytes",
-           "Payloads that are kept since they were accepted, so that they need "
-           "not be read; 4 MiB at most, the oldest go.",
+           "Payload bytes cached at ingest to avoid reads; beyond 4 MiB, the "
+           "oldest are evicted.",
            static_cast<double>(state.recent_bytes));
   const auto& sampled = state.meters.backlog;
   if (!sampled.known)
     return;
   constexpr auto open = "postrider_deliveries";
-  to.gauge(open, "Open deliveries of the whole database, told by one node.",
+  to.gauge(open,
+           "Pending deliveries in the whole database; reported by one node.",
            static_cast<double>(sampled.queued), {{"state", "queued"}});
   to.gauge(open, "", static_cast<double>(sampled.retrying),
            {{"state", "retrying"}});
   to.gauge(open, "", static_cast<double>(sampled.held), {{"state", "held"}});
   constexpr auto oldest = "postrider_delivery_oldest_due_age_seconds";
   to.gauge(oldest,
-           "Since when the oldest delivery that could go out waits, told by "
-           "one node.",
+           "Wait time of the oldest delivery that is ready to send; reported "
+           "by one node.",
            static_cast<double>(sampled.oldest_queued_ms) / 1e3,
            {{"state", "queued"}});
   to.gauge(oldest, "", static_cast<double>(sampled.oldest_retrying_ms) / 1e3,
@@ -51,12 +54,14 @@ void add_backlog(page& to, const sources& from) {
            "reported by one node.",
            static_cast<double>(sampled.oldest_held_ms) / 1e3);
   to.gauge("postrider_database_retained_wal_bytes",
-           "WAL that replication slots keep, told by one node.",
+           "WAL retained by replication slots; reported by one node.",
            static_cast<double>(sampled.retained_wal));
   constexpr auto ahead = "postrider_partition_ahead_seconds";
   constexpr double day = 86'400;
-  to.gauge(ahead, "Time from today that has its partitions, told by one node.",
-           static_cast<double>(sampled.event_days) * day, {{"table", "event"}});
+  to.gauge(
+      ahead,
+      "How far ahead of today table partitions exist; reported by one node.",
+      static_cast<double>(sampled.event_days) * day, {{"table", "event"}});
   to.gauge(ahead, "", static_cast<double>(sampled.attempt_days) * day,
            {{"table", "attempt"}});
 }

@@ -33,10 +33,10 @@ void add_client(page& to, const sources& from) {
            {{"state", "idle"}});
   to.gauge(open, "", static_cast<double>(now.active), {{"state", "active"}});
   to.counter("postrider_client_connections_opened_total",
-             "Connections to receivers that were made.",
+             "Connections opened to receivers.",
              sum(loops, &http_client_meters::opened));
   constexpr auto reused = "postrider_client_requests_reused_total";
-  to.counter(reused, "Requests by whether their connection was there already.",
+  to.counter(reused, "Requests, by whether they reused a connection.",
              sum(loops, &http_client_meters::reused), {{"reused", "yes"}});
   to.counter(reused, "", sum(loops, &http_client_meters::fresh),
              {{"reused", "no"}});
@@ -47,7 +47,8 @@ void add_client(page& to, const sources& from) {
       {"first_byte", &http_client_meters::first_byte}};
   for (const auto& [name, which] : phases)
     to.histogram("postrider_attempt_phase_seconds",
-                 "Parts of an attempt; first_byte is from its start.",
+                 "Duration of attempt phases; first_byte counts from the "
+                 "attempt's start.",
                  request_times::bounds(), sum(loops, which), nanoseconds,
                  {{"phase", name}});
   constexpr auto lookups = "postrider_dns_lookups_total";
@@ -58,15 +59,15 @@ void add_client(page& to, const sources& from) {
              {{"result", "miss"}});
   to.counter(lookups, "", sum(loops, &http_client_meters::failed_lookups),
              {{"result", "failure"}});
-  to.histogram("postrider_dns_lookup_duration_seconds",
-               "Time that the resolver took.", request_times::bounds(),
-               sum(loops, &http_client_meters::lookup), nanoseconds);
+  to.histogram("postrider_dns_lookup_duration_seconds", "DNS lookup duration.",
+               request_times::bounds(), sum(loops, &http_client_meters::lookup),
+               nanoseconds);
   for (std::size_t i = 0; i < net::guard_words.size(); ++i) {
     std::uint64_t all = 0;
     for (const auto* one : loops)
       all += one->blocked[i].value();
     to.counter("postrider_address_blocked_total",
-               "Connections that the address guard refused.",
+               "Connections blocked by SSRF protection.",
                static_cast<double>(all),
                {{"range", std::string{net::guard_words[i]}}});
   }

@@ -17,7 +17,7 @@ void add_deferrals(page& to, const actors::engine_meters& from) {
     silent += one.duplicates_silent.value();
   }
   constexpr auto deferrals = "postrider_deferrals_total";
-  to.counter(deferrals, "Attempts put off before a request went out.",
+  to.counter(deferrals, "Attempts deferred before a request was sent.",
              static_cast<double>(resources), {{"reason", "local_resources"}});
   to.counter(deferrals, "", static_cast<double>(stopping),
              {{"reason", "stopping"}});
@@ -29,8 +29,7 @@ void add_deferrals(page& to, const actors::engine_meters& from) {
              {{"reason", "tenant_limit"}});
   constexpr auto duplicates = "postrider_possible_duplicates_total";
   to.counter(duplicates,
-             "Requests that went out and may go out again: their outcome is "
-             "not on record.",
+             "Requests sent with no recorded outcome, which may be sent again.",
              from.settle.duplicates_fenced, {{"cause", "lease_expired"}});
   to.counter(duplicates, "", static_cast<double>(silent),
              {{"cause", "no_answer"}});
@@ -43,31 +42,32 @@ void add_deliveries(page& to, const sources& from) {
   const auto& settled = all.settle;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     to.counter("postrider_deliveries_finished_total",
-               "Deliveries whose end this node has written.",
+               "Deliveries whose final state this node recorded.",
                settled.finished[i], {{"outcome", outcomes[i]}});
     for (std::size_t first = 0; first < 2; ++first)
       to.histogram(
           "postrider_delivery_duration_seconds",
-          "From the acceptance of the event to the end.",
+          "Time from event acceptance to the delivery's final state.",
           settled.lifetime[i][first], nanoseconds,
           {{"outcome", outcomes[i]}, {"first_try", first == 1 ? "yes" : "no"}});
   }
   for (std::size_t i = 1; i < settled.failed.size(); ++i)
-    to.counter("postrider_dead_letters_total",
-               "Deliveries that failed for good.", settled.failed[i],
+    to.counter("postrider_dead_letters_total", "Deliveries dead-lettered.",
+               settled.failed[i],
                {{"reason", std::string{postrider::to_string(
                                static_cast<end_reason>(i))}}});
   to.counter("postrider_replay_deliveries_total",
-             "New deliveries that replays have made on this node.",
+             "Deliveries created by replays on this node.",
              all.upkeep.replayed);
-  to.counter("postrider_fence_lost_total",
-             "Outcomes that came after their lease was lost, or again.",
-             settled.fenced);
-  to.histogram("postrider_claim_batch_size", "Deliveries read at once.",
+  to.counter(
+      "postrider_fence_lost_total",
+      "Outcomes that were duplicates or arrived after their lease was lost.",
+      settled.fenced);
+  to.histogram("postrider_claim_batch_size", "Deliveries per read batch.",
                all.read.batch, as_it_is);
   to.histogram("postrider_delivery_schedule_lag_seconds",
-               "From the time that a delivery was due to its reading.",
-               all.read.lag, nanoseconds);
+               "Time from a delivery becoming due to being read.", all.read.lag,
+               nanoseconds);
   add_deferrals(to, all);
 }
 

@@ -9,8 +9,7 @@ void add_sampled(page& to, const actors::backlog_gauges& sampled) {
   if (!sampled.known)
     return;
   constexpr auto endpoints = "postrider_endpoints";
-  to.gauge(endpoints,
-           "Endpoints that are not healthy or paused, told by one node.",
+  to.gauge(endpoints, "Unhealthy or paused endpoints; reported by one node.",
            static_cast<double>(sampled.degraded), {{"health", "degraded"}});
   to.gauge(endpoints, "", static_cast<double>(sampled.suspended),
            {{"health", "suspended"}});
@@ -27,31 +26,31 @@ void add_health(page& to, const sources& from) {
   const auto& health = all.health;
   to.gauge("postrider_breakers", "Endpoints with traffic on this node.",
            static_cast<double>(health.breakers));
-  to.gauge("postrider_endpoints_locked",
-           "Endpoints with traffic whose secrets no master key of this node "
-           "opens.",
-           static_cast<double>(from.engine.state().locked_endpoints));
+  to.gauge(
+      "postrider_endpoints_locked",
+      "Active endpoints whose secrets this node's master keys cannot decrypt.",
+      static_cast<double>(from.engine.state().locked_endpoints));
   for (std::size_t i = 0; i < health.entered.size(); ++i)
     to.counter("postrider_endpoint_transitions_total",
-               "Changes of an endpoint's health that this node decided.",
-               health.entered[i],
+               "Endpoint health transitions on this node.", health.entered[i],
                {{"to", std::string{postrider::to_string(
                            static_cast<health_state>(i))}}});
   to.counter("postrider_endpoint_trials_total", "Circuit breaker probes.",
              health.trials);
   to.counter("postrider_endpoint_pauses_total",
-             "Answers whose Retry-After paused the whole endpoint.",
+             "Responses whose Retry-After paused the whole endpoint.",
              health.pauses);
   constexpr auto held = "postrider_deliveries_held_total";
-  to.counter(held, "Deliveries that were put aside for their endpoint.",
+  to.counter(held, "Deliveries put on hold because of their endpoint's state.",
              health.held, {{"how", "as_read"}});
   to.counter(held, "", health.flipped, {{"how", "in_chunks"}});
   to.counter("postrider_held_trimmed_total",
-             "Held deliveries that ended as too old or too many.",
+             "Held deliveries ended by the age or count limit.",
              health.trimmed);
-  to.counter("postrider_held_rescued_total",
-             "Endpoints of which something was held without a reason.",
-             health.rescued);
+  to.counter(
+      "postrider_held_rescued_total",
+      "Endpoints found with held deliveries that should have been released.",
+      health.rescued);
   add_sampled(to, all.backlog);
 }
 

@@ -19,14 +19,13 @@ void add_loop(page& to, const std::string& name, const loop_list& loops) {
     one->lag.add_to(lag);
     oldest = std::min(oldest, one->ticked.load(std::memory_order_relaxed));
   }
-  to.histogram("postrider_loop_lag_seconds",
-               "How late the clocks of the loops tick.", quick_times::bounds(),
-               lag, nanoseconds, {{"loop", name}});
+  to.histogram("postrider_loop_lag_seconds", "Event loop timer lag.",
+               quick_times::bounds(), lag, nanoseconds, {{"loop", name}});
   const auto ago =
       steady_clock::now().time_since_epoch() - std::chrono::nanoseconds{oldest};
   const duration<double> at = system_clock::now().time_since_epoch() - ago;
   to.gauge("postrider_loop_last_tick_timestamp_seconds",
-           "When the loop that is furthest behind has turned last.", at.count(),
+           "Time of the last tick of the most delayed event loop.", at.count(),
            {{"loop", name}});
 }
 
@@ -45,15 +44,15 @@ void add_loops(page& to, const sources& from) {
 void add_actors(page& to, const sources& from) {
   for (const auto& one : from.engine.actors()) {
     const labels of{{"actor", one.kind}};
-    to.gauge("postrider_actor_mailbox_length",
-             "Messages in the longest mailbox of the kind, the one that is "
-             "handled included.",
-             static_cast<double>(one.mailbox), of);
+    to.gauge(
+        "postrider_actor_mailbox_length",
+        "Longest mailbox per actor kind, including the message being handled.",
+        static_cast<double>(one.mailbox), of);
     to.counter("postrider_actor_messages_total", "Messages handled.",
                static_cast<double>(one.messages), of);
     to.histogram("postrider_actor_handler_duration_seconds",
-                 "Time that handlers took.", quick_times::bounds(), one.spent,
-                 nanoseconds, of);
+                 "Time spent in message handlers.", quick_times::bounds(),
+                 one.spent, nanoseconds, of);
   }
 }
 

@@ -5,7 +5,7 @@
 namespace postrider::app::metrics {
 
 void add_node(page& to, const sources& from) {
-  to.gauge("postrider_build_info", "What runs; always 1.", 1,
+  to.gauge("postrider_build_info", "Build information; always 1.", 1,
            {{"version", std::string{version()}},
             {"compiler", "g++ " __VERSION__},
             {"storage", "postgresql"}});
@@ -14,16 +14,16 @@ void add_node(page& to, const sources& from) {
        {std::pair{node_state::starting, "starting"},
         std::pair{node_state::ready, "ready"},
         std::pair{node_state::draining, "draining"}})
-    to.gauge("postrider_node_state", "1 for the state that the node is in.",
+    to.gauge("postrider_node_state", "1 for the node's current state.",
              state == now ? 1 : 0, {{"state", name}});
   to.gauge("postrider_config_last_reload_successful",
-           "1 unless the last reload of the configuration was refused.",
+           "1 unless the last configuration reload failed.",
            from.reloads.last_reload_successful ? 1 : 0);
   to.gauge("postrider_config_last_reload_success_timestamp_seconds",
-           "When the configuration in force was read.",
+           "Time when the active configuration was loaded.",
            static_cast<double>(from.reloads.last_success_seconds.load()));
   to.gauge("postrider_config_restart_required",
-           "1 while a changed key waits for a restart.",
+           "1 while a changed key requires a restart.",
            from.reloads.restart_required ? 1 : 0);
   const auto lines = from.lines.counted();
   for (std::size_t i = 0; i < lines.lines.size(); ++i)
@@ -31,14 +31,14 @@ void add_node(page& to, const sources& from) {
         "postrider_log_lines_total", "Lines written to the log.",
         static_cast<double>(lines.lines[i]),
         {{"level", std::string{to_string(static_cast<actors::level>(i))}}});
-  to.counter("postrider_log_lines_dropped_total",
-             "Lines that could not be written, and those beyond what a "
-             "component may say in a second.",
-             static_cast<double>(lines.dropped), {{"reason", "unwritable"}});
+  to.counter(
+      "postrider_log_lines_dropped_total",
+      "Log lines dropped by write failures or the per-component rate limit.",
+      static_cast<double>(lines.dropped), {{"reason", "unwritable"}});
   to.counter("postrider_log_lines_dropped_total", "",
              static_cast<double>(lines.left_out), {{"reason", "too_many"}});
   to.counter("postrider_actor_restarts_total",
-             "Actors that failed and were started again.",
+             "Actor restarts after a failure.",
              static_cast<double>(from.engine.state().restarts));
 }
 

@@ -65,20 +65,20 @@ void add_process(page& to) {
     return static_cast<double>(of.tv_sec)
            + static_cast<double>(of.tv_usec) / 1e6;
   };
-  to.counter("process_cpu_seconds_total", "Processor time used.",
+  to.counter("process_cpu_seconds_total", "CPU time used.",
              seconds(used.ru_utime) + seconds(used.ru_stime));
-  to.gauge("process_resident_memory_bytes", "Memory in use.",
+  to.gauge("process_resident_memory_bytes", "Resident memory size.",
            number(fields, 24) * static_cast<double>(sysconf(_SC_PAGESIZE)));
-  to.gauge("process_virtual_memory_bytes", "Address space in use.",
+  to.gauge("process_virtual_memory_bytes", "Virtual memory size.",
            number(fields, 23));
   to.gauge("process_threads", "Threads.", number(fields, 20));
   to.gauge("process_open_fds", "Open file descriptors.",
            static_cast<double>(open_files()));
   rlimit most{};
   getrlimit(RLIMIT_NOFILE, &most);
-  to.gauge("process_max_fds", "How many may be open.",
+  to.gauge("process_max_fds", "Maximum number of open file descriptors.",
            static_cast<double>(most.rlim_cur));
-  to.gauge("process_start_time_seconds", "When the process began.",
+  to.gauge("process_start_time_seconds", "Process start time.",
            started_at(fields));
 }
 

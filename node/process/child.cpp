@@ -66,7 +66,7 @@ struct prepared {
   ::prctl(PR_SET_PDEATHSIG, SIGINT);
   if (dropped && ::chdir(what.folder.c_str()) == 0)
     ::execve(what.arguments[0], what.arguments.data(), what.variables.data());
-  constexpr std::string_view text = "can't run the program\n";
+  constexpr std::string_view text = "cannot run the program\n";
   [[maybe_unused]] const auto ignored =
       ::write(STDERR_FILENO, text.data(), text.size());
   ::_exit(127);
@@ -92,14 +92,14 @@ child::child(const child_options& options) {
   if (options.piped
       && (::pipe2(in.data(), O_CLOEXEC) != 0
           || ::pipe2(out.data(), O_CLOEXEC) != 0))
-    fail("can't make a pipe");
+    fail("cannot create a pipe");
   if (!options.piped && (in[0] = ::open("/dev/null", O_RDONLY | O_CLOEXEC)) < 0)
-    fail("can't open /dev/null");
+    fail("cannot open /dev/null");
   if (!options.log.empty()) {
     log = ::open(options.log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC,
                  0640);
     if (log < 0)
-      fail(fmt::format("can't write {}", options.log));
+      fail(fmt::format("cannot write {}", options.log));
   }
   what.input = in[0];
   what.output = options.piped ? out[1] : log;
@@ -113,7 +113,7 @@ child::child(const child_options& options) {
   input_ = in[1];
   output_ = out[0];
   if (pid_ < 0)
-    fail(fmt::format("can't start {}", options.arguments.front()));
+    fail(fmt::format("cannot start {}", options.arguments.front()));
 }
 
 child::~child() {

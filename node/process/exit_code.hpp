@@ -20,11 +20,11 @@ enum exit_code : int {
 /// The same as a table for people.
 inline constexpr const char* exit_code_help =
     "EXIT CODES\n"
-    "  0 done                      5 not found\n"
-    "  1 failed while running      6 refused: state, precondition, permission\n"
-    "  2 wrong usage               7 partly done, the summary says what "
-    "failed\n"
-    "  3 configuration invalid     8 a check was not met\n"
+    "  0 success                   5 not found\n"
+    "  1 runtime error             6 rejected: state, precondition, "
+    "permission\n"
+    "  2 usage error               7 partial failure, see the summary\n"
+    "  3 configuration invalid     8 check failed\n"
     "  4 server or database not reachable\n"
     "  124 timed out   130 interrupted   143 terminated";
 

@@ -27,7 +27,7 @@ void write_secret_file(const fs::path& name, const std::string& secret) {
   if (file >= 0)
     ::close(file);
   if (!written)
-    throw std::runtime_error{fmt::format("can't write {}: {}", aside.string(),
+    throw std::runtime_error{fmt::format("cannot write {}: {}", aside.string(),
                                          std::strerror(fault))};
   fs::rename(aside, name);
 }

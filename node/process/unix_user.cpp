@@ -35,8 +35,8 @@ std::optional<unix_user> service_user() {
     return user;
   throw std::runtime_error{
       "PostgreSQL refuses to run as root, and no unprivileged account could be "
-      "made for it: run `useradd --system postrider`, or start postrider as an "
-      "ordinary user"};
+      "created for it: run `useradd --system postrider`, or start postrider as "
+      "an ordinary user"};
 }
 
 } // namespace postrider::app

@@ -18,8 +18,8 @@ fs::path make_temporary(const std::string& purpose) {
       (fs::temp_directory_path() / fmt::format("postrider-{}-XXXXXX", purpose))
           .string();
   if (!::mkdtemp(name.data()))
-    throw std::runtime_error{
-        fmt::format("can't make a folder {}: {}", name, std::strerror(errno))};
+    throw std::runtime_error{fmt::format("cannot create directory {}: {}", name,
+                                         std::strerror(errno))};
   return name;
 }
 

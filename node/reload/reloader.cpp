@@ -58,7 +58,7 @@ void reloader::enqueue(job what) {
     }
   }
   api::config_report busy;
-  busy.faults.push_back({name, "too many reloads wait: try again later"});
+  busy.faults.push_back({name, "too many pending reloads: try again later"});
   what.done(std::move(busy));
 }
 
@@ -91,7 +91,7 @@ api::config_report reloader::run(bool apply) {
       // What is new must get on with what stays until a restart.
       for (const auto& [key, what] : config::check(merged))
         report.faults.push_back(
-            fresh.about(key, what + " (some of it changes by a restart only)"));
+            fresh.about(key, what + " (some changes require a restart)"));
       if (report.faults.empty()) {
         const auto commit = with_.prepare(merged, report.changes);
         if (apply) {
@@ -133,7 +133,7 @@ void reloader::tell(const api::config_report& report) {
     with_.log(level::error, name, one.where + ": " + one.what);
   if (!report.faults.empty()) {
     with_.log(level::error, name,
-              fmt::format("not reloaded: {}; what was in force stays",
+              fmt::format("not reloaded: {}; keeping the current configuration",
                           config::count_faults(report.faults.size(), 0)));
     return;
   }
@@ -149,7 +149,7 @@ void reloader::tell(const api::config_report& report) {
   const std::lock_guard lock{mutex_};
   if (!waiting_.empty())
     with_.log(level::warn, name,
-              fmt::format("in force after a restart only: {}",
+              fmt::format("restart required to apply: {}",
                           fmt::join(waiting_, ", ")));
 }
 

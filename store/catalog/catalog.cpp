@@ -37,7 +37,7 @@ std::optional<int> optional_int_of(const pqxx::field& field) {
 uuid id_of(const pqxx::field& field) {
   const auto id = parse_uuid(field.c_str());
   if (!id)
-    throw error{error::kind::defect, "the database gave no UUID"};
+    throw error{error::kind::defect, "the database returned an invalid UUID"};
   return *id;
 }
 

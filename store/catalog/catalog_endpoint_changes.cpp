@@ -128,10 +128,11 @@ create_endpoint(catalog& db, const std::string& tenant, const std::string& uid,
     const auto made = work.exec_params(create_sql, to_string(id), tenant, uid,
                                        or_null(fields.url));
     if (made.empty())
-      throw error{error::kind::conflict,
-                  fmt::format("uid: `{}` is taken by another endpoint of this "
-                              "tenant",
-                              uid)};
+      throw error{
+          error::kind::conflict,
+          fmt::format(
+              "uid: `{}` is already used by another endpoint of this tenant",
+              uid)};
     const auto key = made[0][0].as<std::int64_t>();
     const sealing_place at{work, db.state().keys, key, id};
     write_fields(at, fields);
@@ -160,9 +161,9 @@ change_endpoint(catalog& db, const uuid& id, const endpoint_fields& fields,
       return std::nullopt;
     const auto version = found[0]["version"].as<std::int64_t>();
     if (expected && *expected != version)
-      throw error{
-          error::kind::conflict,
-          fmt::format("version: it is {} now, not {}", version, *expected)};
+      throw error{error::kind::conflict,
+                  fmt::format("version: the current version is {}, not {}",
+                              version, *expected)};
     const auto was = find_endpoint(work, id);
     write_fields({work, db.state().keys, found[0]["id"].as<std::int64_t>(), id},
                  fields);

@@ -130,7 +130,7 @@ bool delete_endpoint(catalog& db, const uuid& id,
     if (was && !out.empty())
       note_endpoint(work, db.state().by, "endpoint.deleted", was, {});
     else if (was && expected)
-      throw error{error::kind::conflict, "the endpoint has another version"};
+      throw error{error::kind::conflict, "endpoint version mismatch"};
     return out;
   });
   if (marked.empty())

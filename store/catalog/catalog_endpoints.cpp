@@ -49,7 +49,8 @@ health_view read_health(const pqxx::row& row) {
     return out;
   const auto state = parse_health_state(row["state"].c_str());
   if (!state)
-    throw error{error::kind::defect, "the database gave no known health"};
+    throw error{error::kind::defect,
+                "the database returned an unknown health state"};
   out.state = *state;
   out.since = optional_time_of(row["since"]);
   out.cause = text_of(row["cause"]);

@@ -79,7 +79,7 @@ std::optional<event_type_row> hold_type(pqxx::work& work,
   work.exec1(lock_types_sql);
   auto found = find_type(work, name);
   if (expected && (!found || found->version != *expected))
-    throw error{error::kind::conflict, "the event type has another version"};
+    throw error{error::kind::conflict, "event type version mismatch"};
   return found;
 }
 

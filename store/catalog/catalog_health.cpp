@@ -109,9 +109,9 @@ operate_endpoint(catalog& db, const uuid& id, health_action what,
       return std::nullopt;
     const auto version = found[0]["version"].as<std::int64_t>();
     if (expected && *expected != version)
-      throw error{
-          error::kind::conflict,
-          fmt::format("version: it is {} now, not {}", version, *expected)};
+      throw error{error::kind::conflict,
+                  fmt::format("version: the current version is {}, not {}",
+                              version, *expected)};
     const auto was = find_endpoint(work, id);
     if (!operate_endpoint(work, found[0]["id"].as<std::int64_t>(), id, what,
                           note))

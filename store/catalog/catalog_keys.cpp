@@ -94,7 +94,7 @@ std::optional<api_key_row> create_api_key(catalog& db,
                                  -> std::optional<api_key_row> {
     if (count_locked(work) >= api_key_row::most)
       throw error{error::kind::conflict,
-                  fmt::format("there are {} keys, and no more are taken",
+                  fmt::format("the limit of {} API keys has been reached",
                               api_key_row::most)};
     if (wanted.what.tenant
         && work.exec_params("select from postrider.tenant where id = $1 "

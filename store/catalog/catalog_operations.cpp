@@ -78,7 +78,8 @@ replay_choice choice_of(std::string_view text) {
   for (std::size_t i = 0; i < replay_choices.size(); ++i)
     if (replay_choices[i] == text)
       return static_cast<replay_choice>(i);
-  throw error{error::kind::defect, "the database gave no known choice"};
+  throw error{error::kind::defect,
+              "the database returned an unknown enum value"};
 }
 
 operation_row read_operation(const pqxx::row& row) {

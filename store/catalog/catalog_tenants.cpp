@@ -39,7 +39,7 @@ std::optional<tenant_row> hold(pqxx::work& work, const std::string& id,
                                std::optional<std::int64_t> expected) {
   auto row = find_tenant(work, id, " for update");
   if (row && expected && *expected != row->version)
-    throw error{error::kind::conflict, "the tenant has another version"};
+    throw error{error::kind::conflict, "tenant version mismatch"};
   return row;
 }
 
@@ -73,7 +73,7 @@ bool put_tenant(catalog& db, const std::string& id, const std::string& name,
   return db.state().link.run([&](pqxx::work& work) {
     const auto was = hold(work, id, expected);
     if (expected && !was)
-      throw error{error::kind::conflict, "there is no such tenant"};
+      throw error{error::kind::conflict, "tenant not found"};
     // A row that this statement has inserted has no updater yet.
     const bool made =
         work.exec_params1("insert into postrider.tenant "

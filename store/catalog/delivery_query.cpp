@@ -221,7 +221,7 @@ delivery_row read_delivery_row(const pqxx::row& row) {
   out.tenant = text_of(row["tenant"]);
   const auto state = parse_delivery_state(row["state"].c_str());
   if (!state)
-    throw error{error::kind::defect, "the database gave no known state"};
+    throw error{error::kind::defect, "the database returned an unknown state"};
   out.state = *state;
   if (!row["reason"].is_null())
     out.reason = reason_of(row["reason"]);

@@ -11,7 +11,8 @@ namespace postrider::store {
 /// nothing was changed. (L-03)
 class foreign_change : public error {
 public:
-  foreign_change() : error{kind::conflict, "this is another tenant's"} {}
+  foreign_change()
+      : error{kind::conflict, "the resource belongs to another tenant"} {}
 };
 
 /// Throws it when `by` may not change what is this tenant's.

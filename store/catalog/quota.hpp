@@ -20,8 +20,8 @@ inline constexpr std::int64_t most_daily_bytes = std::int64_t{1} << 50;
 class quota_reached : public error {
 public:
   quota_reached(int most, const std::string& what)
-      : error{kind::conflict, "a tenant may have " + std::to_string(most) + " "
-                                  + what + ", and this one has them"} {}
+      : error{kind::conflict, "the tenant's quota of " + std::to_string(most)
+                                  + " " + what + " has been reached"} {}
 };
 
 } // namespace postrider::store

@@ -79,7 +79,7 @@ withdrawn withdraw(pqxx::work& work,
         work.exec_params1(tell_sql, endpoint, number_array(ids))[0].as<int>();
     if (many > most_told)
       throw error{error::kind::conflict,
-                  "too many deliveries of this endpoint are being withdrawn"};
+                  "too many cancellations are pending for this endpoint"};
     out.told += static_cast<int>(ids.size());
   }
   return out;

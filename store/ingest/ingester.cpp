@@ -45,7 +45,7 @@ ingest_result::status status_of(std::string_view word) {
     if (name == word)
       return value;
   throw error{error::kind::broken,
-              fmt::format("postrider.ingest answered `{}`", word)};
+              fmt::format("postrider.ingest returned `{}`", word)};
 }
 
 /// What `ingest` tells of a delivery: the place of its event in the batch from
@@ -93,9 +93,10 @@ public:
     const auto rows = link_.run(batch.size() == 1 ? ingest_one : ingest_batch,
                                 ingest_parameters(batch).boolean(tell));
     if (rows.size() != static_cast<int>(batch.size()))
-      throw error{error::kind::broken,
-                  fmt::format("postrider.ingest answered {} of {} events",
-                              rows.size(), batch.size())};
+      throw error{
+          error::kind::broken,
+          fmt::format("postrider.ingest returned results for {} of {} events",
+                      rows.size(), batch.size())};
     ingested all;
     auto& out = all.results;
     out.resize(batch.size());

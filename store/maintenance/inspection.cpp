@@ -24,12 +24,12 @@ finding describe_server(const database_facts& found) {
 
 finding compare(const std::string& url) {
   migrator{url}.check();
-  return {"migrations", grade::good, "the schema is that of this program"};
+  return {"migrations", grade::good, "the schema matches this binary"};
 }
 
 finding judge_rights(const database_facts& found) {
   if (found.missing_rights.empty())
-    return {"rights", grade::good, "the role may do all that a node does"};
+    return {"rights", grade::good, "the role has all required privileges"};
   return {"rights", grade::bad,
           fmt::format("the role lacks: {} (connect as the role that ran "
                       "postrider migrate up)",
@@ -38,9 +38,9 @@ finding judge_rights(const database_facts& found) {
 
 finding judge_settings(const database_facts& found) {
   if (found.unsafe.empty())
-    return {"durability", grade::good, "what is committed survives a crash"};
+    return {"durability", grade::good, "commits are durable"};
   return {"durability", grade::doubtful,
-          fmt::format("{}: a crash can lose what was accepted (set it to on)",
+          fmt::format("{}: a crash can lose accepted events (set it to on)",
                       fmt::join(found.unsafe, ", "))};
 }
 
@@ -48,7 +48,7 @@ finding judge_secrets(const std::string& url, const std::string& keys) {
   const auto found = count_sealed(url, box_of(keys));
   if (found.foreign == 0)
     return {"secret_key", grade::good,
-            fmt::format("opens the {} stored secrets", found.all)};
+            fmt::format("decrypts the {} stored secrets", found.all)};
   return {"secret_key", grade::bad, describe(found)};
 }
 
@@ -65,10 +65,10 @@ sealed_secrets count_sealed(const std::string& url, const secret_box& box) {
 }
 
 std::string describe(const sealed_secrets& found) {
-  return fmt::format("storage.secret_key does not open {} of the {} stored "
-                     "endpoint secrets: their deliveries would wait (add the "
-                     "key that they were sealed with)",
-                     found.foreign, found.all);
+  return fmt::format(
+      "storage.secret_key cannot decrypt {} of the {} stored endpoint secrets: "
+      "their deliveries would wait (add the key that encrypted them)",
+      found.foreign, found.all);
 }
 
 std::vector<finding> inspect(const std::string& url,

@@ -78,7 +78,7 @@ result_ptr exchange::ask(const char* sql) {
 void exchange::wait(short events) {
   if (!poll_until(PQsocket(link_), events, deadline_))
     throw error{error::kind::transient,
-                "the database did not answer within the statement timeout",
+                "the database did not respond within the statement timeout",
                 error_class::timeout};
 }
 

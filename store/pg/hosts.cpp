@@ -44,7 +44,7 @@ settings_map connection_settings(const std::string& url,
   PQfreemem(fault);
   if (!given)
     throw error{error::kind::broken,
-                "the database URL can't be read: it has to be of the form "
+                "invalid database URL: expected "
                 "postgresql://user@host/database or `host=… dbname=…`"};
   settings_map out{
       {"connect_timeout", "5"},      {"keepalives_idle", "5"},

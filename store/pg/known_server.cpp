@@ -7,12 +7,12 @@ namespace postrider::store {
 std::string known_server::judge(const server_identity& found) {
   const std::lock_guard lock{mutex_};
   if (seen_ && seen_->system != found.system)
-    return fmt::format("the database is another cluster ({}) than the one seen "
-                       "before ({}); restart the node if that is meant",
+    return fmt::format("the database cluster changed (now {}, was {}); restart "
+                       "the node if this is intended",
                        found.system, seen_->system);
   if (seen_ && found.timeline < seen_->timeline)
-    return fmt::format("the server is on timeline {} and a standby of it has "
-                       "gone on with timeline {}: it is an old primary",
+    return fmt::format("the server is a stale primary: it is on timeline {}, "
+                       "and a standby was promoted to timeline {}",
                        found.timeline, seen_->timeline);
   seen_ = found;
   return {};

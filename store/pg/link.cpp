@@ -106,7 +106,7 @@ link greet(const database& where, const settings_map& to,
   PQsetNoticeReceiver(handle, take_notice, out.in_doubt.get());
   if (is_standby(handle)) {
     if (!where.standby_too)
-      throw other_server{"the server is a standby; the primary is awaited"};
+      throw other_server{"the server is a standby; waiting for the primary"};
   } else if (const auto found = identity_of(handle)) {
     if (const auto why = where.known->judge(*found); !why.empty())
       throw other_server{why};

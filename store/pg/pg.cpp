@@ -80,7 +80,7 @@ rows connection::wait() {
     fail(out.raw());
   if (std::exchange(*link_.in_doubt, false))
     throw error{error::kind::transient,
-                "the database gave up waiting for its synchronous standby"};
+                "the database stopped waiting for its synchronous standby"};
   return out;
 }
 

@@ -117,7 +117,7 @@ void session::end() {
   impl_->end();
   if (impl_->in_doubt())
     throw error{error::kind::transient,
-                "the database gave up waiting for its synchronous standby"};
+                "the database stopped waiting for its synchronous standby"};
 }
 
 void session::rethrow() {
@@ -125,7 +125,7 @@ void session::rethrow() {
     impl_->cancel();
     impl_->close();
     throw error{error::kind::transient,
-                "the database did not answer within the statement timeout",
+                "the database did not respond within the statement timeout",
                 error_class::timeout};
   }
   try {

@@ -16,7 +16,7 @@ std::uint64_t take_number(std::string_view& rest, char end) {
   const auto used = static_cast<std::size_t>(stop - rest.data());
   const bool ended = used == rest.size() || rest[used] == end;
   if (fault != std::errc{} || !ended)
-    throw error{error::kind::defect, "the database told no snapshot"};
+    throw error{error::kind::defect, "the database returned no snapshot"};
   rest.remove_prefix(used == rest.size() ? used : used + 1);
   return value;
 }

@@ -87,7 +87,7 @@ void reader::impl::expect_the_same() {
   if (opened == 0)
     opened = link.opened();
   if (opened != link.opened())
-    throw error{error::kind::transient, "the connection is a new one"};
+    throw error{error::kind::transient, "the database connection was reset"};
 }
 
 new_rows reader::impl::peek() {

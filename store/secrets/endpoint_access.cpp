@@ -59,9 +59,8 @@ text_members kept_headers(const sealing_place& at) {
       box_in_force(at.keys)->open(pqxx::binarystring{found[0][0]}.str(),
                                   sealing_context(at.id, kinds::headers));
   if (!plain)
-    throw error{error::kind::broken,
-                "headers: their secret values can't be opened; give all of "
-                "them anew"};
+    throw error{error::kind::broken, "headers: cannot decrypt the stored "
+                                     "secret values; supply all headers again"};
   return parse_members(*plain);
 }
 
