@@ -51,13 +51,13 @@ TEST(BenchAssertion, HoldsTheMetricAgainstTheBound) {
 TEST(BenchAssertion, SaysWhatIsWrongWithIt) {
   bench_assertion one;
   EXPECT_NE(parse_assertion("p99", one).find("p99<50ms"), std::string::npos);
-  EXPECT_NE(parse_assertion("p98<5ms", one).find("no metric"),
+  EXPECT_NE(parse_assertion("p98<5ms", one).find("not a metric"),
             std::string::npos);
   EXPECT_NE(parse_assertion("cpu.nobody<5", one).find("cpu.postgresql"),
             std::string::npos);
   EXPECT_NE(parse_assertion("p99<5", one).find("us, ms or s"),
             std::string::npos);
-  EXPECT_NE(parse_assertion("rate>fast", one).find("no number"),
+  EXPECT_NE(parse_assertion("rate>fast", one).find("not a number"),
             std::string::npos);
 }
 

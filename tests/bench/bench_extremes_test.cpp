@@ -23,7 +23,8 @@ TEST(BenchFanout, FailsWhenTheLastOneIsLate) {
   const auto run = bench_on_given(
       {"fanout", "--endpoints", "4", "--events", "1", "--within", "1ms"});
   EXPECT_EQ(run.status, 8) << run.output;
-  EXPECT_NE(run.output.find("NOT MET: settled within 1 ms"), std::string::npos)
+  EXPECT_NE(run.output.find("NOT MET: completed within 1 ms"),
+            std::string::npos)
       << run.output;
 }
 
@@ -66,7 +67,8 @@ TEST(BenchRetryStorm, WantsNoEndpointToFallSick) {
   const auto run = postrider(
       {"bench", "retry-storm", "--endpoints", "1", "--events", "1000"});
   EXPECT_EQ(run.status, 2);
-  EXPECT_NE(run.output.find("thousand"), std::string::npos) << run.output;
+  EXPECT_NE(run.output.find("fewer than 1000"), std::string::npos)
+      << run.output;
 }
 
 TEST(BenchIdle, CountsWhatEndpointsCostThatNothingComesFor) {
@@ -146,8 +148,9 @@ TEST(Bench, HoldsARunAgainstTheReportOfAnEarlierOne) {
   report["phases"][0]["memory_bytes"]["node"] = 1 << 20;
   const auto above = again(report, "50");
   EXPECT_EQ(above.status, 8) << above.output;
-  EXPECT_NE(above.output.find("NOT MET: memory.node within 50 % of the base"),
-            std::string::npos)
+  EXPECT_NE(
+      above.output.find("NOT MET: memory.node within 50 % of the baseline"),
+      std::string::npos)
       << above.output;
   const auto other = postrider({"bench", "deliver", "--compare",
                                 folder.write("base.json", report.dump())});

@@ -131,7 +131,7 @@ TEST(BenchComeback, FailsWhenWhatWasHeldNeverArrives) {
                       "--receiver-fault", "drop", "--fault-seed", "7"});
   EXPECT_EQ(run.status, 8) << run.output;
   EXPECT_NE(run.output.find("never arrived"), std::string::npos);
-  EXPECT_NE(run.output.find("attempts are on record as sent"),
+  EXPECT_NE(run.output.find("attempts are recorded as sent"),
             std::string::npos);
 }
 

@@ -48,7 +48,7 @@ TEST(BenchComparison, IsMetWithinTheToleranceAndNotAboveIt) {
   auto dear = measured(0.0223, 105 << 20);
   compare(base, 10, dear);
   EXPECT_FALSE(dear.good());
-  EXPECT_NE(to_text(dear).find("NOT MET: cpu within 10 % of the base"),
+  EXPECT_NE(to_text(dear).find("NOT MET: cpu within 10 % of the baseline"),
             std::string::npos)
       << to_text(dear);
   auto fat = measured(0.02, 111 << 20);
@@ -75,15 +75,15 @@ TEST(BenchComparison, RefusesWhatCanNotBeCompared) {
   without.phases[0].name = "something else";
   compare(base, 10, without);
   EXPECT_FALSE(without.good());
-  EXPECT_NE(to_text(without).find("this run has not"), std::string::npos);
+  EXPECT_NE(to_text(without).find("but not in this run"), std::string::npos);
 }
 
 TEST(BenchComparison, SaysWhatIsWrongWithTheFile) {
   bench_base base;
-  EXPECT_NE(read_base("/nowhere/base.json", base).find("can't be read"),
+  EXPECT_NE(read_base("/nowhere/base.json", base).find("cannot be read"),
             std::string::npos);
-  EXPECT_NE(read("[]", base).find("no report"), std::string::npos);
-  EXPECT_NE(read("{", base).find("no report"), std::string::npos);
+  EXPECT_NE(read("[]", base).find("not a benchmark report"), std::string::npos);
+  EXPECT_NE(read("{", base).find("not a benchmark report"), std::string::npos);
 }
 
 } // namespace

@@ -40,7 +40,7 @@ public:
 TEST_F(CheckConfig, SaysThatAllIsGood) {
   const auto done = postrider({"check-config", file()});
   EXPECT_EQ(done.status, app::exit_done) << done.output;
-  EXPECT_EQ(done.output, "the configuration is good\n");
+  EXPECT_EQ(done.output, "the configuration is valid\n");
 }
 
 TEST_F(CheckConfig, TellsWhatServeWouldTell) {

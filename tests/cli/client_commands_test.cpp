@@ -85,7 +85,7 @@ TEST_F(ClientCommands, OperateTheHealthOfAnEndpoint) {
 
   auto done = run({"endpoints", "disable", to});
   EXPECT_EQ(done.status, app::exit_refused);
-  EXPECT_TRUE(holds(done.output, "cancel what is open for it (1)?"))
+  EXPECT_TRUE(holds(done.output, "cancel its pending deliveries (1)?"))
       << done.output;
   EXPECT_EQ(health("state"), "healthy");
   done = run({"endpoints", "disable", to, "--yes", "--reason", "over"});
@@ -243,7 +243,7 @@ TEST_F(ClientCommands, TellWhatWasRefusedAndWhatToDo) {
   EXPECT_TRUE(holds(done.output, "--token-file")) << done.output;
   done = run({"deliveries", "retry", "dlv_1", "dlv_2"});
   EXPECT_EQ(done.status, app::exit_refused);
-  EXPECT_TRUE(holds(done.output, "2 of 2 were refused")) << done.output;
+  EXPECT_TRUE(holds(done.output, "2 of 2 were rejected")) << done.output;
 }
 
 TEST_F(ClientCommands, TellTheirWayWithASilentServer) {

@@ -106,7 +106,7 @@ TEST(CommandLine, SaysThatTheServerOrDatabaseIsNotThereWithCodeFour) {
   auto done = postrider({"send", "a.b", "--tenant", "t", "--url",
                          fmt::format("http://127.0.0.1:{}", port)});
   EXPECT_EQ(done.status, app::exit_unreachable);
-  EXPECT_NE(done.output.find("does not answer (connect_refused)"),
+  EXPECT_NE(done.output.find("is not responding (connect_refused)"),
             std::string::npos)
       << done.output;
   const temporary_folder here;

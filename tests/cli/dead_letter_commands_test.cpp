@@ -48,8 +48,7 @@ TEST_F(DeadLetterCommands, CountListAndPutBack) {
   EXPECT_EQ(run(command({"retry", "--yes"})).status, app::exit_refused);
   done = run(command({"retry", "--yes", "--expect", "2"}));
   EXPECT_EQ(done.status, app::exit_refused);
-  EXPECT_TRUE(holds(done.output, "there are 3, 2 were expected"))
-      << done.output;
+  EXPECT_TRUE(holds(done.output, "found 3, expected 2")) << done.output;
   EXPECT_EQ(shop_.arrivals().size(), 3u);
 
   done = run(command({"retry", "--yes", "--expect", "3"}));
@@ -63,7 +62,7 @@ TEST_F(DeadLetterCommands, AreTreatedOnATerminalOnlyAfterAYes) {
   fail(2);
   auto done = on_a_terminal({"purge"}, "n\n");
   EXPECT_EQ(done.status, app::exit_refused) << done.output;
-  EXPECT_TRUE(holds(done.output, "purge 2 dead letters, for good? [y/N]"))
+  EXPECT_TRUE(holds(done.output, "purge 2 dead letters permanently? [y/N]"))
       << done.output;
   EXPECT_EQ(left(), 2);
   done = on_a_terminal({"purge"}, "y\n");
@@ -79,7 +78,7 @@ TEST_F(DeadLetterCommands, ThatCanNotBePutBackMakeItPartlyDone) {
   run({"endpoints", "delete", to, "--yes"});
   const auto done = run(command({"retry", "--yes"}));
   EXPECT_EQ(done.status, app::exit_partly);
-  EXPECT_TRUE(holds(done.output, "retried 0, 1 left alone")) << done.output;
+  EXPECT_TRUE(holds(done.output, "retried 0, 1 skipped")) << done.output;
 }
 
 } // namespace

@@ -60,7 +60,7 @@ TEST_F(FirstKey, IsMadeOnce) {
   const auto other = here_.path() / "other.key";
   const auto again = migrate(other);
   EXPECT_EQ(again.status, app::exit_done) << again.output;
-  EXPECT_NE(again.output.find("none was made"), std::string::npos);
+  EXPECT_NE(again.output.find("none was created"), std::string::npos);
   EXPECT_FALSE(std::filesystem::exists(other));
   EXPECT_EQ(platform_.sql("select count(*) from postrider.api_key"), "1");
 }
@@ -69,7 +69,7 @@ TEST_F(FirstKey, IsNotWrittenOverAFile) {
   here_.write("admin.key", "precious\n");
   const auto done = migrate(file_);
   EXPECT_EQ(done.status, app::exit_failed);
-  EXPECT_NE(done.output.find("is there already"), std::string::npos)
+  EXPECT_NE(done.output.find("already exists"), std::string::npos)
       << done.output;
   EXPECT_EQ(content(file_), "precious");
   EXPECT_EQ(platform_.sql("select count(*) from postrider.api_key"), "0");

@@ -111,7 +111,7 @@ TEST_F(KeyRotation, WhileNodesRunLeavesEverythingReadableAndRetiresTheOldKey) {
   const auto finished = postrider(command("reseal"));
   EXPECT_EQ(finished.status, app::exit_done) << finished.output;
   shown = postrider(command("status"));
-  EXPECT_NE(shown.output.find("is not needed any more"), std::string::npos)
+  EXPECT_NE(shown.output.find("no longer needed"), std::string::npos)
       << shown.output;
   write(newer_);
   EXPECT_EQ(reload(), 200);
@@ -159,7 +159,7 @@ TEST_F(KeyRotation, ANodeWithoutTheKeyKeepsWhatItCantSign) {
             201);
   EXPECT_TRUE(eventually([&] {
     return here_.call(worker, "READY", "/readyz")
-               .body.find("wait for a master key")
+               .body.find("waiting for a master key")
            != std::string::npos;
   })) << here_.call(worker, "READY", "/readyz").body;
   EXPECT_NE(here_.call(worker, "READY", "/metrics")

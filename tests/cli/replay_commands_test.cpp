@@ -22,9 +22,9 @@ protected:
 TEST_F(ReplayCommands, CountAskAndFollowTheWorkToItsEnd) {
   const auto to = endpoint(shop_.url());
   fail(3);
-  EXPECT_TRUE(holds(replay({"--dry-run"}).output, "3 deliveries to make"));
+  EXPECT_TRUE(holds(replay({"--dry-run"}).output, "3 deliveries to create"));
   EXPECT_TRUE(holds(replay({"--dry-run", "--status", "succeeded"}).output,
-                    "0 deliveries to make"));
+                    "0 deliveries to create"));
   auto done = replay({"--since", "1h"});
   EXPECT_EQ(done.status, app::exit_refused);
   EXPECT_TRUE(holds(done.output, "--yes --expect 3")) << done.output;

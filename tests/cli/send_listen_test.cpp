@@ -127,7 +127,7 @@ TEST_F(SendAndListen, SendsTheLinesOfAFileAndSaysWhichWereRefused) {
     ASSERT_EQ(arrivals[i].body, std::to_string(i < 599 ? i + 1 : i + 2));
   done = run({"send", "--tenant", tenant_, "--ndjson", "-"}, "{}\n[1]\n");
   EXPECT_EQ(done.status, app::exit_usage);
-  EXPECT_TRUE(holds(done.output, "line 2 is no JSON object")) << done.output;
+  EXPECT_TRUE(holds(done.output, "line 2 is not a JSON object")) << done.output;
 }
 
 TEST_F(SendAndListen, SendsAgainAndAgainAtARate) {
@@ -160,7 +160,7 @@ TEST_F(SendAndListen, WaitsForTheOutcomeAndTellsItByItsExitCode) {
   hasty.insert(hasty.end(), {"--wait-limit", "5s"});
   const auto done = run(hasty);
   EXPECT_EQ(done.status, app::exit_timed_out);
-  EXPECT_TRUE(holds(done.output, "1 of 3 are still open")) << done.output;
+  EXPECT_TRUE(holds(done.output, "1 of 3 are still pending")) << done.output;
 }
 
 } // namespace

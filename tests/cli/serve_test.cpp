@@ -36,7 +36,7 @@ TEST(Dev, ReportsAndRemovesItsFolderAtTheFirstSignal) {
   app::child running{{.arguments = {POSTRIDER_BINARY, "dev", "--drain", "60s"},
                       .log = log.string()}};
   const auto end = std::chrono::steady_clock::now() + 60s;
-  while (content(log).find("Ctrl-C ends it") == std::string::npos) {
+  while (content(log).find("Press Ctrl-C to stop") == std::string::npos) {
     ASSERT_LT(std::chrono::steady_clock::now(), end) << content(log);
     ASSERT_FALSE(running.status()) << content(log);
   }
@@ -59,7 +59,8 @@ TEST(Dev, FailsWhenADeliveryIsStillHeldAtTheEnd) {
   const auto printed = [&](const char* text) {
     return content(log).find(text) != std::string::npos;
   };
-  ASSERT_TRUE(testing::eventually([&] { return printed("Ctrl-C ends"); }, 60s));
+  ASSERT_TRUE(
+      testing::eventually([&] { return printed("Ctrl-C to stop"); }, 60s));
   const auto word_after = [text = content(log)](const std::string& label) {
     const auto at =
         text.find_first_not_of(' ', text.find(label) + label.size());

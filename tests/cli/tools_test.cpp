@@ -54,10 +54,10 @@ TEST(SignAndVerify, AgreeWithTheSpecificationAndEachOther) {
   EXPECT_EQ(done.output, "verified a\n");
   done = verify(fresh, "{\"test\": 2432232315}");
   EXPECT_EQ(done.status, app::exit_not_met);
-  EXPECT_TRUE(holds(done.output, "no signature fits")) << done.output;
+  EXPECT_TRUE(holds(done.output, "no signature matches")) << done.output;
   done = verify(here.write("none", "webhook-id: a\n"), "");
   EXPECT_EQ(done.status, app::exit_not_met);
-  EXPECT_TRUE(holds(done.output, "no header webhook-timestamp"));
+  EXPECT_TRUE(holds(done.output, "missing header webhook-timestamp"));
   EXPECT_EQ(verify(here.path() / "absent", "").status, app::exit_usage);
 }
 

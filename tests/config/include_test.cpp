@@ -45,7 +45,7 @@ TEST_F(ConfigInclude, SaysWhichFileIsMissingButAPatternMayFitNone) {
   EXPECT_TRUE(good("include = [\"conf.d/*.toml\"]\n").node.name.empty());
   const auto found = only("include = [\"other.toml\"]\n");
   EXPECT_TRUE(found.where.ends_with("postrider.toml:1:12")) << found.where;
-  EXPECT_NE(found.what.find("there is no file "), std::string::npos);
+  EXPECT_NE(found.what.find("file not found: "), std::string::npos);
 }
 
 TEST_F(ConfigInclude, RefusesACycle) {
@@ -67,7 +67,7 @@ TEST_F(ConfigInclude, RefusesTheSameFileTwice) {
 TEST_F(ConfigInclude, RefusesWhatIsNoListOfNames) {
   EXPECT_EQ(only("include = \"a.toml\"\n").what,
             "include: is not a list of files (write [\"conf.d/*.toml\"])");
-  EXPECT_EQ(only("include = [1]\n").what, "include: is not the name of a file");
+  EXPECT_EQ(only("include = [1]\n").what, "include: is not a file name");
 }
 
 TEST_F(ConfigInclude, IsBoundedInDepth) {

@@ -49,8 +49,8 @@ TEST_F(ConfigLayers, CanSetEveryKeyByItsVariableTypedAsInTheFile) {
 TEST_F(ConfigLayers, RefuseAVariableThatNamesNoKey) {
   variables = {{"POSTRIDER_DELIVERY__LEAES", "30s"}};
   EXPECT_EQ(config::to_string(only("")),
-            "POSTRIDER_DELIVERY__LEAES: error: there is no such key (did you "
-            "mean POSTRIDER_DELIVERY__LEASE?)");
+            "POSTRIDER_DELIVERY__LEAES: error: unknown key (did you mean "
+            "POSTRIDER_DELIVERY__LEASE?)");
   variables = {{"POSTRIDER_DELIVRY__LEASE", "30s"}};
   EXPECT_NE(only("").what.find("POSTRIDER_DELIVERY__LEASE?"),
             std::string::npos);
@@ -68,14 +68,13 @@ TEST_F(ConfigLayers, LeaveOtherVariablesAlone) {
 
 TEST_F(ConfigLayers, NameTheSettingThatIsWrong) {
   settings = {"delivery.leaes=30s"};
-  EXPECT_EQ(config::to_string(only("")),
-            "--set delivery.leaes: error: there is no such key (did you mean "
-            "delivery.lease?)");
+  EXPECT_EQ(config::to_string(only("")), "--set delivery.leaes: error: unknown "
+                                         "key (did you mean delivery.lease?)");
   settings = {"delivery.lease"};
-  EXPECT_EQ(only("").what, "write KEY=VALUE, such as delivery.lease=30s");
+  EXPECT_EQ(only("").what, "expected KEY=VALUE, such as delivery.lease=30s");
   settings = {"node.threads=two"};
   EXPECT_EQ(config::to_string(only("")),
-            "--set node.threads: error: \"two\" is not a whole number");
+            "--set node.threads: error: \"two\" is not an integer");
 }
 
 TEST_F(ConfigLayers, TakeASecretByItsFileOnlyOnTheCommandLine) {

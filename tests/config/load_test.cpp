@@ -56,7 +56,7 @@ TEST_F(ConfigLoad, RefusesUnknownSectionsAndKeysOutsideOfAny) {
   EXPECT_EQ(only("[nothing]\nelse = \"x\"\n").what,
             "unknown section [nothing]");
   EXPECT_EQ(only("lease = \"60s\"\n").what,
-            "unknown key lease: keys stand in sections, such as [delivery] "
+            "unknown key lease: keys belong in sections, such as [delivery] "
             "(did you mean delivery.lease?)");
 }
 
@@ -87,7 +87,7 @@ max_body = true
   EXPECT_EQ(all[3].what, "guard.allow[0]: \"10.0.0.0/33\" is not a network "
                          "(write \"10.0.0.0/8\", \"fd00::/8\")");
   EXPECT_EQ(all[4].what,
-            "log.level: \"loud\" is none of debug, info, warn, error");
+            "log.level: \"loud\" is not one of debug, info, warn, error");
   EXPECT_EQ(all[5].what, "api.listen: \"localhost\" is not an address and "
                          "port (write \"127.0.0.1:8080\", \"[::]:8080\")");
   EXPECT_EQ(all[6].what, "api.max_body: a boolean is not a size (write "
@@ -156,7 +156,7 @@ TEST_F(ConfigLoad, RefusesNumbersThatAreNoneOrOutOfRange) {
   EXPECT_EQ(only("[health]\nmax_suspended = \"59s\"\n").what,
             "health.max_suspended: 59s is out of range (1m to 365d)");
   EXPECT_EQ(only("[node]\nthreads = 1.5\n").what,
-            "node.threads: 1.5 is not a whole number");
+            "node.threads: 1.5 is not an integer");
 }
 
 TEST_F(ConfigLoad, TakesOnlyAPlainHttpProxy) {
@@ -171,9 +171,8 @@ TEST_F(ConfigLoad, TakesOnlyAPlainHttpProxy) {
     EXPECT_EQ((found.what + found.excerpt).find("secret"), std::string::npos);
   }
   variables = {{"POSTRIDER_HTTP__PROXY", "http://me:se@cret@proxy:3128"}};
-  EXPECT_EQ(only("").what,
-            "\"…@proxy:3128\" must be http://host:port and nothing "
-            "else; a password goes into http.proxy_credentials");
+  EXPECT_EQ(only("").what, "\"…@proxy:3128\" must be exactly http://host:port; "
+                           "put credentials in http.proxy_credentials");
 }
 
 TEST_F(ConfigLoad, ShowsTheLineThatIsNoToml) {
@@ -190,7 +189,7 @@ TEST_F(ConfigLoad, SaysThatAFileCantBeRead) {
   const auto made = config::read({"/nowhere/postrider.toml", {}, {}});
   ASSERT_EQ(made.faults.size(), 1U);
   EXPECT_EQ(config::to_string(made.faults.front()),
-            "/nowhere/postrider.toml: error: can't be read: No such file or "
+            "/nowhere/postrider.toml: error: cannot be read: No such file or "
             "directory");
   EXPECT_FALSE(config::read({"/", {}, {}}).faults.empty());
 }
@@ -209,18 +208,18 @@ TEST_F(ConfigLoad, NamesTheVariableThatIsWrong) {
   variables = {{"POSTRIDER_NODE__THREADS", "two"}};
   const auto found = only("");
   EXPECT_EQ(config::to_string(found),
-            "POSTRIDER_NODE__THREADS: error: \"two\" is not a whole number");
+            "POSTRIDER_NODE__THREADS: error: \"two\" is not an integer");
 }
 
 TEST_F(ConfigLoad, RefusesValuesThatCantStandTogether) {
   const auto found = only("[delivery]\nlease = \"10s\"\nheartbeat = \"2s\"\n");
   EXPECT_TRUE(found.where.ends_with(":2:9")) << found.where;
   EXPECT_EQ(found.what,
-            "delivery.lease: 10s is not longer than http.timeout (15s): a "
-            "dead node's requests could still run when another takes over");
+            "delivery.lease: 10s is not longer than http.timeout (15s): a dead "
+            "node's requests could still be in flight when another takes over");
   EXPECT_EQ(only("[delivery]\nheartbeat = \"7s\"\n").what,
             "delivery.heartbeat: 7s is more than a third of delivery.lease "
-            "(20s): one lost heartbeat would lose the partitions");
+            "(20s): one missed heartbeat could expire the leases");
 }
 
 } // namespace postrider

@@ -73,10 +73,10 @@ TEST_F(ConfigSecret, IsNeverPartOfAMessage) {
   const auto name = write("key", "c2VjcmV0\n");
   const auto found =
       only(fmt::format("[storage]\nsecret_key_file = \"{}\"\n", name));
-  EXPECT_EQ(found.what,
-            "storage.secret_key_file: must hold base64 of exactly "
-            "32 bytes (make one: openssl rand -base64 32), or several "
-            "keys, each on a line of its own");
+  EXPECT_EQ(
+      found.what,
+      "storage.secret_key_file: must contain exactly 32 bytes in base64 "
+      "(generate one: openssl rand -base64 32), or several keys, one per line");
   const auto other = only("[api]\nkey = \"hunter2\"\n");
   EXPECT_EQ(other.what.find("hunter2"), std::string::npos) << other.what;
   EXPECT_EQ(other.excerpt.find("hunter2"), std::string::npos) << other.excerpt;
@@ -84,8 +84,8 @@ TEST_F(ConfigSecret, IsNeverPartOfAMessage) {
 
 TEST_F(ConfigSecret, KeyOfTheStoreComesFromAFileOnly) {
   variables = {{"POSTRIDER_STORAGE__SECRET_KEY", sample}};
-  EXPECT_EQ(only("").what, "there is no such key (did you mean "
-                           "POSTRIDER_STORAGE__SECRET_KEY_FILE?)");
+  EXPECT_EQ(only("").what,
+            "unknown key (did you mean POSTRIDER_STORAGE__SECRET_KEY_FILE?)");
   variables.clear();
   EXPECT_EQ(only("[storage]\nsecret_key = \"x\"\n").what,
             "unknown key storage.secret_key (did you mean secret_key_file?)");
@@ -100,8 +100,9 @@ TEST_F(ConfigSecret, IsFoundAmongTheCredentialsOfTheUnit) {
 }
 
 TEST_F(ConfigSecret, FileThatIsMissingOrEmptyIsNamed) {
-  EXPECT_EQ(only("[api]\nkey_file = \"/nowhere/key\"\n").what,
-            "api.key_file: can't read /nowhere/key: No such file or directory");
+  EXPECT_EQ(
+      only("[api]\nkey_file = \"/nowhere/key\"\n").what,
+      "api.key_file: cannot read /nowhere/key: No such file or directory");
   const auto name = write("empty", "\n");
   EXPECT_EQ(only(fmt::format("[api]\nkey_file = \"{}\"\n", name)).what,
             fmt::format("api.key_file: {} is empty", name));

@@ -17,9 +17,11 @@ public:
 
 TEST_F(ConfigWarnings, TellOfAnAllowListThatLetsEverythingIn) {
   const auto said = warning("[guard]\nallow = [\"0.0.0.0/0\"]\n");
-  EXPECT_NE(said.find("postrider.toml:2:9: warning: guard.allow: contains "
-                      "0.0.0.0/0: every internal host can be called"),
-            std::string::npos)
+  EXPECT_NE(
+      said.find(
+          "postrider.toml:2:9: warning: guard.allow: contains 0.0.0.0/0: "
+          "anyone who can create an endpoint can reach every internal host"),
+      std::string::npos)
       << said;
   EXPECT_NE(said.find("    2 | allow = [\"0.0.0.0/0\"]\n"), std::string::npos);
 }
@@ -35,8 +37,7 @@ TEST_F(ConfigWarnings, TellOfASecretThatEverybodyCanRead) {
   const auto text = "[api]\nkey_file = \"" + name + "\"\n";
   EXPECT_TRUE(read(text).warnings.empty());
   std::filesystem::permissions(name, std::filesystem::perms{0644});
-  EXPECT_NE(warning(text).find("api.key_file: every user of this machine can "
-                               "read "),
+  EXPECT_NE(warning(text).find("api.key_file: " + name + " is world-readable"),
             std::string::npos);
 }
 
@@ -54,8 +55,9 @@ TEST_F(ConfigWarnings, TellOfASecretInAFileThatEverybodyCanRead) {
 }
 
 TEST_F(ConfigWarnings, TellOfAStopThatIsShorterThanARequest) {
-  EXPECT_NE(warning("[shutdown]\ntimeout = \"5s\"\n").find("may cut off"),
-            std::string::npos);
+  EXPECT_NE(
+      warning("[shutdown]\ntimeout = \"5s\"\n").find("may abort in-flight"),
+      std::string::npos);
 }
 
 } // namespace postrider

@@ -37,7 +37,7 @@ TEST(Clock, ANodeWhoseClockIsFarFromTheDatabasesSaysSoAndIsNotReady) {
   auto& node = here.start({{"DELIVERY__HEARTBEAT", "200ms"}});
   const auto ready = [&] { return here.call(node, "READY", "/readyz"); };
   const auto warned = [&] {
-    return node.log().find("see to its time service") != std::string::npos;
+    return node.log().find("check time synchronization") != std::string::npos;
   };
   EXPECT_FALSE(warned());
   database.behind(30);

@@ -45,15 +45,15 @@ TEST(Log, TellsWhatHappenedAndNothingSecret) {
   ASSERT_EQ(node.wait(), 0);
   const auto text = node.log();
   const auto lines = lines_of(text);
-  EXPECT_TRUE(has(lines, "info", "took the lease of"));
-  EXPECT_TRUE(has(lines, "info", "back")); // a lease
+  EXPECT_TRUE(has(lines, "info", "acquired leases on"));
+  EXPECT_TRUE(has(lines, "info", "releasing the partition")); // a lease
   EXPECT_TRUE(has(lines, "info", "ready"));
   EXPECT_TRUE(has(lines, "info", "draining"));
   EXPECT_TRUE(has(lines, "info", "stopped"));
-  EXPECT_TRUE(has(lines, "debug", "answered 204"));
+  EXPECT_TRUE(has(lines, "debug", "returned 204"));
   const json* failed = nullptr;
   for (const auto& one : lines)
-    if (one.at("msg") == "a delivery failed for good: rejected")
+    if (one.at("msg") == "delivery dead-lettered: rejected")
       failed = &one;
   ASSERT_TRUE(failed) << text;
   EXPECT_EQ(failed->at("level"), "info");
@@ -82,7 +82,7 @@ TEST(Log, HasNoLineForAnAttemptAboveDebug) {
   ASSERT_TRUE(here.settled());
   node.signal(SIGTERM);
   ASSERT_EQ(node.wait(), 0);
-  EXPECT_FALSE(has(lines_of(node.log()), "debug", "answered"));
+  EXPECT_FALSE(has(lines_of(node.log()), "debug", "returned"));
 }
 
 } // namespace

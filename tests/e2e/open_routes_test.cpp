@@ -13,9 +13,9 @@
 namespace postrider::testing {
 namespace {
 
-/// The rows of docs/access.md, as `api /path` and `admin /path`.
+/// The rows of docs/security.md, as `api /path` and `admin /path`.
 std::set<std::string> documented_as_open() {
-  std::ifstream in{std::string{POSTRIDER_SOURCE} + "/docs/access.md"};
+  std::ifstream in{std::string{POSTRIDER_SOURCE} + "/docs/security.md"};
   const std::regex row{R"(\| `(api|admin)\.listen` \| `(/[^`]*)` \|.*)"};
   std::set<std::string> out;
   std::smatch found;

@@ -184,7 +184,7 @@ TEST_F(Reload, BySignalTellsWhatNeedsARestart) {
   write("[node]\nthreads = 2\n[log]\nlevel = \"debug\"\n");
   node.signal(SIGHUP);
   EXPECT_TRUE(eventually([&] {
-    return node.log().find("in force after a restart only: node.threads")
+    return node.log().find("restart required to apply: node.threads")
            != std::string::npos;
   })) << node.log();
   EXPECT_NE(node.log().find("reloaded; changed: log.level"), std::string::npos);

@@ -73,7 +73,7 @@ TEST(RetentionOfANode, DropsWhatIsDoneWithAndNothingElse) {
   EXPECT_TRUE(eventually([&] {
     return here.sql("select count(*) from postrider.event_key") == "0";
   }));
-  EXPECT_NE(node.log().find("keeps the events of"), std::string::npos);
+  EXPECT_NE(node.log().find("keeping the events of"), std::string::npos);
   EXPECT_EQ(days_of(here, 50), "1");
 
   here.call("POST", "/v1/endpoints/" + held + "/resume", "{}");

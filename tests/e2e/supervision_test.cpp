@@ -206,7 +206,7 @@ TEST(Supervision, ANodeThatCantRenewStopsAndComesBackByItself) {
     return here.call(node, "READY", "/readyz").body.find(what)
            != std::string::npos;
   };
-  EXPECT_TRUE(eventually([&] { return says("does not answer"); }));
+  EXPECT_TRUE(eventually([&] { return says("database unavailable"); }));
   EXPECT_TRUE(eventually([&] { return says("share of the partitions"); }));
   server.start();
   ASSERT_TRUE(eventually(

@@ -23,7 +23,7 @@ TEST(WrongKey, EndsTheStartWithAClearWord) {
   auto& second =
       here.start({{"STORAGE__SECRET_KEY_FILE", wrong.path()}}, false);
   EXPECT_EQ(second.wait(30s), 1) << second.log();
-  EXPECT_NE(second.log().find("storage.secret_key does not open 1 of the 1 "
+  EXPECT_NE(second.log().find("storage.secret_key cannot decrypt 1 of the 1 "
                               "stored endpoint secrets"),
             std::string::npos)
       << second.log();

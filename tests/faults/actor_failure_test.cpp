@@ -110,7 +110,7 @@ TEST(ActorFailure, ThatNeverEndsEndsTheProcess) {
         for (int i = 0; i < 40 && node.wait(10ms) < 0; ++i)
           bench.send(fmt::format("k{}", i));
         EXPECT_EQ(node.wait(), 1) << failpoint << node.log();
-        EXPECT_NE(node.log().find("giving up"), std::string::npos)
+        EXPECT_NE(node.log().find("fatal error"), std::string::npos)
             << node.log();
         bench.mark("crash", bench.name());
         bench.start();

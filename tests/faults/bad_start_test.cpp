@@ -37,7 +37,7 @@ TEST(BadStart, ThatCanNotBeRightEndsWithAClearWord) {
   ends(here, {{"API__LISTEN", taken}}, 1, taken);
   ends(here, {{"ADMIN__LISTEN", taken}}, 1, taken);
   ends(here, {{"DELIVERY__HEARTBEAT", "19s"}}, 3, "delivery.heartbeat");
-  ends(here, {{"NODE__ROLE", "boss"}}, 3, "\"boss\" is none of");
+  ends(here, {{"NODE__ROLE", "boss"}}, 3, "\"boss\" is not one of");
   ends(here, {{"HTTP__CA_FILE", "/nowhere/ca.pem"}}, 1, "/nowhere/ca.pem");
   EXPECT_EQ(here.call(one, "READY", "/readyz").status, 200);
   fault_record out{"A-17", "port taken, wrong configuration", 5};

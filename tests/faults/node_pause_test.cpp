@@ -139,7 +139,7 @@ void stall_a_part(const stall_case& what) {
       mark_line{"pause", "n1", from, ledger_now(), 0});
   const auto verdicts = bench.judge();
   EXPECT_TRUE(holds(verdicts)) << bench.said();
-  EXPECT_NE(first.log().find("gives its leases up"), std::string::npos);
+  EXPECT_NE(first.log().find("releasing all leases"), std::string::npos);
   put_on_record(what.row, what.told, 1, verdicts, {took});
 }
 

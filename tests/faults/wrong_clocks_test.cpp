@@ -99,7 +99,7 @@ TEST(WrongClocks, OfNodesStealNoLeaseAndRepeatNothing) {
   EXPECT_GT(load.stop(), 0);
   EXPECT_EQ(changes_of_hands(bench), settled);
   for (std::size_t i = 1; i < 3; ++i)
-    EXPECT_NE(bench.here().nodes()[i]->log().find("see to its time service"),
+    EXPECT_NE(bench.here().nodes()[i]->log().find("check time synchronization"),
               std::string::npos);
   ASSERT_TRUE(bench.drained()) << bench.node().log();
   const auto verdicts = bench.judge();

@@ -84,7 +84,7 @@ TEST(EmbeddedPostgres, RefusesAFolderThatCantHoldASocketOrBeReached) {
             std::string::npos);
   if (::geteuid() == 0) {
     std::filesystem::permissions(here.path(), std::filesystem::perms{0700});
-    EXPECT_NE(refusal(here.path() / "node").find("can't be used by"),
+    EXPECT_NE(refusal(here.path() / "node").find("is not accessible to"),
               std::string::npos);
   }
 }

@@ -76,8 +76,9 @@ TEST_F(Reloader, KeepsWhatWasInForceOnAnyFault) {
   EXPECT_FALSE(made().status().last_reload_successful);
   EXPECT_NE(log_.find("postrider.toml:4:1: unknown key a.c"),
             std::string::npos);
-  EXPECT_NE(log_.find("not reloaded: 2 errors; what was in force stays"),
-            std::string::npos);
+  EXPECT_NE(
+      log_.find("not reloaded: 2 errors; keeping the current configuration"),
+      std::string::npos);
   next_.faults.clear();
   EXPECT_TRUE(reload().faults.empty());
   EXPECT_TRUE(made().status().last_reload_successful);
@@ -85,7 +86,7 @@ TEST_F(Reloader, KeepsWhatWasInForceOnAnyFault) {
 
 TEST_F(Reloader, KeepsWhatWasInForceWhenAPartCantBeMade) {
   made();
-  unusable_ = "no certificates can be read from the CA file 'x'";
+  unusable_ = "cannot read certificates from the CA file 'x'";
   next_.whole.http.timeout = 9s;
   const auto report = reload();
   ASSERT_EQ(report.faults.size(), 1U);
@@ -104,7 +105,7 @@ TEST_F(Reloader, NamesWhatWaitsForARestartUntilItIsTakenBack) {
   EXPECT_EQ(made().state().restart_required,
             (std::vector<std::string>{"node.threads"}));
   EXPECT_TRUE(made().status().restart_required);
-  EXPECT_NE(log_.find("in force after a restart only: node.threads"),
+  EXPECT_NE(log_.find("restart required to apply: node.threads"),
             std::string::npos);
   next_.whole.node.threads = 0;
   reload();
@@ -118,7 +119,7 @@ TEST_F(Reloader, RefusesWhatCantStandBesideAKeyThatWaits) {
   next_.whole.http.timeout = 25s;
   const auto report = reload();
   ASSERT_EQ(report.faults.size(), 1U);
-  EXPECT_NE(report.faults[0].what.find("changes by a restart only"),
+  EXPECT_NE(report.faults[0].what.find("changes require a restart"),
             std::string::npos);
   EXPECT_FALSE(forced_);
 }

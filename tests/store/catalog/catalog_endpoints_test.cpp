@@ -18,7 +18,8 @@ using store::endpoint_fields;
 
 namespace {
 
-class CatalogOfEndpoints : public ::testing::Test, protected test::backlog {
+class CatalogOfEndpoints : public ::testing::Test,
+                           protected postrider::testing::backlog {
 protected:
   CatalogOfEndpoints() { calm.use_secret_key(std::string(32, 'k')); }
 
@@ -125,7 +126,7 @@ TEST_F(CatalogOfEndpoints, SpreadsEndpointsOverThePartitions) {
 
 TEST_F(CatalogOfEndpoints, KeepsAUidUniqueAmongLiveEndpointsOfATenant) {
   const auto first = make("u");
-  EXPECT_NE(conflict_of([&] { make("u"); }).find("uid: `u` is taken"),
+  EXPECT_NE(conflict_of([&] { make("u"); }).find("uid: `u` is already used"),
             std::string::npos);
   store::put_tenant(calm, "other", "");
   EXPECT_TRUE(store::create_endpoint(calm, "other", "u", fields(), {}));

@@ -63,8 +63,8 @@ TEST_F(Inspection, SeesThatTheKeyDoesNotOpenTheSecrets) {
   const auto found = count_sealed(url_, box_of(other));
   EXPECT_EQ(found.all, 1);
   EXPECT_EQ(found.foreign, 1);
-  EXPECT_EQ(describe(found).substr(0, 62),
-            "storage.secret_key does not open 1 of the 1 stored endpoint se");
+  EXPECT_EQ(describe(found).substr(0, 63),
+            "storage.secret_key cannot decrypt 1 of the 1 stored endpoint se");
   EXPECT_EQ(count_sealed(url_, box_of(ours)).foreign, 0);
 }
 

@@ -86,7 +86,7 @@ TEST_F(Promotion, MakesTheOldPrimaryNobodysServer) {
   database alone{first.url("postgres")};
   alone.known = where.known;
   pg::connection lost{alone, {}};
-  EXPECT_NE(fault_of(lost).find("old primary"), std::string::npos);
+  EXPECT_NE(fault_of(lost).find("stale primary"), std::string::npos);
 }
 
 } // namespace

@@ -69,7 +69,7 @@ TEST(Sqlstate, IsCountedByWhatWasWrong) {
 }
 
 TEST(Sqlstate, IsToldToUsersRuleByRule) {
-  std::ifstream in{POSTRIDER_SOURCE_DIR "/docs/database.md"};
+  std::ifstream in{POSTRIDER_SOURCE_DIR "/docs/operating.md"};
   const std::string page{std::istreambuf_iterator<char>{in}, {}};
   for (const auto& one : sqlstate_rules()) {
     const auto row = fmt::format(
