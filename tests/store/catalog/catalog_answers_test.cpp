@@ -14,7 +14,8 @@ using enum store::call_state::verdict;
 
 namespace {
 
-class KeptAnswers : public ::testing::Test, protected test::backlog {
+class KeptAnswers : public ::testing::Test,
+                    protected postrider::testing::backlog {
 protected:
   KeptAnswers() { calm.use_secret_key(std::string(32, 'k')); }
 

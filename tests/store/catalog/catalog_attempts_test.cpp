@@ -18,7 +18,8 @@ using store::attempt_key;
 
 namespace {
 
-class CatalogOfAttempts : public ::testing::Test, protected test::backlog {
+class CatalogOfAttempts : public ::testing::Test,
+                          protected postrider::testing::backlog {
 protected:
   CatalogOfAttempts() {
     busy = endpoint({"busy.*"});

@@ -17,7 +17,8 @@ using store::dead_letter_filter;
 
 namespace {
 
-class CatalogOfDeadLetters : public ::testing::Test, protected test::backlog {
+class CatalogOfDeadLetters : public ::testing::Test,
+                             protected postrider::testing::backlog {
 protected:
   CatalogOfDeadLetters() { to = endpoint({"order.*"}); }
 

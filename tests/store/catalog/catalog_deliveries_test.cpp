@@ -19,7 +19,8 @@ namespace {
 
 using ids = std::vector<std::int64_t>;
 
-class CatalogOfDeliveries : public ::testing::Test, protected test::backlog {
+class CatalogOfDeliveries : public ::testing::Test,
+                            protected postrider::testing::backlog {
 protected:
   CatalogOfDeliveries() { own(1, 1); }
 

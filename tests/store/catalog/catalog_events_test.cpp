@@ -11,7 +11,8 @@ using postrider::testing::node_of;
 
 namespace {
 
-class CatalogOfEvents : public ::testing::Test, protected test::backlog {
+class CatalogOfEvents : public ::testing::Test,
+                        protected postrider::testing::backlog {
 protected:
   store::catalog calm{url};
 };

@@ -18,7 +18,8 @@ namespace {
 
 using ids = std::vector<std::int64_t>;
 
-class CatalogFilters : public ::testing::Test, protected test::backlog {
+class CatalogFilters : public ::testing::Test,
+                       protected postrider::testing::backlog {
 protected:
   CatalogFilters() { own(1, 1); }
 

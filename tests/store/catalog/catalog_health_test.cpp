@@ -19,7 +19,8 @@ using store::health_action;
 
 namespace {
 
-class CatalogHealth : public ::testing::Test, protected test::backlog {
+class CatalogHealth : public ::testing::Test,
+                      protected postrider::testing::backlog {
 protected:
   CatalogHealth() {
     key = endpoint({"order.*"});

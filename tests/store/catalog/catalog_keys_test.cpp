@@ -15,7 +15,8 @@ using postrider::testing::sql;
 
 namespace {
 
-class CatalogOfKeys : public ::testing::Test, protected test::backlog {
+class CatalogOfKeys : public ::testing::Test,
+                      protected postrider::testing::backlog {
 protected:
   static store::new_api_key key(const std::string& text,
                                 std::initializer_list<scope> all = {

@@ -17,7 +17,8 @@ using store::retry_answer;
 
 namespace {
 
-class CatalogRetry : public ::testing::Test, protected test::backlog {
+class CatalogRetry : public ::testing::Test,
+                     protected postrider::testing::backlog {
 protected:
   CatalogRetry() {
     own(1, 1);

@@ -18,7 +18,8 @@ namespace {
 
 const std::string box_key(32, 'k');
 
-class CatalogOfSecrets : public ::testing::Test, protected test::backlog {
+class CatalogOfSecrets : public ::testing::Test,
+                         protected postrider::testing::backlog {
 protected:
   CatalogOfSecrets() {
     calm.use_secret_key(box_key);

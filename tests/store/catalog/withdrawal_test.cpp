@@ -14,7 +14,8 @@ using store::withdrawal_answer;
 
 namespace {
 
-class Withdrawal : public ::testing::Test, protected test::backlog {
+class Withdrawal : public ::testing::Test,
+                   protected postrider::testing::backlog {
 protected:
   Withdrawal() { to = endpoint({"*"}); }
 

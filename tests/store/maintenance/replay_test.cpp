@@ -20,7 +20,7 @@ using store::replay_filter;
 
 namespace {
 
-class Replay : public ::testing::Test, protected test::backlog {
+class Replay : public ::testing::Test, protected postrider::testing::backlog {
 protected:
   Replay() { to = endpoint({"order.*"}); }
 

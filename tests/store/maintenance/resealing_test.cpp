@@ -18,7 +18,8 @@ using store::box_of;
 namespace {
 
 /// Endpoints whose secrets an older master key has sealed.
-class Resealing : public ::testing::Test, protected test::backlog {
+class Resealing : public ::testing::Test,
+                  protected postrider::testing::backlog {
 protected:
   static constexpr std::size_t many = 30;
 

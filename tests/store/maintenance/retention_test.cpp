@@ -19,7 +19,8 @@ using answer = store::retention::answer;
 
 namespace {
 
-class Retention : public ::testing::Test, protected test::backlog {
+class Retention : public ::testing::Test,
+                  protected postrider::testing::backlog {
 protected:
   Retention() { to = endpoint({"order.*"}); }
 

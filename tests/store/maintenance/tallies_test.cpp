@@ -12,7 +12,7 @@ using postrider::testing::backlog;
 
 namespace {
 
-class Tallies : public ::testing::Test, protected test::backlog {
+class Tallies : public ::testing::Test, protected postrider::testing::backlog {
 protected:
   static tally of(int succeeded) {
     tally out;

@@ -15,7 +15,8 @@ using store::health_move;
 
 namespace {
 
-class HealthStore : public ::testing::Test, protected test::backlog {
+class HealthStore : public ::testing::Test,
+                    protected postrider::testing::backlog {
 protected:
   HealthStore() {
     key = std::stoll(endpoint({"order.*"}));

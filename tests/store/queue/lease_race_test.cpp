@@ -15,7 +15,8 @@ using namespace std::chrono_literals;
 
 /// Nodes that take, keep, forget and give back leases as it comes, and settle
 /// what they believe to be theirs.
-class LeaseRace : public ::testing::Test, protected test::backlog {
+class LeaseRace : public ::testing::Test,
+                  protected postrider::testing::backlog {
 protected:
   LeaseRace() {
     // A lease that changes hands before its end is an error of the statement.

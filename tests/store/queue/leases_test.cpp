@@ -18,7 +18,7 @@ using store::leases;
 
 namespace {
 
-class Leases : public ::testing::Test, protected test::backlog {
+class Leases : public ::testing::Test, protected postrider::testing::backlog {
 protected:
   /// Ends the leases of one node, as time would.
   void expire(std::uint8_t node) {

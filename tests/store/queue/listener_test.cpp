@@ -14,7 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 
-class Listener : public ::testing::Test, protected test::backlog {
+class Listener : public ::testing::Test, protected postrider::testing::backlog {
 protected:
   Listener() {
     endpoint({"order.*"});

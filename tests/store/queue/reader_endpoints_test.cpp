@@ -20,7 +20,8 @@ namespace {
 
 const std::string sealing_key(32, 'k');
 
-class ReaderOfEndpoints : public ::testing::Test, protected test::backlog {
+class ReaderOfEndpoints : public ::testing::Test,
+                          protected postrider::testing::backlog {
 protected:
   ReaderOfEndpoints() {
     calm.use_secret_key(sealing_key);

@@ -25,7 +25,7 @@ ids ids_of(const std::vector<delivery>& rows) {
   return out;
 }
 
-class Reader : public ::testing::Test, protected test::backlog {
+class Reader : public ::testing::Test, protected postrider::testing::backlog {
 protected:
   /// Makes these rows retries that are due so many seconds from now.
   void retrying(const std::string& which, int seconds) {

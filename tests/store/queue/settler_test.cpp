@@ -15,7 +15,7 @@ using store::settler;
 
 namespace {
 
-class Settler : public ::testing::Test, protected test::backlog {
+class Settler : public ::testing::Test, protected postrider::testing::backlog {
 protected:
   Settler() {
     endpoint({"order.*"});
