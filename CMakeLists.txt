@@ -28,6 +28,12 @@ pkg_check_modules(IDN2 REQUIRED IMPORTED_TARGET libidn2)
 # Not by pkg-config, whose -pthread no precompiled header here knows.
 find_library(RE2_LIBRARY re2 REQUIRED)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
+
+include(cmake/library.cmake)
+include(cmake/precompile.cmake)
+include(cmake/unite.cmake)
+enable_testing()
+
 if(POSTRIDER_FUZZ)
   add_subdirectory(tests/fuzz)
   return()
@@ -70,10 +76,6 @@ if(POSTRIDER_SANITIZE)
     -fsanitize=${POSTRIDER_SANITIZE})
 endif()
 
-include(cmake/library.cmake)
-include(cmake/precompile.cmake)
-include(cmake/unite.cmake)
-
 add_custom_target(layers ALL
   COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_SOURCE_DIR}
           -P ${CMAKE_SOURCE_DIR}/cmake/check_layers.cmake
@@ -84,7 +86,6 @@ foreach(folder IN ITEMS core net store config ingest targets actors api node
   add_subdirectory(${folder})
 endforeach()
 if(POSTRIDER_TESTS)
-  enable_testing()
   add_subdirectory(tests)
 endif()
 if(POSTRIDER_BENCH)

@@ -12,7 +12,8 @@ function(postrider_bench_program name)
     add_test(NAME Bench.${name}RunsForAMoment
       COMMAND ${name} --benchmark_min_time=0.001)
     set_tests_properties(Bench.${name}RunsForAMoment PROPERTIES
-      LABELS unit TIMEOUT 60 FAIL_REGULAR_EXPRESSION "ERROR OCCURRED")
+      LABELS microbench TIMEOUT 60 FAIL_REGULAR_EXPRESSION "ERROR OCCURRED")
+    add_dependencies(microbench_tests ${name})
   endif()
 endfunction()
 
@@ -71,3 +72,11 @@ postrider_precompile(actor_bench HEADERS
 # What bench/instructions counts.
 add_executable(count_rule microbench/count_rule.cpp)
 target_link_libraries(count_rule PRIVATE postrider_targets postrider_flags)
+if(POSTRIDER_TESTS)
+  add_dependencies(microbench_tests count_rule)
+  add_test(NAME Bench.HotRulesTakeNoMoreInstructions
+    COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/instructions"
+            --program $<TARGET_FILE:count_rule>)
+  set_tests_properties(Bench.HotRulesTakeNoMoreInstructions PROPERTIES
+    LABELS microbench TIMEOUT 300 SKIP_RETURN_CODE 77)
+endif()

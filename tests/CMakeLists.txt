@@ -13,18 +13,29 @@ if(POSTRIDER_SANITIZE)
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 
-# postrider_test(<name> SOURCES ... LIBRARIES ... LABEL unit|simulation|pg|e2e
-#                [HEADERS ...] [UNITE])
-# One executable per folder and need; the label says what it needs to run, and
-# HEADERS which library's headers are compiled once for it; UNITE is for sources
-# that share no name.
+# The code under test is optimized; the tests should compile quickly.
+add_compile_options(
+  $<$<NOT:$<STREQUAL:$<TARGET_PROPERTY:NAME>,postrider_failpoints>>:-O0>)
+
+# Debian's own, which has python3-jsonschema and python3-psycopg2.
+find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
+
+# A label is a stage of tests/run, and <label>_tests builds its programs.
+foreach(label IN ITEMS unit pg simulation e2e faults load microbench)
+  add_custom_target(${label}_tests)
+endforeach()
+
+# postrider_test(<name> LABEL <label> SOURCES ... LIBRARIES ... [HEADERS ...]
+#                [UNITE] [SHARDS <count>])
+# One GoogleTest program. HEADERS are library headers to precompile. Each test
+# runs in its own process, except that a unit test program can also run whole,
+# in SHARDS processes, under the label unit-program.
 function(postrider_test name)
-  cmake_parse_arguments(arg "UNITE" "LABEL" "SOURCES;LIBRARIES;HEADERS" ${ARGN})
+  cmake_parse_arguments(arg "UNITE" "LABEL;SHARDS" "SOURCES;LIBRARIES;HEADERS"
+    ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   target_link_libraries(${name} PRIVATE postrider_flags ${arg_LIBRARIES}
     fmt::fmt GTest::gtest GTest::gtest_main)
-  # What is tested is optimised; the tests themselves need to compile soon.
-  target_compile_options(${name} PRIVATE -O0)
   if(arg_HEADERS)
     postrider_precompile(${name} HEADERS <gtest/gtest.h> ${arg_HEADERS})
   else()
@@ -36,48 +47,47 @@ function(postrider_test name)
   if(POSTRIDER_SANITIZE)
     target_sources(${name} PRIVATE $<TARGET_OBJECTS:postrider_test_findings>)
   endif()
-  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST
+  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180)
-  set_property(GLOBAL APPEND PROPERTY postrider_test_programs
-    "$<TARGET_FILE:${name}>")
-  if(arg_LABEL STREQUAL "unit")
-    set_property(GLOBAL APPEND_STRING PROPERTY postrider_unit_programs
-      "$<TARGET_FILE:${name}>\n")
+  add_dependencies(${arg_LABEL}_tests ${name})
+  if(NOT arg_LABEL STREQUAL "unit")
+    return()
   endif()
+  set_property(GLOBAL APPEND PROPERTY postrider_unit_programs ${name})
+  if(NOT arg_SHARDS)
+    set(arg_SHARDS 1)
+  endif()
+  math(EXPR last "${arg_SHARDS} - 1")
+  foreach(shard RANGE ${last})
+    add_test(NAME ${name}/${shard} COMMAND ${name})
+    set_tests_properties(${name}/${shard} PROPERTIES
+      LABELS unit-program TIMEOUT 300 ENVIRONMENT
+      "GTEST_TOTAL_SHARDS=${arg_SHARDS};GTEST_SHARD_INDEX=${shard}")
+  endforeach()
 endfunction()
 
 add_library(postrider_test_headers OBJECT headers.cpp)
 target_link_libraries(postrider_test_headers PRIVATE postrider_flags
   GTest::gtest fmt::fmt)
-target_compile_options(postrider_test_headers PRIVATE -O0)
 postrider_precompile(postrider_test_headers HEADERS <gtest/gtest.h>
   <fmt/format.h>)
 if(POSTRIDER_SANITIZE)
   add_library(postrider_test_findings OBJECT support/findings.cpp)
   target_link_libraries(postrider_test_findings PRIVATE postrider_flags
     GTest::gtest fmt::fmt)
-  target_compile_options(postrider_test_findings PRIVATE -O0)
   postrider_precompile(postrider_test_findings LIKE postrider_test_headers)
 endif()
 
 foreach(folder IN ITEMS support core net store config targets actors api node
-    bench cli e2e faults simulation)
+    bench cli e2e faults simulation clients compatibility)
   add_subdirectory(${folder})
 endforeach()
 
-# What tests/quick builds and runs.
+# The names that `tests/run --quick` accepts.
 get_property(programs GLOBAL PROPERTY postrider_unit_programs)
-file(GENERATE OUTPUT "${CMAKE_BINARY_DIR}/unit-programs.txt"
-  CONTENT "${programs}")
+list(JOIN programs " " programs)
+file(WRITE "${CMAKE_BINARY_DIR}/unit-programs.txt" "${programs}")
 
-# The baseline is of one compiler and one level of optimisation; with others there
-# is nothing to compare.
-if((POSTRIDER_SANITIZE OR (POSTRIDER_BENCH AND CMAKE_BUILD_TYPE STREQUAL "Release"))
-   AND NOT CMAKE_CXX_FLAGS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"
-   AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12[.]")
-  add_test(NAME Bench.HotRulesTakeNoMoreInstructions
-    COMMAND "${CMAKE_SOURCE_DIR}/bench/instructions"
-            --program "${POSTRIDER_PLAIN}/bench/count_rule")
-  set_tests_properties(Bench.HotRulesTakeNoMoreInstructions PROPERTIES
-    LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
-endif()
+add_test(NAME Runner.Report
+  COMMAND "${PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/runner/report_test.py")
+set_tests_properties(Runner.Report PROPERTIES LABELS e2e TIMEOUT 180)

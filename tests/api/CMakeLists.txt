@@ -2,8 +2,9 @@ add_library(postrider_test_api STATIC EXCLUDE_FROM_ALL
   described.cpp engine.cpp)
 target_link_libraries(postrider_test_api
   PUBLIC postrider_api postrider_test_support nlohmann_json::nlohmann_json)
+postrider_unite(postrider_test_api)
 
-postrider_test(api_test UNITE LABEL unit
+postrider_test(api_test UNITE LABEL unit SHARDS 2
   SOURCES batch_test.cpp config_test.cpp endpoint_flow_test.cpp
           endpoints_test.cpp events_test.cpp openapi_test.cpp
           protocol_test.cpp schema_rules_test.cpp stranger_watch_test.cpp
@@ -25,7 +26,5 @@ postrider_test(api_catalog_test UNITE LABEL pg
           second_wall_test.cpp svix_test.cpp
   LIBRARIES postrider_test_api postrider_test_postgres PkgConfig::PQXX)
 
-# Debian's own, for which python3-jsonschema is installed.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 target_compile_definitions(api_test PRIVATE PYTHON="${PYTHON}"
   JUDGE="${CMAKE_CURRENT_SOURCE_DIR}/judge.py")

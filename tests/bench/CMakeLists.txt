@@ -4,23 +4,10 @@ postrider_test(bench_parts_test UNITE LABEL unit
           payload_test.cpp realistic_parts_test.cpp
   LIBRARIES postrider_bench nlohmann_json::nlohmann_json)
 
-postrider_test(bench_command_test UNITE LABEL pg
-  SOURCES bench_command_test.cpp
+postrider_test(bench_command_test UNITE LABEL load
+  SOURCES bench_command_test.cpp bench_extremes_test.cpp
+          bench_isolation_test.cpp bench_realistic_test.cpp
   LIBRARIES postrider_bench postrider_test_postgres nlohmann_json::nlohmann_json)
 target_compile_definitions(bench_command_test PRIVATE
   POSTRIDER_BINARY="$<TARGET_FILE:postrider>")
 add_dependencies(bench_command_test postrider)
-
-postrider_test(bench_isolation_test UNITE LABEL pg
-  SOURCES bench_isolation_test.cpp bench_realistic_test.cpp
-  LIBRARIES postrider_bench postrider_test_postgres nlohmann_json::nlohmann_json)
-target_compile_definitions(bench_isolation_test PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider>")
-add_dependencies(bench_isolation_test postrider)
-
-postrider_test(bench_extremes_test UNITE LABEL pg
-  SOURCES bench_extremes_test.cpp
-  LIBRARIES postrider_bench postrider_test_postgres nlohmann_json::nlohmann_json)
-target_compile_definitions(bench_extremes_test PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider>")
-add_dependencies(bench_extremes_test postrider)

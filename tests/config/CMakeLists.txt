@@ -1,6 +1,4 @@
 find_package(nlohmann_json REQUIRED)
-# Debian's own, for which python3-jsonschema is installed.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 postrider_test(config_test UNITE
   SOURCES advice_test.cpp difference_test.cpp include_test.cpp layers_test.cpp
           load_test.cpp nearest_test.cpp reference_test.cpp schema_test.cpp

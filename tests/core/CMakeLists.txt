@@ -1,6 +1,6 @@
 find_library(RAPIDCHECK_LIBRARY rapidcheck REQUIRED)
 find_package(CURL REQUIRED)
-postrider_test(core_test UNITE LABEL unit
+postrider_test(core_test UNITE LABEL unit SHARDS 2
   SOURCES
     access_test.cpp
     http/address_test.cpp
@@ -28,9 +28,6 @@ postrider_test(core_test UNITE LABEL unit
     public_id_test.cpp
     ordering/read_window_bytes_test.cpp
     ordering/read_window_handover_test.cpp
-    ordering/read_window_history.cpp
-    ordering/read_window_history_drivers.cpp
-    ordering/read_window_history_test.cpp
     ordering/read_window_leap_test.cpp
     ordering/read_window_share_test.cpp
     ordering/read_window_test.cpp
@@ -58,7 +55,14 @@ postrider_test(core_test UNITE LABEL unit
     health/circuit_test.cpp health/concurrency_limit_test.cpp
     health/ramp_test.cpp ordering/retry_share_test.cpp
   LIBRARIES postrider_core ${RE2_LIBRARY} ${RAPIDCHECK_LIBRARY} CURL::libcurl)
+
+postrider_test(read_window_history_test UNITE LABEL simulation
+  SOURCES
+    ordering/read_window_history.cpp
+    ordering/read_window_history_drivers.cpp
+    ordering/read_window_history_test.cpp
+  LIBRARIES postrider_core ${RAPIDCHECK_LIBRARY})
 # Thousands of random histories: worth the optimizer's time.
-set_source_files_properties(read_window_history.cpp
-  ordering/read_window_history_drivers.cpp ordering/read_window_history_test.cpp
-  PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON)
+target_compile_options(read_window_history_test PRIVATE -O2)
+set_target_properties(read_window_history_test PROPERTIES
+  DISABLE_PRECOMPILE_HEADERS ON)

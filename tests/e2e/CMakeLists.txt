@@ -7,12 +7,12 @@ target_link_libraries(postrider_e2e_support
   PUBLIC postrider_test_support postrider_test_postgres
   PRIVATE fmt::fmt PkgConfig::PQXX)
 add_dependencies(postrider_e2e_support postrider)
+postrider_unite(postrider_e2e_support)
 
 find_package(nlohmann_json REQUIRED)
-set(sources "")
-foreach(source IN ITEMS main_job_test.cpp order_test.cpp late_commit_test.cpp
+set(sources main_job_test.cpp order_test.cpp late_commit_test.cpp
     crash_test.cpp database_restart_test.cpp fleet_test.cpp
-    acceptance_test.cpp promises_test.cpp bad_input_test.cpp
+    promises_test.cpp bad_input_test.cpp
     planted_rows_test.cpp supervision_test.cpp retry_test.cpp roles_test.cpp
     manual_retry_test.cpp fairness_test.cpp exact_bytes_test.cpp
     chaos_test.cpp clock_test.cpp odd_responses_test.cpp secrets_test.cpp
@@ -21,10 +21,6 @@ foreach(source IN ITEMS main_job_test.cpp order_test.cpp late_commit_test.cpp
     reload_test.cpp replay_test.cpp retention_test.cpp sample_test.cpp
     stats_test.cpp tenant_removal_test.cpp wait_test.cpp withdrawal_test.cpp
     wrong_key_test.cpp egress_test.cpp daily_bytes_test.cpp)
-  if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${source}")
-    list(APPEND sources ${source})
-  endif()
-endforeach()
 postrider_test(e2e_test UNITE LABEL e2e SOURCES ${sources}
   LIBRARIES postrider_e2e_support PkgConfig::PQXX nlohmann_json::nlohmann_json)
 

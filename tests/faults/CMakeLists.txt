@@ -59,8 +59,10 @@ postrider_unite(postrider_failpoints)
 postrider_unite(postrider_ledgers)
 postrider_unite(postrider_fault_bench)
 postrider_precompile(postrider_failpoints LIKE postrider_actors)
-postrider_precompile(postrider_ledgers LIKE postrider_store)
-postrider_precompile(postrider_fault_bench LIKE postrider_store)
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  # The simulation checks thousands of histories.
+  target_compile_options(postrider_ledgers PRIVATE -O1)
+endif()
 
 postrider_test(ledgers_test UNITE LABEL unit
   SOURCES
@@ -69,7 +71,7 @@ postrider_test(ledgers_test UNITE LABEL unit
     failpoint_rule_test.cpp
     fault_record_test.cpp
   LIBRARIES postrider_ledgers)
-postrider_test(faults_test UNITE LABEL e2e
+postrider_test(faults_test UNITE LABEL faults
   SOURCES
     accept_crash_test.cpp
     actor_failure_test.cpp
@@ -107,7 +109,7 @@ postrider_test(faults_test UNITE LABEL e2e
     PkgConfig::PQ)
 
 # What PostgreSQL and the clocks do to the engine.
-postrider_test(faults_database_test UNITE LABEL e2e
+postrider_test(faults_database_test UNITE LABEL faults
   SOURCES
     backends_killed_test.cpp
     connections_gone_test.cpp

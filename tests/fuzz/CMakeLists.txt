@@ -1,55 +1,62 @@
-# libFuzzer's targets, for clang alone: cmake --preset fuzz. Of the sources only
-# those that read what strangers send, with the sanitizers in them.
+# libFuzzer targets (cmake --preset fuzz), with instrumented copies of only the
+# sources that parse untrusted input.
 set(CMAKE_CXX_FLAGS "-O1 -g1 -fno-omit-frame-pointer")
 set(sanitizers address,undefined)
 
-add_library(fuzzed STATIC
-  ${CMAKE_SOURCE_DIR}/api/common/cursor.cpp
-  ${CMAKE_SOURCE_DIR}/api/events/event_body.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/faults.cpp
-  ${CMAKE_SOURCE_DIR}/api/common/header_body.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/json_parts.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/json_place.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/json_tame.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/json_text.cpp
-  ${CMAKE_SOURCE_DIR}/api/common/names.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/json_writer.cpp
-  ${CMAKE_SOURCE_DIR}/api/common/object_reader.cpp
-  ${CMAKE_SOURCE_DIR}/api/events/event_bodies.cpp
-  ${CMAKE_SOURCE_DIR}/api/openapi/shape.cpp
-  ${CMAKE_SOURCE_DIR}/api/common/rfc3339.cpp
-  ${CMAKE_SOURCE_DIR}/core/json/utf8.cpp
-  ${CMAKE_SOURCE_DIR}/config/nearest.cpp
-  ${CMAKE_SOURCE_DIR}/core/http/address.cpp
-  ${CMAKE_SOURCE_DIR}/core/http/address_guard.cpp
-  ${CMAKE_SOURCE_DIR}/core/attempt.cpp
-  ${CMAKE_SOURCE_DIR}/core/crypto/base64.cpp
-  ${CMAKE_SOURCE_DIR}/core/http/header.cpp
-  ${CMAKE_SOURCE_DIR}/core/http/header_names.cpp
-  ${CMAKE_SOURCE_DIR}/core/crypto/hmac.cpp
-  ${CMAKE_SOURCE_DIR}/core/http/http_date.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry/retry.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry/retry_after.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry/retry_statuses.cpp
-  ${CMAKE_SOURCE_DIR}/core/retry/retry_text.cpp
-  ${CMAKE_SOURCE_DIR}/core/crypto/signature.cpp
-  ${CMAKE_SOURCE_DIR}/core/http/url.cpp
-  ${CMAKE_SOURCE_DIR}/net/client/chunked_body.cpp
-  ${CMAKE_SOURCE_DIR}/net/client/response_framing.cpp
-  ${CMAKE_SOURCE_DIR}/net/client/response_head.cpp
-  ${CMAKE_SOURCE_DIR}/net/client/response_reader.cpp
-  ${CMAKE_SOURCE_DIR}/net/client/tunnel.cpp
-  ${CMAKE_SOURCE_DIR}/net/server/chunk_rules.cpp
-  ${CMAKE_SOURCE_DIR}/net/server/head_rules.cpp
-  ${CMAKE_SOURCE_DIR}/net/server/request_reader.cpp)
+set(sources
+  api/common/cursor.cpp
+  api/common/header_body.cpp
+  api/common/names.cpp
+  api/common/object_reader.cpp
+  api/common/rfc3339.cpp
+  api/events/event_bodies.cpp
+  api/events/event_body.cpp
+  api/openapi/shape.cpp
+  config/nearest.cpp
+  core/attempt.cpp
+  core/crypto/base64.cpp
+  core/crypto/hmac.cpp
+  core/crypto/signature.cpp
+  core/http/address.cpp
+  core/http/address_guard.cpp
+  core/http/header.cpp
+  core/http/header_names.cpp
+  core/http/http_date.cpp
+  core/http/url.cpp
+  core/json/faults.cpp
+  core/json/json_parts.cpp
+  core/json/json_place.cpp
+  core/json/json_tame.cpp
+  core/json/json_text.cpp
+  core/json/json_writer.cpp
+  core/json/utf8.cpp
+  core/retry/retry.cpp
+  core/retry/retry_after.cpp
+  core/retry/retry_statuses.cpp
+  core/retry/retry_text.cpp
+  net/client/chunked_body.cpp
+  net/client/response_framing.cpp
+  net/client/response_head.cpp
+  net/client/response_reader.cpp
+  net/client/tunnel.cpp
+  net/server/chunk_rules.cpp
+  net/server/head_rules.cpp
+  net/server/request_reader.cpp)
+list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
+add_library(fuzzed STATIC ${sources})
 target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
   -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all)
 target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
   PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json)
+postrider_unite(fuzzed)
 
-foreach(name IN ITEMS event request response text url)
+file(GLOB targets CONFIGURE_DEPENDS *.cpp)
+foreach(source IN LISTS targets)
+  get_filename_component(name "${source}" NAME_WE)
   add_executable(fuzz_${name} ${name}.cpp)
   target_link_libraries(fuzz_${name} PRIVATE fuzzed)
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer,${sanitizers})
+  add_test(NAME fuzz.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 8 ${name})
+  set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz TIMEOUT 180)
 endforeach()

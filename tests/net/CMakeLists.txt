@@ -1,4 +1,4 @@
-postrider_test(net_client_test UNITE LABEL unit
+postrider_test(net_client_test UNITE LABEL unit SHARDS 4
   SOURCES
     dns_cache_test.cpp
     http_client_access_test.cpp
@@ -15,7 +15,7 @@ postrider_test(net_client_test UNITE LABEL unit
 postrider_test(egress_test LABEL unit SOURCES egress_test.cpp
   LIBRARIES postrider_net postrider_test_support)
 
-postrider_test(net_server_test UNITE LABEL unit
+postrider_test(net_server_test UNITE LABEL unit SHARDS 2
   SOURCES http_server_framing_test.cpp http_server_hostile_test.cpp
     http_server_test.cpp sink_test.cpp
   LIBRARIES postrider_net postrider_test_support)

@@ -16,3 +16,5 @@ target_compile_definitions(postrider_test_postgres PRIVATE
 target_link_libraries(postrider_test_postgres
   PUBLIC postrider_flags postrider_store
   PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ)
+postrider_unite(postrider_test_support)
+postrider_unite(postrider_test_postgres)

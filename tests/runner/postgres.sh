@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# The PostgreSQL cluster that the tests share, named by POSTRIDER_TEST_PG.
+
+cluster=
+server=
+
+start_postgres() {
+  local as_postgres=() place=${TMPDIR:-/tmp} room
+  postgres_bin=$(find /usr/lib/postgresql -mindepth 2 -maxdepth 2 -name bin |
+    sort -V | tail -n 1)
+  # The tests create hundreds of databases, which is faster in memory.
+  room=$(df --output=avail -k /dev/shm 2>/dev/null | tail -n 1) || true
+  if [ "${room:-0}" -gt 6000000 ]; then place=/dev/shm; fi
+  cluster=$(mktemp -d "$place/postrider-tests-XXXXXX")
+  if [ "$(id -u)" = 0 ]; then
+    as_postgres=(runuser -u postgres --)
+    chown postgres: "$cluster"
+  fi
+  (cd "$cluster" && "${as_postgres[@]}" "$postgres_bin/initdb" --pgdata data \
+    --username postgres --auth trust --encoding UTF8 --locale C.UTF-8 \
+    --no-sync >initdb.log)
+  # In its own session, so that Ctrl-C ends the tests before the server.
+  (cd "$cluster" && exec setsid "${as_postgres[@]}" "$postgres_bin/postgres" \
+    -D data -k "$cluster" -c listen_addresses= -c shared_buffers=256MB \
+    -c max_connections=$((200 * $(nproc)))) >"$cluster/server.log" 2>&1 &
+  server=$!
+  export POSTRIDER_TEST_PG="postgresql:///postgres?host=$cluster&user=postgres"
+  for _ in $(seq 600); do
+    if grep -qs '^ready' "$cluster/data/postmaster.pid"; then return; fi
+    sleep 0.1
+  done
+  cat "$cluster/server.log" >&2
+  echo "tests/run: PostgreSQL did not start" >&2
+  return 1
+}
+
+stop_postgres() {
+  local postmaster
+  if [ -n "$server" ]; then
+    postmaster=$(head -n 1 "$cluster/data/postmaster.pid" 2>/dev/null || true)
+    kill -INT "${postmaster:-$server}" 2>/dev/null || true
+    wait "$server" || true
+  fi
+  if [ -n "$cluster" ]; then rm -rf "$cluster"; fi
+}

@@ -1,0 +1,80 @@
+"""Sums up a test run: report.py FOLDER.
+
+FOLDER holds CTest's JUnit files, and the names of other checks in the files
+`passed` and `failed`. Names each failed and skipped test, prints the totals,
+and exits with 1 if a test failed or none passed.
+"""
+
+import re
+import sys
+from dataclasses import dataclass, field
+from pathlib import Path
+from xml.etree import ElementTree
+
+GOOGLETEST = re.compile(
+    r"^\[ RUN      \] (\S+)\n(.*?)\[ +(OK|SKIPPED|FAILED) +\] \1\b",
+    re.MULTILINE | re.DOTALL)
+# How node:test and unittest report their counts.
+SCRIPT_PASSED = re.compile(r"^(?:[#ℹ] pass|Ran) (\d+)", re.MULTILINE)
+
+
+@dataclass
+class Totals:
+    passed: int = 0
+    failed: list[str] = field(default_factory=list)
+    skipped: list[str] = field(default_factory=list)
+
+    def add(self, case: ElementTree.Element) -> None:
+        """Adds one CTest test, which may have run many test cases."""
+        name = case.get("name", "")
+        output = case.findtext("system-out", "")
+        inner = GOOGLETEST.findall(output)
+        for test, text, result in inner:
+            if result == "OK":
+                self.passed += 1
+            elif result == "SKIPPED":
+                self.skip(test, text.rpartition("Skipped\n")[2])
+            else:
+                self.failed.append(test)
+
+        if case.get("status") == "run":
+            if "[==========]" not in output:
+                count = SCRIPT_PASSED.search(output)
+                self.passed += int(count[1]) if count else 1
+        elif skipped_itself(case):
+            if not inner:
+                self.skip(name, output)
+        elif all(result != "FAILED" for _, _, result in inner):
+            self.failed.append(name)  # crashed, timed out, leaked or missing
+
+    def skip(self, name: str, reason: str) -> None:
+        self.skipped.append(f"{name}: {' '.join(reason.split())}")
+
+
+def skipped_itself(case: ElementTree.Element) -> bool:
+    """CTest also reports a test as skipped when its program is missing."""
+    mark = case.find("skipped")
+    return mark is not None and mark.get("message", "").startswith("SKIP_")
+
+
+def lines_of(file: Path) -> list[str]:
+    return file.read_text().splitlines() if file.exists() else []
+
+
+def main(folder: Path) -> int:
+    totals = Totals(len(lines_of(folder / "passed")),
+                    lines_of(folder / "failed"))
+    for file in sorted(folder.glob("*.xml")):
+        for case in ElementTree.parse(file).iter("testcase"):
+            totals.add(case)
+    for line in totals.skipped:
+        print("skipped:", line)
+    for line in totals.failed:
+        print("FAILED:", line)
+    print(f"{totals.passed} passed, {len(totals.failed)} failed, "
+          f"{len(totals.skipped)} skipped")
+    return 0 if totals.passed and not totals.failed else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(Path(sys.argv[1])))
