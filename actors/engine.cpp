@@ -5,7 +5,7 @@
 #include "actors/supervision/progress.hpp"
 #include "actors/supervision/root_supervisor.hpp"
 #include "core/limits/seats.hpp"
-#include "targets/http/wire.hpp"
+#include "targets/target.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/scoped_actor.hpp>
@@ -67,7 +67,8 @@ public:
         ingest_limit_{live_->ingest_queue},
         query_limit_{live_->query_queue} {
     for (std::size_t i = 0; i < std::max<std::size_t>(1, options_.loops); ++i)
-      loops_.push_back(std::make_shared<net::http_client>(options_.live.http));
+      senders_.push_back(std::make_shared<targets::dispatcher>(
+          std::make_shared<net::http_client>(options_.live.http)));
     use_keys(options_.live);
   }
 
@@ -129,8 +130,8 @@ public:
     ingest_limit_ = fresh.options->ingest_queue;
     query_limit_ = fresh.options->query_queue;
     if (fresh.http)
-      for (const auto& loop : loops_)
-        loop->apply(fresh.http);
+      for (const auto& each : senders_)
+        each->loop()->apply(fresh.http);
     if (const auto to = root())
       caf::anon_send(*to, atom::apply_v, fresh.options);
   }
@@ -141,21 +142,23 @@ public:
     if (!samples_->take(to->tenant))
       return false;
     const auto options = live();
-    auto headers = attempt_headers(*to, *event, row, real_world().wall_clock(),
-                                   options->wire);
-    headers.add(options->wire.header_prefix, "Test", "true");
+    auto test = targets::target_of(*to).encode(
+        {*to, row, real_world().wall_clock()}, *event, options->wire);
+    test.headers.add(options->wire.header_prefix, "Test", "true");
     const auto or_usual = [](auto own, auto usual) {
       return own.count() > 0 ? own : usual;
     };
-    loops_[static_cast<std::size_t>(row.id) % loops_.size()]->send(
-        {*to->target, std::move(headers), event->payload,
-         or_usual(to->connect_timeout, options->connect_timeout),
-         or_usual(to->timeout, options->timeout)},
-        [under_way = samples_, tenant = to->tenant,
-         done = std::move(done)](attempt_result result) {
-          under_way->leave(tenant);
-          done(result);
-        });
+    targets::attempt_job job{
+        std::move(test), to,
+        or_usual(to->connect_timeout, options->connect_timeout),
+        or_usual(to->timeout, options->timeout)};
+    job.done = [under_way = samples_, tenant = to->tenant,
+                done = std::move(done)](const attempt_result& result) {
+      under_way->leave(tenant);
+      done(result);
+    };
+    senders_[static_cast<std::size_t>(row.id) % senders_.size()]->send(
+        {std::move(job)});
     return true;
   }
 
@@ -192,21 +195,20 @@ public:
       const std::lock_guard lock{mutex_};
       root_.reset();
     }
-    for (const auto& loop : loops_)
-      loop->stop();
+    stop_now();
     system_.reset();
     return clean_;
   }
 
   void stop_now() {
-    for (const auto& loop : loops_)
-      loop->stop();
+    for (const auto& each : senders_)
+      each->stop();
   }
 
   net::http_client_gauges connections() const {
     net::http_client_gauges sum;
-    for (const auto& loop : loops_) {
-      const auto one = loop->gauges();
+    for (const auto& each : senders_) {
+      const auto one = each->loop()->gauges();
       sum.active += one.active;
       sum.idle += one.idle;
     }
@@ -215,8 +217,8 @@ public:
 
   std::vector<const net::http_client_meters*> loops() const {
     std::vector<const net::http_client_meters*> out;
-    for (const auto& loop : loops_)
-      out.push_back(&loop->meters());
+    for (const auto& each : senders_)
+      out.push_back(&each->loop()->meters());
     return out;
   }
 
@@ -289,7 +291,7 @@ private:
     out.query_connections = options_.query_connections;
     out.questions = questions_;
     out.notify = options_.notify;
-    out.loops = loops_;
+    out.senders = senders_;
     apply_live(*live(), out);
     out.give_up = [this](std::string why) {
       options_.log(level::error, "engine", "fatal error: " + why);
@@ -304,7 +306,7 @@ private:
   std::shared_ptr<ingest_inbox> inbox_ = std::make_shared<ingest_inbox>();
   std::shared_ptr<question_inbox> questions_ =
       std::make_shared<question_inbox>();
-  std::vector<std::shared_ptr<net::http_client>> loops_;
+  std::vector<targets::dispatcher_ptr> senders_;
   system_config config_;
   std::optional<caf::actor_system> system_;
   std::optional<root_supervisor_actor> root_;

@@ -3,7 +3,7 @@
 #include "core/health/health.hpp"
 #include "core/ordering/read_window.hpp"
 #include "net/http_client.hpp"
-#include "targets/http/wire.hpp"
+#include "targets/target.hpp"
 
 #include <chrono>
 #include <cstddef>

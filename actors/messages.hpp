@@ -5,7 +5,6 @@
 #include "core/model.hpp"
 #include "core/ordering/handover.hpp"
 #include "core/ordering/read_window.hpp"
-#include "net/http_client.hpp"
 #include "store/error.hpp"
 #include "store/queue/health_store.hpp"
 #include "store/queue/leases.hpp"

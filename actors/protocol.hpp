@@ -140,11 +140,11 @@ using lease_store_actor = caf::typed_actor<
 using ingest_store_actor = caf::typed_actor<
     caf::replies_to<atom::ingest, ingest_batch>::with<fresh_ptr>>;
 
-/// One attempt for an HTTP worker, and who wants to know.
+/// One attempt for a worker, and who wants to know.
 struct http_job;
 using http_job_list = std::vector<http_job>;
 
-/// Runs requests on an I/O loop; no policy.
+/// Passes attempts to their targets; no policy.
 using http_worker_actor =
     caf::typed_actor<caf::reacts_to<atom::attempt, http_job_list>>;
 
@@ -180,7 +180,7 @@ using partition_actor = caf::typed_actor<
 class attempt_ticket;
 
 struct http_job {
-  net::http_request request;
+  targets::attempt_job request;
   std::shared_ptr<attempt_ticket> reply_to; ///< of this attempt alone
 };
 

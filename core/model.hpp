@@ -29,6 +29,9 @@ enum class ordering : std::uint8_t {
   fifo, ///< one at a time in each stream; a failed one leaves the line
 };
 
+/// The protocol of an endpoint: an index into `targets::all_targets`.
+enum class target_kind : std::uint8_t { http };
+
 /// The health of an endpoint as it stands in the database.
 struct health_record {
   health of;
@@ -56,6 +59,7 @@ struct endpoint {
   std::int64_t version = 0;
   std::uint16_t partition = 0;
   bool deleted = false;
+  target_kind kind = target_kind::http;
   /// Nothing when the row can't be sent to as it stands: a bad URL or header
   /// in it, or secrets of which none can be used.
   std::optional<url> target;

@@ -42,7 +42,7 @@ public:
   void leave(const store::lease& under, flights left, std::int64_t handled);
 
   /// Lets requests under this lease begin until `until`, and returns their
-  /// shared `net::http_request::begin_before`. It is kept here so that renewals
+  /// shared `attempt_job::begin_before`. It is kept here so that renewals
   /// still reach them after the supervisor has restarted.
   std::shared_ptr<const std::atomic<std::int64_t>>
   extend(const store::lease& under, time_point until);

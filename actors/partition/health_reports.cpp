@@ -1,5 +1,4 @@
 #include "actors/partition/partition_state.hpp"
-#include "core/retry/rejections.hpp"
 
 #include <utility>
 
@@ -20,15 +19,11 @@ settlement_plan partition_state::plan_for(const open_attempt& open,
   policy.max_attempts = limit_of(open.what);
   const auto left = remaining(open.what);
   const auto random = options.around.chance();
-  auto plan = plan_settlement(
-      result, policy, row.attempts + 1, left, options.around.wall_clock(),
-      random, options.retry_after_max,
-      to.retry_statuses ? &*to.retry_statuses : nullptr);
-  const bool rejected = plan.reason == end_reason::rejected
-                        || plan.reason == end_reason::redirected;
-  if (!rejected || !is_adaptive(to)
-      || !retries_rejection(result.status.value_or(0), to, row,
-                            open.probe || row.trial))
+  const auto verdict = targets::target_of(to).classify(
+      {to, row, options.around.wall_clock(), open.probe || row.trial}, result);
+  auto plan = plan_settlement(verdict, policy, row.attempts + 1, left, random,
+                              options.retry_after_max);
+  if (!verdict.recoverable || !is_adaptive(to))
     return plan;
   if (const auto wait = next_wait(policy, row.attempts + 1, random);
       wait && *wait <= left) {
@@ -81,7 +76,7 @@ void partition_state::judge(guard& of, const open_attempt& open,
                                     .trial = trial,
                                     .asked = plan.asked,
                                     .probe = open.probe,
-                                    .payload_suspect = result.status == 500,
+                                    .payload_suspect = plan.payload_suspect,
                                     .timed_out = timed_out,
                                     .concurrency = open.concurrency,
                                     .started = open.started},

@@ -118,7 +118,7 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   }
   POSTRIDER_FAILPOINT("partition.begin." + open.what.event->type);
   // May fail, and nothing has begun then.
-  auto headers = signed_headers(open.what);
+  auto encoded = encode(open.what);
   open.started = now();
   open.version = open.what.to->version;
   open.running = true;
@@ -128,18 +128,18 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   if (open.probe)
     of.probed = of.word.probe;
   running.emplace(open.ticket, row.id);
-  const auto& [ignored, event, to, read_at] = open.what;
-  jobs.push_back({{*to->target, std::move(headers), event->payload,
-                   connect_timeout_of(*to), timeout_of(*to), "POST",
-                   options.begin_before, to->extras, options.abort_after},
+  const auto& to = open.what.to;
+  jobs.push_back({{std::move(encoded), to, connect_timeout_of(*to),
+                   timeout_of(*to), options.begin_before, options.abort_after},
                   std::make_shared<attempt_ticket>(inbox, open.ticket)});
   return true;
 }
 
-header_lines partition_state::signed_headers(const work& what) {
+targets::message partition_state::encode(const work& what) {
   const auto began = steady_clock::now();
-  auto out = attempt_headers(*what.to, *what.event, what.row,
-                             options.around.wall_clock(), options.wire);
+  auto out = targets::target_of(*what.to).encode(
+      {*what.to, what.row, options.around.wall_clock()}, *what.event,
+      options.wire);
   meters().signing.observe(steady_clock::now() - began);
   meters().signed_v1.add(what.to->keys.size());
   return out;
@@ -161,7 +161,9 @@ std::optional<settlement_plan> partition_state::refuse(const work& what) const {
   if (const auto why = withdrawal_of(*what.to, what.row.id))
     return settlement_plan{delivery_state::cancelled, *why, {}};
   if (!what.event || !what.to->target
-      || (!what.to->locked && !may_sign(*what.to, options.around.wall_clock())))
+      || (!what.to->locked
+          && !targets::target_of(*what.to).is_usable(
+              *what.to, options.around.wall_clock())))
     return settlement_plan{delivery_state::failed, end_reason::unusable, {}};
   if (what.row.attempts >= limit_of(what))
     return settlement_plan{delivery_state::failed, end_reason::exhausted, {}};

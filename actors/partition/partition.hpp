@@ -7,7 +7,7 @@
 #include "actors/settle/outcome_box.hpp"
 #include "core/health/our_side.hpp"
 #include "core/limits/tenant_limits.hpp"
-#include "targets/http/wire.hpp"
+#include "targets/target.hpp"
 
 #include <caf/fwd.hpp>
 
@@ -48,7 +48,7 @@ struct partition_options {
   surroundings around;
   log_sink log;
   counters_ptr counters;
-  /// Past it no request begins any more (`net::http_request`).
+  /// Past it no request begins any more (`targets::attempt_job`).
   std::shared_ptr<const std::atomic<std::int64_t>> begin_before = {};
   /// Requests still in flight this much later are aborted.
   std::chrono::milliseconds abort_after{0};

@@ -100,7 +100,7 @@ struct partition_state {
   void begin_all(http_job_list& jobs);
   /// False when nothing at all may begin.
   bool begin(const delivery& row, http_job_list& jobs);
-  header_lines signed_headers(const work& what);
+  targets::message encode(const work& what);
   std::chrono::milliseconds timeout_of(const endpoint& to) const;
   std::chrono::milliseconds connect_timeout_of(const endpoint& to) const;
   /// Why a delivery ends without a request; nothing when it may be sent.

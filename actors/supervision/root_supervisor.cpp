@@ -106,8 +106,8 @@ struct root_state {
     outcomes().read_by(*reader);
     spawn_outcomes();
     std::vector<http_worker_actor> workers;
-    for (const auto& loop : options.loops)
-      workers.push_back(watch(spawn_http_worker(system, loop)));
+    for (const auto& senders : options.senders)
+      workers.push_back(watch(spawn_http_worker(system, senders)));
     node = watch(spawn_node_supervisor(
         system, options.node, watch(spawn_lease_store(system, store)), *reader,
         watch(

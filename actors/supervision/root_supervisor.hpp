@@ -6,7 +6,7 @@
 #include "actors/reader/reader.hpp"
 #include "actors/settle/settler.hpp"
 #include "actors/stores.hpp"
-#include "net/http_client.hpp"
+#include "targets/dispatcher.hpp"
 
 #include <functional>
 #include <memory>
@@ -26,7 +26,7 @@ struct root_options {
       std::make_shared<question_inbox>();
   /// Hears what other nodes and producers commit, and tells them.
   bool notify = true;
-  std::vector<std::shared_ptr<net::http_client>> loops;
+  std::vector<targets::dispatcher_ptr> senders; ///< one for each worker
   /// Between two samples of the hot table.
   std::chrono::milliseconds sample_every{5'000};
   /// The engine gives up: an actor failed too often, or the schema is not what

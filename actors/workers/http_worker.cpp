@@ -19,38 +19,34 @@ struct http_worker_state {
       metered_pointer<http_worker_actor, http_worker_state>) {}
 };
 
-struct worker_loop {
-  std::shared_ptr<net::http_client> client;
-  std::shared_ptr<loop_unit> unit;
-};
-
-void submit(const worker_loop& loop, http_job_list& jobs) {
-  std::vector<std::pair<net::http_request, net::http_client::callback>> out;
+void submit(targets::sender& senders, const std::shared_ptr<loop_unit>& unit,
+            http_job_list& jobs) {
+  std::vector<targets::attempt_job> out;
   out.reserve(jobs.size());
   for (auto& job : jobs)
-    out.emplace_back(std::move(job.request),
-                     [unit = loop.unit,
-                      to = std::move(job.reply_to)](attempt_result result) {
-                       unit->finished(*to, std::move(result));
-                     });
-  loop.client->send(std::move(out));
+    out.emplace_back(std::move(job.request)).done =
+        [unit, to = std::move(job.reply_to)](attempt_result result) {
+          unit->finished(*to, std::move(result));
+        };
+  senders.send(std::move(out));
 }
 
 http_worker_actor::behavior_type
 http_worker(metered_pointer<http_worker_actor, http_worker_state> self,
-            std::shared_ptr<net::http_client> client) {
-  auto unit = std::make_shared<loop_unit>(self->system(), client);
+            targets::dispatcher_ptr senders) {
+  auto unit = std::make_shared<loop_unit>(self->system(), senders->loop());
   return {
-      [loop = worker_loop{std::move(client), std::move(unit)}](
-          atom::attempt, http_job_list& jobs) { submit(loop, jobs); },
+      [senders, unit](atom::attempt, http_job_list& jobs) {
+        submit(*senders, unit, jobs);
+      },
   };
 }
 
 } // namespace
 
 http_worker_actor spawn_http_worker(caf::actor_system& system,
-                                    std::shared_ptr<net::http_client> loop) {
-  return system.spawn(http_worker, std::move(loop));
+                                    targets::dispatcher_ptr senders) {
+  return system.spawn(http_worker, std::move(senders));
 }
 
 } // namespace postrider::actors

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/protocol.hpp"
-#include "net/http_client.hpp"
+#include "targets/dispatcher.hpp"
 
 #include <caf/fwd.hpp>
 
@@ -9,10 +9,9 @@
 
 namespace postrider::actors {
 
-/// Starts an actor that hands requests to an I/O loop and the results back to
-/// who sent the job, each exactly once. The loop is lent, not owned: it
-/// outlives the actor and is stopped by whoever made it.
+/// Starts an actor that passes attempts of any target kind to `senders`, and
+/// each result back to its partition exactly once. The caller stops `senders`.
 http_worker_actor spawn_http_worker(caf::actor_system& system,
-                                    std::shared_ptr<net::http_client> loop);
+                                    targets::dispatcher_ptr senders);
 
 } // namespace postrider::actors

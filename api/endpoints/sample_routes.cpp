@@ -35,8 +35,8 @@ std::variant<event_ptr, problem> read_sample_event(const call& request) {
 
 void write_result(json_writer& out, const sample_request& sent,
                   const attempt_result& result) {
-  const auto judged = classify(
-      result, sent.to->retry_statuses ? &*sent.to->retry_statuses : nullptr);
+  const auto judged =
+      targets::target_of(*sent.to).classify({*sent.to, sent.row, {}}, result);
   const bool arrived = judged.what == classification::action::succeed;
   out.begin_object();
   out.key("endpoint").string(endpoint_public_id(sent.to->public_id));
@@ -69,9 +69,9 @@ void send(const call_ptr& request, store::catalog& db, const uuid& id,
   if (!aimed || !may_see(*request, *aimed->to))
     return answer(*request, no_endpoint());
   sample_request what{aimed->to, event, {}};
-  if (!what.to->target
-      || !may_sign(*what.to, std::chrono::floor<std::chrono::seconds>(
-                                 std::chrono::system_clock::now())))
+  if (!targets::target_of(*what.to).is_usable(
+          *what.to, std::chrono::floor<std::chrono::seconds>(
+                        std::chrono::system_clock::now())))
     return answer(
         *request,
         problem{409,

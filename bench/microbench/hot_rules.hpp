@@ -4,6 +4,7 @@
 #include "core/ordering/lines.hpp"
 #include "core/ordering/read_window.hpp"
 #include "core/retry/outcome.hpp"
+#include "targets/http/status_rules.hpp"
 #include "targets/http/wire.hpp"
 
 #include <chrono>
@@ -96,8 +97,8 @@ public:
   void add(header field) { result_.headers.push_back(std::move(field)); }
 
   settlement_plan operator()() const {
-    return plan_settlement(result_, policy_, 1, std::chrono::hours{24}, now_,
-                           0.5, std::chrono::hours{1});
+    return plan_settlement(classify_at(result_, now_), policy_, 1,
+                           std::chrono::hours{24}, 0.5, std::chrono::hours{1});
   }
 
 private:

@@ -45,9 +45,12 @@ void through_worker_and_loop(benchmark::State& state) {
   };
   const auto driver = system.spawn(testing::listening_driver, ears);
   inbox->belongs_to(driver);
-  const auto worker = actors::spawn_http_worker(system, loop);
+  const auto worker = actors::spawn_http_worker(
+      system, std::make_shared<targets::dispatcher>(loop));
   actors::http_job job;
-  job.request.target = std::get<url>(parse_url("http://127.0.0.1:9/in"));
+  auto to = std::make_shared<endpoint>();
+  to->target = std::get<url>(parse_url("http://127.0.0.1:9/in"));
+  job.request.to = to;
   job.request.body = bench::event().payload;
   for (auto step : state) {
     done = 0;

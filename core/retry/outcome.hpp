@@ -57,7 +57,7 @@ enum class health_effect : std::uint8_t {
   gone
 };
 
-/// The table of DESIGN 6: from status or transport fault to what follows.
+/// What the result of an attempt means, in terms that every target shares.
 struct classification {
   enum class action : std::uint8_t {
     succeed,
@@ -69,22 +69,16 @@ struct classification {
   health_effect health = health_effect::none;
   /// `gone` because of the header `webhook-delivery: disable`.
   bool asked = false;
+  /// The receiver may have failed because of this payload alone.
+  bool payload_suspect = false;
+  /// With `fail`: an adaptive health policy retries it all the same.
+  bool recoverable = false;
+  /// How long the receiver asks not to be sent anything; not capped yet.
+  std::chrono::milliseconds retry_after{0};
 };
 
-/// Classifies a result. Any complete 2xx status line is success (S3.9);
-/// 408, 425, 429, 5xx, 404 and no response are retried (S3.57); other 4xx and
-/// 3xx fail at once (S3.58); `cancelled` and `local_resources` defer: they
-/// spend no attempt (G7).
-///
-/// `retryable`, when given, decides for the statuses 300 to 599 instead: what
-/// is in it is retried and counts as `transient`, what is not fails; 429 stays
-/// `rate_limited` either way.
-///
-/// The receiver has the last word, by a response header: `webhook-delivery:
-/// disable` makes the endpoint `gone`, and what did not succeed fails as such;
-/// `abort-message` fails what did not succeed and says nothing of the endpoint.
-classification classify(const attempt_result& result,
-                        const status_set* retryable = nullptr);
+/// Classifies an attempt that got no response, for any kind of target.
+classification classify_fault(attempt_error error);
 
 /// What the row becomes after an attempt.
 struct settlement_plan {
@@ -100,20 +94,19 @@ struct settlement_plan {
   /// For how long the receiver asks to be left alone, all of its endpoint
   /// (Retry-After on 429 and 503, capped), whatever becomes of this delivery.
   std::chrono::milliseconds pause{0};
+  bool payload_suspect = false; ///< see `classification`
 };
 
 /// Decides what follows an attempt.
 /// `made` counts this attempt too (1 = the first has ended), `remaining` is
-/// the time left to the deadline, `now` the wall clock for a Retry-After date,
-/// `random` in [0, 1). Retry-After on 429 and 503 can only push later and is
-/// capped at `retry_after_cap`; it buys no extra attempt. A wait that would
-/// end past the deadline means `failed`, `expired`.
-settlement_plan plan_settlement(const attempt_result& result,
+/// the time left to the deadline, `random` is in [0, 1). `retry_after` can only
+/// delay the retry, is capped at `retry_after_cap` and adds no attempt. A wait
+/// that would end past the deadline means `failed`, `expired`.
+settlement_plan plan_settlement(const classification& verdict,
                                 const retry_policy& policy, int made,
                                 std::chrono::milliseconds remaining,
-                                std::chrono::sys_seconds now, double random,
-                                std::chrono::milliseconds retry_after_cap,
-                                const status_set* retryable = nullptr);
+                                double random,
+                                std::chrono::milliseconds retry_after_cap);
 
 /// Reads Retry-After: whole seconds, or an HTTP date in any of its three forms
 /// against `now`. Never negative; nothing if malformed. (RESP-07, RESP-08.)

@@ -2,17 +2,12 @@
 
 #include "core/http/header_lines.hpp"
 #include "core/model.hpp"
+#include "targets/target.hpp"
 
 #include <chrono>
 #include <string>
 
 namespace postrider {
-
-/// The names that a deployment may choose for what is put on the wire.
-struct wire_options {
-  std::string header_prefix = "X-Postrider-";
-  std::string user_agent = "postrider";
-};
 
 /// The public id of a delivery: its `webhook-id` (S3.74).
 std::string webhook_id(const delivery& of);

@@ -6,7 +6,6 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     http/address_test.cpp
     attempt_test.cpp
     crypto/base64_test.cpp
-    retry/classification_test.cpp
     supervision/clock_skew_test.cpp
     crypto/constant_time_test.cpp
     schema/decimal_test.cpp
@@ -36,11 +35,9 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     supervision/restarts_test.cpp
     retention_test.cpp
     retry/retry_after_test.cpp
-    retry/retry_statuses_test.cpp
     retry/retry_test.cpp
     retry/retry_text_test.cpp
     crypto/secret_box_test.cpp
-    retry/settlement_test.cpp
     crypto/signature_scheme_test.cpp
     crypto/signature_test.cpp
     retry/spread_test.cpp

@@ -58,6 +58,18 @@ TEST_F(Sample, IsSignedAsADeliveryAndMarked) {
   EXPECT_NE(own.at("webhook_id"), said.at("webhook_id"));
 }
 
+TEST_F(Sample, CarriesTheOAuthTokenOfItsEndpoint) {
+  receiver issuer{[](const arrival&) {
+    return answer(200, R"({"access_token":"t1","token_type":"Bearer"})");
+  }};
+  to = here.endpoint(shop.url(), "*",
+                     R"("auth":{"type":"oauth2","client_id":"a",)"
+                     R"("client_secret":"b","token_url":")"
+                         + issuer.url() + R"("})");
+  EXPECT_EQ(send().at("outcome"), "succeeded");
+  EXPECT_EQ(shop.arrivals().at(0).find("Authorization"), "Bearer t1");
+}
+
 TEST_F(Sample, SaysWhatADeliveryWouldMeetAndLeavesNoTrace) {
   status = 503;
   EXPECT_EQ(here.call("POST", "/v1/endpoints/" + to + "/pause").status, 200);

@@ -37,7 +37,7 @@ void model_network::send(const std::shared_ptr<node_link>& from,
   request one;
   one.from = from;
   one.reply_to = job.reply_to;
-  one.endpoint = std::stoll(job.request.target.target.substr(1));
+  one.endpoint = std::stoll(job.request.to->target->target.substr(1));
   one.deadline = in_.time.now() + job.request.timeout;
   one.begin_before = job.request.begin_before;
   one.abort_after = job.request.abort_after;

@@ -1,3 +1,4 @@
 postrider_test(targets_test UNITE LABEL unit
-  SOURCES wire_test.cpp
-  LIBRARIES postrider_targets)
+  SOURCES classification_test.cpp dispatcher_test.cpp retry_statuses_test.cpp
+          settlement_test.cpp wire_test.cpp
+  LIBRARIES postrider_targets ${RAPIDCHECK_LIBRARY})

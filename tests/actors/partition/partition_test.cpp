@@ -283,7 +283,7 @@ TEST_F(Partition, SendsByTheSettingsThatAreInForce) {
        actors::endpoint_list{std::make_shared<const endpoint>(moved)});
   answer(0, answered(200));
   ASSERT_EQ(jobs_.size(), 2u);
-  EXPECT_EQ(jobs_[1].request.target.host, "elsewhere.test");
+  EXPECT_EQ(jobs_[1].request.to->target->host, "elsewhere.test");
   EXPECT_EQ(jobs_[1].request.timeout, 1s);
 }
 

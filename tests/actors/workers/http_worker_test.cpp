@@ -59,7 +59,8 @@ protected:
     loop_ = std::make_shared<net::http_client>(client);
     owner_ = system_.spawn(listening_driver, ears_of(&seen_));
     seen_.inbox->belongs_to(owner_);
-    worker_ = actors::spawn_http_worker(system_, loop_);
+    worker_ = actors::spawn_http_worker(
+        system_, std::make_shared<targets::dispatcher>(loop_));
   }
 
   ~HttpWorker() override {
@@ -71,7 +72,9 @@ protected:
   actors::http_job job(std::int64_t id, const std::string& to) {
     actors::http_job out;
     out.reply_to = std::make_shared<actors::attempt_ticket>(seen_.inbox, id);
-    out.request.target = std::get<url>(parse_url(to));
+    auto where = std::make_shared<endpoint>();
+    where->target = std::get<url>(parse_url(to));
+    out.request.to = where;
     out.request.body = std::make_shared<const std::string>("{}");
     return out;
   }

@@ -1,5 +1,6 @@
 #include "core/retry/outcome.hpp"
 #include "core/retry/retry_statuses.hpp"
+#include "targets/http/status_rules.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -1,4 +1,4 @@
-#include "core/retry/rejections.hpp"
+#include "targets/http/rejections.hpp"
 
 #include <algorithm>
 

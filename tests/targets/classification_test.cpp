@@ -1,4 +1,5 @@
 #include "core/retry/outcome.hpp"
+#include "targets/http/status_rules.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -1,4 +1,5 @@
 #include "core/retry/outcome.hpp"
+#include "targets/http/status_rules.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -27,7 +28,8 @@ const retry_policy& shop() {
 
 settlement_plan plan(const attempt_result& result, int made,
                      milliseconds remaining = 96h) {
-  return plan_settlement(result, shop(), made, remaining, now, 0.5, cap);
+  return plan_settlement(classify_at(result, now), shop(), made, remaining, 0.5,
+                         cap);
 }
 
 TEST(Settlement, EndsASuccessAtOnce) {
@@ -111,8 +113,8 @@ TEST(Settlement, BuysNoAttemptByRetryAfter) {
 }
 
 TEST(Settlement, KeepsALadderStepThatIsLongerThanTheCap) {
-  auto next =
-      plan_settlement(judged(429, "99999"), shop(), 5, 96h, now, 0.5, 1h);
+  auto next = plan_settlement(classify_at(judged(429, "99999"), now), shop(), 5,
+                              96h, 0.5, 1h);
   EXPECT_EQ(next.wait, 4h);
 }
 
@@ -133,8 +135,8 @@ TEST(Settlement, PausesTheEndpointWhateverBecomesOfTheDelivery) {
   EXPECT_EQ(plan(judged(503, "120"), 1, 1s).reason, end_reason::expired);
   EXPECT_EQ(plan(judged(503, "120"), 1, 1s).pause, 120s);
   auto none = std::get<status_set>(parse_retry_statuses("500"));
-  auto refused =
-      plan_settlement(judged(429, "120"), shop(), 1, 96h, now, 0.5, cap, &none);
+  auto refused = plan_settlement(classify_at(judged(429, "120"), now, &none),
+                                 shop(), 1, 96h, 0.5, cap);
   EXPECT_EQ(refused.reason, end_reason::rejected);
   EXPECT_EQ(refused.pause, 120s);
 }
@@ -166,8 +168,8 @@ TEST(Settlement, TellsThatTheReceiverAskedForTheEnd) {
 TEST(Settlement, RetriesByTheExpressionOfTheEndpoint) {
   auto given = std::get<status_set>(parse_retry_statuses("400,!500"));
   auto by = [&](int status) {
-    return plan_settlement(judged(status), shop(), 1, 96h, now, 0.5, cap,
-                           &given);
+    return plan_settlement(classify_at(judged(status), now, &given), shop(), 1,
+                           96h, 0.5, cap);
   };
   EXPECT_EQ(by(400).state, delivery_state::retrying);
   EXPECT_EQ(by(500).state, delivery_state::failed);
@@ -187,8 +189,8 @@ RC_GTEST_PROP(Settlement, KeepsEveryBound, (const std::string& retry_after)) {
       rc::gen::map(rc::gen::arbitrary<std::uint64_t>(),
                    [](std::uint64_t count) { return std::to_string(count); }));
   auto status = *rc::gen::inRange(100, 600);
-  auto next = plan_settlement(judged(status, value), policy, made, remaining,
-                              now, random, cap);
+  auto next = plan_settlement(classify_at(judged(status, value), now), policy,
+                              made, remaining, random, cap);
   RC_ASSERT(next.state != delivery_state::queued);
   RC_ASSERT((next.state == delivery_state::failed)
             == (next.reason != end_reason::none));

@@ -1,0 +1,78 @@
+#include "targets/http/http_target.hpp"
+
+#include "net/http_client.hpp"
+#include "targets/http/rejections.hpp"
+#include "targets/http/status_rules.hpp"
+#include "targets/http/wire.hpp"
+
+#include <utility>
+
+namespace postrider::targets {
+
+namespace {
+
+class webhook_sender final : public sender {
+public:
+  explicit webhook_sender(std::shared_ptr<net::http_client> loop)
+      : loop_{std::move(loop)} {}
+
+  void send(std::vector<attempt_job> jobs) override {
+    std::vector<std::pair<net::http_request, net::http_client::callback>> out;
+    out.reserve(jobs.size());
+    for (auto& job : jobs)
+      out.emplace_back(
+          net::http_request{*job.to->target, std::move(job.headers),
+                            std::move(job.body), job.connect_timeout,
+                            job.timeout, "POST", std::move(job.begin_before),
+                            job.to->extras, job.abort_after},
+          std::move(job.done));
+    loop_->send(std::move(out));
+  }
+
+  void stop() override { loop_->stop(); }
+
+private:
+  std::shared_ptr<net::http_client> loop_;
+};
+
+class webhook_target final : public target {
+public:
+  bool is_usable(const endpoint& to,
+                 std::chrono::sys_seconds now) const override {
+    return to.target && may_sign(to, now);
+  }
+
+  message encode(const attempt_context& attempt, const event_content& event,
+                 const wire_options& options) const override {
+    return {
+        attempt_headers(attempt.to, event, attempt.row, attempt.now, options),
+        event.payload};
+  }
+
+  classification classify(const attempt_context& attempt,
+                          const attempt_result& result) const override {
+    const auto& retryable = attempt.to.retry_statuses;
+    auto verdict =
+        classify_at(result, attempt.now, retryable ? &*retryable : nullptr);
+    verdict.payload_suspect = result.status == 500;
+    if (verdict.reason == end_reason::rejected
+        || verdict.reason == end_reason::redirected)
+      verdict.recoverable = retries_rejection(*result.status, attempt.to,
+                                              attempt.row, attempt.probe);
+    return verdict;
+  }
+
+  std::unique_ptr<sender>
+  make_sender(std::shared_ptr<net::http_client> loop) const override {
+    return std::make_unique<webhook_sender>(std::move(loop));
+  }
+};
+
+} // namespace
+
+const target& http_target() {
+  static const webhook_target instance;
+  return instance;
+}
+
+} // namespace postrider::targets

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "targets/target.hpp"
+
+namespace postrider::targets {
+
+/// Webhooks: one signed POST request for each delivery.
+const target& http_target();
+
+} // namespace postrider::targets

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "core/retry/outcome.hpp"
+
+#include <chrono>
+
+namespace postrider {
+
+/// Classifies an HTTP result. Any complete 2xx status line is a success; 404,
+/// 408, 425, 429 and 5xx are retried; 3xx and other 4xx fail at once.
+///
+/// `retryable`, when given, decides for the statuses 300 to 599 instead: those
+/// in it are retried and count as `transient`, the others fail. 429 stays
+/// `rate_limited` either way.
+///
+/// The response header `webhook-delivery` overrides both. `disable` makes the
+/// endpoint `gone` and fails an unsuccessful delivery as such; `abort-message`
+/// fails it without affecting the endpoint.
+classification classify(const attempt_result& result,
+                        const status_set* retryable = nullptr);
+
+/// `classify`, plus the Retry-After of a 429 or 503. A date counts from `now`.
+classification classify_at(const attempt_result& result,
+                           std::chrono::sys_seconds now,
+                           const status_set* retryable = nullptr);
+
+} // namespace postrider

@@ -1,0 +1,18 @@
+#include "targets/target.hpp"
+
+#include "targets/http/http_target.hpp"
+
+#include <array>
+
+namespace postrider::targets {
+
+std::span<const target* const> all_targets() {
+  static const std::array all{&http_target()};
+  return all;
+}
+
+const target& target_of(const endpoint& to) {
+  return *all_targets()[static_cast<std::size_t>(to.kind)];
+}
+
+} // namespace postrider::targets
