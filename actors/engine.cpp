@@ -81,24 +81,22 @@ public:
     root_ = std::move(started);
   }
 
-  void ingest(std::vector<new_event> events,
-              std::function<void(verdict, std::vector<ingest_result>)> done) {
+  void ingest(std::vector<new_event> events, ingest_callback done) {
     const auto many = events.size();
     if (stopping_)
-      return done(verdict::draining, {});
+      return done({ingest_status::draining, {}});
     // Bounded here, before anything is queued: mailboxes have no bound.
     if (counters_->ingest_queue.fetch_add(many) + many > ingest_limit_) {
       counters_->ingest_queue -= many;
-      return done(verdict::overloaded, {});
+      return done({ingest_status::overloaded, {}});
     }
-    auto answer = [counters = counters_, many,
-                   done = std::move(done)](ingest_call::verdict how,
-                                           std::vector<ingest_result> results) {
+    auto answer = [counters = counters_, many, done = std::move(done)](
+                      ingest_status how, std::vector<ingest_result> results) {
       counters->ingest_queue -= many;
       for (const auto& one : results)
         if (one.what == ingest_result::status::accepted)
           ++counters->accepted;
-      done(static_cast<verdict>(how), std::move(results));
+      done({how, std::move(results)});
     };
     inbox_->put(
         std::make_shared<ingest_call>(std::move(events), std::move(answer)));
@@ -334,9 +332,7 @@ void engine::start() {
   impl_->start();
 }
 
-void engine::ingest(
-    std::vector<new_event> events,
-    std::function<void(verdict, std::vector<ingest_result>)> done) {
+void engine::ingest(std::vector<new_event> events, ingest_callback done) {
   impl_->ingest(std::move(events), std::move(done));
 }
 

@@ -5,6 +5,7 @@
 #include "actors/log.hpp"
 #include "actors/supervision/pulse.hpp"
 #include "core/asker.hpp"
+#include "core/ingest.hpp"
 #include "core/model.hpp"
 #include "core/retention.hpp"
 #include "core/retry/outcome_watch.hpp"
@@ -59,13 +60,10 @@ public:
   /// Returns at once; the engine waits for its database by itself.
   void start();
 
-  enum class verdict { stored, overloaded, unavailable, draining };
-
   /// Commits the events of one call together with those of others. `done` is
   /// called once, at once or on another thread; with `stored` it gets one
   /// result for each event.
-  void ingest(std::vector<new_event> events,
-              std::function<void(verdict, std::vector<ingest_result>)> done);
+  void ingest(std::vector<new_event> events, ingest_callback done);
 
   /// Runs `job` on a thread that may block; `failed` instead when it throws,
   /// or when too many wait already. Tenants take turns.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/asker.hpp"
+#include "core/ingest.hpp"
 #include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
 #include "core/ordering/handover.hpp"
@@ -179,8 +180,7 @@ struct settle_report {
 /// if every other way fails, by the destructor, as "unknown".
 class ingest_call {
 public:
-  enum class verdict { stored, overloaded, unavailable, draining };
-  using answer = std::function<void(verdict, std::vector<ingest_result>)>;
+  using answer = std::function<void(ingest_status, std::vector<ingest_result>)>;
 
   ingest_call(std::vector<new_event> events, answer done)
       : events_{std::move(events)},
@@ -189,7 +189,7 @@ public:
     for (const auto& event : events_)
       bytes_ += event.payload.size();
   }
-  ~ingest_call() { finish(verdict::unavailable, {}); }
+  ~ingest_call() { finish(ingest_status::unavailable, {}); }
   ingest_call(const ingest_call&) = delete;
   ingest_call& operator=(const ingest_call&) = delete;
 
@@ -205,7 +205,7 @@ public:
   std::vector<new_event> take() { return std::move(events_); }
 
   /// Thread-safe: a commit and the end of the patience with it may meet.
-  void finish(verdict how, std::vector<ingest_result> results) {
+  void finish(ingest_status how, std::vector<ingest_result> results) {
     if (!answered_.exchange(true))
       done_(how, std::move(results));
   }

@@ -13,6 +13,21 @@
 #include <string>
 #include <vector>
 
+// The actors and their messages. An event passes through them in this order:
+//
+//   ingester > reader > partition > http_worker > partition > settler
+//
+// Each `*_store_actor` runs the SQL of its stage. The node supervisor starts a
+// partition actor for each lease, which starts a circuit breaker for each
+// endpoint. Data that must survive an actor's crash travels in a shared queue,
+// and the message only announces it:
+//
+//   ingest_inbox    publishers > ingester
+//   question_inbox  API > query stores
+//   attempt_inbox   targets > partition
+//   outcome_box     partitions > settler
+//   flight_board    a partition actor > its successor
+
 CAF_BEGIN_TYPE_ID_BLOCK(postrider, caf::first_custom_type_id)
   CAF_ADD_ATOM(postrider, postrider::atom, acquire, "acquire")
   CAF_ADD_ATOM(postrider, postrider::atom, again, "again")
@@ -258,7 +273,6 @@ using root_supervisor_actor = caf::typed_actor<
     caf::replies_to<atom::stop>::with<bool>,
     // Hints for the reader, wherever it lives now.
     caf::reacts_to<atom::wake>, caf::reacts_to<atom::changed>,
-    caf::reacts_to<atom::fresh, fresh_ptr>,
     // New options, for all of them and for those that are started later.
     caf::reacts_to<atom::apply, live_options_ptr>,
     // Internal: start or restart after a back-off.

@@ -6,7 +6,6 @@
 #include "api/common/call.hpp"
 #include "api/common/media.hpp"
 #include "api/common/request_id.hpp"
-#include "api/events/intake.hpp"
 #include "api/events/waiting_room.hpp"
 #include "api/openapi/operation.hpp"
 #include "api/routes.hpp"
@@ -64,14 +63,12 @@ call_ptr make_call(const std::shared_ptr<const service>& on) {
 
 std::shared_ptr<const service>
 make_service(api_options options, ports engine,
-             std::shared_ptr<key_directory> keys, std::shared_ptr<intake> rates,
+             std::shared_ptr<key_directory> keys,
              std::shared_ptr<stranger_watch> strangers,
              std::shared_ptr<waiting_room> room) {
   auto made = std::make_shared<service>();
   made->keys = std::move(keys);
-  made->rates = std::move(rates);
-  made->rates->limits.configure(options.ingest_rate);
-  made->rates->days.configure(options.daily_bytes);
+  engine.ingest->configure(options.ingest_rate, options.daily_bytes);
   made->strangers = std::move(strangers);
   made->room = std::move(room);
   made->key_digest = sha256(options.key);
@@ -112,22 +109,15 @@ struct live_api::state {
 live_api::live_api(api_options options, ports engine)
     : state_{std::make_shared<state>()} {
   auto room = std::make_shared<waiting_room>(engine);
-  auto rates = std::make_shared<intake>();
-  state_->now =
-      make_service(std::move(options), within_days(std::move(engine), rates),
-                   std::make_shared<key_directory>(), rates,
-                   std::make_shared<stranger_watch>(), std::move(room));
+  state_->now = make_service(
+      std::move(options), std::move(engine), std::make_shared<key_directory>(),
+      std::make_shared<stranger_watch>(), std::move(room));
 }
 
 void live_api::apply(api_options options) {
   const auto before = state_->now.load();
   state_->now = make_service(std::move(options), before->engine, before->keys,
-                             before->rates, before->strangers, before->room);
-}
-
-void live_api::share_counts() {
-  const auto now = state_->now.load();
-  api::share_counts(now->engine, now->rates);
+                             before->strangers, before->room);
 }
 
 void live_api::end_waits() {

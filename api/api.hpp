@@ -49,10 +49,6 @@ public:
   /// way ends under those that it began with.
   void apply(api_options options);
 
-  /// Tells the other nodes how much each tenant has sent to this one, and hears
-  /// of them, if it is time for it: to be called several times a second.
-  void share_counts();
-
   /// Calls that wait for the outcome of an event are answered with what is
   /// known, and from now on none waits: for a node that is being stopped.
   void end_waits();

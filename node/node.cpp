@@ -3,7 +3,6 @@
 #include "actors/engine.hpp"
 #include "actors/supervision/progress.hpp"
 #include "api/api.hpp"
-#include "api/events/judged_ingest.hpp"
 #include "config/size.hpp"
 #include "net/http_server.hpp"
 #include "node/engine_settings.hpp"
@@ -35,22 +34,6 @@ std::string host_name() {
   return name;
 }
 
-api::ingest_answer::status to_status(actors::engine::verdict how) {
-  using from = actors::engine::verdict;
-  using to = api::ingest_answer::status;
-  switch (how) {
-  case from::stored:
-    return to::stored;
-  case from::overloaded:
-    return to::overloaded;
-  case from::draining:
-    return to::draining;
-  case from::unavailable:
-    break;
-  }
-  return to::unavailable;
-}
-
 } // namespace
 
 class node::impl {
@@ -62,7 +45,9 @@ public:
         lines_{config_.log.level, config_.node.name, log_file},
         log_{lines_.sink()},
         engine_{engine_options(config_, log_)},
-        calls_{api_options(config_, meters_), api::with_judged_events(ports())},
+        ingest_{std::make_shared<ingest_pipeline>(
+            std::bind_front(&impl::commit, this), queries())},
+        calls_{api_options(config_, meters_), ports()},
         api_{make_api()},
         admin_{server_options(config_, config_.admin, 1),
                api::make_admin(ports())},
@@ -129,7 +114,7 @@ public:
 
   bool moved() { return vitals_.moved(); }
 
-  void share_counts() { calls_.share_counts(); }
+  void share_counts() { ingest_->share_counts(); }
 
   void tell_changes() {
     std::string missing;
@@ -229,23 +214,20 @@ private:
         calls_.handler());
   }
 
+  void commit(std::vector<new_event> events, ingest_callback done) {
+    if (stopping_)
+      return done({ingest_status::draining, {}});
+    engine_.ingest(std::move(events), std::move(done));
+  }
+
+  query_fn queries() {
+    return std::bind_front(&actors::engine::query, &engine_);
+  }
+
   api::ports ports() {
     api::ports out;
-    out.ingest = [this](std::vector<new_event> events,
-                        std::function<void(api::ingest_answer)> done) {
-      if (stopping_)
-        return done({api::ingest_answer::status::draining, {}});
-      engine_.ingest(
-          std::move(events),
-          [done = std::move(done)](actors::engine::verdict how,
-                                   std::vector<ingest_result> results) {
-            done({to_status(how), std::move(results)});
-          });
-    };
-    out.query = [this](asker of, std::function<void(store::catalog&)> job,
-                       std::function<void(const store::error&)> failed) {
-      engine_.query(std::move(of), std::move(job), std::move(failed));
-    };
+    out.ingest = ingest_;
+    out.query = queries();
     out.send_sample = [this](const api::sample_request& what, auto done) {
       return engine_.send_sample(what.to, what.event, what.row,
                                  std::move(done));
@@ -336,6 +318,7 @@ private:
   bool hurried_ = false;
   bool clean_ = true;
   actors::engine engine_;
+  std::shared_ptr<ingest_pipeline> ingest_;
   api::live_api calls_;
   std::unique_ptr<net::http_server> api_; ///< null for a worker
   net::http_server admin_;

@@ -10,12 +10,12 @@ void ingest_inbox::put(ingest_call_ptr call) {
   std::unique_lock lock{mutex_};
   if (!taker_) {
     lock.unlock();
-    call->finish(ingest_call::verdict::unavailable, {});
+    call->finish(ingest_status::unavailable, {});
     return;
   }
   if (bytes_ >= max_bytes) {
     lock.unlock();
-    call->finish(ingest_call::verdict::overloaded, {});
+    call->finish(ingest_status::overloaded, {});
     return;
   }
   events_ += call->count();
@@ -41,12 +41,23 @@ void ingest_inbox::close() {
   {
     const std::lock_guard lock{mutex_};
     taker_.reset();
+    reader_.reset();
     events_ = 0;
     bytes_ = 0;
     left.swap(waiting_);
   }
   for (const auto& call : left)
-    call->finish(ingest_call::verdict::unavailable, {});
+    call->finish(ingest_status::unavailable, {});
+}
+
+void ingest_inbox::read_by(const reader_actor& reader) {
+  const std::lock_guard lock{mutex_};
+  reader_ = reader;
+}
+
+std::optional<reader_actor> ingest_inbox::reader() const {
+  const std::lock_guard lock{mutex_};
+  return reader_;
 }
 
 std::size_t ingest_inbox::events() const {

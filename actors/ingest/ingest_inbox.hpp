@@ -30,6 +30,10 @@ public:
   /// Answers what waits, and what comes until somebody takes calls again.
   void close();
 
+  /// The reader that is told of commits; set again whenever it restarts.
+  void read_by(const reader_actor& reader);
+  std::optional<reader_actor> reader() const;
+
   /// Events that wait.
   std::size_t events() const;
   /// The oldest calls, up to `most` events and `max_batch_bytes`; a larger call
@@ -46,6 +50,7 @@ private:
   std::size_t bytes_ = 0;
   std::size_t tell_at_ = 1;
   std::optional<ingester_actor> taker_;
+  std::optional<reader_actor> reader_;
 };
 
 } // namespace postrider::actors

@@ -110,7 +110,7 @@ struct ingest_store_state {
     for (const auto& call : calls) {
       const auto to =
           std::next(from, static_cast<std::ptrdiff_t>(call->count()));
-      call->finish(ingest_call::verdict::stored, {from, to});
+      call->finish(ingest_status::stored, {from, to});
       from = to;
     }
   }
@@ -125,7 +125,7 @@ struct ingest_store_state {
         answer({call}, write({from, to}).results);
       } catch (const store::error& fault) {
         log(level::error, name, fault.what());
-        call->finish(ingest_call::verdict::unavailable, {});
+        call->finish(ingest_status::unavailable, {});
       }
       from = to;
     }

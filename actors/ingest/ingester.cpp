@@ -112,7 +112,8 @@ struct ingester_state {
   void committed(const ingest_store_actor& store, const fresh_ptr& made) {
     options.counters->storage_up = true;
     freed(store);
-    self->send(root, atom::fresh_v, made);
+    if (const auto reader = options.inbox->reader())
+      self->send(*reader, atom::fresh_v, made);
     options.ring();
     commit();
   }
@@ -122,14 +123,13 @@ struct ingester_state {
               const caf::error& fault) {
     options.log(level::warn, name, "commit failed: " + text_of(fault));
     for (const auto& call : calls)
-      call->finish(ingest_call::verdict::unavailable, {});
+      call->finish(ingest_status::unavailable, {});
     freed(store);
     commit();
   }
 
   ingester_ptr self;
   ingester_options options;
-  root_supervisor_actor root;
   request_watch watch;
   std::vector<ingest_store_actor> idle;
   std::uint64_t under_way = 0;     ///< commits
@@ -141,12 +141,10 @@ struct ingester_state {
 
 ingester_actor::behavior_type ingester(ingester_ptr self,
                                        ingester_options options,
-                                       std::vector<ingest_store_actor> stores,
-                                       root_supervisor_actor root) {
+                                       std::vector<ingest_store_actor> stores) {
   auto& st = self->state;
   st.options = std::move(options);
   st.idle = std::move(stores);
-  st.root = std::move(root);
   st.options.counters->ingests = 0; // of the one before it
   return {
       [&st](atom::ingest) { st.commit(); },
@@ -162,11 +160,9 @@ ingester_actor::behavior_type ingester(ingester_ptr self,
 
 ingester_actor spawn_ingester(caf::actor_system& system,
                               ingester_options options,
-                              std::vector<ingest_store_actor> stores,
-                              root_supervisor_actor root) {
+                              std::vector<ingest_store_actor> stores) {
   const auto inbox = options.inbox;
-  auto out = system.spawn(ingester, std::move(options), std::move(stores),
-                          std::move(root));
+  auto out = system.spawn(ingester, std::move(options), std::move(stores));
   inbox->open(out);
   return out;
 }

@@ -43,7 +43,6 @@ void apply_live(const live_options& from, ingester_options& to);
 /// behind a long commit.
 ingester_actor spawn_ingester(caf::actor_system& system,
                               ingester_options options,
-                              std::vector<ingest_store_actor> stores,
-                              root_supervisor_actor root);
+                              std::vector<ingest_store_actor> stores);
 
 } // namespace postrider::actors

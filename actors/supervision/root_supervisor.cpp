@@ -131,6 +131,7 @@ struct root_state {
   }
 
   void spawn_services() {
+    options.ingester.inbox->read_by(*reader);
     if (ingester)
       return;
     auto& system = self->system();
@@ -143,7 +144,7 @@ struct root_state {
       stores.push_back(
           watch(spawn_ingest_store(system, ingest), part::service));
     ingester =
-        watch(spawn_ingester(system, options.ingester, std::move(stores), self),
+        watch(spawn_ingester(system, options.ingester, std::move(stores)),
               part::service);
     std::vector<query_store_actor> queries;
     for (std::size_t i = 0; i < options.query_connections; ++i)
@@ -327,10 +328,6 @@ root_supervisor_actor::behavior_type root_supervisor(root_ptr self,
       [&st](atom::wake) {
         if (st.reader)
           st.self->send(*st.reader, atom::wake_v);
-      },
-      [&st](atom::fresh, const fresh_ptr& what) {
-        if (st.reader)
-          st.self->send(*st.reader, atom::fresh_v, what);
       },
       [&st](atom::changed) {
         if (st.reader)

@@ -17,7 +17,6 @@
 
 namespace postrider::api {
 
-class intake;
 class key_directory;
 class stranger_watch;
 class waiting_room;
@@ -28,7 +27,6 @@ struct service {
   ports engine;
   std::string key_digest;              ///< SHA-256 of the configuration's key
   std::shared_ptr<key_directory> keys; ///< the others
-  std::shared_ptr<intake> rates;       ///< at which tenants may send
   std::shared_ptr<stranger_watch> strangers;
   std::shared_ptr<waiting_room> room; ///< for outcomes
 };

@@ -72,8 +72,7 @@ void change(call_ptr request, auto job) {
 }
 
 void tell_change(const call& of) {
-  if (of.on->engine.types_changed)
-    of.on->engine.types_changed();
+  of.on->engine.ingest->types_changed();
 }
 
 } // namespace

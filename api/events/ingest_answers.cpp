@@ -69,7 +69,7 @@ void write_warnings(json_writer& out, const ingest_result& result) {
 }
 
 std::optional<problem> refusal_of(const ingest_answer& answer) {
-  using status = ingest_answer::status;
+  using status = ingest_status;
   switch (answer.what) {
   case status::stored:
     return {};

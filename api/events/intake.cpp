@@ -1,29 +1,10 @@
 #include "api/events/intake.hpp"
 
-#include "store/catalog/tenants.hpp"
-
 #include <cmath>
 
 namespace postrider::api {
 
 namespace {
-
-void read_rates(const call& request) {
-  const auto rates = request.on->rates;
-  request.on->engine.query(
-      {.tenant = "", .first = true},
-      [rates](store::catalog& db) {
-        try {
-          auto own = store::read_intake_limits(db);
-          rates->limits.override(std::move(own.ingest_rates));
-          rates->days.override(std::move(own.daily_bytes));
-        } catch (const store::error&) {
-          // Those that are known hold until the next time.
-        }
-        rates->done_reading();
-      },
-      [rates](const store::error&) { rates->done_reading(); });
-}
 
 std::string text_of(double rate) {
   return std::to_string(std::max<std::int64_t>(std::llround(rate), 1));
@@ -41,21 +22,8 @@ std::vector<header> fields_of(const intake_limits::answer& of) {
 
 } // namespace
 
-bool intake::begin_reading(intake_limits::time_point now) {
-  const auto last = read_at_.load();
-  if ((last != intake_limits::time_point::min() && now - last < good_age)
-      || reading_.exchange(true))
-    return false;
-  read_at_ = now;
-  return true;
-}
-
 std::optional<problem> refuse_flood(call& request, const std::string& tenant) {
-  const auto now = intake_limits::time_point::clock::now();
-  auto& rates = *request.on->rates;
-  if (rates.begin_reading(now))
-    read_rates(request);
-  const auto got = rates.limits.take(tenant, now);
+  const auto got = request.on->engine.ingest->admit(tenant);
   if (got.rate > 0)
     request.also = fields_of(got);
   if (got.granted)

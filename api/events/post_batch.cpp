@@ -165,7 +165,7 @@ void post_batch(call_ptr request) {
   std::string{}.swap(request->request.body); // not needed during the commit
   if (events.empty())
     return finish(*request, {}, std::move(read));
-  request->on->engine.ingest(
+  request->on->engine.ingest->submit(
       std::move(events),
       [request, read = std::move(read)](const ingest_answer& said) {
         finish(*request, said, read);

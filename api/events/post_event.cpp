@@ -110,7 +110,7 @@ void post_event(call_ptr request) {
   std::vector<new_event> events;
   events.push_back(std::move(event));
   std::string{}.swap(request->request.body); // clear() would keep the memory
-  request->on->engine.ingest(
+  request->on->engine.ingest->submit(
       std::move(events),
       [request, source, wait, key = std::move(key)](const ingest_answer& said) {
         finish(request, said, source, key, wait);

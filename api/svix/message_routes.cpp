@@ -174,7 +174,7 @@ void post_message(call_ptr request) {
     payload = event.payload;
   std::vector<new_event> events;
   events.push_back(std::move(event));
-  request->on->engine.ingest(
+  request->on->engine.ingest->submit(
       std::move(events),
       [request, source, row = std::move(row),
        payload = std::move(payload)](const ingest_answer& said) {

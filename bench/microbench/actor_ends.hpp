@@ -113,24 +113,10 @@ event_sink(actors::ingest_store_actor::pointer) {
       [](atom::ingest, const actors::ingest_batch& calls) {
         for (const auto& call : calls) {
           std::vector<ingest_result> results(call->take().size());
-          call->finish(actors::ingest_call::verdict::stored,
-                       std::move(results));
+          call->finish(ingest_status::stored, std::move(results));
         }
         return std::make_shared<const actors::fresh_batch>();
       },
-  };
-}
-
-/// Whoever is to be told that something was committed.
-inline actors::root_supervisor_actor::behavior_type
-root_end(actors::root_supervisor_actor::pointer) {
-  return {
-      [](atom::stop) { return true; },
-      [](atom::wake) {},
-      [](atom::fresh, const actors::fresh_ptr&) {},
-      [](atom::changed) {},
-      [](atom::apply, const actors::live_options_ptr&) {},
-      [](atom::start) {},
   };
 }
 

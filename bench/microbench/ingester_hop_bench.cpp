@@ -15,10 +15,12 @@ void ingest_calls(benchmark::State& state) {
   actors::ingester_options options;
   options.log = testing::no_log();
   options.counters = std::make_shared<actors::counters>();
+  std::size_t left = 0;
+  options.inbox->read_by(
+      stage.keep(stage.system().spawn(bench::reader_end, &left)));
   stage.keep(actors::spawn_ingester(
       stage.system(), options,
-      {stage.keep(stage.system().spawn(bench::event_sink))},
-      stage.keep(stage.system().spawn(bench::root_end))));
+      {stage.keep(stage.system().spawn(bench::event_sink))}));
   new_event event;
   event.tenant = "acme";
   event.type = "order.paid";

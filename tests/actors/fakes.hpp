@@ -236,6 +236,7 @@ struct reader_record {
   std::vector<actors::owned_list> owned;
   std::vector<actors::gate_change> gates;
   bool silent = false; ///< does not confirm them
+  int commits = 0;
 };
 
 inline actors::reader_actor::behavior_type
@@ -256,7 +257,7 @@ fake_reader(actors::reader_actor::pointer self, reader_record* seen) {
           self->send(driver, atom::gate_v, what.endpoint);
       },
       [](atom::wake) {},
-      [](atom::fresh, const actors::fresh_ptr&) {},
+      [=](atom::fresh, const actors::fresh_ptr&) { ++seen->commits; },
       [](atom::changed) {},
       [](atom::apply, const actors::live_options_ptr&) {},
       [](atom::tick, std::uint64_t) {},

@@ -74,7 +74,7 @@ TEST_F(api_batch, RefusesWhatIsNoBatch) {
 }
 
 TEST_F(api_batch, RefusesTheWholeWhenTheEngineDoes) {
-  engine_.refuse_with(api::ingest_answer::status::overloaded);
+  engine_.refuse_with(ingest_status::overloaded);
   auto answer =
       call("POST", "/v1/events/batch", "[" + event_with("1") + "]", as_json);
   EXPECT_EQ(answer.status, 503);

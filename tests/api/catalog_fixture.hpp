@@ -1,6 +1,6 @@
 #pragma once
 
-#include "api/events/judged_ingest.hpp"
+#include "ingest/judged_ingest.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/ingest/ingester.hpp"
 #include "tests/api/fixture.hpp"
@@ -23,7 +23,7 @@ protected:
     catalog_ = std::make_unique<store::catalog>(url_);
     catalog_->use_secret_key(std::string(32, 'k'));
     ingester_ = std::make_unique<store::ingester>(url_);
-    serve(api::with_judged_events(ports()));
+    serve(ports());
     EXPECT_EQ(put("/v1/tenants/acme", "{}").status, 201);
   }
 
@@ -77,10 +77,10 @@ protected:
 private:
   api::ports ports() {
     auto made = engine_.ports();
-    made.ingest = [this](const std::vector<new_event>& events,
-                         const std::function<void(api::ingest_answer)>& done) {
+    const auto commit = [this](const std::vector<new_event>& events,
+                               const std::function<void(ingest_answer)>& done) {
       std::lock_guard lock{mutex_};
-      api::ingest_answer answer;
+      ingest_answer answer;
       answer.results = ingester_->ingest(events);
       done(std::move(answer));
     };
@@ -95,6 +95,7 @@ private:
           }
         };
     made.changed = [this] { ++changes_; };
+    made.ingest = std::make_shared<ingest_pipeline>(commit, made.query);
     return made;
   }
 

@@ -4,18 +4,19 @@ namespace postrider::testing {
 
 api::ports engine::ports() {
   api::ports made;
-  made.ingest = [this](std::vector<new_event> events,
-                       const std::function<void(api::ingest_answer)>& done) {
-    api::ingest_answer answer;
+  const auto commit = [this](std::vector<new_event> events,
+                             const std::function<void(ingest_answer)>& done) {
+    ingest_answer answer;
     {
       std::lock_guard lock{mutex_};
       answer.what = what_;
-      if (what_ == api::ingest_answer::status::stored)
+      if (what_ == ingest_status::stored)
         for (auto& event : events)
           answer.results.push_back(take(std::move(event)));
     }
     done(std::move(answer));
   };
+  made.ingest = std::make_shared<ingest_pipeline>(commit);
   made.query = [](const asker&, const std::function<void(store::catalog&)>&,
                   const std::function<void(const store::error&)>& failed) {
     failed({store::error::kind::transient, "secret detail of the database"});
@@ -33,7 +34,7 @@ std::vector<new_event> engine::stored() {
   return stored_;
 }
 
-void engine::refuse_with(api::ingest_answer::status what) {
+void engine::refuse_with(ingest_status what) {
   std::lock_guard lock{mutex_};
   what_ = what;
 }

@@ -18,7 +18,7 @@ public:
   api::ports ports();
 
   std::vector<new_event> stored();
-  void refuse_with(api::ingest_answer::status what);
+  void refuse_with(ingest_status what);
   void report(std::vector<api::health_check> checks);
 
 private:
@@ -28,7 +28,7 @@ private:
   std::vector<new_event> stored_;
   std::map<std::pair<std::string, std::string>, std::pair<std::string, uuid>>
       keys_;
-  api::ingest_answer::status what_ = api::ingest_answer::status::stored;
+  ingest_status what_ = ingest_status::stored;
   std::vector<api::health_check> checks_;
 };
 

@@ -260,7 +260,7 @@ TEST_F(api_events, TellsWhatTheEngineRefuses) {
 }
 
 TEST_F(api_events, AsksToComeBackWhenNothingCanBeStored) {
-  using status = api::ingest_answer::status;
+  using status = ingest_status;
   struct {
     status what;
     const char* code;

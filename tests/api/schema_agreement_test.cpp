@@ -1,4 +1,4 @@
-#include "api/events/judged_ingest.hpp"
+#include "ingest/judged_ingest.hpp"
 #include "ingest/schema_rules.hpp"
 #include "tests/api/random_schema.hpp"
 #include "tests/api/schema_cases.hpp"

@@ -223,8 +223,7 @@ ingest(linked_ptr<actors::ingest_store_actor> self, store_site at) {
               for (const auto& call : calls) {
                 const auto upto =
                     from + static_cast<std::ptrdiff_t>(call->count());
-                call->finish(actors::ingest_call::verdict::stored,
-                             {from, upto});
+                call->finish(ingest_status::stored, {from, upto});
                 from = upto;
               }
               promise.deliver(

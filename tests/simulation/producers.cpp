@@ -103,11 +103,11 @@ void producers::call(model_database::published what) {
     event.type += static_cast<char>('0' + id);
   auto over = std::make_shared<bool>(false);
   const auto answer = [this, what, later,
-                       over](actors::ingest_call::verdict how,
+                       over](ingest_status how,
                              const std::vector<ingest_result>& results) {
     if (std::exchange(*over, true))
       return;
-    if (how == actors::ingest_call::verdict::stored) {
+    if (how == ingest_status::stored) {
       --under_way_;
       in_.write(answer_line{what.key, 201, event_public_id(results[0].id),
                             in_.now()});
@@ -121,8 +121,7 @@ void producers::call(model_database::published what) {
       ->ingest(std::make_shared<actors::ingest_call>(
           std::vector<new_event>{event}, answer));
   // The patience of the caller.
-  in_.time.in(
-      3s, [answer] { answer(actors::ingest_call::verdict::unavailable, {}); });
+  in_.time.in(3s, [answer] { answer(ingest_status::unavailable, {}); });
 }
 
 } // namespace postrider::testing

@@ -53,10 +53,6 @@ root(actors::root_supervisor_actor::pointer self,
         if (node->reader)
           self->send(*node->reader, atom::wake_v);
       },
-      [=](atom::fresh, const actors::fresh_ptr& what) {
-        if (node->reader)
-          self->send(*node->reader, atom::fresh_v, what);
-      },
       [](atom::changed) {},
       [](atom::apply, const actors::live_options_ptr&) {},
       [](atom::start) {},
@@ -109,7 +105,7 @@ sim_node::sim_node(world& in, model_database& database, model_network& network,
   taking.counters = counters_;
   keep(actors::spawn_ingester(
            system_, taking,
-           {keep(spawn_model_ingest(system_, site_), services_)}, root_),
+           {keep(spawn_model_ingest(system_, site_), services_)}),
        services_);
 }
 
@@ -138,6 +134,7 @@ void sim_node::spawn_delivery() {
                            keep(spawn_model_reads(system_, site_), delivery_)),
       delivery_);
   running_.partition.outcomes->read_by(*now_->reader);
+  inbox_->read_by(*now_->reader);
   std::vector<actors::http_worker_actor> workers;
   for (auto many = in_.by.upto(1, 2); many > 0; --many)
     workers.push_back(

@@ -10,7 +10,7 @@ namespace {
 
 using namespace std::chrono_literals;
 using namespace testing;
-using verdict = actors::ingest_call::verdict;
+using verdict = ingest_status;
 
 struct store_script {
   std::vector<std::size_t> commits; ///< how many calls each had
@@ -54,18 +54,6 @@ fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
   };
 }
 
-actors::root_supervisor_actor::behavior_type
-fake_root(actors::root_supervisor_actor::pointer, int* told) {
-  return {
-      [](atom::stop) { return true; },
-      [](atom::wake) {},
-      [=](atom::fresh, const actors::fresh_ptr&) { ++*told; },
-      [](atom::changed) {},
-      [](atom::apply, const actors::live_options_ptr&) {},
-      [](atom::start) {},
-  };
-}
-
 struct answer {
   verdict how;
   std::size_t results;
@@ -74,6 +62,10 @@ struct answer {
 
 class Ingester : public testing::actor_fixture {
 protected:
+  Ingester() {
+    inbox_->read_by(keep(system.spawn(testing::fake_reader, &reader_)));
+  }
+
   actors::ingester_options options() {
     actors::ingester_options out;
     out.most = 10;
@@ -100,14 +92,13 @@ protected:
   using answer_list = std::vector<answer>;
 
   store_script script_;
-  int told_ = 0;
+  testing::reader_record reader_;
   std::vector<answer_list> answers_; ///< all that each call got
   std::shared_ptr<actors::ingest_inbox> inbox_ =
       std::make_shared<actors::ingest_inbox>();
   fake_store_actor store_ = keep(system.spawn(fake_store, &script_));
-  actors::root_supervisor_actor root_ = keep(system.spawn(fake_root, &told_));
   actors::ingester_actor ingester_ =
-      keep(actors::spawn_ingester(system, options(), {store_}, root_));
+      keep(actors::spawn_ingester(system, options(), {store_}));
 };
 
 TEST_F(Ingester, CommitsALoneCallAtOnce) {
@@ -116,7 +107,7 @@ TEST_F(Ingester, CommitsALoneCallAtOnce) {
   EXPECT_EQ(script_.commits, (std::vector<std::size_t>{1}));
   commit();
   EXPECT_EQ(answers_[0], (answer_list{{verdict::stored, 1}}));
-  EXPECT_EQ(told_, 1);
+  EXPECT_EQ(reader_.commits, 1);
 }
 
 TEST_F(Ingester, LetsCallsThatArriveDuringACommitShareTheNext) {
@@ -186,8 +177,8 @@ TEST_F(Ingester, IsToldAgainOfACrowdThatGrows) {
 class IngesterOfTwo : public Ingester {
 protected:
   IngesterOfTwo() {
-    ingester_ = keep(actors::spawn_ingester(system, options(),
-                                            {store_, other_store_}, root_));
+    ingester_ =
+        keep(actors::spawn_ingester(system, options(), {store_, other_store_}));
     call(1);
     settle();
   }
@@ -274,7 +265,7 @@ TEST_F(Ingester, AnswersAllCallsOfAFailedCommitAsUnavailable) {
   commit();
   for (const auto& got : answers_)
     EXPECT_EQ(got, (answer_list{{verdict::unavailable, 0}}));
-  EXPECT_EQ(told_, 0);
+  EXPECT_EQ(reader_.commits, 0);
   script_.away = false;
   call(1);
   settle();

@@ -1,4 +1,4 @@
-#include "api/events/judged_ingest.hpp"
+#include "ingest/judged_ingest.hpp"
 
 #include "core/json/json_text.hpp"
 #include "ingest/type_directory.hpp"
@@ -9,8 +9,6 @@
 namespace postrider::api {
 
 namespace {
-
-using done_with_events = std::function<void(ingest_answer)>;
 
 /// `application/json`, or a type that is written in JSON.
 bool is_json(std::string_view content_type) {
@@ -73,10 +71,10 @@ void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
 
 class judge_of_events : public std::enable_shared_from_this<judge_of_events> {
 public:
-  judge_of_events(decltype(ports::ingest) ingest, decltype(ports::query) query)
+  judge_of_events(ingest_fn ingest, query_fn query)
       : ingest_{std::move(ingest)}, query_{std::move(query)} {}
 
-  void take(std::vector<new_event> events, done_with_events done) {
+  void take(std::vector<new_event> events, ingest_callback done) {
     const auto known = types_.find(type_directory::clock::now());
     if (known.wait)
       return wait(std::move(events), std::move(done));
@@ -89,7 +87,7 @@ public:
 
 private:
   void pass_on(const known_types* types, std::vector<new_event> events,
-               done_with_events done) {
+               ingest_callback done) {
     const auto concerned = [&](const new_event& one) {
       return types->contains(one.type);
     };
@@ -97,11 +95,11 @@ private:
       return ingest_(std::move(events), std::move(done));
     auto [results, taken] = judge_all(*types, std::move(events));
     if (taken.empty())
-      return done({ingest_answer::status::stored, std::move(results)});
+      return done({ingest_status::stored, std::move(results)});
     ingest_(std::move(taken),
             [results = std::move(results),
              done = std::move(done)](ingest_answer said) mutable {
-              if (said.what == ingest_answer::status::stored) {
+              if (said.what == ingest_status::stored) {
                 merge(results, std::move(said.results));
                 said.results = std::move(results);
               }
@@ -111,14 +109,14 @@ private:
 
   /// Reads the types first: an event must not slip past a schema because the
   /// node has slept.
-  void wait(std::vector<new_event> events, done_with_events done) {
+  void wait(std::vector<new_event> events, ingest_callback done) {
     const auto waiting =
-        std::make_shared<std::pair<std::vector<new_event>, done_with_events>>(
+        std::make_shared<std::pair<std::vector<new_event>, ingest_callback>>(
             std::move(events), std::move(done));
     const auto go_on = [self = shared_from_this(), waiting] {
       auto& [held, answer] = *waiting;
       if (self->types_.knows_nothing())
-        return answer({ingest_answer::status::unavailable, {}});
+        return answer({ingest_status::unavailable, {}});
       const auto known = self->types_.find(type_directory::clock::now());
       self->pass_on(known.types.get(), std::move(held), std::move(answer));
     };
@@ -159,8 +157,8 @@ private:
     types_.missed();
   }
 
-  decltype(ports::ingest) ingest_;
-  decltype(ports::query) query_;
+  ingest_fn ingest_;
+  query_fn query_;
   type_directory types_;
 };
 
@@ -177,15 +175,11 @@ std::optional<schema_mismatch> judge_payload(const payload_rules& rules,
   return rules.judge(payload);
 }
 
-ports with_judged_events(ports engine) {
+validating_ingest with_judged_events(ingest_fn next, query_fn query) {
   const auto judge =
-      std::make_shared<judge_of_events>(std::move(engine.ingest), engine.query);
-  engine.ingest = [judge](std::vector<new_event> events,
-                          done_with_events done) {
-    judge->take(std::move(events), std::move(done));
-  };
-  engine.types_changed = [judge] { judge->forget(); };
-  return engine;
+      std::make_shared<judge_of_events>(std::move(next), std::move(query));
+  return {std::bind_front(&judge_of_events::take, judge),
+          [judge] { judge->forget(); }};
 }
 
 } // namespace postrider::api

@@ -1,15 +1,14 @@
-#include "api/events/intake.hpp"
+#include "ingest/pipeline.hpp"
 #include "store/catalog/tenants.hpp"
 
 #include <algorithm>
 #include <utility>
 
-namespace postrider::api {
+namespace postrider {
 
 namespace {
 
 using status = ingest_result::status;
-using done_with_events = std::function<void(ingest_answer)>;
 
 /// What was counted of one event when it came.
 struct portion {
@@ -48,7 +47,7 @@ void give_back(daily_intake& days, const std::vector<portion>& portions,
                const ingest_answer& said) {
   for (std::size_t i = 0; i < portions.size(); ++i)
     if (portions[i].bytes > 0
-        && (said.what != ingest_answer::status::stored
+        && (said.what != ingest_status::stored
             || said.results[i].what != status::accepted))
       days.give_back(portions[i].tenant, portions[i].bytes);
 }
@@ -63,40 +62,40 @@ void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
 
 } // namespace
 
-ports within_days(ports engine, const std::shared_ptr<intake>& of) {
-  engine.ingest = [of, ingest = std::move(engine.ingest)](
-                      std::vector<new_event> events, done_with_events done) {
-    if (!of->days.limited())
-      return ingest(std::move(events), std::move(done));
-    auto all = count_all(of->days, std::move(events));
-    if (all.taken.empty())
-      return done({ingest_answer::status::stored, std::move(all.results)});
-    auto taken = std::move(all.taken);
-    ingest(std::move(taken), [of, all = std::move(all), done = std::move(done)](
-                                 ingest_answer said) mutable {
-      give_back(of->days, all.portions, said);
-      if (said.what == ingest_answer::status::stored) {
-        merge(all.results, std::move(said.results));
-        said.results = std::move(all.results);
-      }
-      done(std::move(said));
-    });
-  };
-  return engine;
+void ingest_pipeline::submit(std::vector<new_event> events,
+                             ingest_callback done) {
+  refresh_limits(intake_limits::time_point::clock::now());
+  if (!days_.limited())
+    return validated_.submit(std::move(events), std::move(done));
+  auto all = count_all(days_, std::move(events));
+  if (all.taken.empty())
+    return done({ingest_status::stored, std::move(all.results)});
+  auto taken = std::move(all.taken);
+  validated_.submit(std::move(taken),
+                    [of = shared_from_this(), all = std::move(all),
+                     done = std::move(done)](ingest_answer said) mutable {
+                      give_back(of->days_, all.portions, said);
+                      if (said.what == ingest_status::stored) {
+                        merge(all.results, std::move(said.results));
+                        said.results = std::move(all.results);
+                      }
+                      done(std::move(said));
+                    });
 }
 
-void share_counts(const ports& engine, const std::shared_ptr<intake>& of) {
+void ingest_pipeline::share_counts() {
   using clock = daily_intake::time_point::clock;
-  auto told = of->days.begin_exchange(clock::now());
-  if (!told)
+  auto told = days_.begin_exchange(clock::now());
+  if (!told || !query_)
     return;
-  engine.query(
+  const auto of = shared_from_this();
+  query_(
       {.tenant = "", .first = true},
       [of, told = *std::move(told)](store::catalog& db) {
         const auto heard = store::add_daily_bytes(db, told.fresh);
-        of->days.end_exchange(told, heard, clock::now());
+        of->days_.end_exchange(told, heard, clock::now());
       },
-      [of](const store::error&) { of->days.miss_exchange(); });
+      [of](const store::error&) { of->days_.miss_exchange(); });
 }
 
-} // namespace postrider::api
+} // namespace postrider

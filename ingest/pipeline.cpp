@@ -1,0 +1,52 @@
+#include "ingest/pipeline.hpp"
+
+#include "store/catalog/tenants.hpp"
+
+#include <chrono>
+#include <utility>
+
+// `submit` and `share_counts` are in daily_bytes.cpp.
+
+namespace postrider {
+
+ingest_pipeline::ingest_pipeline(ingest_fn commit, query_fn query)
+    : query_{std::move(query)}, validated_{std::move(commit), [] {}} {
+  if (query_)
+    validated_ = api::with_judged_events(std::move(validated_.submit), query_);
+}
+
+void ingest_pipeline::configure(double events_per_second,
+                                std::int64_t daily_bytes) {
+  rates_.configure(events_per_second);
+  days_.configure(daily_bytes);
+}
+
+intake_limits::answer ingest_pipeline::admit(const std::string& tenant) {
+  const auto now = intake_limits::time_point::clock::now();
+  refresh_limits(now);
+  return rates_.take(tenant, now);
+}
+
+/// In the background, and only while events arrive.
+void ingest_pipeline::refresh_limits(intake_limits::time_point now) {
+  constexpr std::chrono::seconds interval{5};
+  if (!query_ || now < refresh_at_.load() || refreshing_.exchange(true))
+    return;
+  refresh_at_ = now + interval;
+  const auto self = shared_from_this();
+  query_(
+      {.tenant = "", .first = true},
+      [self](store::catalog& db) {
+        try {
+          auto own = store::read_intake_limits(db);
+          self->rates_.override(std::move(own.ingest_rates));
+          self->days_.override(std::move(own.daily_bytes));
+        } catch (const store::error&) {
+          // The previous limits stay in effect.
+        }
+        self->refreshing_ = false;
+      },
+      [self](const store::error&) { self->refreshing_ = false; });
+}
+
+} // namespace postrider

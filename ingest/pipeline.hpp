@@ -1,0 +1,55 @@
+#pragma once
+
+#include "core/ingest.hpp"
+#include "core/limits/daily_intake.hpp"
+#include "core/limits/intake_limits.hpp"
+#include "ingest/judged_ingest.hpp"
+#include "store/catalog/query.hpp"
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace postrider {
+
+/// The path of every event into a node, whatever its source: the tenant's rate
+/// limit, its daily byte quota, the event type's schema, then the commit.
+/// Thread-safe and never blocks. Must be owned by a `shared_ptr`.
+class ingest_pipeline : public std::enable_shared_from_this<ingest_pipeline> {
+public:
+  /// `query` reads schemas and per-tenant limits; without it there are none.
+  explicit ingest_pipeline(ingest_fn commit, query_fn query = {});
+
+  /// The limits of tenants that have none of their own; 0 is unlimited.
+  void configure(double events_per_second, std::int64_t daily_bytes);
+
+  /// Counts one event against the tenant's rate limit. Separate from `submit`
+  /// so that each source can push back in its own way.
+  intake_limits::answer admit(const std::string& tenant);
+
+  /// Commits the events that pass the checks. A rejected one gets `over_quota`
+  /// or `schema_mismatch` in its position among the results.
+  void submit(std::vector<new_event> events, ingest_callback done);
+
+  /// Makes the next `submit` read the schemas again.
+  void types_changed() const { validated_.invalidate(); }
+
+  /// Exchanges daily byte counts with the other nodes when that is due. Call it
+  /// several times a second.
+  void share_counts();
+
+private:
+  void refresh_limits(intake_limits::time_point now);
+
+  query_fn query_;
+  api::validating_ingest validated_;
+  intake_limits rates_;
+  daily_intake days_;
+  std::atomic<intake_limits::time_point> refresh_at_{
+      intake_limits::time_point::min()};
+  std::atomic<bool> refreshing_{false};
+};
+
+} // namespace postrider
