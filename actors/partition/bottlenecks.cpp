@@ -17,7 +17,7 @@ bottleneck partition_state::bottleneck_of(const guard& of) const {
   // A rate limit is the cause even if its latest request is in flight now.
   if (of.delayed_by != bottleneck::none)
     return of.delayed_by;
-  if (crowded.contains(endpoint) || paced.contains(endpoint))
+  if (gates.is_throttled(endpoint))
     return bottleneck::tenant_limit;
   const auto queued = waiting.bottleneck_of(endpoint);
   // Timeouts take long to open the circuit; more parallelism is no remedy.
@@ -33,7 +33,7 @@ bottleneck partition_state::bottleneck_of(const guard& of) const {
 
 void partition_state::publish_bottlenecks() {
   bottlenecks current;
-  for (auto& [endpoint, of] : guards) {
+  for (auto& [endpoint, of] : gates) {
     if (const auto cause = bottleneck_of(of); cause != bottleneck::none)
       current.emplace(endpoint, cause);
     of.delayed_by = bottleneck::none;

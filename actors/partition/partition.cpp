@@ -4,7 +4,6 @@
 #include "core/failpoint.hpp"
 #include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
-#include "core/supervision/caution.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -16,18 +15,19 @@ namespace postrider::actors {
 using namespace std::chrono;
 
 void partition_state::claimed(const work_list& some) {
-  if (!entered) {
-    early.push_back(some);
+  if (!restart.entered()) {
+    restart.postpone(some);
     return;
   }
   POSTRIDER_FAILPOINT("partition.claimed");
   id_list back;
-  forget_settled();
+  if (restart.is_active())
+    restart.expire(options.outcomes->ended(), now());
   for (const auto& one : some) {
     doubted.erase(one.row.id);
-    if (draining || works.contains(one.row.id))
+    if (draining || attempts.contains(one.row.id))
       continue;
-    if (is_outdated(one.row)) {
+    if (restart.is_outdated(one.row)) {
       back.push_back(one.row.id);
       continue;
     }
@@ -38,19 +38,19 @@ void partition_state::claimed(const work_list& some) {
       auto& of = guard_of(one.to);
       if (of.to->version < one.to->version)
         learn_late(of, one.to);
-      if (const auto how = admit(of, one.row); how != admission::line) {
+      if (const auto how = of.admit(one.row); how != admission::line) {
         turn_away(one, how, back);
         continue;
       }
       if (!waiting.knows(one.row.endpoint)) {
         waiting.configure(one.row.endpoint, one.to->order,
                           one.to->max_in_flight);
-        set_lane(of);
+        gates.set_lane(of);
       } else if (of.trying == one.row.id) {
-        set_lane(of);
+        gates.set_lane(of);
       }
     }
-    works.emplace(one.row.id, open_attempt{one});
+    attempts.add(one);
     waiting.add(one.row);
   }
   handling = 0;
@@ -60,11 +60,11 @@ void partition_state::claimed(const work_list& some) {
 }
 
 void partition_state::pump() {
-  if (is_careful()) {
+  if (poison.is_active(self->clock())) {
     pump_carefully();
     return;
   }
-  if (on_record && !marking) {
+  if (poison.has_mark() && !poison.is_marking()) {
     end_turn();
     clear_record();
   }
@@ -97,7 +97,7 @@ void partition_state::begin_all(http_job_list& jobs) {
 bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   handling = row.id;
   POSTRIDER_FAILPOINT("partition.begin");
-  auto& open = works.at(row.id);
+  auto& open = attempts.at(row.id);
   if (const auto end = refuse(open.what)) {
     settle_unsent(open.what, *end);
     trial_is_void(open.what);
@@ -106,8 +106,7 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   }
   auto& of = guard_of(open.what.to);
   if (const auto until = options.ours->backoff_until(row.endpoint, now())) {
-    waiting.block(row.endpoint, true);
-    paced.insert(row.endpoint);
+    gates.wait_for_timer(row.endpoint);
     pump_in(*until - now());
     waiting.put_back(row);
     return true;
@@ -119,15 +118,11 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   POSTRIDER_FAILPOINT("partition.begin." + open.what.event->type);
   // May fail, and nothing has begun then.
   auto encoded = encode(open.what);
-  open.started = now();
-  open.version = open.what.to->version;
-  open.running = true;
-  open.ticket = ++tickets;
+  attempts.start(open, now());
   open.concurrency = ++of.running;
   open.probe = of.word.circuit_open;
   if (open.probe)
     of.probed = of.word.probe;
-  running.emplace(open.ticket, row.id);
   const auto& to = open.what.to;
   jobs.push_back({{std::move(encoded), to, connect_timeout_of(*to),
                    timeout_of(*to), options.begin_before, options.abort_after},
@@ -184,8 +179,8 @@ milliseconds partition_state::remaining(const work& what) const {
 void partition_state::endpoints_changed(const endpoint_list& changed) {
   for (const auto& to : changed) {
     if (!to->locked)
-      unlock(to->id);
-    if (auto* of = find_guard(to->id)) {
+      gates.unlock(to->id);
+    if (auto* of = gates.find(to->id)) {
       of->to = to;
       self->send(of->breaker, atom::changed_v, to);
     }
@@ -194,7 +189,7 @@ void partition_state::endpoints_changed(const endpoint_list& changed) {
     if (!waiting.knows(to->id))
       continue;
     waiting.configure(to->id, to->order, to->max_in_flight);
-    for (auto& [id, open] : works)
+    for (auto& [id, open] : attempts)
       if (open.what.row.endpoint == to->id && !open.running)
         open.what.to = to;
   }
@@ -212,17 +207,17 @@ void partition_state::end_withdrawn(const endpoint& to) {
       staying.push_back(row);
       continue;
     }
-    const auto place = works.find(row.id);
-    settle_unsent(place->second.what, {delivery_state::cancelled, *why, {}});
-    trial_is_void(place->second.what);
-    works.erase(place);
-    heirlooms.erase(row.id);
+    const auto& what = attempts.at(row.id).what;
+    settle_unsent(what, {delivery_state::cancelled, *why, {}});
+    trial_is_void(what);
+    attempts.erase(row.id);
+    restart.release(row.id);
   }
   if (staying.empty())
     return;
   waiting.configure(to.id, to.order, to.max_in_flight);
-  if (const auto* of = find_guard(to.id))
-    set_lane(*of);
+  if (const auto* of = gates.find(to.id))
+    gates.set_lane(*of);
   for (const auto& row : staying)
     waiting.add(row);
 }
@@ -232,7 +227,7 @@ void partition_state::end_withdrawn(const endpoint& to) {
 void partition_state::learn_late(guard& of, const endpoint_ptr& to) {
   if (of.word.what == permit::mode::open) {
     of.word.what = permit::mode::wait;
-    set_lane(of);
+    gates.set_lane(of);
   }
   endpoints_changed({to});
   // A report of nothing is answered with its word.
@@ -249,12 +244,12 @@ void partition_state::drain() {
   draining = true;
   reported = false;
   for (const auto& row : waiting.clear())
-    works.erase(row.id);
+    attempts.erase(row.id);
   report_if_drained();
 }
 
 void partition_state::report_if_drained() {
-  if (!draining || reported || !entered || waiting.in_flight() > 0)
+  if (!draining || reported || !restart.entered() || waiting.in_flight() > 0)
     return;
   // What was settled so far has to be written before another node reads.
   if (options.outcomes->tell_when_written(self))
@@ -270,7 +265,7 @@ partition(partition_ptr self, partition_options options, partition_peers with) {
   auto& st = self->state;
   st.options = std::move(options);
   st.with = std::move(with);
-  st.calm_at = st.now() + calm_after;
+  st.poison.start(st.options.lease, st.now());
   self->set_down_handler([&st](caf::down_msg& what) { st.down(what); });
   self->delayed_send(self, seconds{1}, atom::tick_v);
   st.enter();
@@ -286,7 +281,10 @@ partition(partition_ptr self, partition_options options, partition_peers with) {
       [&st](atom::gate, std::int64_t endpoint) { st.gate_set(endpoint); },
       [&st](atom::own, std::int64_t endpoint) { st.gate_read(endpoint); },
       [&st](atom::clock, const clock_list& all) { st.clock(all); },
-      [&st](atom::free, const std::string& tenant) { st.tenant_free(tenant); },
+      [&st](atom::free, const std::string& tenant) {
+        st.gates.release_tenant(tenant);
+        st.pump();
+      },
       [&st](atom::renew, time_point until) { st.renew(until); },
       [&st](atom::drain) { st.drain(); },
       [&st](atom::apply, const live_options_ptr& fresh) { st.apply(fresh); },

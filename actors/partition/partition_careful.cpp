@@ -17,19 +17,15 @@ constexpr seconds mark_within{5};
 
 } // namespace
 
-bool partition_state::is_careful() const {
-  return options.lease.crashes >= careful_after && now() < calm_at;
-}
-
 void partition_state::pump_carefully() {
-  if (marking)
+  if (poison.is_marking())
     return;
-  if (is_dangerous()) {
-    pump_in(marked_at + longest_mark - now());
+  if (attempts.is_running(poison.suspect()) && now() < poison.suspect_until()) {
+    pump_in(poison.suspect_until() - now());
     return;
   }
   end_turn();
-  if (draining || now() >= good_until || !entered)
+  if (draining || now() >= good_until || !restart.entered())
     return;
   if (waiting.waiting() > 0
       && !options.flights->take_turn(options.lease.partition)) {
@@ -43,14 +39,8 @@ void partition_state::pump_carefully() {
   ask_for_tokens();
 }
 
-bool partition_state::is_dangerous() const {
-  const auto place = works.find(marked);
-  return place != works.end() && place->second.running
-         && now() < marked_at + longest_mark;
-}
-
 void partition_state::end_turn() {
-  marked = 0;
+  poison.clear_suspect();
   options.flights->give_turn(options.lease.partition);
   if (waiting.waiting() == 0)
     clear_record();
@@ -58,26 +48,25 @@ void partition_state::end_turn() {
 
 /// Nothing is handled: who crashes now was not the one on record.
 void partition_state::clear_record() {
-  if (std::exchange(on_record, false))
+  if (poison.take_mark())
     self->request(with.leases, mark_within, atom::mark_v, options.lease,
                   std::int64_t{0})
         .then([](bool) {}, [](const caf::error&) {});
 }
 
 void partition_state::mark(const delivery& row) {
-  marking = true;
-  on_record = true;
+  poison.begin_marking();
   self->request(with.leases, mark_within, atom::mark_v, options.lease, row.id)
       .then(
           [this, row](bool ours) {
-            marking = false;
+            poison.end_marking();
             if (ours)
               return begin_marked(row);
             waiting.put_back(row);
             options.flights->give_turn(options.lease.partition);
           },
           [this, row](const caf::error&) {
-            marking = false;
+            poison.end_marking();
             waiting.put_back(row);
             options.flights->give_turn(options.lease.partition);
             pump_in(options.defer);
@@ -85,14 +74,13 @@ void partition_state::mark(const delivery& row) {
 }
 
 void partition_state::begin_marked(const delivery& row) {
-  if (draining || shut_out(works.at(row.id).what)) {
+  if (draining || shut_out(attempts.at(row.id).what)) {
     drop(row.id);
     end_turn();
     report_if_drained();
     return;
   }
-  marked = row.id;
-  marked_at = now();
+  poison.watch(row.id, now());
   http_job_list jobs;
   bool more = false;
   if (now() < good_until)

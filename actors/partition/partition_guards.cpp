@@ -26,12 +26,12 @@ bool is_holding(permit::mode what) {
 } // namespace
 
 partition_state::~partition_state() {
-  for (const auto& [endpoint, of] : guards)
+  for (const auto& [endpoint, of] : gates)
     end_actor(of.breaker);
-  health().breakers -= std::ssize(guards);
+  health().breakers -= std::ssize(gates);
   options.counters->limited.set(options.lease.partition, {});
-  flights left{{}, inbox, tickets};
-  for (auto& [id, open] : works) {
+  flights left{{}, inbox, attempts.last_ticket()};
+  for (auto& [id, open] : attempts) {
     // Its successor's attempts take no seat: a little more goes out then.
     if (std::exchange(open.seated, false))
       options.tenants->leave(open.what.to->tenant);
@@ -39,25 +39,20 @@ partition_state::~partition_state() {
       left.open.push_back(std::move(open));
   }
   inbox->put_back(std::move(collected));
-  if (entered)
+  if (restart.entered())
     options.flights->leave(options.lease, std::move(left), handling);
 }
 
 // -- guards ------------------------------------------------------------------
 
-partition_state::guard* partition_state::find_guard(std::int64_t endpoint) {
-  const auto place = guards.find(endpoint);
-  return place == guards.end() ? nullptr : &place->second;
-}
-
 partition_state::guard& partition_state::guard_of(const endpoint_ptr& to) {
-  const auto [place, fresh] = guards.try_emplace(to->id);
-  auto& of = place->second;
+  auto* known = gates.find(to->id);
+  auto& of = known ? *known : gates.add(to->id);
   of.used = now();
-  if (fresh) {
+  if (!known) {
     of.to = to;
     of.seat = seat_of(to->tenant);
-    of.held_upto = entered_at;
+    of.held_upto = restart.entered_at();
     ++health().breakers;
     spawn_guard(of, false);
   }
@@ -77,10 +72,10 @@ void partition_state::spawn_guard(guard& of, bool successor) {
 
 /// A breaker that failed is started again with what is on record.
 void partition_state::down(const caf::down_msg& what) {
-  const auto place = std::ranges::find_if(guards, [&](const auto& item) {
+  const auto place = std::ranges::find_if(gates, [&](const auto& item) {
     return item.second.breaker == what.source;
   });
-  if (place == guards.end())
+  if (place == gates.end())
     return;
   ++options.counters->restarts;
   options.log(level::error, name,
@@ -97,53 +92,27 @@ void partition_state::down(const caf::down_msg& what) {
 
 /// Those without work are dropped: their endpoints' health is in the database.
 void partition_state::forget_idle() {
-  std::erase_if(guards, [this](auto& item) {
-    auto& [endpoint, of] = item;
+  for (auto next = gates.begin(); next != gates.end();) {
+    const auto& [endpoint, of] = *next++;
     if (of.running > 0 || of.at_gate > 0 || waiting.knows(endpoint))
-      return false;
+      continue;
     const auto idle = now() - of.used;
     if (idle < forget_plain_after || (of.word.keep && idle < forget_after))
-      return false;
+      continue;
     self->demonitor(of.breaker->address());
     end_actor(of.breaker);
-    metered.erase(endpoint);
-    crowded.erase(endpoint);
-    paced.erase(endpoint);
+    gates.erase(endpoint);
     --health().breakers;
-    return true;
-  });
+  }
 }
 
 void partition_state::apply(const live_options_ptr& fresh) {
   apply_live(*fresh, options);
-  for (const auto& [endpoint, of] : guards)
+  for (const auto& [endpoint, of] : gates)
     self->send(of.breaker, atom::apply_v, fresh);
 }
 
 // -- what is read for a guarded endpoint -------------------------------------
-
-partition_state::admission partition_state::admit(guard& of,
-                                                  const delivery& row) {
-  switch (of.word.what) {
-  case permit::mode::wait:
-  case permit::mode::open:
-    // What was read before the gate was set may be out of order.
-    return of.at_gate > 0 ? admission::back : admission::line;
-  case permit::mode::trial:
-    if (row.trial && of.trying == 0 && of.at_gate == 0) {
-      of.trying = row.id;
-      return admission::line;
-    }
-    [[fallthrough]];
-  case permit::mode::hold:
-    return row.held ? admission::back : admission::hold;
-  case permit::mode::park:
-    return admission::back;
-  case permit::mode::stop:
-    return admission::cancel;
-  }
-  return admission::line;
-}
 
 void partition_state::turn_away(const work& what, admission how,
                                 id_list& back) {
@@ -161,11 +130,11 @@ void partition_state::turn_away(const work& what, admission how,
 /// What could not be begun may not begin any more: its endpoint has become
 /// sick meanwhile, or its receiver wants rest.
 bool partition_state::shut_out(const work& what) {
-  auto* of = find_guard(what.row.endpoint);
+  auto* of = gates.find(what.row.endpoint);
   if (!of || of->word.what == permit::mode::wait
       || of->word.what == permit::mode::open || of->trying == what.row.id)
     return false;
-  const auto how = admit(*of, what.row);
+  const auto how = of->admit(what.row);
   if (how == admission::line)
     return false; // it is the trial that is wanted now
   id_list back;
@@ -175,51 +144,18 @@ bool partition_state::shut_out(const work& what) {
   return true;
 }
 
-bool partition_state::circuit_allows(const guard& of) {
-  return !of.word.circuit_open
-         || (of.word.probe != 0 && of.word.probe != of.probed);
-}
-
-void partition_state::set_lane(const guard& of, int tokens) {
-  const auto endpoint = of.to->id;
-  const auto& word = of.word;
-  int allowed = of.trying != 0 && of.running == 0 ? 1 : 0;
-  if (word.what == permit::mode::open && circuit_allows(of))
-    allowed = word.metered ? tokens : lines::unlimited;
-  if (word.circuit_open && allowed != 0)
-    allowed = 1;
-  waiting.allow(endpoint, allowed);
-  waiting.prefer(endpoint, !word.circuit_open ? lines::pick::by_id
-                           : word.unattempted ? lines::pick::unattempted_only
-                                              : lines::pick::unattempted_first);
-  waiting.limit(endpoint, word.max_in_flight > 0 ? std::min(
-                              word.max_in_flight, of.to->max_in_flight)
-                                                 : of.to->max_in_flight);
-  if (crowded.contains(endpoint) || paced.contains(endpoint))
-    waiting.block(endpoint, true);
-}
-
 // -- the word of a breaker ---------------------------------------------------
 
 void partition_state::permitted(std::int64_t endpoint, const permit& word) {
-  auto* found = find_guard(endpoint);
+  auto* found = gates.find(endpoint);
   if (!found || draining)
     return;
   auto& of = *found;
   const bool known = word.reopen && is_reopening(endpoint, of);
-  const auto was = std::exchange(of.word, word);
+  const auto was = gates.exchange_permit(of, word);
   of.word.reopen = word.reopen && !known;
-  if (word.metered)
-    metered.insert(endpoint);
-  else
-    metered.erase(endpoint);
-  if (!word.circuit_open)
-    of.probed = 0;
-  of.asked = false;
-  if (word.delayed || word.limited_by == bottleneck::retry_after)
-    of.delayed_by = word.limited_by;
   if (word.tokens > 0) {
-    set_lane(of, word.tokens);
+    gates.set_lane(of, word.tokens);
     pump();
     return;
   }
@@ -227,8 +163,8 @@ void partition_state::permitted(std::int64_t endpoint, const permit& word) {
   if (changed || word.what == permit::mode::trial)
     follow(of, was.what);
   else if (word.what == permit::mode::stop) // it asks what is in flight
-    self->send(of.breaker, atom::stop_v, running_of(endpoint));
-  set_lane(of);
+    self->send(of.breaker, atom::stop_v, attempts.running_of(endpoint));
+  gates.set_lane(of);
   pump();
 }
 
@@ -260,7 +196,7 @@ void partition_state::follow(guard& of, permit::mode was) {
     break;
   case permit::mode::stop:
     set_gate(of, read_gate::hold);
-    self->send(of.breaker, atom::stop_v, running_of(of.to->id));
+    self->send(of.breaker, atom::stop_v, attempts.running_of(of.to->id));
     break;
   }
 }
@@ -270,11 +206,11 @@ void partition_state::follow(guard& of, permit::mode was) {
 void partition_state::set_gate(guard& of, read_gate how) {
   if (how != read_gate::trial)
     for (const auto& row : waiting.clear(of.to->id)) {
-      works.erase(row.id);
-      heirlooms.erase(row.id);
+      attempts.erase(row.id);
+      restart.release(row.id);
       of.given_back.push_back(row.id);
     }
-  if (at_gates.erase(of.to->id) == 0)
+  if (!gates.cancel_postponed(of.to->id))
     ++of.at_gate;
   of.gate = how;
   if (how != read_gate::trial) {
@@ -289,11 +225,11 @@ void partition_state::send_gate(guard& of) {
   const bool lets_through =
       of.gate == read_gate::reopen || of.gate == read_gate::trial;
   if (lets_through && options.outcomes->ended() < of.held_upto) {
-    at_gates.insert(of.to->id);
+    gates.postpone_change(of.to->id);
     pump_in(until_written);
     return;
   }
-  at_gates.erase(of.to->id);
+  gates.cancel_postponed(of.to->id);
   self->send(with.reader, atom::gate_v,
              gate_change{options.lease.partition, of.to->id, of.gate,
                          std::exchange(of.given_back, {}),
@@ -301,13 +237,13 @@ void partition_state::send_gate(guard& of) {
 }
 
 void partition_state::gate_set(std::int64_t endpoint) {
-  if (auto* of = find_guard(endpoint); of && of->at_gate > 0)
+  if (auto* of = gates.find(endpoint); of && of->at_gate > 0)
     --of->at_gate;
 }
 
 void partition_state::gate_read(std::int64_t endpoint) {
   // While a gate is not confirmed this is said of the one before.
-  auto* of = find_guard(endpoint);
+  auto* of = gates.find(endpoint);
   if (!of || of->trying != 0 || of->at_gate > 0)
     return;
   of->reading = false;
@@ -317,19 +253,11 @@ void partition_state::gate_read(std::int64_t endpoint) {
 
 /// The trial ended without a request: the next one is looked for.
 void partition_state::trial_is_void(const work& what) {
-  auto* of = find_guard(what.row.endpoint);
+  auto* of = gates.find(what.row.endpoint);
   if (!of || of->trying != what.row.id)
     return;
   of->trying = 0;
   self->send(of->breaker, atom::gate_v);
-}
-
-id_list partition_state::running_of(std::int64_t endpoint) const {
-  id_list out;
-  for (const auto& [ticket, id] : running)
-    if (works.at(id).what.row.endpoint == endpoint)
-      out.push_back(id);
-  return out;
 }
 
 void partition_state::clock(const clock_list& all) {

@@ -12,9 +12,9 @@ namespace postrider::actors {
 void partition_state::ask_for_tokens() {
   if (draining)
     return;
-  for (const auto endpoint : metered) {
-    auto& of = guards.at(endpoint);
-    if (of.asked || of.word.what != permit::mode::open || !circuit_allows(of))
+  for (const auto endpoint : gates.metered()) {
+    auto& of = *gates.find(endpoint);
+    if (of.asked || of.word.what != permit::mode::open || !of.circuit_allows())
       continue;
     if (const auto many = waiting.wanted(endpoint); many > 0) {
       of.asked = true;
@@ -45,11 +45,10 @@ bool partition_state::tenant_lets(guard& of, open_attempt& open) {
   health().refused_tenant.add();
   of.delayed_by = bottleneck::tenant_limit;
   ++options.counters->deferred;
-  waiting.block(of.to->id, true);
   if (got.what == tenant_limits::verdict::busy) {
-    crowded.insert(of.to->id);
+    gates.wait_for_tenant(of.to->id);
   } else {
-    paced.insert(of.to->id);
+    gates.wait_for_timer(of.to->id);
     pump_in(got.at - now());
   }
   return false;
@@ -59,26 +58,8 @@ bool partition_state::opens(const endpoint& to) {
   if (!to.locked)
     return true;
   ++options.counters->deferred;
-  waiting.block(to.id, true);
-  locked.insert(to.id);
+  gates.wait_for_key(to.id);
   return false;
-}
-
-void partition_state::unlock(std::int64_t endpoint) {
-  if (locked.erase(endpoint) > 0)
-    waiting.block(endpoint,
-                  crowded.contains(endpoint) || paced.contains(endpoint));
-}
-
-void partition_state::tenant_free(const std::string& tenant) {
-  std::erase_if(crowded, [&](auto endpoint) {
-    const auto* of = find_guard(endpoint);
-    if (of && of->to->tenant != tenant)
-      return false;
-    waiting.block(endpoint, false);
-    return true;
-  });
-  pump();
 }
 
 } // namespace postrider::actors

@@ -29,31 +29,27 @@ void partition_state::collect() {
 }
 
 bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
-  const auto place = running.find(ticket);
+  auto* found = attempts.find_ticket(ticket);
   // A second answer, or one for an attempt that was given up as silent: the
   // next attempt of the same delivery may be on its way by now.
-  if (place == running.end())
+  if (!found)
     return false;
-  const auto id = place->second;
-  auto& open = works.at(id);
+  auto& open = *found;
+  const auto id = open.what.row.id;
   handling = id;
   // It is in flight until its outcome is kept: should this fail, a successor
   // finds the result still to be dealt with.
-  const auto end_flight = [&] {
-    running.erase(place);
-    stop_running(open);
-  };
   if (options.flights->convicted(id)) {
     options.flights->forget(id);
     settle(open, {delivery_state::failed, end_reason::crashed, {}}, {});
-    end_flight();
+    stop_running(open);
     drop(id);
     handling = 0;
     return true;
   }
   auto plan = plan_for(open, result);
   if (is_ours(open, result, plan)) {
-    end_flight();
+    stop_running(open);
     defer(id);
     handling = 0;
     return false;
@@ -66,7 +62,7 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
   // The search for the next probe must not find this delivery again.
   if ((open.probe || open.what.row.trial) && is_adaptive(*of.to))
     of.held_upto = options.outcomes->came();
-  end_flight();
+  stop_running(open);
   drop(id);
   handling = 0;
   return true;
@@ -105,18 +101,18 @@ bool partition_state::is_ours(const open_attempt& open,
 
 void partition_state::defer(std::int64_t id) {
   ++options.counters->deferred;
-  if (const auto& open = works.at(id); open.probe)
+  if (const auto& open = attempts.at(id); open.probe)
     guard_of(open.what.to).probed = 0;
-  if (draining || shut_out(works.at(id).what)) {
+  if (draining || shut_out(attempts.at(id).what)) {
     drop(id);
     report_if_drained();
     return;
   }
-  waiting.put_back(works.at(id).what.row);
-  if (const auto& of = guard_of(works.at(id).what.to); of.word.circuit_open)
-    set_lane(of);
+  waiting.put_back(attempts.at(id).what.row);
+  if (const auto& of = guard_of(attempts.at(id).what.to); of.word.circuit_open)
+    gates.set_lane(of);
   const auto until =
-      options.ours->backoff_until(works.at(id).what.row.endpoint, now());
+      options.ours->backoff_until(attempts.at(id).what.row.endpoint, now());
   pump_in(until ? *until - now() : nanoseconds{options.defer});
 }
 
@@ -131,10 +127,9 @@ void partition_state::pump_in(nanoseconds after) {
 
 void partition_state::again() {
   timer.reset();
-  for (const auto endpoint : std::exchange(paced, {}))
-    waiting.block(endpoint, false);
-  for (const auto endpoint : std::exchange(at_gates, {}))
-    if (auto* of = find_guard(endpoint))
+  gates.timer_fired();
+  for (const auto endpoint : gates.take_postponed())
+    if (auto* of = gates.find(endpoint))
       send_gate(*of);
   pump();
 }
@@ -142,9 +137,8 @@ void partition_state::again() {
 void partition_state::stop_running(open_attempt& open) {
   if (std::exchange(open.seated, false))
     options.tenants->leave(open.what.to->tenant);
-  if (!std::exchange(open.running, false))
-    return;
-  if (auto* of = find_guard(open.what.row.endpoint))
+  attempts.stop(open);
+  if (auto* of = gates.find(open.what.row.endpoint))
     --of->running;
 }
 
@@ -183,10 +177,10 @@ void partition_state::settle_unsent(const work& what,
 }
 
 void partition_state::keep(store::settlement&& outcome) {
-  note_heirloom(outcome);
+  restart.note(outcome);
   const auto settler = options.outcomes->put(std::move(outcome));
-  if (!heirlooms.empty())
-    left_unwritten = options.outcomes->came();
+  if (restart.has_inherited())
+    restart.wait_for(options.outcomes->came());
   if (settler)
     self->send(*settler, atom::settle_v);
 }
@@ -213,17 +207,16 @@ partition_state::settlement_of(const work& what,
 }
 
 void partition_state::drop(std::int64_t id) {
-  const auto place = works.find(id);
-  const auto& row = place->second.what.row;
+  const auto& row = attempts.at(id).what.row;
   const auto endpoint = row.endpoint;
   waiting.finish(endpoint, row.stream);
-  works.erase(place);
-  heirlooms.erase(id);
+  attempts.erase(id);
+  restart.release(id);
   // A trial waits for what is in flight, and a delivery that ended without a
   // request has not used up the probe.
-  if (const auto* of = find_guard(endpoint);
+  if (const auto* of = gates.find(endpoint);
       of && (of->word.circuit_open || (of->trying != 0 && of->running == 0)))
-    set_lane(*of);
+    gates.set_lane(*of);
 }
 
 } // namespace postrider::actors

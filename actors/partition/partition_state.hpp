@@ -1,10 +1,12 @@
 #pragma once
 
 #include "actors/breaker/breaker.hpp"
-#include "actors/partition/open_attempt.hpp"
+#include "actors/partition/endpoint_gates.hpp"
+#include "actors/partition/in_flight.hpp"
 #include "actors/partition/partition.hpp"
+#include "actors/partition/poison_isolation.hpp"
+#include "actors/partition/restart_recovery.hpp"
 #include "actors/supervision/metered.hpp"
-#include "core/health/success_rate.hpp"
 #include "core/ordering/lines.hpp"
 #include "core/supervision/restarts.hpp"
 
@@ -14,8 +16,6 @@
 #include <deque>
 #include <optional>
 #include <set>
-#include <unordered_map>
-#include <unordered_set>
 
 namespace postrider::actors {
 
@@ -35,33 +35,7 @@ struct partition_state {
   partition_state(const partition_state&) = delete;
   partition_state& operator=(const partition_state&) = delete;
 
-  /// An endpoint with traffic, and the word of its breaker.
-  struct guard {
-    breaker_actor breaker;
-    endpoint_ptr to;
-    permit word;
-    int at_gate = 0;    ///< gates that the reader has not confirmed yet
-    id_list given_back; ///< goes with the next one
-    /// Outcomes of the node that came until the last one was to be held.
-    std::uint64_t held_upto = 0;
-    read_gate gate{}; ///< the last one
-    time_point gate_at{};
-    bool reading = false; ///< it was reopened and not all is read
-    int reopened = 0;     ///< times that it was reopened to no end
-    time_point asked_at{};
-    bool gated = false;      ///< the last gate let nothing through
-    std::int64_t trying = 0; ///< its trial, which is here; 0: none
-    bool asked = false;      ///< for tokens
-    int running = 0;
-    int successes = 0; ///< not told yet
-    time_point used{};
-    /// Its place in the line of its tenant.
-    std::optional<tenant_limits::waiter> seat;
-    success_rate recent;
-    bool failing = false;     ///< its last attempt was a transient failure
-    std::uint64_t probed = 0; ///< the last `permit::probe` that was used
-    bottleneck delayed_by = bottleneck::none; ///< since the last sample
-  };
+  using guard = endpoint_gate;
 
   time_point now() const { return self->clock().now(); }
   partition_meters& meters() {
@@ -73,21 +47,12 @@ struct partition_state {
   /// Begins once that one has ended, with what it had in flight.
   void enter();
   void inherit(const flights& left);
-  /// For a driver that comes after another all is read once more: a row that is
-  /// as it was before an outcome is not to be sent once more.
-  bool is_outdated(const delivery& row) const;
-  void note_heirloom(const store::settlement& outcome);
-  /// Nothing that was read before is on its way any more.
-  void forget_settled();
 
   // -- after crashes ---------------------------------------------------------
-  bool is_careful() const;
   /// As `pump`, one delivery at a time, which is put on record before.
   void pump_carefully();
   void mark(const delivery& row);
   void begin_marked(const delivery& row);
-  /// Whether the delivery on record may still be the end of this process.
-  bool is_dangerous() const;
   void end_turn();
   void clear_record();
 
@@ -154,10 +119,7 @@ struct partition_state {
 
   // -- what the breakers say -------------------------------------------------
   guard& guard_of(const endpoint_ptr& to);
-  guard* find_guard(std::int64_t endpoint);
   void spawn_guard(guard& of, bool successor);
-  enum class admission { line, back, hold, cancel };
-  admission admit(guard& of, const delivery& row);
   void turn_away(const work& what, admission how, id_list& back);
   bool shut_out(const work& what);
   void permitted(std::int64_t endpoint, const permit& word);
@@ -170,23 +132,18 @@ struct partition_state {
   void gate_read(std::int64_t endpoint);
   void clock(const clock_list& all);
   void ask_for_tokens();
-  void tenant_free(const std::string& tenant);
   tenant_limits::waiter seat_of(const std::string& tenant);
   bool tenant_lets(guard& of, open_attempt& open);
   /// Whether its secrets are open; what is the operator's to mend costs no
   /// attempt, and its line waits until the key is there.
   bool opens(const endpoint& to);
-  void unlock(std::int64_t endpoint);
   /// What the endpoint's health makes of the plan, and the word to its breaker.
   void judge(guard& of, const open_attempt& open, const attempt_result& result,
              settlement_plan& plan);
   bool is_adaptive(const endpoint& to) const;
   settlement_plan plan_for(const open_attempt& open,
                            const attempt_result& result);
-  static bool circuit_allows(const guard& of);
   void trial_is_void(const work& what);
-  id_list running_of(std::int64_t endpoint) const;
-  void set_lane(const guard& of, int tokens = 0);
   bottleneck bottleneck_of(const guard& of) const;
   void publish_bottlenecks();
   void forget_idle();
@@ -197,35 +154,15 @@ struct partition_state {
   partition_peers with;
   std::shared_ptr<attempt_inbox> inbox = std::make_shared<attempt_inbox>();
   std::deque<attempt_inbox::entry> collected; ///< not dealt with yet
-  std::vector<work_list> early;               ///< came before it could begin
-  bool entered = false;
-  /// What had an outcome that may not show in what is read, and the attempts
-  /// that it had before.
-  std::unordered_map<std::int64_t, int> settled_before;
-  /// Of what was in flight before this what still is.
-  std::unordered_set<std::int64_t> heirlooms;
-  std::uint64_t entered_at = 0;     ///< outcomes that had come by then
-  std::uint64_t left_unwritten = 0; ///< up to this number
-  time_point inherits_since{};      ///< or since the last of those was written
+  lines waiting;
+  in_flight attempts;
+  endpoint_gates gates{waiting};
+  restart_recovery restart;
+  poison_isolation poison;
   /// What it deals with right now: stays when that is its end.
   std::int64_t handling = 0;
-  time_point calm_at{};    ///< careful until then
-  bool marking = false;    ///< is being put on record
-  std::int64_t marked = 0; ///< is on record
-  bool on_record = false;  ///< something may be
-  time_point marked_at{};
-  lines waiting;
-  std::unordered_map<std::int64_t, open_attempt> works;
-  std::unordered_map<std::int64_t, std::int64_t> running; ///< by ticket
-  std::unordered_map<std::int64_t, guard> guards;         ///< by endpoint
-  std::set<std::int64_t> doubted;  ///< not here a moment ago
-  std::set<std::int64_t> metered;  ///< endpoints that need tokens
-  std::set<std::int64_t> crowded;  ///< endpoints whose tenant has no room
-  std::set<std::int64_t> paced;    ///< endpoints whose tenant is at its rate
-  std::set<std::int64_t> at_gates; ///< endpoints whose gate is not sent yet
-  std::set<std::int64_t> locked;   ///< endpoints that wait for a master key
+  std::set<std::int64_t> doubted; ///< not here a moment ago
   restarts failures;
-  std::int64_t tickets = 0;
   time_point good_until{};
   std::optional<time_point> timer;
   bool draining = false;

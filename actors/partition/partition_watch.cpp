@@ -35,11 +35,11 @@ void partition_state::tick() {
 /// before it has read the answers that came meanwhile.
 void partition_state::watch_silence() {
   std::vector<std::int64_t> silent;
-  for (auto& [id, open] : works) {
-    const bool overdue =
+  for (auto& [id, open] : attempts) {
+    const bool late =
         open.running
         && now() > open.started + timeout_of(*open.what.to) + options.patience;
-    if (std::exchange(open.overdue, overdue) && overdue)
+    if (std::exchange(open.overdue, late) && late)
       silent.push_back(open.ticket);
   }
   for (const auto ticket : silent) {
@@ -57,21 +57,18 @@ void partition_state::watch_silence() {
 }
 
 void partition_state::watch_words() {
-  if (!entered)
+  if (!restart.entered())
     return;
   answer_doubts();
   if (const auto settler = options.outcomes->unheard())
     self->send(*settler, atom::settle_v);
   if (draining)
     return;
-  for (auto& [endpoint, of] : guards)
+  for (auto& [endpoint, of] : gates)
     watch_guard(endpoint, of);
-  if (crowded.empty())
-    return;
   // Their tenant may have room by now.
-  for (const auto endpoint : std::exchange(crowded, {}))
-    waiting.block(endpoint, false);
-  pump();
+  if (gates.release_all_tenants())
+    pump();
 }
 
 void partition_state::watch_guard(std::int64_t endpoint, guard& of) {
@@ -116,10 +113,10 @@ void partition_state::answer_doubts() {
   const auto asked = options.flights->doubted(options.lease.partition);
   std::copy_if(asked.begin(), asked.end(),
                std::inserter(doubted, doubted.end()),
-               [this](auto id) { return !works.contains(id); });
+               [this](auto id) { return !attempts.contains(id); });
   id_list gone;
   std::copy_if(before.begin(), before.end(), std::back_inserter(gone),
-               [this](auto id) { return !works.contains(id); });
+               [this](auto id) { return !attempts.contains(id); });
   if (gone.empty())
     return;
   const auto unwritten = options.outcomes->unwritten(options.lease.partition);

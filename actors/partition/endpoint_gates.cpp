@@ -1,0 +1,102 @@
+#include "actors/partition/endpoint_gates.hpp"
+
+#include <algorithm>
+
+namespace postrider::actors {
+
+admission endpoint_gate::admit(const delivery& row) {
+  switch (word.what) {
+  case permit::mode::wait:
+  case permit::mode::open:
+    // What was read before the gate was set may be out of order.
+    return at_gate > 0 ? admission::back : admission::line;
+  case permit::mode::trial:
+    if (row.trial && trying == 0 && at_gate == 0) {
+      trying = row.id;
+      return admission::line;
+    }
+    [[fallthrough]];
+  case permit::mode::hold:
+    return row.held ? admission::back : admission::hold;
+  case permit::mode::park:
+    return admission::back;
+  case permit::mode::stop:
+    return admission::cancel;
+  }
+  return admission::line;
+}
+
+void endpoint_gates::erase(std::int64_t endpoint) {
+  gates_.erase(endpoint);
+  metered_.erase(endpoint);
+  crowded_.erase(endpoint);
+  paced_.erase(endpoint);
+}
+
+permit endpoint_gates::exchange_permit(endpoint_gate& of, const permit& next) {
+  if (next.metered)
+    metered_.insert(of.to->id);
+  else
+    metered_.erase(of.to->id);
+  if (!next.circuit_open)
+    of.probed = 0;
+  of.asked = false;
+  if (next.delayed || next.limited_by == bottleneck::retry_after)
+    of.delayed_by = next.limited_by;
+  return std::exchange(of.word, next);
+}
+
+void endpoint_gates::set_lane(const endpoint_gate& of, int tokens) {
+  const auto endpoint = of.to->id;
+  const auto& word = of.word;
+  int allowed = of.trying != 0 && of.running == 0 ? 1 : 0;
+  if (word.what == permit::mode::open && of.circuit_allows())
+    allowed = word.metered ? tokens : lines::unlimited;
+  if (word.circuit_open && allowed != 0)
+    allowed = 1;
+  waiting_.allow(endpoint, allowed);
+  waiting_.prefer(endpoint, !word.circuit_open ? lines::pick::by_id
+                            : word.unattempted
+                                ? lines::pick::unattempted_only
+                                : lines::pick::unattempted_first);
+  waiting_.limit(endpoint, word.max_in_flight > 0 ? std::min(
+                               word.max_in_flight, of.to->max_in_flight)
+                                                  : of.to->max_in_flight);
+  if (is_throttled(endpoint))
+    waiting_.block(endpoint, true);
+}
+
+void endpoint_gates::block(std::set<std::int64_t>& reason,
+                           std::int64_t endpoint) {
+  waiting_.block(endpoint, true);
+  reason.insert(endpoint);
+}
+
+void endpoint_gates::timer_fired() {
+  for (const auto endpoint : std::exchange(paced_, {}))
+    waiting_.block(endpoint, false);
+}
+
+void endpoint_gates::release_tenant(const std::string& tenant) {
+  std::erase_if(crowded_, [&](auto endpoint) {
+    const auto* of = find(endpoint);
+    if (of && of->to->tenant != tenant)
+      return false;
+    waiting_.block(endpoint, false);
+    return true;
+  });
+}
+
+bool endpoint_gates::release_all_tenants() {
+  const auto released = std::exchange(crowded_, {});
+  for (const auto endpoint : released)
+    waiting_.block(endpoint, false);
+  return !released.empty();
+}
+
+void endpoint_gates::unlock(std::int64_t endpoint) {
+  if (locked_.erase(endpoint) > 0)
+    waiting_.block(endpoint, is_throttled(endpoint));
+}
+
+} // namespace postrider::actors
