@@ -1,0 +1,14 @@
+create or replace function postrider.event_type_stamp() returns trigger
+language plpgsql set search_path = postrider, pg_temp as $$
+declare
+  fresh bigint;
+begin
+  update event_type_generation set generation = generation + 1
+  returning generation into fresh;
+  if tg_op in ('DELETE', 'TRUNCATE') then
+    return old;
+  end if;
+  new.version := fresh;
+  new.updated_at := now();
+  return new;
+end $$;

@@ -1,0 +1,14 @@
+create or replace function postrider.payload_fault(
+  rules jsonb, payload bytea, content_type text) returns text[]
+language plpgsql immutable as $$
+begin
+  if content_type !~* '^application/([^ ;]+\+)?json *(;|$)' then
+    return array['', '', 'must be JSON: the type has a schema'];
+  end if;
+  return schema_fault(rules, convert_from(payload, 'UTF8')::jsonb);
+exception
+  when untranslatable_character or invalid_text_representation
+       or character_not_in_repertoire or numeric_value_out_of_range then
+    return array['', '', 'must hold no \u0000, no half of a surrogate pair and '
+                         'no number out of range'];
+end $$;

@@ -1,0 +1,25 @@
+create or replace function postrider.raise_refusal(
+  label text, status text, tenant text, type text, key text, receivers int)
+returns void
+language plpgsql immutable as $$
+begin
+  case status
+  when 'unknown_tenant' then
+    raise 'postrider: %tenant: there is no tenant %', label,
+          quote_literal(left(tenant, 128))
+      using errcode = 'foreign_key_violation',
+            hint = 'create it first: PUT /v1/tenants/{id}';
+  when 'key_conflict' then
+    raise 'postrider: %key: % was used for another event', label,
+          quote_literal(key)
+      using errcode = 'unique_violation',
+            hint = 'a repeat has the same type, kind, payload, content type, '
+                   'ordering key and headers; something new needs a new key';
+  when 'not_one_receiver' then
+    raise 'postrider: %kind: the command % has % receivers', label, type,
+          receivers
+      using errcode = 'check_violation',
+            hint = 'a command goes to exactly one endpoint: see to its '
+                   'subscriptions, or publish an event';
+  end case;
+end $$;
