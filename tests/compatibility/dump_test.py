@@ -1,0 +1,183 @@
+"""A database written by the release works after an upgrade."""
+import hmac
+import json
+import subprocess
+import tempfile
+import unittest
+from base64 import b64decode
+from contextlib import suppress
+from pathlib import Path
+
+from psycopg2 import errors
+
+from harness import RELEASE, database, node, poll, postrider, receiver, sql
+
+STORED = json.loads((RELEASE / "contents.json").read_text())
+RESPONSES = json.loads((RELEASE / "responses.json").read_text())
+CREDENTIALS = {"queued": "Basic dXNlcjp0ZXN0", "failed": "Bearer test-token"}
+
+
+def verify_ed25519(public_key, message, signature):
+    der_prefix = bytes.fromhex("302a300506032b6570032100")
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "key").write_bytes(der_prefix + public_key)
+        Path(folder, "message").write_bytes(message)
+        Path(folder, "signature").write_bytes(signature)
+        subprocess.check_output(
+            "openssl pkeyutl -verify -pubin -keyform DER -inkey key -rawin "
+            "-in message -sigfile signature".split(), cwd=folder)
+
+
+class Dump(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        self.db = self.enterContext(database())
+        # Roles are cluster-wide, so another test may be creating this one.
+        with suppress(errors.DuplicateObject, errors.UniqueViolation):
+            sql(self.db, "create role postrider_producer nologin")
+        sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))
+
+    def test_upgrade(self):
+        self.check_migration_keeps_every_row()
+        self.check_api_uses_stored_data()
+        self.check_unfinished_deliveries_arrive()
+        self.check_producer_role_can_publish()
+
+    def check_migration_keeps_every_row(self):
+        queries = [query for query, in sql(self.db, """
+            select format('select row(%s)::text from postrider.%I',
+                          string_agg(quote_ident(column_name), ', '),
+                          table_name)
+            from information_schema.columns where table_schema = 'postrider'
+            group by table_name""")]
+        before = {query: set(sql(self.db, query)) for query in queries}
+        self.assertTrue(any(before.values()))
+        postrider("migrate", "up", db=self.db)
+        for query, rows in before.items():
+            self.assertEqual(rows - set(sql(self.db, query)), set(), query)
+
+    def check_api_uses_stored_data(self):
+        with node(self.db, "node.role=api") as (api, _):
+            for path, released in RESPONSES.items():
+                with self.subTest(path):
+                    current = api.call("GET", path, key=STORED["keys"]["admin"])
+                    self.check_contains(current, released, "response")
+            self.check_idempotency_keys(api)
+            self.check_api_keys_and_schema(api)
+
+    def check_producer_role_can_publish(self):
+        publish = ("set role postrider_producer; select deliveries "
+                   "from postrider.publish('acme', %s, '{}'::text)")
+        self.assertEqual(sql(self.db, publish, "order.queued"), [(1,)])
+        with self.assertRaises(errors.CheckViolation):
+            sql(self.db, publish, "invoice.paid")
+
+    def check_unfinished_deliveries_arrive(self):
+        origin, received = self.enterContext(receiver({}))
+        sql(self.db, "update postrider.endpoint set url = replace(url, %s, %s)",
+            STORED["origin"], origin)
+        events = {event["key"]: event for event in STORED["events"]
+                  if event["state"] != "succeeded"}
+        waiting = {key for key, event in events.items()
+                   if event["state"] == "failed"
+                   or event["endpoint"] == "paused"}
+
+        def arrived():
+            return {webhook.headers["X-Event"] for webhook in received}
+
+        def expect(keys):
+            for key in keys:
+                path = f"/v1/deliveries/{events[key]['delivery']}"
+                self.assertTrue(
+                    poll(lambda: api.call("GET", path)["state"] == "succeeded"),
+                    api.call("GET", path))
+            self.assertEqual(arrived(), keys)
+
+        with node(self.db, "health.cooldowns=1s") as (api, _):
+            expect(set(events) - waiting)
+            paused = STORED["endpoints"]["paused"]["id"]
+            api.call("POST", f"/v1/endpoints/{paused}/resume", {})
+            for event in events.values():
+                if event["state"] == "failed":
+                    api.call("POST",
+                             f"/v1/deliveries/{event['delivery']}/retry")
+            expect(set(events))
+        for webhook in received:
+            event = events[webhook.headers["X-Event"]]
+            with self.subTest(event["key"], state=event["state"]):
+                self.check_webhook(webhook, event)
+
+    def check_contains(self, current, released, path):
+        """Checks equality, except that objects may have gained fields."""
+        if isinstance(released, dict):
+            for name, value in released.items():
+                self.assertIn(name, current, path)
+                self.check_contains(current[name], value, f"{path}.{name}")
+        elif isinstance(released, list):
+            self.assertEqual(len(current), len(released), path)
+            for index, value in enumerate(released):
+                self.check_contains(current[index], value, f"{path}[{index}]")
+        else:
+            self.assertEqual(current, released, path)
+
+    def check_idempotency_keys(self, api):
+        for event in STORED["events"]:
+            result = api.call("POST", "/v1/events", event["request"],
+                              idempotency_key=event["key"])
+            self.assertEqual(result["id"], event["id"])
+        for key, endpoint in STORED["endpoints"].items():
+            result = api.call("POST", "/v1/endpoints", endpoint["request"],
+                              idempotency_key=key)
+            self.assertEqual(result["id"], endpoint["id"])
+
+    def check_api_keys_and_schema(self, api):
+        api.call("GET", "/v1/endpoints", key=STORED["keys"]["read"])
+        for scope, tenant, total, status in (
+                ("ingest", "acme", 1, 201), ("ingest", "acme", "text", 422),
+                ("ingest", "other", 1, 403), ("read", "acme", 1, 403)):
+            response = api.request("POST", "/v1/events", {
+                "tenant": tenant, "type": "invoice.paid",
+                "payload": {"total": total}}, key=STORED["keys"][scope])
+            self.assertEqual(response.status, status, response.body)
+
+    def check_webhook(self, webhook, event):
+        endpoint = STORED["endpoints"][event["endpoint"]]
+        request = event["request"]
+        self.assertEqual(webhook.path, f"/{event['endpoint']}")
+        self.assertEqual(webhook.body, b64decode(request["payload_base64"]))
+        self.assertEqual(webhook.has_certificate,
+                         "client_certificate" in endpoint["request"])
+        headers = {"Content-Type": request["content_type"],
+                   "traceparent": request["traceparent"],
+                   "X-Postrider-Event-Id": event["id"],
+                   "Authorization": CREDENTIALS.get(event["endpoint"]),
+                   **endpoint["request"].get("headers", {})}
+        # Receivers deduplicate on this ID, so an upgrade must not change it.
+        if event["key"] in STORED["webhook_ids"]:
+            headers["webhook-id"] = STORED["webhook_ids"][event["key"]]
+        self.assertEqual({name: webhook.headers[name] for name in headers},
+                         headers)
+        self.check_signatures(webhook, endpoint)
+
+    def check_signatures(self, webhook, endpoint):
+        headers = webhook.headers
+        prefix = f"{headers['webhook-id']}.{headers['webhook-timestamp']}."
+        message = prefix.encode() + webhook.body
+        signatures = {"v1": [], "v1a": []}
+        for entry in headers["webhook-signature"].split():
+            scheme, value = entry.split(",")
+            signatures[scheme].append(b64decode(value))
+        self.assertCountEqual(signatures["v1"], [
+            hmac.digest(b64decode(secret.removeprefix("whsec_")), message,
+                        "sha256") for secret in endpoint["secrets"]])
+        if "public_key" in endpoint:
+            key = b64decode(endpoint["public_key"].removeprefix("whpk_"))
+            verify_ed25519(key, message, signatures["v1a"][0])
+            digest = hmac.digest(endpoint["secrets"][-1].encode(), webhook.body,
+                                 "sha256")
+            self.assertEqual(headers["X-Signature"], f"sha256={digest.hex()}")
+
+
+if __name__ == "__main__":
+    unittest.main()

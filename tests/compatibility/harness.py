@@ -1,0 +1,187 @@
+"""Temporary databases, nodes and webhook receivers.
+
+POSTRIDER_BINARY is the program to run; POSTRIDER_TEST_PG is a superuser URL.
+"""
+import http.client
+import http.server
+import json
+import os
+import re
+import ssl
+import subprocess
+import tempfile
+import threading
+import time
+import uuid
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from dataclasses import dataclass
+from email.message import Message
+from pathlib import Path
+from typing import Any
+
+import psycopg2
+
+BINARY = os.environ["POSTRIDER_BINARY"]
+CLUSTER = os.environ["POSTRIDER_TEST_PG"]
+RELEASE = Path(__file__).resolve().parent / "release"
+API_KEY = RELEASE / "test-only-api.key"
+MASTER_KEY = RELEASE / "test-only-master.key"
+# One self-signed certificate serves as CA, server and client certificate.
+TLS_CERT = RELEASE / "test-only-tls.crt"
+TLS_KEY = RELEASE / "test-only-tls.key"
+TIMEOUT = 60
+
+
+def poll(condition: Callable[[], Any]) -> Any:
+    """Returns the first true result, or a false one after TIMEOUT seconds."""
+    deadline = time.monotonic() + TIMEOUT
+    while not (result := condition()) and time.monotonic() < deadline:
+        time.sleep(0.05)
+    return result
+
+
+def sql(url: str, statement: str, *values: Any) -> list[Any]:
+    with closing(psycopg2.connect(url)) as connection:
+        connection.set_client_encoding("UTF8")
+        connection.autocommit = True
+        cursor = connection.cursor()
+        cursor.execute(statement, values or None)
+        return cursor.fetchall() if cursor.description else []
+
+
+@contextmanager
+def database() -> Iterator[str]:
+    """Yields the URL of an empty database."""
+    name = f"compatibility_{uuid.uuid4().hex}"
+    sql(CLUSTER, f"create database {name} template template0")
+    try:
+        yield f"{CLUSTER}{'&' if '?' in CLUSTER else '?'}dbname={name}"
+    finally:
+        sql(CLUSTER, f"drop database {name} with (force)")
+
+
+def environment(db: str = "") -> dict[str, str]:
+    inherited = {name: value for name, value in os.environ.items()
+                 if not name.startswith("POSTRIDER_")}
+    return inherited | ({"POSTRIDER_STORAGE__URL": db} if db else {})
+
+
+def postrider(*arguments: str, db: str = "") -> str:
+    return subprocess.check_output([BINARY, *arguments], env=environment(db),
+                                   encoding="utf-8", timeout=TIMEOUT)
+
+
+@dataclass
+class Response:
+    status: int
+    headers: Message
+    body: bytes
+
+    def json(self) -> Any:
+        return json.loads(self.body) if self.body else None
+
+
+@dataclass
+class Client:
+    port: int
+
+    def request(self, method: str, path: str, body: Any = None, key: str = "",
+                idempotency_key: str = "") -> Response:
+        key = key or API_KEY.read_text().strip()
+        headers = {"Authorization": f"Bearer {key}"}
+        if idempotency_key:
+            headers["Idempotency-Key"] = idempotency_key
+        if body is not None:
+            headers["Content-Type"] = "application/json"
+            body = json.dumps(body)
+        with closing(http.client.HTTPConnection(
+                "127.0.0.1", self.port, timeout=TIMEOUT)) as connection:
+            connection.request(method, path, body, headers)
+            response = connection.getresponse()
+            return Response(response.status, response.headers, response.read())
+
+    def call(self, method: str, path: str, body: Any = None,
+             **options: str) -> Any:
+        """Returns the JSON response to a request that must succeed."""
+        response = self.request(method, path, body, **options)
+        assert response.status < 300, f"{method} {path}: {response.body!r}"
+        return response.json()
+
+
+@contextmanager
+def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
+    """Runs a node and yields clients for its API and admin listeners."""
+    command = [BINARY, "serve"]
+    for setting in (
+            "api.listen=127.0.0.1:0", "admin.listen=127.0.0.1:0",
+            "node.name=compatibility", "node.threads=1",
+            "guard.allow=127.0.0.1/32", "http.connect_timeout=15s",
+            f"http.ca_file={TLS_CERT}", f"api.key_file={API_KEY}",
+            f"storage.secret_key_file={MASTER_KEY}",
+            # The dump is older than every default retention period.
+            "retention.events=0s", "retention.attempts=0s", "retention.keys=0s",
+            "retention.dead_letters=0s", "retention.audit_log=0s", *settings):
+        command += ["--set", setting]
+    with tempfile.NamedTemporaryFile() as output, subprocess.Popen(
+            command, env=environment(db), stdout=output,
+            stderr=output) as process:
+        log = Path(output.name)
+
+        def find_ports() -> re.Match[str] | None:
+            assert process.poll() is None, "the node exited during startup"
+            return re.search(r'(?i)"msg":"[^"]*api\D+(\d+)\D+admin\D+(\d+)\D',
+                             log.read_text())
+
+        try:
+            ports = poll(find_ports)
+            assert ports, "the node did not log its ports"
+            api, admin = (Client(int(port)) for port in ports.groups())
+            assert poll(lambda: admin.request("GET", "/readyz").status == 200)
+            yield api, admin
+            process.terminate()
+            assert process.wait(TIMEOUT) == 0, "the node did not exit cleanly"
+        except BaseException:
+            process.kill()
+            print(log.read_text())
+            raise
+
+
+@dataclass
+class Webhook:
+    path: str
+    headers: Message
+    body: bytes
+    has_certificate: bool
+
+
+@contextmanager
+def receiver(statuses: dict[str, int]) -> Iterator[tuple[str, list[Webhook]]]:
+    """Yields an HTTPS origin and the requests it has received.
+
+    `statuses` maps paths to response codes; the default is 204.
+    """
+    received: list[Webhook] = []
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            received.append(Webhook(self.path, self.headers, body,
+                                    bool(self.connection.getpeercert())))
+            self.send_response_only(statuses.get(self.path, 204))
+            self.send_header("Content-Length", "0")
+            self.send_header("Connection", "close")
+            self.end_headers()
+
+    tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cafile=TLS_CERT)
+    tls.load_cert_chain(TLS_CERT, TLS_KEY)
+    tls.verify_mode = ssl.CERT_OPTIONAL
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.socket.listen(64)
+        server.socket = tls.wrap_socket(server.socket, server_side=True,
+                                        do_handshake_on_connect=False)
+        threading.Thread(target=server.serve_forever, args=(0.05,)).start()
+        try:
+            yield f"https://127.0.0.1:{server.server_port}", received
+        finally:
+            server.shutdown()

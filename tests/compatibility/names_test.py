@@ -1,0 +1,24 @@
+"""Every public name of the release still exists. New names are allowed."""
+import unittest
+
+import names
+from harness import poll
+
+
+class Names(unittest.TestCase):
+    def test_no_released_name_is_gone(self):
+        with names.installation() as current:
+            for kind in names.KINDS:
+                with self.subTest(kind):
+                    released = names.load(kind)
+                    self.assertTrue(released)
+                    collect = getattr(current, kind)
+                    if kind == "metrics":  # Some need a background sample.
+                        poll(lambda: released <= set(collect()))
+                    if gone := released - set(collect()):
+                        self.fail("released names are gone:\n" + "\n".join(
+                            ": ".join(name) for name in sorted(gone)))
+
+
+if __name__ == "__main__":
+    unittest.main()
