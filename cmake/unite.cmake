@@ -14,10 +14,10 @@ function(postrider_private_names source out)
   set(${out} "${names}" PARENT_SCOPE)
 endfunction()
 
-# postrider_unite(<target>)
+# postrider_unite(<target> [<overloaded name>...])
 # Makes the target a unity build, so that templates and inline functions are
 # compiled once for many sources. Each source joins the first unit that has
-# room and shares no private name with it.
+# room and shares no private name with it, other than the listed overloads.
 #
 # Sources with failpoints get units of their own: the fault tests link their own
 # copies, and the linker must not need anything else from those units.
@@ -44,6 +44,7 @@ function(postrider_unite target)
       set(kind failpoints)
     endif()
     postrider_private_names(${source} names)
+    list(REMOVE_ITEM names ${ARGN})
     foreach(number RANGE 99)
       set(unit ${kind}${number})
       set(others "${names_in_${unit}}")

@@ -1,11 +1,11 @@
 #include "cli/events/event_type_check.hpp"
 
 #include "api/common/problem.hpp"
-#include "api/events/judged_ingest.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/whole_input.hpp"
 #include "core/json/json_text.hpp"
+#include "ingest/judged_ingest.hpp"
 #include "ingest/schema_rules.hpp"
 
 namespace postrider::app {

@@ -60,8 +60,9 @@ postrider_unite(postrider_ledgers)
 postrider_unite(postrider_fault_bench)
 postrider_precompile(postrider_failpoints LIKE postrider_actors)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  # The simulation checks thousands of histories.
+  # Fast enough for the tests, and quicker to compile than -O2.
   target_compile_options(postrider_ledgers PRIVATE -O1)
+  target_compile_options(postrider_failpoints PRIVATE -O1)
 endif()
 
 postrider_test(ledgers_test UNITE LABEL unit

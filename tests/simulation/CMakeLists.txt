@@ -22,4 +22,4 @@ postrider_test(simulation_test UNITE LABEL simulation
     <caf/stateful_actor.hpp> <caf/typed_event_based_actor.hpp>
     <caf/typed_response_promise.hpp>)
 # Thousands of runs: worth the optimizer's time.
-target_compile_options(simulation_test PRIVATE -O2)
+target_compile_options(simulation_test PRIVATE -O1)
