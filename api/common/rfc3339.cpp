@@ -1,62 +1,12 @@
 #include "api/common/rfc3339.hpp"
 
-#include <algorithm>
-#include <charconv>
+#include "core/calendar.hpp"
+
+#include <re2/re2.h>
 
 namespace postrider::api {
 
-namespace {
-
 using namespace std::chrono;
-
-/// Takes exactly `size` digits off the front.
-std::optional<int> take_number(std::string_view& text, std::size_t size) {
-  auto digits = text.substr(0, size);
-  if (digits.size() != size
-      || !std::all_of(digits.begin(), digits.end(),
-                      [](char c) { return c >= '0' && c <= '9'; }))
-    return {};
-  int number = 0;
-  std::from_chars(digits.data(), digits.data() + size, number);
-  text.remove_prefix(size);
-  return number;
-}
-
-bool take(std::string_view& text, std::string_view any_of) {
-  if (text.empty() || any_of.find(text.front()) == any_of.npos)
-    return false;
-  text.remove_prefix(1);
-  return true;
-}
-
-std::optional<milliseconds> take_fraction(std::string_view& text) {
-  if (!take(text, "."))
-    return milliseconds{0};
-  auto size = std::min(text.find_first_not_of("0123456789"), text.size());
-  if (size == 0 || size > 12)
-    return {};
-  auto digits = std::string{text.substr(0, std::min<std::size_t>(size, 3))};
-  digits.resize(3, '0');
-  text.remove_prefix(size);
-  return milliseconds{std::stoi(digits)};
-}
-
-std::optional<minutes> take_offset(std::string_view& text) {
-  if (take(text, "Zz"))
-    return minutes{0};
-  bool behind = text.starts_with('-');
-  if (!take(text, "+-"))
-    return {};
-  auto hour = take_number(text, 2);
-  auto colon = take(text, ":");
-  auto minute = take_number(text, 2);
-  if (!hour || !colon || !minute || *hour > 23 || *minute > 59)
-    return {};
-  auto offset = hours{*hour} + minutes{*minute};
-  return behind ? -offset : offset;
-}
-
-} // namespace
 
 std::string to_rfc3339(time_ms time) {
   auto day = floor<days>(time);
@@ -78,28 +28,23 @@ std::string to_rfc3339(time_ms time) {
 }
 
 std::optional<time_ms> parse_rfc3339(std::string_view text) {
-  auto y = take_number(text, 4);
-  auto dash = take(text, "-");
-  auto mo = take_number(text, 2);
-  auto dash2 = take(text, "-");
-  auto d = take_number(text, 2);
-  auto t = take(text, "Tt ");
-  auto h = take_number(text, 2);
-  auto colon = take(text, ":");
-  auto mi = take_number(text, 2);
-  auto colon2 = take(text, ":");
-  auto s = take_number(text, 2);
-  if (!y || !dash || !mo || !dash2 || !d || !t || !h || !colon || !mi || !colon2
-      || !s || *h > 23 || *mi > 59 || *s > 60)
+  static const RE2 form{R"((\d{4})-(\d\d)-(\d\d)[Tt ](\d\d):(\d\d):(\d\d))"
+                        R"((?:\.(\d{1,12}))?)"
+                        R"((?:[Zz]|([+-](?:[01]\d|2[0-3]):[0-5]\d)))"};
+  calendar_time at;
+  std::string fraction;
+  std::string offset;
+  if (!RE2::FullMatch(text, form, &at.year, &at.month, &at.day, &at.hour,
+                      &at.minute, &at.second, &fraction, &offset))
     return {};
-  auto fraction = take_fraction(text);
-  auto offset = take_offset(text);
-  year_month_day date{year{*y}, month{static_cast<unsigned>(*mo)},
-                      day{static_cast<unsigned>(*d)}};
-  if (!fraction || !offset || !text.empty() || !date.ok())
+  const auto local = at.to_time();
+  if (!local)
     return {};
-  auto time = sys_days{date} + hours{*h} + minutes{*mi} + seconds{*s}
-              + *fraction - *offset;
+  fraction.resize(3, '0');
+  auto time = *local + milliseconds{std::stoi(fraction)};
+  if (!offset.empty())
+    time -= hours{std::stoi(offset)}
+            + minutes{std::stoi(offset.front() + offset.substr(4))};
   if (time < time_ms{})
     return {};
   return time;

@@ -48,7 +48,7 @@ target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
   -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all)
 target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
-  PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json)
+  PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY})
 postrider_unite(fuzzed)
 
 file(GLOB targets CONFIGURE_DEPENDS *.cpp)
