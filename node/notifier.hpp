@@ -1,38 +1,45 @@
 #pragma once
 
+#include <systemd/sd-daemon.h>
+#include <unistd.h>
+
 #include <chrono>
+#include <cstdint>
+#include <cstdlib>
 #include <optional>
 #include <string>
-#include <string_view>
 
 namespace postrider::app {
 
-/// Tells the service manager how the process is, as sd_notify(3) says. Without
-/// NOTIFY_SOCKET it does nothing. Nothing blocks, and what can't be sent is
-/// lost, but for the status: the manager's silence is no reason to stop.
+/// Reports the state of the process to systemd; see sd_notify(3). Without
+/// NOTIFY_SOCKET it does nothing. Waits while the manager's socket is full.
 class notifier {
 public:
-  /// Reads NOTIFY_SOCKET, WATCHDOG_USEC and WATCHDOG_PID.
-  notifier();
-  ~notifier();
-  notifier(const notifier&) = delete;
-  notifier& operator=(const notifier&) = delete;
+  notifier() {
+    std::uint64_t micros = 0;
+    if (std::getenv("NOTIFY_SOCKET") && sd_watchdog_enabled(0, &micros) > 0)
+      watched_ = std::chrono::microseconds{micros};
+  }
 
-  void ready();
-  void reloading(); ///< to be followed by `ready`
-  void stopping();
+  void ready() { sd_notifyf(0, "READY=1\nMAINPID=%d", ::getpid()); }
+  /// To be followed by `ready`.
+  void reloading() {
+    const long long now = std::chrono::steady_clock::now().time_since_epoch()
+                          / std::chrono::microseconds{1};
+    sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%lld", now);
+  }
+  void stopping() { sd_notify(0, "STOPPING=1"); }
   /// One line for people; sent when it differs from the last one.
-  void status(const std::string& text);
-  void alive(); ///< WATCHDOG=1
+  void status(const std::string& text) {
+    if (text != said_ && sd_notifyf(0, "STATUS=%s", text.c_str()) >= 0)
+      said_ = text;
+  }
+  void alive() { sd_notify(0, "WATCHDOG=1"); }
 
   /// Within this time `alive` is awaited; nothing when no one watches.
   std::optional<std::chrono::microseconds> watched() const { return watched_; }
 
 private:
-  bool send(std::string_view text);
-
-  int socket_ = -1;
-  std::string address_; ///< of the manager, as a sockaddr_un
   std::optional<std::chrono::microseconds> watched_;
   std::string said_;
 };

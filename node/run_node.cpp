@@ -55,13 +55,13 @@ int run_node(config::reading started, std::function<config::reading()> again) {
   manager.stopping();
   // The first signal ends politely, the second at once.
   std::atomic<bool> done{false};
+  // The loops stop now, within the shutdown timeout.
+  watchdog while_stopping{manager, [] { return true; }};
   std::thread impatience{[&] {
     while (!done) {
       if (signals.wait_for(50ms))
         running.stop_now();
-      // Its loops come to rest now; how long that may take is bounded.
-      if (manager.watched())
-        manager.alive();
+      while_stopping.turn(std::chrono::steady_clock::now());
     }
   }};
   const bool clean = running.stop();

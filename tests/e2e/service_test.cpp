@@ -22,6 +22,9 @@ TEST(Service, TellsItsManagerThatItIsReadyAliveAndStopping) {
     EXPECT_TRUE(manager.hears("WATCHDOG=1"));
   node.signal(SIGTERM);
   EXPECT_TRUE(manager.hears("STOPPING=1"));
+  // Like systemd, keeps reading until the node exits.
+  for (int i = 0; i < 300 && node.wait(100ms) < 0; ++i)
+    manager.drain();
   EXPECT_EQ(node.wait(), 0) << node.log();
 }
 
