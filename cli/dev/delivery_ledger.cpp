@@ -27,7 +27,7 @@ void delivery_ledger::arrived(const receipt& one) {
     ++totals_.retried;
   } else {
     ++totals_.first;
-    latency_.add(one.latency);
+    latency_.add(one.latency.count());
     check_order(one);
   }
   if (one.succeeded)
@@ -71,8 +71,8 @@ void delivery_ledger::close_if_complete(const std::string& event,
 ledger_totals delivery_ledger::totals() const {
   const std::lock_guard guard{mutex_};
   auto now = totals_;
-  now.p50 = latency_.quantile(0.50);
-  now.p99 = latency_.quantile(0.99);
+  now.p50 = std::chrono::microseconds{latency_.quantile(0.50)};
+  now.p99 = std::chrono::microseconds{latency_.quantile(0.99)};
   return now;
 }
 

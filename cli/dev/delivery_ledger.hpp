@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cli/dev/latency.hpp"
+#include "bench/load/log_histogram.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -64,7 +64,7 @@ private:
 
   mutable std::mutex mutex_;
   ledger_totals totals_;
-  latency latency_;
+  log_histogram latency_;
   std::unordered_map<std::string, open_event> open_;
   std::map<std::string, std::int64_t> last_; ///< sequence in each stream
   std::unordered_set<std::string> done_;     ///< `webhook-id`s
