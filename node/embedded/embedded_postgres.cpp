@@ -168,12 +168,17 @@ void embedded_postgres::make_cluster(bool temporary) {
 }
 
 void embedded_postgres::clear_leftovers() {
-  const auto left = read_postmaster_file(data_);
-  if (!left)
-    return;
+  const auto file = data_ / "postmaster.pid";
+  // The file is empty while a server starts, and stays so if it died then.
+  std::optional<postmaster_file> left;
+  wait_until(2s, [&] {
+    left = read_postmaster_file(data_);
+    return left || !fs::exists(file);
+  });
   // It was told to end when its postrider died; give it the time.
-  const bool ended =
-      wait_until(30s, [&] { return !serves_cluster(left->pid, data_); });
+  const bool ended = !left || wait_until(30s, [&] {
+    return !serves_cluster(left->pid, data_);
+  });
   if (!ended)
     throw std::runtime_error{
         fmt::format("PostgreSQL from an earlier run (process {}) is still "
@@ -181,7 +186,7 @@ void embedded_postgres::clear_leftovers() {
                     left->pid, data_.string(), left->pid)};
   // Its number may belong to any process by now, which would make PostgreSQL
   // refuse to start.
-  fs::remove(data_ / "postmaster.pid");
+  fs::remove(file);
 }
 
 void embedded_postgres::start() {

@@ -71,6 +71,15 @@ TEST(EmbeddedPostgres, RecoversFromACrashAndAStalePidFile) {
   EXPECT_EQ(ask(again, "select count(*) from t"), "1\n");
 }
 
+TEST(EmbeddedPostgres, RecoversFromAnEmptyPidFile) {
+  const temporary_folder here;
+  const auto folder = here.path() / "node";
+  embedded_postgres{folder}.stop();
+  here.write("node/data/postmaster.pid", "");
+  const embedded_postgres again{folder};
+  EXPECT_EQ(ask(again, "select 1"), "1\n");
+}
+
 TEST(EmbeddedPostgres, KeepsASecondPostriderOut) {
   const temporary_folder here;
   const embedded_postgres server{here.path() / "node"};
