@@ -46,7 +46,12 @@ std::string network_space::refusal() {
   if (::geteuid() != 0)
     return "network namespaces need root";
   const auto name = "postrider-try" + std::to_string(::getpid());
-  const auto tried = shell("ip netns add " + name + " && ip netns del " + name);
+  // Some containers allow creating a namespace but not entering or wiring it.
+  const auto tried =
+      shell("(ip netns add " + name + " && ip -n " + name
+            + " link set lo up && ip -n " + name
+            + " link add name probe0 type veth peer name probe1)");
+  shell("ip netns del " + name);
   return tried.code == 0 ? "" : "no network namespaces here: " + tried.output;
 }
 
