@@ -1,5 +1,5 @@
-// What bench/compare needs of JavaScript:
-//   postrider REPORT | peer LINE                     one run in common words
+// Formats the results of bench/compare:
+//   postrider REPORT | peer LINE                     one run as a JSON line
 //   deliver|latency RUNS REPORT PEERS EVENTS PAYLOAD NAME
 //                                                    NAME.md and NAME.json
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -20,17 +20,6 @@ function ofPostrider(report) {
     ...(arrived && { ms: { p50: arrived.p50 / 1000, p99: arrived.p99 / 1000, max: arrived.max / 1000 } }),
     otherCores: round(phase.other_cores, 2),
     right: report.good,
-  };
-}
-
-function ofPeer(line) {
-  const cpu = line.cpuPer1000;
-  return {
-    perSecond: line.perS ?? line.o.rate,
-    cpu: { sender: round(cpu.worker * 1000), database: round(cpu.db * 1000), receiver: round(cpu.sink * 1000) },
-    ...(line.p50ms && { ms: { p50: line.p50ms, p99: line.p99ms, max: line.maxms } }),
-    otherCores: line.otherCores,
-    right: line.unique === line.o.n && line.dup === 0 && !line.left,
   };
 }
 
@@ -74,7 +63,7 @@ const tables = {
     ],
   },
   latency: {
-    title: 'From the producer to the arrival',
+    title: 'End-to-end latency',
     about: (events, payload) => `200 events a second, each of ${payload} bytes and in a transaction of its own, for 20 s`,
     columns: ['p50 ms', 'p99 ms', 'max ms', 'postrider is faster by (p50)', '(p99)'],
     cells: (runs, ours) => {
@@ -101,12 +90,12 @@ function write(kind, runsFile, reportFile, peers, events, payload, name) {
   const versions = versionsOf(peers);
   const when = report.ended_at.slice(0, 16).replace('T', ' ');
   const { machine, postgresql } = report;
-  const head = ['', ...columns, 'CPU µs for one: all', 'sender', 'database', 'receiver', 'with less CPU by', 'others\' cores', 'all arrived once'];
+  const head = ['', ...columns, 'CPU µs per delivery', 'sender', 'database', 'receiver', 'with less CPU by', 'others\' cores', 'all arrived once'];
   const md = [
     `# ${title}, ${when} UTC`,
     '',
     `${about(events, payload)}; ${machine.cores} cores (${machine.model}), ${machine.kernel}.`,
-    `Database, sender and receiver share them. Median (min..max) of ${ours.length} run${ours.length === 1 ? '' : 's'}, in turns.`,
+    `Database, sender and receiver share them. Median (min..max) of ${ours.length} run${ours.length === 1 ? '' : 's'}, interleaved.`,
     '',
     `| ${head.join(' | ')} |`,
     `|${head.map(() => '---').join('|')}|`,
@@ -120,13 +109,11 @@ function write(kind, runsFile, reportFile, peers, events, payload, name) {
       return `| ${row.join(' | ')} |`;
     }),
     '',
-    `postrider ${report.version} (${report.commit}): signed, in order for each of ${report.settings.endpoints} endpoints, every attempt on record;`,
+    `postrider ${report.version} (${report.commit}): signed, in order for each of ${report.settings.endpoints} endpoints, every attempt recorded;`,
     `PostgreSQL ${postgresql.server_version}, fsync ${postgresql.fsync}, synchronous_commit ${postgresql.synchronous_commit}, shared_buffers ${postgresql.shared_buffers}; the same for the peers.`,
     `Peers: ${Object.entries(versions).map(([peer, version]) => `${peer} ${version}`).join(', ')};`,
-    'neither signed nor in order. The sender of postrider serves its HTTP API too, where that is used.',
-    'The reference sketch signs and keeps the order of 1000 keys; it has no retries, no failures and one endpoint.',
-    '',
-    'How it was measured, and what it can\'t show: [docs/benchmarks.md](../../docs/benchmarks.md).',
+    'unsigned and unordered. Sender CPU of postrider includes its HTTP API.',
+    'Method and limitations: docs/benchmarks.md.',
     '',
   ].join('\n');
   const settings = {
@@ -141,5 +128,5 @@ function write(kind, runsFile, reportFile, peers, events, payload, name) {
 }
 
 if (what === 'postrider') print(ofPostrider(read(rest[0])));
-else if (what === 'peer') print(ofPeer(read(rest[0])));
+else if (what === 'peer') print(read(rest[0]));
 else write(what, ...rest);
