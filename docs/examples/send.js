@@ -16,6 +16,6 @@ const response = await fetch(`${POSTRIDER_URL}/v1/events`, {
   }),
   signal: AbortSignal.timeout(10_000),
 });
-// 201: it is in the database, with all its deliveries. 200: it was already.
+// 201: the event and its deliveries are committed. 200: duplicate.
 if (!response.ok) throw new Error(await response.text());
 console.log(await response.json());

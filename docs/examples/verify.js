@@ -1,5 +1,5 @@
-// Checks the signatures that an endpoint may ask for beside Standard Webhooks'
-// v1, with nothing but Node. Each name is that of the endpoint's `signature`.
+// Verifies the signature schemes other than Standard Webhooks v1, using only
+// Node built-ins. Each key is a value of the endpoint's `signature` field.
 // `headers` as Node gives them, `body` as a Buffer, unchanged.
 import { createHmac, createPublicKey, timingSafeEqual, verify } from "node:crypto";
 
