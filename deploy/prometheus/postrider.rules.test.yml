@@ -18,7 +18,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: postrider}
             exp_annotations:
-              summary: "The oldest delivery that could go out has been waiting for 5m 0s"
+              summary: "The oldest due delivery has been waiting for 5m 0s"
               runbook: docs/runbook.md#delivery-stalled
       - eval_time: 20m
         alertname: PostriderBacklogUnknown
@@ -46,7 +46,7 @@ tests:
         alertname: PostriderDeliveriesHeld
         exp_alerts: []
 
-  - name: nobody samples the backlog
+  - name: no node samples the backlog
     interval: 1m
     input_series:
       - series: 'postrider_build_info{job="postrider",instance="a"}'
@@ -57,7 +57,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "No node says how old the oldest open delivery is"
+              summary: "No node reports the age of the backlog"
               runbook: docs/runbook.md#backlog-unknown
       - eval_time: 15m
         alertname: PostriderNodeDown
@@ -77,7 +77,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider}
             exp_annotations:
-              summary: "90k deliveries are queued, and more with every half hour"
+              summary: "90k deliveries are queued and the backlog is growing"
               runbook: docs/runbook.md#backlog-growing
 
   - name: a third of the attempts fail, and some end as dead letters
@@ -102,10 +102,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider}
             exp_annotations:
-              summary: "600 deliveries failed for good within an hour"
+              summary: "600 deliveries were dead-lettered within an hour"
               runbook: docs/runbook.md#dead-letters-growing
 
-  - name: endpoints are suspended, and a node reaches nobody
+  - name: endpoints are suspended, and a node loses connectivity
     interval: 1m
     input_series:
       - series: 'postrider_endpoint_transitions_total{job="postrider",instance="a",to="suspended"}'
@@ -140,10 +140,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: postrider, instance: a}
             exp_annotations:
-              summary: "a can not reach any receiver"
+              summary: "a cannot reach any receiver"
               runbook: docs/runbook.md#node-cut-off
 
-  - name: callers are refused and wait
+  - name: publish requests are rejected or slow
     interval: 1m
     input_series:
       - series: 'postrider_http_requests_total{job="postrider",route="/v1/events",method="POST",code="201"}'
@@ -162,17 +162,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: postrider}
             exp_annotations:
-              summary: "10% of the calls with events are refused"
+              summary: "10% of publish requests are rejected"
               runbook: docs/runbook.md#ingest-rejecting
       - eval_time: 20m
         alertname: PostriderApiLatencyHigh
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider}
             exp_annotations:
-              summary: "A call with an event takes 2.485s (p99)"
+              summary: "A publish request takes 2.485s (p99)"
               runbook: docs/runbook.md#api-latency-high
 
-  - name: the database is away, or slow
+  - name: the database is unavailable or slow
     interval: 1m
     input_series:
       - series: 'postrider_storage_up{job="postrider",instance="a"}'
@@ -192,7 +192,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: postrider, instance: a}
             exp_annotations:
-              summary: "a gets no answer from the database"
+              summary: "a cannot reach the database"
               runbook: docs/runbook.md#storage-down
       - eval_time: 25m
         alertname: PostriderStorageSlow
@@ -202,7 +202,7 @@ tests:
               summary: "The database takes 995ms for finish (p99)"
               runbook: docs/runbook.md#storage-slow
 
-  - name: a lease is lost and requests may have gone out twice
+  - name: a lease is lost and requests may have been duplicated
     interval: 1m
     input_series:
       - series: 'postrider_lease_transitions_total{job="postrider",instance="a",kind="lost"}'
@@ -227,17 +227,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: postrider, cause: lease_expired}
             exp_annotations:
-              summary: "4 requests may have gone out twice (lease_expired)"
+              summary: "4 requests may have been duplicated (lease_expired)"
               runbook: docs/runbook.md#possible-duplicates
       - eval_time: 15m
         alertname: PostriderActorsRestarting
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider, instance: a}
             exp_annotations:
-              summary: "Actors of a failed and were started again"
+              summary: "Actors on a are restarting repeatedly"
               runbook: docs/runbook.md#actors-restarting
 
-  - name: nothing is there to scrape
+  - name: no node can be scraped
     interval: 1m
     input_series: []
     alert_rule_test:
@@ -252,7 +252,7 @@ tests:
         alertname: PostriderBacklogUnknown
         exp_alerts: []
 
-  - name: the inside of a node is stuck
+  - name: a node has internal problems
     interval: 1m
     input_series:
       - series: 'postrider_loop_last_tick_timestamp_seconds{job="postrider",instance="a",loop="client"}'
@@ -277,14 +277,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: postrider, instance: a, loop: client}
             exp_annotations:
-              summary: "A client loop of a does not turn"
+              summary: "A client event loop on a is stalled"
               runbook: docs/runbook.md#loop-stalled
       - eval_time: 20m
         alertname: PostriderMailboxGrowing
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider, instance: a, actor: settler}
             exp_annotations:
-              summary: "20k messages wait for a settler of a"
+              summary: "20k messages are queued for a settler of a"
               runbook: docs/runbook.md#mailbox-growing
       - eval_time: 20m
         alertname: PostriderPartitionsRunningOut
@@ -298,7 +298,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider, instance: a}
             exp_annotations:
-              summary: "a refused its new configuration"
+              summary: "a rejected its new configuration"
               runbook: docs/runbook.md#config-reload-failed
       - eval_time: 20m
         alertname: PostriderFdsNearLimit
@@ -312,10 +312,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider, instance: a, reason: unwritable}
             exp_annotations:
-              summary: "a can not write its log"
+              summary: "a cannot write its log"
               runbook: docs/runbook.md#log-lines-dropped
 
-  - name: what is past its time can not be dropped
+  - name: retention fails
     interval: 1m
     input_series:
       - series: 'postrider_retention_failures_total{job="postrider",instance="a"}'
@@ -329,10 +329,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider, instance: a}
             exp_annotations:
-              summary: "a can not drop what is past its time"
+              summary: "a cannot drop expired data"
               runbook: docs/runbook.md#retention-failing
 
-  - name: a replication slot that nobody reads
+  - name: a replication slot is inactive
     interval: 1m
     input_series:
       - series: 'postrider_database_retained_wal_bytes{job="postrider",instance="a"}'
@@ -346,5 +346,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: postrider}
             exp_annotations:
-              summary: "Replication slots keep 24GiB of WAL"
+              summary: "Replication slots retain 24GiB of WAL"
               runbook: docs/runbook.md#wal-retained

@@ -1,4 +1,4 @@
-# Alerts for Prometheus. Each names its page in docs/runbook.md. Tested by
+# Alerts for Prometheus. Each links to a section in docs/runbook.md. Tested by
 # `promtool test rules deploy/prometheus/postrider.rules.test.yml`.
 groups:
   - name: postrider
@@ -10,7 +10,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The oldest delivery that could go out has been waiting for {{ $value | humanizeDuration }}"
+          summary: "The oldest due delivery has been waiting for {{ $value | humanizeDuration }}"
           runbook: docs/runbook.md#delivery-stalled
       - alert: PostriderDeliveriesHeld
         expr: |
@@ -28,7 +28,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "No node says how old the oldest open delivery is"
+          summary: "No node reports the age of the backlog"
           runbook: docs/runbook.md#backlog-unknown
       - alert: PostriderBacklogGrowing
         expr: |
@@ -39,7 +39,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value | humanize }} deliveries are queued, and more with every half hour"
+          summary: "{{ $value | humanize }} deliveries are queued and the backlog is growing"
           runbook: docs/runbook.md#backlog-growing
       - alert: PostriderSuccessRateLow
         expr: |
@@ -59,7 +59,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value | humanize }} deliveries failed for good within an hour"
+          summary: "{{ $value | humanize }} deliveries were dead-lettered within an hour"
           runbook: docs/runbook.md#dead-letters-growing
       - alert: PostriderEndpointsSuspended
         expr: |
@@ -86,7 +86,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} can not reach any receiver"
+          summary: "{{ $labels.instance }} cannot reach any receiver"
           runbook: docs/runbook.md#node-cut-off
       - alert: PostriderIngestRejecting
         expr: |
@@ -96,7 +96,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the calls with events are refused"
+          summary: "{{ $value | humanizePercentage }} of publish requests are rejected"
           runbook: docs/runbook.md#ingest-rejecting
       - alert: PostriderApiLatencyHigh
         expr: |
@@ -106,7 +106,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A call with an event takes {{ $value | humanizeDuration }} (p99)"
+          summary: "A publish request takes {{ $value | humanizeDuration }} (p99)"
           runbook: docs/runbook.md#api-latency-high
       - alert: PostriderStorageDown
         expr: |
@@ -115,7 +115,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} gets no answer from the database"
+          summary: "{{ $labels.instance }} cannot reach the database"
           runbook: docs/runbook.md#storage-down
       - alert: PostriderStorageSlow
         expr: |
@@ -143,7 +143,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "{{ $value | humanize }} requests may have gone out twice ({{ $labels.cause }})"
+          summary: "{{ $value | humanize }} requests may have been duplicated ({{ $labels.cause }})"
           runbook: docs/runbook.md#possible-duplicates
       - alert: PostriderNodeDown
         expr: |
@@ -161,7 +161,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} refused its new configuration"
+          summary: "{{ $labels.instance }} rejected its new configuration"
           runbook: docs/runbook.md#config-reload-failed
       - alert: PostriderActorsRestarting
         expr: |
@@ -170,7 +170,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Actors of {{ $labels.instance }} failed and were started again"
+          summary: "Actors on {{ $labels.instance }} are restarting repeatedly"
           runbook: docs/runbook.md#actors-restarting
       - alert: PostriderLoopStalled
         expr: |
@@ -179,7 +179,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A {{ $labels.loop }} loop of {{ $labels.instance }} does not turn"
+          summary: "A {{ $labels.loop }} event loop on {{ $labels.instance }} is stalled"
           runbook: docs/runbook.md#loop-stalled
       - alert: PostriderMailboxGrowing
         expr: |
@@ -188,7 +188,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value | humanize }} messages wait for a {{ $labels.actor }} of {{ $labels.instance }}"
+          summary: "{{ $value | humanize }} messages are queued for a {{ $labels.actor }} of {{ $labels.instance }}"
           runbook: docs/runbook.md#mailbox-growing
       - alert: PostriderPartitionsRunningOut
         expr: |
@@ -206,7 +206,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Replication slots keep {{ $value | humanize1024 }}B of WAL"
+          summary: "Replication slots retain {{ $value | humanize1024 }}B of WAL"
           runbook: docs/runbook.md#wal-retained
       - alert: PostriderRetentionFailing
         expr: |
@@ -215,7 +215,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} can not drop what is past its time"
+          summary: "{{ $labels.instance }} cannot drop expired data"
           runbook: docs/runbook.md#retention-failing
       - alert: PostriderFdsNearLimit
         expr: |
@@ -233,5 +233,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} can not write its log"
+          summary: "{{ $labels.instance }} cannot write its log"
           runbook: docs/runbook.md#log-lines-dropped
