@@ -63,7 +63,7 @@ std::vector<key> keys_of(config& c) {
       {"api", "key", "Bearer API key with full access.",
        secret_field{&c.api.key, read_api_key, false, "/etc/postrider/api.key"},
        live},
-      {"api", "max_body", "Maximum request body size; larger requests get 413.",
+      {"api", "max_body", "Maximum event payload size; larger ones get 413.",
        size_field{&c.api.max_body, 1 << 10, 64 << 20}, live},
       {"api", "max_batch", "Maximum events per batch request.",
        count_field{&c.api.max_batch, 1, 10'000}, live},

@@ -22,7 +22,7 @@ struct schema_bounds {
 /// Turns a JSON Schema of draft 7 into the text of `payload_rules`. `schema` is
 /// JSON. Every keyword is checked, is known to check nothing, or is a fault;
 /// unless `unchecked` names it: then it is passed by. Pointers of faults begin
-/// with `at`. (docs/event-types.md)
+/// with `at`. (docs/events.md)
 std::string rules_of(std::string_view schema,
                      std::span<const std::string> unchecked,
                      const std::string& at, faults& found);

@@ -1,4 +1,4 @@
-// Svix's own client against a node, as docs/svix.md says: what works with one
+// Svix's own client against a node, as docs/api.md says: what works with one
 // works with the other once the URL is changed.
 import assert from "node:assert/strict";
 import { webcrypto } from "node:crypto";

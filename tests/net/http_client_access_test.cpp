@@ -208,12 +208,12 @@ TEST_F(HttpClientToken, ThatIsNotGivenLeavesTheReceiverAlone) {
     EXPECT_NE(result.detail.find(why), std::string::npos) << result.detail;
     EXPECT_EQ(result.body_excerpt, "");
   };
-  fails(answer(401, "top/secret is wrong"), "answered 401", "a");
+  fails(answer(401, "top/secret is wrong"), "returned 401", "a");
   fails(answer(200, "[]"), "no access_token", "b");
   fails(answer(200, R"({"access_token":"a\r\nX: 1"})"), "header", "c");
   fails(answer(200, R"({"access_token":"a","token_type":"mac"})"), "Bearer",
         "d");
-  fails({reset_now}, "gave no answer", "e");
+  fails({reset_now}, "no response", "e");
   EXPECT_TRUE(shop.arrivals().empty());
   // It is not asked for each delivery either.
   const auto asked = server.arrivals().size();
