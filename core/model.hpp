@@ -1,6 +1,8 @@
 #pragma once
 
 #include "core/crypto/signature.hpp"
+#include "core/endpoint_extras.hpp"
+#include "core/endpoint_fields.hpp"
 #include "core/health/health.hpp"
 #include "core/http/header.hpp"
 #include "core/http/url.hpp"
@@ -18,8 +20,6 @@
 #include <vector>
 
 namespace postrider {
-
-struct endpoint_extras;
 
 using bytes_ptr = std::shared_ptr<const std::string>;
 
@@ -52,7 +52,7 @@ struct health_record {
 
 /// An endpoint as the engine needs it to send. Immutable; a change makes a new
 /// one with a higher version.
-struct endpoint {
+struct endpoint : endpoint_settings {
   std::int64_t id = 0; ///< the key inside the database
   uuid public_id;
   std::string tenant;
@@ -75,17 +75,12 @@ struct endpoint {
   /// One of them is sealed with a key that this node does not have. What can't
   /// be signed as it should be has to wait.
   bool locked = false;
-  int max_in_flight = 32;
-  std::optional<double> rate; ///< requests a second, at most
   /// Which statuses are tried again; nothing: the usual ones.
   std::optional<status_set> retry_statuses;
-  std::string health_policy = "default";
   health_record health;
   /// Deliveries that were taken back and may be at hand; below zero: because
   /// their payload was erased.
   std::vector<std::int64_t> withdrawn;
-  std::chrono::milliseconds connect_timeout{3'000};
-  std::chrono::milliseconds timeout{15'000};
 };
 using endpoint_ptr = std::shared_ptr<const endpoint>;
 

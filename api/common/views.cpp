@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/rfc3339.hpp"
+#include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
 
@@ -22,14 +23,27 @@ void write_time(json_writer& out, std::string_view name,
     out.key(name).string(to_rfc3339(*time));
 }
 
-/// Null: the node's own.
-void write_timeout(json_writer& out, std::string_view name,
-                   std::chrono::milliseconds span) {
-  out.key(name);
-  if (span.count() == 0)
-    out.null();
-  else
-    out.seconds(span.count());
+template <class T>
+void write_field(json_writer& out, const endpoint_field& field,
+                 const T& value) {
+  if constexpr (std::is_same_v<T, std::vector<header>>) {
+    write_headers(out, value);
+  } else if constexpr (std::is_same_v<T, std::vector<std::string>>) {
+    out.key(field.name).begin_array();
+    for (const auto& item : value)
+      out.string(item);
+    out.end_array();
+  } else if (field.is_null(value)) {
+    out.key(field.name).null();
+  } else if constexpr (std::is_same_v<T, std::string>) {
+    out.key(field.name).string(value);
+  } else if constexpr (std::is_same_v<T, bool>) {
+    out.key(field.name).boolean(value);
+  } else if constexpr (std::is_same_v<T, std::chrono::milliseconds>) {
+    out.key(field.name).seconds(value.count());
+  } else {
+    out.key(field.name).decimal(value);
+  }
 }
 
 /// Null: none. Secret members are masked already.
@@ -125,26 +139,12 @@ void write_endpoint(json_writer& out, const store::endpoint_row& row,
   out.key("id").string(endpoint_public_id(row.id));
   out.owner(row.tenant);
   out.text_if("uid", row.uid);
-  out.key("url").string(row.url);
-  out.key("types").begin_array();
-  for (const auto& type : row.types)
-    out.string(type);
-  out.end_array();
-  out.key("description").string(row.description);
-  out.key("ordering").string(row.ordering);
-  out.key("ordering_key").string(row.ordering_key);
-  out.key("retry").string(row.retry);
-  write_headers(out, row.headers);
-  out.key("max_in_flight").number(row.max_in_flight);
-  write_rate(out, "rate", row.rate);
-  out.key("retry_statuses");
-  row.retry_statuses.empty() ? out.null() : out.string(row.retry_statuses);
-  out.key("health_policy").string(row.health_policy);
-  out.key("signature").string(row.signature);
+  const auto write = [&](const endpoint_field& field, const auto& value) {
+    write_field(out, field, value_or_zero(value));
+  };
+  for_each_endpoint_field(write, row);
   write_auth(out, row.auth);
   write_certificate(out, row.certificate);
-  write_timeout(out, "timeout_seconds", row.timeout);
-  write_timeout(out, "connect_timeout_seconds", row.connect_timeout);
   out.key("health").begin_object();
   write_health_members(out, row.health);
   out.end_object();

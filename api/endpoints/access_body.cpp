@@ -15,18 +15,6 @@ const std::vector<std::string> auth_names{
     "client_id", "client_secret", "scope",    "audience", "client_auth"};
 const std::vector<std::string> certificate_names{"certificate", "key"};
 
-void read_signature(object_reader& body, store::endpoint_fields& fields) {
-  if (body.is_null("signature"))
-    fields.signature = "v1";
-  auto text = body.text("signature");
-  if (!text)
-    return;
-  const auto read = parse_signature_scheme(*text);
-  if (const auto* what = std::get_if<std::string>(&read))
-    return body.fail("signature", "bad_signature", *what);
-  fields.signature = std::move(*text);
-}
-
 /// The member as an object, or a note that it is none.
 bool is_object(object_reader& body, std::string_view name,
                const json_value& value) {
@@ -37,7 +25,7 @@ bool is_object(object_reader& body, std::string_view name,
 }
 
 void read_auth(object_reader& body, const address_guard& guard,
-               store::endpoint_fields& fields, faults& found) {
+               endpoint_fields& fields, faults& found) {
   const auto* value = body.find("auth");
   if (!value)
     return;
@@ -65,7 +53,7 @@ void read_auth(object_reader& body, const address_guard& guard,
   fields.auth = std::move(members);
 }
 
-void read_certificate(object_reader& body, store::endpoint_fields& fields,
+void read_certificate(object_reader& body, endpoint_fields& fields,
                       faults& found) {
   constexpr std::string_view name = "client_certificate";
   const auto* value = body.find(name);
@@ -79,8 +67,8 @@ void read_certificate(object_reader& body, store::endpoint_fields& fields,
     return;
   const auto before = found.count();
   object_reader inner{*value, certificate_names, found, body.at(name)};
-  store::certificate_fields out{inner.required_text("certificate", longest_pem),
-                                inner.required_text("key", longest_pem)};
+  certificate_fields out{inner.required_text("certificate", longest_pem),
+                         inner.required_text("key", longest_pem)};
   if (found.count() > before)
     return;
   if (out.key != masked_value) {
@@ -104,15 +92,13 @@ problem masked_beside_others(std::string_view pointer) {
 } // namespace
 
 void read_access(object_reader& body, const address_guard& guard,
-                 store::endpoint_fields& fields, faults& found) {
-  read_signature(body, fields);
+                 endpoint_fields& fields, faults& found) {
   read_auth(body, guard, fields, found);
   read_certificate(body, fields, found);
 }
 
 void refuse_signature_under(std::string_view prefix,
-                            const store::endpoint_fields& fields,
-                            faults& found) {
+                            const endpoint_fields& fields, faults& found) {
   if (!fields.signature)
     return;
   const auto read = parse_signature_scheme(*fields.signature);
@@ -123,12 +109,12 @@ void refuse_signature_under(std::string_view prefix,
                   + " are set by Postrider; use another name");
 }
 
-bool has_masks(const store::endpoint_fields& patch) {
+bool has_masks(const endpoint_fields& patch) {
   return (patch.auth && has_masked(*patch.auth))
          || (patch.certificate && patch.certificate->key == masked_value);
 }
 
-std::optional<problem> drop_masked(store::endpoint_fields& patch,
+std::optional<problem> drop_masked(endpoint_fields& patch,
                                    const store::endpoint_row& shown) {
   if (patch.auth && has_masked(*patch.auth)) {
     if (*patch.auth != shown.auth)

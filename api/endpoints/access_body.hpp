@@ -10,22 +10,20 @@
 
 namespace postrider::api {
 
-/// Reads `signature`, `auth` and `client_certificate` of an endpoint. `null` is
-/// the value of a new one.
+/// Reads `auth` and `client_certificate`; `null` removes them.
 void read_access(object_reader& body, const address_guard& guard,
-                 store::endpoint_fields& fields, faults& found);
+                 endpoint_fields& fields, faults& found);
 
 /// A signature must not stand under the prefix that is configured for ours.
 void refuse_signature_under(std::string_view prefix,
-                            const store::endpoint_fields& fields,
-                            faults& found);
+                            const endpoint_fields& fields, faults& found);
 
 /// Takes out of a patch what it gives back as it was shown, with its masks.
 /// What is left is wrong: a value that is not shown can't be changed beside
 /// them.
-std::optional<problem> drop_masked(store::endpoint_fields& patch,
+std::optional<problem> drop_masked(endpoint_fields& patch,
                                    const store::endpoint_row& shown);
 /// Whether a patch has any masks.
-bool has_masks(const store::endpoint_fields& patch);
+bool has_masks(const endpoint_fields& patch);
 
 } // namespace postrider::api

@@ -18,7 +18,7 @@ void answer_endpoint(call& to, int status, const store::endpoint_row& row,
 
 std::variant<std::optional<store::endpoint_row>, problem>
 make_endpoint(store::catalog& db, const std::string& tenant,
-              const std::string& uid, const store::endpoint_fields& fields,
+              const std::string& uid, const endpoint_fields& fields,
               const signing_key& key, store::first_state state) {
   try {
     return store::create_endpoint(db, tenant, uid, fields, {key}, state);

@@ -5,6 +5,7 @@
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
+#include "core/endpoint_field_table.hpp"
 
 #include <algorithm>
 
@@ -23,31 +24,17 @@ bool is_object(const json_value& body, faults& found) {
 }
 
 /// `null` in a patch means the value of a new endpoint.
-void reset(object_reader& body, store::endpoint_fields& fields) {
-  using std::chrono::milliseconds;
-  if (body.is_null("description"))
-    fields.description = "";
-  if (body.is_null("ordering"))
-    fields.ordering = "fifo";
-  if (body.is_null("ordering_key"))
-    fields.ordering_key = "endpoint";
-  if (body.is_null("retry"))
-    fields.retry = "default";
-  if (body.is_null("max_in_flight"))
-    fields.max_in_flight = 32;
-  if (body.is_null("rate"))
-    fields.rate = 0;
-  if (body.is_null("retry_statuses"))
-    fields.retry_statuses = "";
-  if (body.is_null("health_policy"))
-    fields.health_policy = "default";
-  if (body.is_null("timeout_seconds"))
-    fields.timeout = milliseconds{0};
-  if (body.is_null("connect_timeout_seconds"))
-    fields.connect_timeout = milliseconds{0};
-  for (auto name : {"url", "types"})
-    if (body.is_null(name))
-      body.fail(name, "required", "must not be null");
+void reset(object_reader& body, endpoint_fields& fields) {
+  const auto restore = [&](const endpoint_field& field, auto& change,
+                           const auto& initial) {
+    if (!body.is_null(field.name))
+      return;
+    if (field.required)
+      body.fail(field.name, "required", "must not be null");
+    else
+      change = value_or_zero(initial);
+  };
+  for_each_endpoint_field(restore, fields, endpoint_values{});
 }
 
 /// Splits a patch of the headers into those to take away and those to set.
@@ -85,9 +72,10 @@ endpoint_draft read_endpoint(const json_value& value,
       body.fail(name, "bad_id",
                 "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
   }
-  for (auto name : {"url", "types"})
-    if (!body.find(name) || body.is_null(name))
-      body.fail(name, "required", "is missing");
+  for_each_endpoint_field([&](const endpoint_field& field) {
+    if (field.required && (!body.find(field.name) || body.is_null(field.name)))
+      body.fail(field.name, "required", "is missing");
+  });
   draft.fields = read_fields(body, guard, found);
   if (auto* headers = body.find("headers"); headers && !body.is_null("headers"))
     draft.fields.headers = read_headers(*headers, body.at("headers"), found);
@@ -108,12 +96,8 @@ endpoint_patch read_endpoint_patch(const json_value& value,
       body.fail(name, "immutable", "can't be changed");
   patch.fields = read_fields(body, guard, found);
   reset(body, patch.fields);
-  if (auto* headers = body.find("headers")) {
-    if (headers->kind == json_kind::null)
-      patch.fields.headers = std::vector<header>{};
-    else
-      patch_headers(body, *headers, patch, found);
-  }
+  if (auto* headers = body.find("headers"); headers && !body.is_null("headers"))
+    patch_headers(body, *headers, patch, found);
   return patch;
 }
 

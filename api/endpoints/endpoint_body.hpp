@@ -17,13 +17,13 @@ namespace postrider::api {
 struct endpoint_draft {
   std::string tenant;
   std::string uid;
-  store::endpoint_fields fields;
+  endpoint_fields fields;
   std::optional<signing_key> key;
 };
 
 /// What a merge patch (RFC 7396) says: `null` is the default again.
 struct endpoint_patch {
-  store::endpoint_fields fields;
+  endpoint_fields fields;
   /// Headers to set, or to take away where nothing stands.
   std::vector<std::pair<std::string, std::optional<std::string>>> headers;
 };

@@ -5,29 +5,19 @@
 #include "api/endpoints/retry_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "config/nearest.hpp"
-#include "core/health/health.hpp"
+#include "core/crypto/signature_scheme.hpp"
+#include "core/endpoint_field_table.hpp"
 #include "core/retry/retry_statuses.hpp"
+
+#include <algorithm>
 
 namespace postrider::api {
 
 namespace {
 
-constexpr std::size_t longest_url = 2048;
-constexpr std::size_t longest_description = 1024;
 constexpr std::size_t most_patterns = 100;
 
-void read_url(object_reader& body, const address_guard& guard,
-              store::endpoint_fields& fields) {
-  auto text = body.text("url", longest_url);
-  if (!text)
-    return;
-  if (const auto why = refuse_target(*text, guard))
-    return body.fail("url", why->code, why->what);
-  fields.url = std::move(*text);
-}
-
-void read_types(object_reader& body, store::endpoint_fields& fields,
-                faults& found) {
+void read_types(object_reader& body, endpoint_fields& fields, faults& found) {
   auto* value = body.find("types");
   if (!value || value->kind == json_kind::null)
     return;
@@ -49,71 +39,73 @@ void read_types(object_reader& body, store::endpoint_fields& fields,
   fields.types = std::move(types);
 }
 
-std::optional<std::string> read_statuses(object_reader& body) {
-  auto text = body.text("retry_statuses");
+void check_choice(object_reader& body, const endpoint_field& field,
+                  const std::string& text) {
+  const std::vector<std::string> names{field.choices.begin(),
+                                       field.choices.end()};
+  if (std::ranges::count(names, text) > 0)
+    return;
+  const bool policy = field.kind == text_kind::policy;
+  std::string list;
+  for (const auto& name : names)
+    list.append(list.empty() ? "" : policy ? ", " : " or ").append(name);
+  body.fail(field.name, "unknown_value",
+            policy
+                ? "must be one of " + list + config::did_you_mean(text, names)
+                : "must be " + list);
+}
+
+std::optional<std::string> read_text_field(object_reader& body,
+                                           const endpoint_field& field,
+                                           const address_guard& guard,
+                                           faults& found) {
+  if (field.kind == text_kind::retry)
+    return read_retry(body, found);
+  auto text = body.text(field.name, static_cast<std::size_t>(field.max));
   if (!text)
     return {};
-  const auto read = parse_retry_statuses(*text);
-  if (const auto* what = std::get_if<std::string>(&read)) {
-    body.fail("retry_statuses", "bad_statuses", *what);
-    return {};
-  }
-  return text;
-}
-
-std::optional<std::string> read_policy(object_reader& body) {
-  auto text = body.text("health_policy");
-  if (!text || find_health_policy(*text))
-    return text;
-  std::vector<std::string> names;
-  std::string list;
-  for (const auto name : health_policy_names()) {
-    list.append(list.empty() ? "" : ", ").append(name);
-    names.emplace_back(name);
-  }
-  body.fail("health_policy", "unknown_value",
-            "must be one of " + list + config::did_you_mean(*text, names));
-  return {};
-}
-
-std::optional<std::string> read_choice(object_reader& body,
-                                       std::string_view name,
-                                       std::string_view first,
-                                       std::string_view second) {
-  auto text = body.text(name);
-  if (!text || *text == first || *text == second)
-    return text;
-  body.fail(name, "unknown_value",
-            "must be " + std::string{first} + " or " + std::string{second});
-  return {};
-}
-
-std::optional<std::chrono::milliseconds>
-read_timeout(object_reader& body, std::string_view name, double lowest) {
-  auto value = body.seconds(name, lowest, 60);
-  if (!value)
-    return {};
-  return std::chrono::milliseconds{*value};
+  const auto errors_before = found.count();
+  const auto check = [&](std::string_view code, const auto& parsed) {
+    if (const auto* error = std::get_if<std::string>(&parsed))
+      body.fail(field.name, code, *error);
+  };
+  if (!field.choices.empty())
+    check_choice(body, field, *text);
+  if (field.kind == text_kind::statuses)
+    check("bad_statuses", parse_retry_statuses(*text));
+  if (field.kind == text_kind::signature)
+    check("bad_signature", parse_signature_scheme(*text));
+  if (field.kind == text_kind::url)
+    if (const auto error = refuse_target(*text, guard))
+      body.fail(field.name, error->code, error->what);
+  return found.count() == errors_before ? text : std::nullopt;
 }
 
 } // namespace
 
-store::endpoint_fields read_fields(object_reader& body,
-                                   const address_guard& guard, faults& found) {
-  store::endpoint_fields fields;
-  read_url(body, guard, fields);
-  read_types(body, fields, found);
-  fields.retry = read_retry(body, found);
-  fields.retry_statuses = read_statuses(body);
-  fields.health_policy = read_policy(body);
-  fields.rate = body.number("rate", 0.001, 100'000);
-  fields.description = body.text("description", longest_description);
-  fields.ordering = read_choice(body, "ordering", "none", "fifo");
-  fields.ordering_key = read_choice(body, "ordering_key", "endpoint", "event");
-  fields.max_in_flight = body.whole("max_in_flight", 1, 1000);
+endpoint_fields read_fields(object_reader& body, const address_guard& guard,
+                            faults& found) {
+  endpoint_fields fields;
+  const auto read = [&]<class T>(const endpoint_field& field,
+                                 std::optional<T>& out) {
+    if constexpr (std::is_same_v<T, std::string>)
+      out = read_text_field(body, field, guard, found);
+    else if constexpr (std::is_same_v<T, bool>)
+      out = body.flag(field.name);
+    else if constexpr (std::is_same_v<T, int>)
+      out = body.whole(field.name, static_cast<int>(field.min),
+                       static_cast<int>(field.max));
+    else if constexpr (std::is_same_v<T, double>)
+      out = body.number(field.name, field.min, field.max);
+    else if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
+      out = std::optional<T>{body.seconds(field.name, field.min, field.max)};
+    else if constexpr (std::is_same_v<T, std::vector<std::string>>)
+      read_types(body, fields, found);
+    else
+      static_assert(std::is_same_v<T, std::vector<header>>);
+  };
+  for_each_endpoint_field(read, fields);
   read_access(body, guard, fields, found);
-  fields.timeout = read_timeout(body, "timeout_seconds", 1);
-  fields.connect_timeout = read_timeout(body, "connect_timeout_seconds", 0.1);
   return fields;
 }
 

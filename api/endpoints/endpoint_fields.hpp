@@ -1,14 +1,14 @@
 #pragma once
 
 #include "api/common/object_reader.hpp"
+#include "core/endpoint_fields.hpp"
 #include "core/http/address.hpp"
-#include "store/catalog/endpoints.hpp"
 
 namespace postrider::api {
 
 /// Reads the members that a new endpoint and a patch have in common, but for
 /// `headers`. Absent and `null` ones stay unset.
-store::endpoint_fields read_fields(object_reader& body,
-                                   const address_guard& guard, faults& found);
+endpoint_fields read_fields(object_reader& body, const address_guard& guard,
+                            faults& found);
 
 } // namespace postrider::api

@@ -1,7 +1,7 @@
 #include "api/openapi/bodies.hpp"
 #include "api/openapi/operation.hpp"
 #include "api/routes.hpp"
-#include "core/health/health.hpp"
+#include "core/endpoint_field_table.hpp"
 #include "core/limits/bottleneck.hpp"
 
 namespace postrider::api {
@@ -38,51 +38,88 @@ constexpr const char* pattern_list =
     R"("maxItems":100,"items":{"type":"string",)"
     R"("minLength":1,"maxLength":255}})";
 
+template <class T>
+member request_field(const endpoint_field& field) {
+  const auto max = static_cast<int>(field.max);
+  member out{std::string{field.name}, text_up_to(max),
+             std::string{field.help} + ".", field.required};
+  if (std::is_same_v<T, std::vector<header>>)
+    out.schema = some_headers;
+  else if (std::is_same_v<T, std::vector<std::string>>)
+    out.schema = pattern_list;
+  else if (std::is_same_v<T, bool>)
+    out.schema = a_flag;
+  else if (std::is_same_v<T, int>)
+    out.schema = whole_number(static_cast<int>(field.min), max);
+  else if (!std::is_same_v<T, std::string>)
+    out.schema = number_from(field.min, field.max);
+  else if (!field.choices.empty())
+    out.schema = one_of(field.choices);
+  else if (field.kind == text_kind::url)
+    out.schema = R"({"type":"string","format":"uri","maxLength":)"
+                 + std::to_string(max) + "}";
+  else if (field.kind == text_kind::retry)
+    out.schema = retry_text;
+  else if (field.kind == text_kind::signature)
+    out.schema = a_text;
+  return out;
+}
+
+template <class T>
+member response_field(const endpoint_field& field) {
+  member out{std::string{field.name}, a_number, "", always};
+  if (std::is_same_v<T, std::vector<header>>)
+    return {out.name, some_headers, "Sensitive header values are masked.",
+            always};
+  if (std::is_same_v<T, std::vector<std::string>>)
+    out.schema = list_of(a_text);
+  else if (std::is_same_v<T, bool>)
+    out.schema = a_flag;
+  else if (std::is_same_v<T, int> && field.min >= 0)
+    out.schema = a_count;
+  else if (std::is_same_v<T, std::string>)
+    out.schema =
+        field.kind == text_kind::choice ? one_of(field.choices) : a_text;
+  if (field.nullable()) {
+    out.schema = or_null(out.schema);
+    out.about.append("Null if ").append(field.null_if).append(".");
+  }
+  return out;
+}
+
+enum class direction : std::uint8_t { request, response };
+
+/// Puts the rows of the field table between `first` and `last`.
+std::vector<member> with_fields(direction use, std::vector<member> first,
+                                const std::vector<member>& last) {
+  const auto add = [&]<class T>(const endpoint_field& field,
+                                const std::optional<T>&) {
+    first.push_back(use == direction::request ? request_field<T>(field)
+                                              : response_field<T>(field));
+  };
+  for_each_endpoint_field(add, endpoint_fields{});
+  first.insert(first.end(), last.begin(), last.end());
+  return first;
+}
+
 } // namespace
 
 const shape endpoint_body{
     "NewEndpoint",
     "A webhook URL with its subscriptions and delivery settings.",
-    {{"tenant", an_own_id, "The tenant that owns the endpoint.", always},
-     {"uid", an_own_id, "Client-assigned id, unique within the tenant."},
-     {"url", R"({"type":"string","format":"uri","maxLength":2048})",
-      "Destination URL. Addresses and ports blocked by SSRF protection are "
-      "rejected.",
-      always},
-     {"types", pattern_list,
-      "Subscribed event types: exact names, patterns ending in `.*`, or `*`.",
-      always},
-     {"description", text_up_to(1024), ""},
-     {"ordering", one_of({"none", "fifo"}),
-      "`fifo` sends first attempts one at a time, in event order."},
-     {"ordering_key", one_of({"endpoint", "event"}),
-      "Ordering scope: the whole endpoint, or each event `ordering_key` "
-      "separately."},
-     {"retry", retry_text,
-      "A retry policy name or a custom backoff schedule. See "
-      "docs/endpoints.md."},
-     {"headers", some_headers,
-      "Up to 50 custom headers sent with each delivery."},
-     {"max_in_flight", whole_number(1, 1000), "Maximum concurrent requests."},
-     {"rate", number_from(0.001, 100'000),
-      "Rate limit in attempts per second."},
-     {"retry_statuses", text_up_to(255),
-      "HTTP status codes to retry, such as `408,429,500-599`."},
-     {"health_policy", one_of(health_policy_names()),
-      "Circuit breaker policy."},
-     {"timeout_seconds", number_from(1, 60), "Timeout for the entire request."},
-     {"connect_timeout_seconds", number_from(0.1, 60), ""},
-     {"signature", a_text,
-      "Signature scheme: `v1`, `v1 v1a`, or a custom scheme compatible with "
-      "another sender. See docs/endpoints.md."},
-     {"auth", auth_object,
-      "Authentication to the receiver: basic, bearer or OAuth2 client "
-      "credentials."},
-     {"client_certificate", certificate_object,
-      "PEM client certificate and key for mutual TLS."},
-     {"secret", secret_text,
-      "Signing secret: `whsec_` followed by base64, or any text for a custom "
-      "signature scheme. Generated if omitted."}}};
+    with_fields(
+        direction::request,
+        {{"tenant", an_own_id, "The tenant that owns the endpoint.", always},
+         {"uid", an_own_id, "Client-assigned id, unique within the tenant."}},
+        {{"auth", auth_object,
+          "Authentication to the receiver: basic, bearer or OAuth2 client "
+          "credentials."},
+         {"client_certificate", certificate_object,
+          "PEM client certificate and key for mutual TLS."},
+         {"secret", secret_text,
+          "Signing secret: `whsec_` followed by base64, or any text for a "
+          "custom "
+          "signature scheme. Generated if omitted."}})};
 
 const shape endpoint_change_body =
     patch_of(endpoint_body, "EndpointChange",
@@ -148,37 +185,21 @@ std::vector<member> health_and_backlog() {
 }
 
 const shape endpoint_shown{
-    "Endpoint",
-    "",
-    {{"id", id_of_kind("ep"), "", always},
-     {"tenant", a_text, "", always},
-     {"uid", a_text, ""},
-     {"url", a_text, "", always},
-     {"types", list_of(a_text), "", always},
-     {"description", a_text, "", always},
-     {"ordering", one_of({"none", "fifo"}), "", always},
-     {"ordering_key", one_of({"endpoint", "event"}), "", always},
-     {"retry", a_text, "", always},
-     {"headers", some_headers, "Sensitive header values are masked.", always},
-     {"max_in_flight", a_count, "", always},
-     {"rate", or_null(a_number), "Null if the endpoint has no rate limit.",
-      always},
-     {"retry_statuses", or_null(a_text),
-      "Null if the default status codes are retried.", always},
-     {"health_policy", a_text, "", always},
-     {"timeout_seconds", or_null(a_number),
-      "Null if the node's default applies.", always},
-     {"connect_timeout_seconds", or_null(a_number),
-      "Null if the node's default applies.", always},
-     {"signature", a_text, "", always},
-     {"auth", auth_object, "Secret values are masked.", always},
-     {"client_certificate", certificate_object, "The private key is masked.",
-      always},
-     {"health", object_of(health_members()), "", always},
-     {"version", a_count, "Resource version, as in the ETag.", always},
-     {"created_at", a_time, "", always},
-     {"updated_at", a_time, "", always},
-     {"secret", a_text, "The signing secret, included only on creation."}}};
+    "Endpoint", "",
+    with_fields(
+        direction::response,
+        {{"id", id_of_kind("ep"), "", always},
+         {"tenant", a_text, "", always},
+         {"uid", a_text, ""}},
+        {{"auth", auth_object, "Secret values are masked.", always},
+         {"client_certificate", certificate_object,
+          "The private key is masked.", always},
+         {"health", object_of(health_members()), "", always},
+         {"version", a_count, "Resource version, as in the ETag.", always},
+         {"created_at", a_time, "", always},
+         {"updated_at", a_time, "", always},
+         {"secret", a_text,
+          "The signing secret, included only on creation."}})};
 
 const shape endpoint_health_shown{"EndpointHealth", "", health_and_backlog()};
 

@@ -21,7 +21,7 @@ problem too_many_headers() {
 /// What to write: `fields`, with the headers of the present row merged in and
 /// the version they were read at.
 struct change {
-  store::endpoint_fields fields;
+  endpoint_fields fields;
   std::optional<std::int64_t> expected;
 };
 

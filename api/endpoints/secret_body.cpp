@@ -46,7 +46,7 @@ std::optional<signing_key> read_secret(object_reader& body) {
   return key;
 }
 
-bool takes_plain_secret(const store::endpoint_fields& of) {
+bool takes_plain_secret(const endpoint_fields& of) {
   const auto read = parse_signature_scheme(of.signature.value_or("v1"));
   const auto* scheme = std::get_if<signature_scheme>(&read);
   return scheme && scheme->other;

@@ -22,7 +22,7 @@ inline constexpr std::string_view only_v1_secret =
 std::optional<signing_key> read_secret(object_reader& body);
 
 /// Whether a new endpoint has a use for a secret that is a text of its own.
-bool takes_plain_secret(const store::endpoint_fields& of);
+bool takes_plain_secret(const endpoint_fields& of);
 
 /// A secret that nobody has had before, of 32 bytes.
 signing_key make_secret();

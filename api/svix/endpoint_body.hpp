@@ -17,7 +17,7 @@ enum class body_use : std::uint8_t { create, replace, change };
 
 struct endpoint_draft {
   std::string uid;
-  store::endpoint_fields fields;
+  endpoint_fields fields;
   std::optional<signing_key> key;
   std::optional<bool> disabled;
 };

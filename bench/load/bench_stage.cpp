@@ -155,7 +155,7 @@ void bench_stage::make_endpoint(store::catalog& catalog,
                                          ? fmt::format("bench.order.{}", number)
                                          : group.type};
   const auto key = *signing_key::from_bytes(random_bytes(32));
-  store::endpoint_fields fields;
+  endpoint_fields fields;
   fields.url = group.black_hole ? receiver_->black_hole_url(number)
                                 : receiver_->url(number);
   if (!group.url.empty())

@@ -1,5 +1,6 @@
 #include "store/catalog/audit_values.hpp"
 
+#include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
 
@@ -60,28 +61,33 @@ members members_of(const tenant_row& row) {
           {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
 }
 
+template <class T>
+value audit_value(const endpoint_field& field, const T& stored) {
+  if constexpr (std::is_same_v<T, std::string>)
+    return field.kind == text_kind::url ? url_value(stored) : plain(stored);
+  else if constexpr (std::is_same_v<T, std::vector<header>>)
+    return headers_value(stored);
+  else if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
+    return plain(stored.count());
+  else if constexpr (requires { stored.has_value(); })
+    return plain(number_or_null(stored));
+  else
+    return plain(stored);
+}
+
 members members_of(const endpoint_row& row) {
-  return {{"uid", plain(row.uid)},
-          {"url", url_value(row.url)},
-          {"description", plain(row.description)},
-          {"types", plain(row.types)},
-          {"ordering", plain(row.ordering)},
-          {"ordering_key", plain(row.ordering_key)},
-          {"retry", plain(row.retry)},
-          {"retry_statuses", plain(row.retry_statuses)},
-          {"headers", headers_value(row.headers)},
-          {"signature", plain(row.signature)},
-          {"auth", plain(json(row.auth))}, // masked already
-          {"client_certificate", plain(row.certificate)},
-          {"max_in_flight", plain(row.max_in_flight)},
-          {"rate", plain(number_or_null(row.rate))},
-          {"health_policy", plain(row.health_policy)},
-          {"timeout_ms", plain(row.timeout.count())},
-          {"connect_timeout_ms", plain(row.connect_timeout.count())},
-          {"state", plain(std::string{to_string(row.health.state)})},
-          {"reason", plain(row.health.note)},
-          {"paused", plain(row.health.paused)},
-          {"paused_reason", plain(row.health.pause_note)}};
+  members out{{"uid", plain(row.uid)},
+              {"auth", plain(json(row.auth))}, // masked already
+              {"client_certificate", plain(row.certificate)},
+              {"state", plain(std::string{to_string(row.health.state)})},
+              {"reason", plain(row.health.note)},
+              {"paused", plain(row.health.paused)},
+              {"paused_reason", plain(row.health.pause_note)}};
+  const auto add = [&](const endpoint_field& field, const auto& stored) {
+    out.emplace_back(field.column, audit_value(field, stored));
+  };
+  for_each_endpoint_field(add, row);
+  return out;
 }
 
 members members_of(const api_key_row& row) {

@@ -1,3 +1,4 @@
+#include "core/endpoint_field_table.hpp"
 #include "core/retry/retry.hpp"
 #include "core/uuid.hpp"
 #include "store/catalog/catalog_audit.hpp"
@@ -29,19 +30,8 @@ returning id)";
 
 constexpr const char* change_sql = R"(
 update postrider.endpoint
-set url = coalesce($2, url),
-    description = coalesce($3, description),
-    ordering = coalesce($4, ordering),
-    ordering_key = coalesce($5, ordering_key),
-    retry = coalesce($6, retry),
-    max_age = coalesce($7::int8 * interval '1 ms', max_age),
-    headers = coalesce($8::jsonb, headers),
-    max_in_flight = coalesce($9::int4, max_in_flight),
-    timeout_ms = nullif(coalesce($10::int4, timeout_ms), 0),
-    connect_timeout_ms = nullif(coalesce($11::int4, connect_timeout_ms), 0),
-    rate = nullif(coalesce($12::float8, rate), 0),
-    retry_statuses = nullif(coalesce($13, retry_statuses), ''),
-    health_policy = coalesce($14, health_policy)
+set max_age = coalesce($2::int8 * interval '1 ms', max_age),
+    headers = coalesce($3::jsonb, headers){}
 where id = $1::int8)";
 
 // nullptr stands for null, as pqxx takes it.
@@ -56,7 +46,11 @@ std::optional<std::string> text_if(const std::optional<From>& value, To to) {
   return to(*value);
 }
 
-std::string milliseconds_text(milliseconds span) {
+std::string column_text(const auto& value) {
+  return fmt::format("{}", value);
+}
+
+std::string column_text(milliseconds span) {
   return fmt::format("{}", span.count());
 }
 
@@ -72,23 +66,29 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
   const auto key = at.endpoint;
   write_access(at, to);
   const auto max_age = text_if(to.retry, [](const std::string& retry) {
-    return milliseconds_text(max_age_of(retry));
+    return column_text(max_age_of(retry));
   });
   const auto headers = text_if(to.headers, [&](const auto& list) {
     return format_headers(seal_headers(at, list));
   });
-  const auto in_flight = text_if(
-      to.max_in_flight, [](int count) { return fmt::format("{}", count); });
-  const auto rate =
-      text_if(to.rate, [](double number) { return fmt::format("{}", number); });
-  const auto timeout = text_if(to.timeout, milliseconds_text);
-  const auto connect = text_if(to.connect_timeout, milliseconds_text);
-  work.exec_params0(change_sql, key, or_null(to.url), or_null(to.description),
-                    or_null(to.ordering), or_null(to.ordering_key),
-                    or_null(to.retry), or_null(max_age), or_null(headers),
-                    or_null(in_flight), or_null(timeout), or_null(connect),
-                    or_null(rate), or_null(to.retry_statuses),
-                    or_null(to.health_policy));
+  std::string assignments;
+  std::vector<std::string> values; // $4 onwards
+  const auto assign = [&]<class T>(const endpoint_field& field,
+                                   const std::optional<T>& value) {
+    if constexpr (scalar_field<T>) {
+      if (value && field.is_null(*value)) {
+        assignments += fmt::format(", {} = null", field.column);
+      } else if (value) {
+        assignments +=
+            fmt::format(", {} = ${}", field.column, values.size() + 4);
+        values.push_back(column_text(*value));
+      }
+    }
+  };
+  for_each_endpoint_field(assign, to);
+  work.exec_params0(fmt::format(change_sql, assignments), key, or_null(max_age),
+                    or_null(headers),
+                    pqxx::prepare::make_dynamic_params(values));
   if (!to.types)
     return;
   work.exec_params0("delete from postrider.subscription where endpoint = $1",

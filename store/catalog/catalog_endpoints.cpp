@@ -2,6 +2,7 @@
 
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/endpoint_columns.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/error.hpp"
 #include "store/pg/header_json.hpp"
@@ -14,16 +15,13 @@
 
 namespace postrider::store {
 
-using std::chrono::milliseconds;
+namespace {
 
-const char* const select_endpoint = R"(
-select e.id as key, e.public_id, e.tenant, e.uid, e.url, e.description,
+const std::string select_endpoint = "select " + endpoint_columns() + R"(,
+       e.id as key, e.public_id, e.tenant, e.uid,
        (select json_agg(s.pattern order by s.pattern)
         from postrider.subscription s where s.endpoint = e.id) as types,
-       e.ordering, e.ordering_key, e.retry, e.headers, e.max_in_flight,
-       e.rate, e.retry_statuses, e.health_policy,
-       e.timeout_ms, e.connect_timeout_ms, e.version, e.signature, e.auth,
-       e.certificate,
+       e.headers, e.version, e.auth, e.certificate,
        floor(extract(epoch from e.created_at) * 1000)::int8 as created_at,
        floor(extract(epoch from e.updated_at) * 1000)::int8 as updated_at,
        h.state, h.cause, h.origin, h.note, h.rung, h.paused, h.pause_note,
@@ -40,8 +38,6 @@ select e.id as key, e.public_id, e.tenant, e.uid, e.url, e.description,
 from postrider.endpoint e
 left join postrider.endpoint_health h on h.endpoint = e.id
 where e.deleted_at is null )";
-
-namespace {
 
 health_view read_health(const pqxx::row& row) {
   health_view out;
@@ -108,24 +104,12 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.id = id_of(row["public_id"]);
   out.tenant = text_of(row["tenant"]);
   out.uid = text_of(row["uid"]);
-  out.url = text_of(row["url"]);
-  out.description = text_of(row["description"]);
+  read_endpoint_columns(out, [&](int index) { return row[index].c_str(); });
   if (!row["types"].is_null())
     out.types = nlohmann::json::parse(row["types"].c_str())
                     .get<std::vector<std::string>>();
-  out.ordering = text_of(row["ordering"]);
-  out.ordering_key = text_of(row["ordering_key"]);
-  out.retry = text_of(row["retry"]);
   out.headers = parse_headers(row["headers"].c_str());
-  out.max_in_flight = row["max_in_flight"].as<int>();
-  if (!row["rate"].is_null())
-    out.rate = row["rate"].as<double>();
-  out.retry_statuses = text_of(row["retry_statuses"]);
-  out.health_policy = text_of(row["health_policy"]);
   out.health = read_health(row);
-  out.timeout = milliseconds{row["timeout_ms"].as<int>(0)};
-  out.connect_timeout = milliseconds{row["connect_timeout_ms"].as<int>(0)};
-  out.signature = text_of(row["signature"]);
   out.auth = parse_members(row["auth"].c_str());
   out.certificate = text_of(row["certificate"]);
   out.version = row["version"].as<std::int64_t>();
@@ -135,9 +119,8 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
 }
 
 std::optional<endpoint_row> find_endpoint(pqxx::work& work, const uuid& id) {
-  const auto rows = work.exec_params(std::string{select_endpoint}
-                                         + "and e.public_id = $1::uuid",
-                                     to_string(id));
+  const auto rows = work.exec_params(
+      select_endpoint + "and e.public_id = $1::uuid", to_string(id));
   if (rows.empty())
     return std::nullopt;
   return read_endpoint_row(rows[0]);
@@ -162,15 +145,14 @@ std::optional<endpoint_row> find_endpoint(catalog& db, const uuid& id) {
 std::optional<endpoint_row> find_endpoint_by_uid(catalog& db,
                                                  const std::string& tenant,
                                                  const std::string& uid) {
-  return db.state().link.run([&](pqxx::work& work)
-                                 -> std::optional<endpoint_row> {
-    const auto rows = work.exec_params(std::string{select_endpoint}
-                                           + "and e.tenant = $1 and e.uid = $2",
-                                       tenant, uid);
-    if (rows.empty())
-      return std::nullopt;
-    return read_endpoint_row(rows[0]);
-  });
+  return db.state().link.run(
+      [&](pqxx::work& work) -> std::optional<endpoint_row> {
+        const auto rows = work.exec_params(
+            select_endpoint + "and e.tenant = $1 and e.uid = $2", tenant, uid);
+        if (rows.empty())
+          return std::nullopt;
+        return read_endpoint_row(rows[0]);
+      });
 }
 
 endpoint_page list_endpoints(catalog& db,

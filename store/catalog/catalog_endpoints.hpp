@@ -10,9 +10,6 @@
 
 namespace postrider::store {
 
-/// Selects what `read_endpoint_row` reads, from `postrider.endpoint e`.
-extern const char* const select_endpoint;
-
 endpoint_row read_endpoint_row(const pqxx::row& row);
 
 /// The endpoint with this key; nothing when there is none or it is deleted.

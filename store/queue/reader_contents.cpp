@@ -1,4 +1,5 @@
 #include "core/failpoint.hpp"
+#include "store/catalog/endpoint_columns.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/queue/health_rows.hpp"
 #include "store/queue/reader.hpp"
@@ -17,14 +18,13 @@ namespace {
 
 // Of endpoints whose secrets can't be opened.
 constexpr std::chrono::seconds between_looks{2};
-constexpr int sealed_column = 13;
-constexpr int time_left_column = 14;
-// Of limits and health, one after the other.
-constexpr int rate_column = 15;
-constexpr int kind_column = 18;
-constexpr int signature_column = 19;
-constexpr int health_column = 21;
-constexpr int withdrawn_column = 33;
+constexpr int certificate_column = 7;
+constexpr int withdrawn_column = 8;
+constexpr int kind_column = 9;
+constexpr int sealed_column = 10;
+constexpr int time_left_column = 11;
+constexpr int health_column = 12;
+constexpr int fields_column = 24;
 
 // Nothing for a row that can't be sent as it stands.
 event_ptr read_event(const pg::rows& from, int row) {
@@ -52,44 +52,29 @@ retry_policy policy_of(std::string_view text) {
   return *find_retry_policy("default");
 }
 
-/// 0 where the endpoint names none: the node's.
-std::chrono::milliseconds read_timeout(const pg::rows& from, int row,
-                                       int column) {
-  return std::chrono::milliseconds{
-      from.null(row, column) ? 0 : from.int4(row, column)};
-}
-
-void read_limits_of(endpoint& to, const pg::rows& from, int row) {
-  if (!from.null(row, rate_column))
-    to.rate = from.float8(row, rate_column);
-  if (!from.null(row, rate_column + 1)) {
-    auto set = parse_retry_statuses(from.bytes(row, rate_column + 1));
-    if (auto* good = std::get_if<status_set>(&set))
-      to.retry_statuses = *good;
-  }
-  to.health_policy = from.bytes(row, rate_column + 2);
-}
-
-std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row) {
+std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
+                                        const endpoint_values& values) {
   auto out = std::make_shared<endpoint>();
+  static_cast<endpoint_settings&>(*out) = values;
   out->id = from.int8(row, 0);
   out->public_id = from.id(row, 1);
   out->tenant = from.bytes(row, 2);
   out->version = from.int8(row, 3);
   out->partition = static_cast<std::uint16_t>(from.int2(row, 4));
   out->deleted = from.boolean(row, 5);
-  auto target = parse_url(from.bytes(row, 6));
-  auto headers = parse_whole_headers(from.bytes(row, 9));
+  auto target = parse_url(values.url);
+  auto headers = parse_whole_headers(from.bytes(row, 6));
   if (auto* good = std::get_if<url>(&target); good && headers)
     out->target = std::move(*good);
-  out->order = from.bytes(row, 7) == "none" ? ordering::none : ordering::fifo;
-  out->retry = policy_of(from.bytes(row, 8));
+  out->order = values.ordering == "none" ? ordering::none : ordering::fifo;
+  out->retry = policy_of(values.retry);
   if (headers)
     out->headers = *std::move(headers);
-  out->max_in_flight = from.int4(row, 10);
-  out->connect_timeout = read_timeout(from, row, 11);
-  out->timeout = read_timeout(from, row, 12);
-  read_limits_of(*out, from, row);
+  if (!values.retry_statuses.empty()) {
+    auto set = parse_retry_statuses(values.retry_statuses);
+    if (auto* good = std::get_if<status_set>(&set))
+      out->retry_statuses = *good;
+  }
   out->health = read_health(from, row, health_column);
   out->withdrawn = from.int8s(row, withdrawn_column);
   return out;
@@ -108,13 +93,16 @@ std::vector<endpoint_ptr> gather(const pg::rows& from, const secret_box* box) {
   for (int row = 0; row < from.size();) {
     const int first = row;
     const auto id = from.int8(row, 0);
-    endpoint_secrets secrets{read_endpoint(from, row), box};
+    endpoint_values values;
+    read_endpoint_columns(values, [&](int index) {
+      return from.bytes(first, fields_column + index);
+    });
+    endpoint_secrets secrets{read_endpoint(from, row, values), box};
     for (; row < from.size() && from.int8(row, 0) == id; ++row)
       if (!from.null(row, sealed_column))
         secrets.add(from.bytes(row, kind_column),
                     from.bytes(row, sealed_column), read_time_left(from, row));
-    secrets.finish(from.bytes(first, signature_column),
-                   from.bytes(first, signature_column + 1));
+    secrets.finish(values.signature, from.bytes(first, certificate_column));
     out.push_back(secrets.of());
   }
   return out;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "store/catalog/endpoint_columns.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/health_rows.hpp"
 
@@ -155,14 +156,6 @@ from postrider.event
 where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid
   and erased_at is null)"};
 
-#define POSTRIDER_ENDPOINT_COLUMNS                                             \
-  "e.id, e.public_id, e.tenant, e.version, e.partition, "                      \
-  "e.deleted_at is not null, e.url, e.ordering, e.retry, e.headers::text, "    \
-  "e.max_in_flight, e.connect_timeout_ms, e.timeout_ms, s.sealed, "            \
-  "(extract(epoch from s.expires_at - now()) * 1000)::int8, "                  \
-  "e.rate, e.retry_statuses, e.health_policy, s.kind, e.signature, "           \
-  "e.certificate, " POSTRIDER_HEALTH_COLUMNS ", e.withdrawn"
-
 /// Endpoints for which something is to be done now, whether or not they have
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells
 /// whether anything is held for them; a suspended one for which nothing is has
@@ -186,23 +179,30 @@ union all
  where h.releasing and h.partition = any($1::int2[])
  limit $2::int4))"};
 
+inline const std::string endpoint_select = R"(
+select e.id, e.public_id, e.tenant, e.version, e.partition,
+       e.deleted_at is not null, e.headers::text, e.certificate, e.withdrawn,
+       s.kind, s.sealed, (extract(epoch from s.expires_at - now()) * 1000)::int8,
+)" POSTRIDER_HEALTH_COLUMNS ", " + endpoint_columns();
+
 /// One row for each secret, newest first, with the time left to it in
 /// milliseconds; or one row without any.
-inline constexpr pg::statement endpoints{"endpoints", R"(
-select )" POSTRIDER_ENDPOINT_COLUMNS R"(
+inline const std::string endpoints_sql = endpoint_select + R"(
 from postrider.endpoint e
 left join postrider.endpoint_secret s on s.endpoint = e.id
 left join postrider.endpoint_health h on h.endpoint = e.id
 where e.id = any($1::int8[])
-order by e.id, s.id desc)"};
+order by e.id, s.id desc)";
+inline const pg::statement endpoints{"endpoints", endpoints_sql.c_str()};
 
-inline constexpr pg::statement endpoints_since{"endpoints_since", R"(
-select )" POSTRIDER_ENDPOINT_COLUMNS R"(
+inline const std::string endpoints_since_sql = endpoint_select + R"(
 from (select * from postrider.endpoint
       where version > $1::int8 order by version limit $2::int4) e
 left join postrider.endpoint_secret s on s.endpoint = e.id
 left join postrider.endpoint_health h on h.endpoint = e.id
-order by e.version, s.id desc)"};
+order by e.version, s.id desc)";
+inline const pg::statement endpoints_since{"endpoints_since",
+                                           endpoints_since_sql.c_str()};
 
 /// Not the sequence: a number can be given out long before its row is seen.
 inline constexpr pg::statement endpoint_version{
@@ -211,6 +211,5 @@ inline constexpr pg::statement endpoint_version{
 
 #undef POSTRIDER_DELIVERY_COLUMNS
 #undef POSTRIDER_NO_DELIVERY
-#undef POSTRIDER_ENDPOINT_COLUMNS
 
 } // namespace postrider::store::statements

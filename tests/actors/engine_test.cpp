@@ -42,7 +42,7 @@ protected:
     db_("insert into postrider.tenant (id) values ('acme')");
     store::catalog catalog{database_};
     catalog.use_secret_key(std::string(32, 'k'));
-    store::endpoint_fields fields;
+    endpoint_fields fields;
     fields.url = shop_.url();
     fields.types = std::vector<std::string>{"*"};
     ASSERT_TRUE(store::create_endpoint(

@@ -21,7 +21,7 @@ postrider_test(api_catalog_test UNITE LABEL pg
           catalog_replay_test.cpp catalog_secrets_test.cpp
           catalog_stats_test.cpp catalog_tenancy_test.cpp
           catalog_withdrawal_test.cpp
-          schema_agreement_test.cpp
+          endpoint_fields_test.cpp schema_agreement_test.cpp
           audit_test.cpp hostile_test.cpp key_timing_test.cpp matrix_test.cpp
           second_wall_test.cpp svix_test.cpp
   LIBRARIES postrider_test_api postrider_test_postgres PkgConfig::PQXX)

@@ -14,7 +14,6 @@ using namespace std::chrono_literals;
 using postrider::testing::backlog;
 using postrider::testing::sql;
 using store::catalog;
-using store::endpoint_fields;
 
 namespace {
 

@@ -24,7 +24,7 @@ protected:
   CatalogOfSecrets() {
     calm.use_secret_key(box_key);
     in.use_secret_key(box_key);
-    store::endpoint_fields fields;
+    endpoint_fields fields;
     fields.url = "https://receiver.example/";
     fields.types = std::vector<std::string>{"*"};
     endpoint = store::create_endpoint(calm, "t", "", fields, {key_of('a')})->id;

@@ -35,9 +35,9 @@ TEST(SubscriptionChange, IsSeenWholeByEachEvent) {
         db(publish);
     });
   store::catalog catalog{here.url};
-  store::endpoint_fields exact;
+  endpoint_fields exact;
   exact.types = {"order.paid", "order.sent"};
-  store::endpoint_fields wide;
+  endpoint_fields wide;
   wide.types = {"order.*"};
   for (int i = 0; i < 300; ++i)
     store::change_endpoint(catalog, id, i % 2 ? wide : exact, std::nullopt);

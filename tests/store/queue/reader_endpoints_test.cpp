@@ -13,7 +13,6 @@ using namespace postrider;
 using namespace std::chrono_literals;
 using postrider::testing::backlog;
 using store::catalog;
-using store::endpoint_fields;
 using store::reader;
 
 namespace {

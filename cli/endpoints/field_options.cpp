@@ -1,0 +1,114 @@
+#include "cli/endpoints/field_options.hpp"
+
+#include "cli/client/client_command.hpp"
+#include "core/endpoint_field_table.hpp"
+
+#include <memory>
+
+namespace postrider::app {
+
+namespace {
+
+void write_headers(api::json_writer& out,
+                   const std::vector<std::string>& headers) {
+  if (headers.empty())
+    return;
+  out.key("headers").begin_object();
+  for (const auto& one : headers) {
+    const auto colon = one.find(':');
+    if (colon == std::string::npos)
+      throw failure{exit_usage, fmt::format("--header: \"{}\" is not a valid "
+                                            "header: expected \"Name: value\"",
+                                            one)};
+    out.key(one.substr(0, colon));
+    const auto value = one.find_first_not_of(" \t", colon + 1);
+    if (value == std::string::npos)
+      out.null();
+    else
+      out.string(one.substr(value));
+  }
+  out.end_object();
+}
+
+/// An option's parsed value, in the member that suits the field's type.
+struct option_value {
+  std::string text;
+  std::vector<std::string> list;
+  std::optional<int> integer;
+  std::chrono::milliseconds duration{0};
+};
+
+template <class T>
+CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
+                              option_value& into) {
+  const std::string name{field.option};
+  const std::string help{field.help};
+  if constexpr (std::is_same_v<T, std::vector<header>>)
+    return command
+        .add_option(name, into.list,
+                    help + ", \"Name: value\"; omit the value to remove one")
+        ->allow_extra_args(false)
+        ->type_name("HEADER");
+  if constexpr (std::is_same_v<T, std::vector<std::string>>)
+    return command.add_option(name, into.list, help)
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->type_name("TYPE");
+  if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
+    return add_duration_option(command, name, into.duration, help);
+  if (std::is_same_v<T, int> && !field.nullable())
+    return command.add_option(name, into.integer, help)->type_name("N");
+  auto* option = command.add_option(
+      name, into.text, field.nullable() ? help + ", or none" : help);
+  if constexpr (std::is_same_v<T, bool>)
+    return option->check(one_of({"true", "false"}));
+  if constexpr (std::is_arithmetic_v<T>)
+    return option->check(number_or_none())->type_name("N");
+  if (field.kind == text_kind::choice)
+    option->check(one_of({field.choices.begin(), field.choices.end()}));
+  return option->type_name(field.kind == text_kind::url ? "URL" : "TEXT");
+}
+
+template <class T>
+void write_option(api::json_writer& out, const endpoint_field& field,
+                  const option_value& given) {
+  if (std::is_same_v<T, std::vector<header>>) {
+    write_headers(out, given.list);
+  } else if (!given.list.empty()) {
+    out.key(field.name).begin_array();
+    for (const auto& item : given.list)
+      out.string(item);
+    out.end_array();
+  } else if (given.integer) {
+    out.key(field.name).number(*given.integer);
+  } else if (given.duration.count() > 0) {
+    out.key(field.name).seconds(given.duration.count());
+  } else if (std::is_same_v<T, bool> && !given.text.empty()) {
+    out.key(field.name).raw(given.text);
+  } else if (std::is_arithmetic_v<
+                 T> || (field.nullable() && given.text == "none")) {
+    write_number_or_none(out, field.name, given.text);
+  } else {
+    out.text_if(field.name, given.text);
+  }
+}
+
+} // namespace
+
+std::vector<field_writer> add_field_options(CLI::App& command, bool creating) {
+  std::vector<field_writer> writers;
+  const auto add = [&]<class T>(endpoint_field field, const std::optional<T>&) {
+    const bool positional = creating && field.name == "url";
+    if (positional)
+      field.option = "target";
+    const auto value = std::make_shared<option_value>();
+    add_field_option<T>(command, field, *value)->required(positional);
+    writers.emplace_back([field, value](api::json_writer& out) {
+      write_option<T>(out, field, *value);
+    });
+  };
+  for_each_endpoint_field(add, endpoint_fields{});
+  return writers;
+}
+
+} // namespace postrider::app

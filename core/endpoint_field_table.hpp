@@ -1,0 +1,157 @@
+#pragma once
+
+#include "core/endpoint_fields.hpp"
+#include "core/health/health.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <vector>
+
+namespace postrider {
+
+/// The syntax of a text field. Unlike a `choice`, a `policy` is checked only by
+/// the server, whose list of names may be newer than a client's.
+enum class text_kind : std::uint8_t {
+  plain,
+  choice,
+  policy,
+  url,
+  retry,
+  statuses,
+  signature
+};
+
+/// Lists (types, headers) have their own SQL; other fields are plain columns.
+template <class T>
+concept scalar_field =
+    !std::is_same_v<
+        T, std::vector<std::string>> && !std::is_same_v<T, std::vector<header>>;
+
+/// Describes a field. Its type is that of its struct member: `int`, `double`,
+/// `bool`, `std::string`, `milliseconds` (seconds in JSON) or a list.
+struct endpoint_field {
+  std::string_view name;
+  std::string_view option;
+  std::string_view help; ///< for --help and OpenAPI
+  double min = 0;
+  double max = 255; ///< for text, the length in bytes
+  text_kind kind = text_kind::plain;
+  std::vector<std::string_view> choices = {};
+  /// If set, zero or empty is null in SQL and JSON. Completes "Null if ...".
+  std::string_view null_if = {};
+  std::string_view column = name; ///< also the name in the audit log
+  bool required = false;
+
+  bool nullable() const { return !null_if.empty(); }
+  template <scalar_field T>
+  bool is_null(const T& value) const {
+    return nullable() && value == T{};
+  }
+};
+
+/// Converts a member of `endpoint_values` to its type in `endpoint_fields`.
+template <class T>
+T value_or_zero(const T& value) {
+  return value;
+}
+template <class T>
+T value_or_zero(const std::optional<T>& value) {
+  return value.value_or(T{});
+}
+
+/// The table of endpoint fields, without secrets and credentials. Calls `row`
+/// with each `endpoint_field` and the matching member of every struct given.
+void for_each_endpoint_field(auto row, auto&&... structs) {
+  row({.name = "url",
+       .option = "--target",
+       .help = "Destination URL; must pass SSRF protection",
+       .max = 2048,
+       .kind = text_kind::url,
+       .required = true},
+      structs.url...);
+  row({.name = "types",
+       .option = "--types",
+       .help = "Event types, such as order.paid, order.* or *",
+       .required = true},
+      structs.types...);
+  row({.name = "description",
+       .option = "--description",
+       .help = "Human-readable label",
+       .max = 1024},
+      structs.description...);
+  row({.name = "ordering",
+       .option = "--ordering",
+       .help = "With fifo, first attempts are sent one at a time, in order",
+       .kind = text_kind::choice,
+       .choices = {"none", "fifo"}},
+      structs.ordering...);
+  row({.name = "ordering_key",
+       .option = "--ordering-key",
+       .help = "Ordering scope: the endpoint, or each event ordering key",
+       .kind = text_kind::choice,
+       .choices = {"endpoint", "event"}},
+      structs.ordering_key...);
+  row({.name = "retry",
+       .option = "--retry",
+       .help = "Retry policy name, or a backoff schedule such as \"5s 1m 1h "
+               "attempts=5 jitter=20%\"",
+       .max = 1024,
+       .kind = text_kind::retry},
+      structs.retry...);
+  row({.name = "headers",
+       .option = "--header",
+       .help = "Up to 50 custom headers"},
+      structs.headers...);
+  row({.name = "max_in_flight",
+       .option = "--max-in-flight",
+       .help = "Maximum concurrent requests",
+       .min = 1,
+       .max = 1000},
+      structs.max_in_flight...);
+  row({.name = "rate",
+       .option = "--rate",
+       .help = "Maximum requests per second",
+       .min = 0.001,
+       .max = 100'000,
+       .null_if = "the endpoint has no rate limit"},
+      structs.rate...);
+  row({.name = "retry_statuses",
+       .option = "--retry-statuses",
+       .help = "Statuses to retry, such as 408,429,500-599,!501",
+       .kind = text_kind::statuses,
+       .null_if = "the default status codes are retried"},
+      structs.retry_statuses...);
+  row({.name = "health_policy",
+       .option = "--health-policy",
+       .help = "Circuit breaker policy, such as default or shop",
+       .kind = text_kind::policy,
+       .choices = health_policy_names()},
+      structs.health_policy...);
+  row({.name = "signature",
+       .option = "--signature",
+       .help = "Signature scheme, such as \"v1 v1a\" or \"header=X-Signature "
+               "stamp=s\"",
+       .kind = text_kind::signature},
+      structs.signature...);
+  row({.name = "timeout_seconds",
+       .option = "--request-timeout",
+       .help = "Timeout for the entire request",
+       .min = 1,
+       .max = 60,
+       .null_if = "the node's default applies",
+       .column = "timeout_ms"},
+      structs.timeout...);
+  row({.name = "connect_timeout_seconds",
+       .option = "--connect-timeout",
+       .help = "Connect timeout",
+       .min = 0.1,
+       .max = 60,
+       .null_if = "the node's default applies",
+       .column = "connect_timeout_ms"},
+      structs.connect_timeout...);
+}
+
+} // namespace postrider

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "core/http/header.hpp"
+#include "core/http/receiver_auth.hpp"
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+// A new field is a member of `endpoint_settings` and of `endpoint_fields`, and
+// a row in core/endpoint_field_table.hpp. Its initializer is the value that
+// `null` restores, and must equal the column's default.
+namespace postrider {
+
+/// The fields that the engine's `endpoint` inherits as they are stored.
+struct endpoint_settings {
+  int max_in_flight = 32;
+  std::optional<double> rate;
+  std::string health_policy = "default";
+  std::chrono::milliseconds timeout{0}; ///< 0: the node's default
+  std::chrono::milliseconds connect_timeout{0};
+};
+
+/// All stored fields. The engine parses the ones added here, or ignores them.
+struct endpoint_values : endpoint_settings {
+  std::string url;
+  std::string description;
+  std::vector<std::string> types;
+  std::string ordering = "fifo";
+  std::string ordering_key = "endpoint";
+  std::string retry = "default";
+  std::vector<header> headers;
+  std::string retry_statuses;
+  std::string signature = "v1";
+};
+
+/// A client certificate for mutual TLS, in PEM.
+struct certificate_fields {
+  std::string chain;
+  std::string key;
+};
+
+/// The input of a create or update. Absent fields are unchanged; zero or an
+/// empty value clears a nullable field or a credential.
+struct endpoint_fields {
+  std::optional<std::string> url;
+  std::optional<std::string> description;
+  std::optional<std::vector<std::string>> types;
+  std::optional<std::string> ordering;
+  std::optional<std::string> ordering_key;
+  std::optional<std::string> retry;
+  std::optional<std::vector<header>> headers;
+  std::optional<int> max_in_flight;
+  std::optional<double> rate;
+  std::optional<std::string> retry_statuses;
+  std::optional<std::string> health_policy;
+  std::optional<std::chrono::milliseconds> timeout;
+  std::optional<std::chrono::milliseconds> connect_timeout;
+  std::optional<std::string> signature;
+  std::optional<auth_members> auth;
+  std::optional<certificate_fields> certificate;
+};
+
+} // namespace postrider
