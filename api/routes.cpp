@@ -1,129 +1,44 @@
 #include "api/routes.hpp"
 
 #include "api/common/repeats.hpp"
-#include "api/svix/routes.hpp"
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 
 namespace postrider::api {
 
+// Each resource file defines one of these, next to its handlers.
+using resource = std::vector<route>();
+resource publish_routes, batch_routes, event_routes, event_type_routes,
+    endpoint_routes, secret_routes, health_routes, stats_routes, sample_routes,
+    delivery_routes, attempt_routes, dead_letter_routes, operation_routes,
+    node_routes, key_routes, audit_routes, config_routes, tenant_routes;
+namespace svix {
+resource message_routes, app_routes, endpoint_routes, secret_routes,
+    recovery_routes, attempt_routes;
+} // namespace svix
+
 namespace {
 
-constexpr route own_routes[] = {
-    {"POST", "/v1/events", post_event, scope::ingest, belongs::to_filter},
-    {"POST", "/v1/events/batch", post_batch, scope::ingest, belongs::to_filter},
-    {"GET", "/v1/events", get_events, scope::read, belongs::to_filter},
-    {"GET", "/v1/events/{id}", get_event, scope::read, belongs::to_filter},
-    {"GET", "/v1/events/{id}/payload", get_payload, scope::read,
-     belongs::to_filter},
-    {"DELETE", "/v1/events/{id}/payload", erase_payload, scope::manage,
-     belongs::to_filter},
-    {"POST", "/v1/endpoints", post_endpoint, scope::manage, belongs::to_filter},
-    {"GET", "/v1/endpoints", get_endpoints, scope::read, belongs::to_filter},
-    {"GET", "/v1/endpoints/{id}", get_endpoint, scope::read,
-     belongs::to_endpoint},
-    {"PATCH", "/v1/endpoints/{id}", patch_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"DELETE", "/v1/endpoints/{id}", delete_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"GET", "/v1/endpoints/{id}/secret", get_secret, scope::manage,
-     belongs::to_endpoint},
-    {"GET", "/v1/endpoints/{id}/public-key", get_public_key, scope::read,
-     belongs::to_endpoint},
-    {"POST", "/v1/endpoints/{id}/secret/rotate", rotate_secret, scope::manage,
-     belongs::to_endpoint},
-    {"GET", "/v1/endpoints/{id}/health", get_endpoint_health, scope::read,
-     belongs::to_endpoint},
-    {"POST", "/v1/endpoints/{id}/pause", pause_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"POST", "/v1/endpoints/{id}/resume", resume_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"POST", "/v1/endpoints/{id}/disable", disable_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"POST", "/v1/endpoints/{id}/enable", enable_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"GET", "/v1/endpoints/{id}/stats", get_endpoint_stats, scope::read,
-     belongs::to_endpoint},
-    {"GET", "/v1/series", get_series, scope::read, belongs::to_filter},
-    {"POST", "/v1/endpoints/{id}/test", test_endpoint, scope::manage,
-     belongs::to_endpoint},
-    {"GET", "/v1/deliveries", get_deliveries, scope::read, belongs::to_filter},
-    {"GET", "/v1/deliveries/{id}", get_delivery, scope::read,
-     belongs::to_delivery},
-    {"GET", "/v1/deliveries/{id}/attempts", get_attempts_of, scope::read,
-     belongs::to_delivery},
-    {"POST", "/v1/deliveries/{id}/retry", retry_delivery, scope::manage,
-     belongs::to_delivery},
-    {"POST", "/v1/deliveries/{id}/cancel", cancel_delivery, scope::manage,
-     belongs::to_delivery},
-    {"GET", "/v1/attempts", get_attempts, scope::read, belongs::to_filter},
-    {"GET", "/v1/attempts/{id}", get_attempt, scope::read, belongs::to_attempt},
-    {"GET", "/v1/dead-letters", get_dead_letters, scope::read,
-     belongs::to_filter},
-    {"GET", "/v1/dead-letters/summary", get_dead_letter_summary, scope::read,
-     belongs::to_filter},
-    {"POST", "/v1/dead-letters/retry", retry_dead_letters, scope::manage,
-     belongs::to_filter},
-    {"POST", "/v1/dead-letters/purge", purge_dead_letters, scope::manage,
-     belongs::to_filter},
-    // What events there are is for every tenant to know.
-    {"GET", "/v1/event-types", get_event_types, scope::read,
-     belongs::to_filter},
-    {"GET", "/v1/event-types/{id}", get_event_type, scope::read,
-     belongs::to_filter},
-    {"PUT", "/v1/event-types/{id}", put_event_type, scope::manage,
-     belongs::to_platform},
-    {"DELETE", "/v1/event-types/{id}", delete_event_type, scope::manage,
-     belongs::to_platform},
-    {"POST", "/v1/replays", post_replay, scope::manage, belongs::to_filter},
-    {"POST", "/v1/events/{id}/replay", replay_event, scope::manage,
-     belongs::to_filter},
-    {"GET", "/v1/operations", get_operations, scope::read, belongs::to_filter},
-    {"GET", "/v1/operations/{id}", get_operation, scope::read,
-     belongs::to_operation},
-    {"DELETE", "/v1/operations/{id}", cancel_operation, scope::manage,
-     belongs::to_operation},
-    {"GET", "/v1/nodes", get_nodes, scope::admin, belongs::to_platform},
-    {"POST", "/v1/nodes/{id}/drain", drain_node, scope::admin,
-     belongs::to_platform},
-    {"POST", "/v1/nodes/{id}/undrain", undrain_node, scope::admin,
-     belongs::to_platform},
-    {"GET", "/v1/tenants", get_tenants, scope::read, belongs::to_platform},
-    {"PUT", "/v1/tenants/{id}", put_tenant, scope::manage,
-     belongs::to_platform},
-    {"PATCH", "/v1/tenants/{id}", patch_tenant, scope::manage,
-     belongs::to_platform},
-    {"POST", "/v1/api-keys", post_api_key, scope::admin, belongs::to_platform},
-    {"GET", "/v1/api-keys", get_api_keys, scope::admin, belongs::to_platform},
-    {"GET", "/v1/api-keys/{id}", get_api_key, scope::admin,
-     belongs::to_platform},
-    {"DELETE", "/v1/api-keys/{id}", delete_api_key, scope::admin,
-     belongs::to_platform},
-    {"GET", "/v1/audit-log", get_audit_log, scope::admin, belongs::to_platform},
-    {"GET", "/v1/config", get_config, scope::admin, belongs::to_platform},
-    {"POST", "/v1/config/check", check_config, scope::admin,
-     belongs::to_platform},
-    {"POST", "/v1/config/reload", reload_config, scope::admin,
-     belongs::to_platform},
-    {"DELETE", "/v1/tenants/{id}", delete_tenant, scope::manage,
-     belongs::to_platform},
-    {"GET", "/v1/tenants/{id}", get_tenant, scope::read, belongs::to_tenant},
-};
+// Publishing comes first, since routes are matched in order, and Svix last.
+constexpr resource* resources[] = {
+    publish_routes,       batch_routes,          event_routes,
+    event_type_routes,    endpoint_routes,       secret_routes,
+    health_routes,        stats_routes,          sample_routes,
+    delivery_routes,      attempt_routes,        dead_letter_routes,
+    operation_routes,     node_routes,           key_routes,
+    audit_routes,         config_routes,         tenant_routes,
+    svix::message_routes, svix::app_routes,      svix::endpoint_routes,
+    svix::secret_routes,  svix::recovery_routes, svix::attempt_routes};
 
-constexpr std::size_t own_count = std::size(own_routes);
-
-constexpr auto table = [] {
-  std::array<route, own_count + std::size(svix::routes)> out{};
-  std::ranges::copy(own_routes, out.begin());
-  std::ranges::copy(svix::routes, out.begin() + own_count);
-  return out;
-}();
+bool is_native(std::string_view path) {
+  return !path.starts_with("/api/");
+}
 
 /// Those among which `path` may be.
 std::span<const route> routes_near(std::string_view path) {
-  return path.starts_with(svix::root) ? all_routes().subspan(own_count)
-                                      : routes();
+  return is_native(path) ? routes() : all_routes().subspan(routes().size());
 }
 
 using path_parameters = std::array<std::string_view, most_parameters>;
@@ -173,11 +88,20 @@ problem without_scope(scope needed) {
 } // namespace
 
 std::span<const route> all_routes() {
+  static const auto table = [] {
+    std::vector<route> out;
+    for (const auto list : resources)
+      std::ranges::move(list(), std::back_inserter(out));
+    return out;
+  }();
   return table;
 }
 
 std::span<const route> routes() {
-  return all_routes().first(own_count);
+  static const std::span<const route> native{
+      all_routes().begin(),
+      std::ranges::find_if_not(all_routes(), is_native, &route::path)};
+  return native;
 }
 
 void dispatch(call_ptr request) {
@@ -187,11 +111,12 @@ void dispatch(call_ptr request) {
     path_parameters found;
     if (!match(request->path, entry.path, found))
       continue;
-    if (serves(entry, request->request.method)
-        && (!chosen || has_placeholder(*chosen))) {
+    if (serves(entry, request->request.method)) {
       chosen = &entry;
       request->parameter = found[0];
       request->below = {found[1], found[2]};
+      if (!has_placeholder(entry))
+        break; // an exact match wins
     }
     allowed += allowed.empty() ? "" : ", ";
     allowed += entry.method;

@@ -51,11 +51,48 @@ void write_entry(json_writer& out, const store::audit_row& row) {
   out.end_object();
 }
 
-} // namespace
-
 void get_audit_log(call_ptr request) {
   answer_list(std::move(request), {"audit-log", 2}, read_filter, find_entries,
               write_entry);
+}
+
+constexpr const char* some_values = R"({"type":["object","null"]})";
+
+const shape entry_shown{
+    "AuditEntry",
+    "A record of a change, written in the same transaction as the change.",
+    {{"at", a_time, "", always},
+     {"actor", a_text,
+      "An API key id, `configuration` for the API key set in the "
+      "configuration, or `command_line`.",
+      always},
+     {"name", a_text, "Name of the API key."},
+     {"address", a_text, ""},
+     {"request", a_text, "The request's `X-Request-Id`."},
+     {"action", a_text, "The action, such as `endpoint.changed`.", always},
+     {"object", a_text, "Id of the changed resource."},
+     {"tenant", a_text, ""},
+     {"before", some_values,
+      "Previous values of the changed fields, excluding secrets.", always},
+     {"after", some_values, "", always}}};
+
+} // namespace
+
+std::vector<route> audit_routes() {
+  return {
+      {"GET", "/v1/audit-log", get_audit_log, scope::admin,
+       belongs::to_platform,
+       operation{.id = "list_audit_log",
+                 .summary = "List audit log entries, newest first",
+                 .query = {{"actor", a_text, ""},
+                           {"action", a_text, ""},
+                           {"object", a_text, ""},
+                           {"tenant", a_text, ""},
+                           {"since", a_time, ""},
+                           {"until", a_time, ""}},
+                 .answer = &entry_shown,
+                 .page = true}},
+  };
 }
 
 } // namespace postrider::api

@@ -4,7 +4,6 @@
 #include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
-#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
 #include "core/crypto/signature.hpp"
@@ -13,6 +12,22 @@
 namespace postrider::api {
 
 namespace {
+
+std::string scope_list() {
+  std::vector<std::string_view> names;
+  for (const auto one : all_scopes)
+    names.push_back(to_string(one));
+  return list_of(one_of(names));
+}
+
+const shape new_key_body{
+    "NewApiKey",
+    "",
+    {{"name", text_up_to(255), "A label for the key's owner or purpose."},
+     {"scopes", scope_list(),
+      "`manage` includes `read`; `admin` includes all scopes.", always},
+     {"tenant", an_own_id, "Restricts the key to this tenant."},
+     {"expires_at", a_time, "If omitted, the key never expires."}}};
 
 problem no_key() {
   return not_found("API key not found");
@@ -134,8 +149,6 @@ void create(call& request, store::catalog& db, store::new_api_key wanted) {
               {{"Location", "/v1/api-keys/" + api_key_public_id(row->id)}});
 }
 
-} // namespace
-
 void post_api_key(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
@@ -186,6 +199,53 @@ void delete_api_key(call_ptr request) {
     of.on->keys->forget();
     answer(of, net::server_response{204, {}, {}});
   });
+}
+
+const shape key_shown{
+    "ApiKey",
+    "",
+    {{"id", id_of_kind("key"), "", always},
+     {"key", a_text, "The secret key, returned only on creation."},
+     {"name", a_text, ""},
+     {"scopes", scope_list(), "", always},
+     {"tenant", a_text, ""},
+     {"created_at", a_time, "", always},
+     {"expires_at", a_time, ""}}};
+
+} // namespace
+
+std::vector<route> key_routes() {
+  return {
+      {"POST", "/v1/api-keys", post_api_key, scope::admin, belongs::to_platform,
+       operation{.id = "create_api_key",
+                 .summary = "Create an API key",
+                 .body = &new_key_body,
+                 .example =
+                     R"({"name":"shop","scopes":["ingest"],"tenant":"acme"})",
+                 .statuses = {201},
+                 .answer = &key_shown,
+                 .refusals = {{409, "too_many_keys"},
+                              {409, "tenant_quota"},
+                              {422, "unknown_tenant"}}}},
+      {"GET", "/v1/api-keys", get_api_keys, scope::admin, belongs::to_platform,
+       operation{.id = "list_api_keys",
+                 .summary = "List API keys, newest first",
+                 .query = {{"tenant", an_own_id,
+                            "Only keys restricted to this tenant."}},
+                 .answer = &key_shown,
+                 .page = true}},
+      {"GET", "/v1/api-keys/{id}", get_api_key, scope::admin,
+       belongs::to_platform,
+       operation{.id = "get_api_key",
+                 .summary = "Get an API key",
+                 .answer = &key_shown}},
+      {"DELETE", "/v1/api-keys/{id}", delete_api_key, scope::admin,
+       belongs::to_platform,
+       operation{.id = "delete_api_key",
+                 .summary = "Delete an API key",
+                 .about = "All nodes reject the key within 5 s.",
+                 .statuses = {204}}},
+  };
 }
 
 } // namespace postrider::api

@@ -2,7 +2,7 @@
 
 #include "api/common/repeats.hpp"
 #include "api/common/request_id.hpp"
-#include "api/svix/routes.hpp"
+#include "api/routes.hpp"
 #include "store/catalog/foreign.hpp"
 
 namespace postrider::api {
@@ -30,10 +30,7 @@ problem nothing_there() {
 
 /// Refused before an event of it was looked at.
 bool brings_events(const call& request) {
-  return request.chosen
-         && (request.chosen->handle == post_event
-             || request.chosen->handle == post_batch
-             || request.chosen->handle == svix::post_message);
+  return request.chosen && request.chosen->needs == scope::ingest;
 }
 
 } // namespace

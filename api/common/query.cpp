@@ -4,7 +4,7 @@
 #include "api/common/list.hpp"
 #include "api/common/names.hpp"
 #include "api/common/rfc3339.hpp"
-#include "api/openapi/operation.hpp"
+#include "api/routes.hpp"
 #include "config/nearest.hpp"
 #include "core/json/utf8.hpp"
 
@@ -39,12 +39,10 @@ std::optional<std::string> decoded(std::string_view text) {
 
 std::vector<std::string> known_parameters(const route& what) {
   std::vector<std::string> out;
-  if (const auto* said = operation_of(what)) {
-    for (const auto& one : said->query)
-      out.push_back(one.name);
-    if (said->page)
-      out.insert(out.end(), {"limit", "cursor"});
-  }
+  for (const auto& one : what.spec.query)
+    out.push_back(one.name);
+  if (what.spec.page)
+    out.insert(out.end(), {"limit", "cursor"});
   return out;
 }
 

@@ -1,7 +1,7 @@
 #include "api/common/repeats.hpp"
 
 #include "api/common/names.hpp"
-#include "api/svix/routes.hpp"
+#include "api/routes.hpp"
 #include "core/crypto/signature.hpp"
 
 #include <utility>
@@ -85,16 +85,11 @@ bool begin(call& request, store::catalog& db, store::call_key key) {
   return false;
 }
 
-/// In the transaction of its event.
-bool keeps_its_own_key(void (*handle)(call_ptr)) {
-  return handle == post_event || handle == svix::post_message;
-}
-
 } // namespace
 
 void make_once(call_ptr request, void (*then)(call_ptr)) {
   const auto& from = request->request;
-  if (from.method != "POST" || keeps_its_own_key(request->chosen->handle)
+  if (from.method != "POST" || request->chosen->spec.deduplicates
       || !from.find("idempotency-key"))
     return then(std::move(request));
   auto key = read_call_key(*request);

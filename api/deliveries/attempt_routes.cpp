@@ -1,5 +1,6 @@
 #include "api/common/missing.hpp"
 #include "api/deliveries/attempt_list.hpp"
+#include "api/deliveries/delivery_schemas.hpp"
 #include "api/deliveries/status_filter.hpp"
 #include "api/routes.hpp"
 
@@ -45,8 +46,6 @@ read_attempt_filter(const query_values& query) {
   return filter;
 }
 
-} // namespace
-
 void get_attempts(call_ptr request) {
   answer_list(std::move(request), {"all-attempts", 3}, read_attempt_filter,
               attempts_of, write_attempt);
@@ -64,6 +63,61 @@ void get_attempt(call_ptr request) {
     write_attempt(out, *row);
     answer_json(of, 200, std::move(out));
   });
+}
+
+const shape attempt_shown{
+    "Attempt",
+    "",
+    {{"id", id_of_kind("att"), "", always},
+     {"delivery", id_of_kind("dlv"), "", always},
+     {"event", id_of_kind("evt"), "", always},
+     {"endpoint", id_of_kind("ep"), "", always},
+     {"tenant", a_text, "", always},
+     {"number", a_count, "Attempt number, starting at 0.", always},
+     {"sent", a_flag, "Whether a request was sent.", always},
+     {"outcome", one_of({"succeeded", "failed", "cancelled"}), "", always},
+     {"status_code", or_null(whole_number(0, 999)), "", always},
+     {"error", a_text, "Error code, if no HTTP status was received."},
+     {"final", a_flag, "Whether this attempt ended the delivery.", always},
+     {"reason", a_text, "Why the delivery was dead-lettered or cancelled."},
+     {"started_at", a_time, "", always},
+     {"ended_at", a_time, "", always},
+     {"duration_ms", a_count, "", always},
+     {"node", a_text, ""},
+     {"origin", a_text, "Origin of the request URL, without the path."},
+     {"response",
+      object_of({{"body_excerpt", a_text, "The start of the response body.",
+                  always}}),
+      "", always}}};
+
+} // namespace
+
+std::vector<route> attempt_routes() {
+  return {
+      {"GET", "/v1/attempts", get_attempts, scope::read, belongs::to_filter,
+       operation{
+           .id = "list_attempts",
+           .summary = "List attempts, newest first",
+           .about = bounded_look,
+           .query = with_result(
+               {{"tenant", an_own_id, ""},
+                {"endpoint", id_of_kind("ep"), ""},
+                {"event", id_of_kind("evt"), ""},
+                {"type", a_text, "Event type (exact match)."},
+                {"reason", one_of(end_reasons()),
+                 "Only final attempts of deliveries that ended for this "
+                 "reason."},
+                {"outcome", one_of({"succeeded", "failed", "cancelled"}), ""},
+                {"since", a_time, "Recorded at or after this time."},
+                {"until", a_time, "Recorded before this time."}}),
+           .answer = &attempt_shown,
+           .page = true}},
+      {"GET", "/v1/attempts/{id}", get_attempt, scope::read,
+       belongs::to_attempt,
+       operation{.id = "get_attempt",
+                 .summary = "Get an attempt",
+                 .answer = &attempt_shown}},
+  };
 }
 
 } // namespace postrider::api

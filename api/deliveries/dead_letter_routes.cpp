@@ -2,7 +2,7 @@
 #include "api/common/object_body.hpp"
 #include "api/deliveries/dead_letter_filter.hpp"
 #include "api/deliveries/delivery_list.hpp"
-#include "api/openapi/bodies.hpp"
+#include "api/deliveries/delivery_schemas.hpp"
 #include "api/routes.hpp"
 
 #include <limits>
@@ -10,6 +10,36 @@
 namespace postrider::api {
 
 namespace {
+
+std::vector<member> filter_members() {
+  return {
+      {"tenant", an_own_id, ""},
+      {"endpoint", id_of_kind("ep"), ""},
+      {"type", text_up_to(255), "Event type (exact match)."},
+      {"code", whole_number(100, 599),
+       "HTTP status code of the last response."},
+      {"code_class", one_of({"1xx", "2xx", "3xx", "4xx", "5xx"}), ""},
+      {"error", text_up_to(255), "Error code, such as `http_5xx`."},
+      {"reason", one_of(end_reasons()), "Why the delivery was dead-lettered."},
+      {"since", a_time, "Dead-lettered at or after this time."},
+      {"until", a_time, "Dead-lettered before this time."}};
+}
+
+std::vector<member> order_members() {
+  auto out = filter_members();
+  out.insert(
+      out.end(),
+      {{"expect_count", whole_number(0, std::numeric_limits<int>::max()),
+        "The `count` from the summary with the same filter. Nothing is changed "
+        "if the actual count differs. Required unless `cursor` is set."},
+       {"cursor", a_text, "`next_cursor` from the previous response."}});
+  return out;
+}
+
+const shape dead_letter_order_body{
+    "DeadLetterOrder",
+    "A dead letter filter and the expected number of matches.",
+    order_members()};
 
 constexpr std::string_view list_of_dead_letters = "dead-letters";
 constexpr std::string_view walk_name = "dead-letter-walk";
@@ -116,8 +146,6 @@ read_listed(const query_values& query) {
   return out;
 }
 
-} // namespace
-
 void get_dead_letters(call_ptr request) {
   answer_list(
       std::move(request), {list_of_dead_letters, 1}, read_listed,
@@ -161,6 +189,85 @@ void retry_dead_letters(call_ptr request) {
 
 void purge_dead_letters(call_ptr request) {
   treat(std::move(request), store::dead_letter_action::purge);
+}
+
+std::vector<member> listed_members() {
+  auto out = filter_members();
+  out.push_back(included_details());
+  return out;
+}
+
+std::vector<member> dead_letter_members() {
+  auto out = delivery_members();
+  out.push_back({"error", a_text, "Error code.", always});
+  return out;
+}
+
+const shape dead_letter_shown{"DeadLetter", "", dead_letter_members()};
+
+const shape summary_shown{
+    "DeadLetterSummary",
+    "",
+    {{"count", a_count, "Total number of dead letters in all groups.", always},
+     {"groups", a_count, "Total number of groups.", always},
+     {"data",
+      list_of(object_of({{"endpoint", id_of_kind("ep"), "", always},
+                         {"tenant", a_text, "", always},
+                         {"error", a_text, "", always},
+                         {"count", a_count, "", always},
+                         {"oldest_at", a_time, "", always},
+                         {"newest_at", a_time, "", always}})),
+      "The largest groups.", always}}};
+
+shape progress_of(std::string name, std::string what) {
+  return {
+      std::move(name),
+      "Each request processes a limited batch; continue with `next_cursor`.",
+      {{std::move(what), a_count, "", always},
+       {"skipped", a_count,
+        "Dead letters that changed concurrently or can no longer be retried.",
+        always},
+       {"has_more", a_flag, "", always},
+       {"next_cursor", or_null(a_text), "", always}}};
+}
+
+const shape retried = progress_of("RetriedDeadLetters", "retried");
+const shape purged = progress_of("PurgedDeadLetters", "purged");
+
+} // namespace
+
+std::vector<route> dead_letter_routes() {
+  return {
+      {"GET", "/v1/dead-letters", get_dead_letters, scope::read,
+       belongs::to_filter,
+       operation{.id = "list_dead_letters",
+                 .summary = "List dead letters, newest first",
+                 .query = listed_members(),
+                 .answer = &dead_letter_shown,
+                 .page = true}},
+      {"GET", "/v1/dead-letters/summary", get_dead_letter_summary, scope::read,
+       belongs::to_filter,
+       operation{.id = "summarize_dead_letters",
+                 .summary = "Count dead letters by endpoint and error",
+                 .query = filter_members(),
+                 .answer = &summary_shown}},
+      {"POST", "/v1/dead-letters/retry", retry_dead_letters, scope::manage,
+       belongs::to_filter,
+       operation{.id = "retry_dead_letters",
+                 .summary = "Retry dead letters in bulk",
+                 .body = &dead_letter_order_body,
+                 .example = R"({"tenant":"acme","expect_count":0})",
+                 .answer = &retried,
+                 .refusals = {{409, "count_changed"}}}},
+      {"POST", "/v1/dead-letters/purge", purge_dead_letters, scope::manage,
+       belongs::to_filter,
+       operation{.id = "purge_dead_letters",
+                 .summary = "Purge dead letters in bulk",
+                 .body = &dead_letter_order_body,
+                 .example = R"({"tenant":"acme","expect_count":0})",
+                 .answer = &purged,
+                 .refusals = {{409, "count_changed"}}}},
+  };
 }
 
 } // namespace postrider::api

@@ -1,6 +1,7 @@
 #include "api/common/missing.hpp"
 #include "api/common/views.hpp"
 #include "api/deliveries/delivery_list.hpp"
+#include "api/deliveries/delivery_schemas.hpp"
 #include "api/deliveries/retry_answers.hpp"
 #include "api/deliveries/status_filter.hpp"
 #include "api/routes.hpp"
@@ -93,8 +94,6 @@ std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
   return problem{409, "wrong_state", "this delivery has already ended", {}, {}};
 }
 
-} // namespace
-
 void get_deliveries(call_ptr request) {
   answer_list(
       std::move(request), {list_of_deliveries, 1}, read_delivery_filter,
@@ -168,6 +167,81 @@ void cancel_delivery(call_ptr request) {
     write_delivery(out, *row);
     answer_json(of, told ? 202 : 200, std::move(out));
   });
+}
+
+const shape delivery_shown{"Delivery", "", delivery_members()};
+
+const shape attempts_shown{
+    "Attempts",
+    object_of({{"data", list_of(R"({"$ref":"#/components/schemas/Attempt"})"),
+                "Attempts, oldest first.", always},
+               {"has_more", a_flag, "", always},
+               {"next_cursor", or_null(a_text), "", always},
+               {"prev_cursor", or_null(a_text), "", always}})};
+
+const shape scheduled{
+    "ScheduledRetry", "", {{"id", id_of_kind("dlv"), "", always}}};
+
+} // namespace
+
+std::vector<route> delivery_routes() {
+  return {
+      {"GET", "/v1/deliveries", get_deliveries, scope::read, belongs::to_filter,
+       operation{
+           .id = "list_deliveries",
+           .summary = "List deliveries, newest first",
+           .about = bounded_look,
+           .query = with_result(
+               {{"tenant", an_own_id, ""},
+                {"endpoint", id_of_kind("ep"), ""},
+                {"event", id_of_kind("evt"), ""},
+                included_details(),
+                {"type", a_text, "Event type (exact match)."},
+                {"state", one_of(delivery_states()), ""},
+                {"reason", one_of(end_reasons()),
+                 "Why the delivery was dead-lettered or cancelled."},
+                {"attempt_gte", whole_number(0, 1'000),
+                 "Minimum number of attempts."},
+                {"since", a_time, "Event accepted at or after this time."},
+                {"until", a_time, "Event accepted before this time."}}),
+           .answer = &delivery_shown,
+           .page = true}},
+      {"GET", "/v1/deliveries/{id}", get_delivery, scope::read,
+       belongs::to_delivery,
+       operation{.id = "get_delivery",
+                 .summary = "Get a delivery",
+                 .answer = &delivery_shown}},
+      {"GET", "/v1/deliveries/{id}/attempts", get_attempts_of, scope::read,
+       belongs::to_delivery,
+       operation{.id = "list_attempts_of_delivery",
+                 .summary = "List a delivery's attempts",
+                 .answer = &attempts_shown}},
+      {"POST", "/v1/deliveries/{id}/retry", retry_delivery, scope::manage,
+       belongs::to_delivery,
+       operation{
+           .id = "retry_delivery",
+           .summary = "Retry a delivery",
+           .about =
+               "Requeues a failed or cancelled delivery, or skips the backoff "
+               "of a retrying one. The `webhook-id` is unchanged.",
+           .statuses = {202},
+           .answer = &scheduled,
+           .refusals = {{409, "wrong_state"},
+                        {409, "endpoint_disabled"},
+                        {409, "event_dropped"}}}},
+      {"POST", "/v1/deliveries/{id}/cancel", cancel_delivery, scope::manage,
+       belongs::to_delivery,
+       operation{
+           .id = "cancel_delivery",
+           .summary = "Cancel a delivery",
+           .about =
+               "Returns 202 if a node may already have loaded the delivery; "
+               "that node cancels it within about a second. An in-flight "
+               "request is not aborted.",
+           .statuses = {200, 202},
+           .answer = &delivery_shown,
+           .refusals = {{409, "wrong_state"}, {409, "too_many_cancelled"}}}},
+  };
 }
 
 } // namespace postrider::api

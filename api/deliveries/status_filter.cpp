@@ -1,6 +1,6 @@
 #include "api/deliveries/status_filter.hpp"
 
-#include "api/openapi/outcomes.hpp"
+#include "api/deliveries/delivery_schemas.hpp"
 #include "config/nearest.hpp"
 #include "core/attempt.hpp"
 #include "core/retry/outcome.hpp"

@@ -59,9 +59,10 @@ std::optional<std::string> read_text_field(object_reader& body,
                                            const endpoint_field& field,
                                            const address_guard& guard,
                                            faults& found) {
+  const auto max_length = static_cast<std::size_t>(field.max);
   if (field.kind == text_kind::retry)
-    return read_retry(body, found);
-  auto text = body.text(field.name, static_cast<std::size_t>(field.max));
+    return read_retry(body, max_length, found);
+  auto text = body.text(field.name, max_length);
   if (!text)
     return {};
   const auto errors_before = found.count();

@@ -6,8 +6,10 @@
 #include "api/endpoints/access_body.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/endpoint_body.hpp"
+#include "api/endpoints/endpoint_schemas.hpp"
 #include "api/endpoints/health_body.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 
 namespace postrider::api {
@@ -32,8 +34,6 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
   request.on->engine.changed();
   answer_endpoint(request, 201, *row, draft.key->text());
 }
-
-} // namespace
 
 void post_endpoint(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
@@ -106,6 +106,102 @@ void get_endpoint(call_ptr request) {
   });
 }
 
+constexpr int most_rounds = 5;
+
+problem too_many_headers() {
+  faults found;
+  found.add("/headers", "too_many", "must contain at most 50 headers");
+  return invalid_body(found);
+}
+
+/// What to write: `fields`, with the headers of the present row merged in and
+/// the version they were read at.
+struct change {
+  endpoint_fields fields;
+  std::optional<std::int64_t> expected;
+};
+
+std::variant<change, problem> plan(store::catalog& db, const uuid& id,
+                                   const endpoint_patch& patch,
+                                   std::optional<std::int64_t> wanted) {
+  change result{patch.fields, wanted};
+  const bool masks = has_masks(patch.fields);
+  if (patch.headers.empty() && !masks)
+    return result;
+  auto row = store::find_endpoint(db, id);
+  if (!row)
+    return no_endpoint();
+  if (wanted && row->version != *wanted)
+    return precondition_failed();
+  if (masks)
+    if (auto refused = drop_masked(result.fields, *row))
+      return *std::move(refused);
+  if (!patch.headers.empty())
+    result.fields.headers = merged(row->headers, patch);
+  if (result.fields.headers && result.fields.headers->size() > most_headers)
+    return too_many_headers();
+  result.expected = row->version;
+  return result;
+}
+
+void apply(call& request, store::catalog& db, const uuid& id,
+           const endpoint_patch& patch, std::optional<std::int64_t> wanted) {
+  for (int round = 0; round < most_rounds; ++round) {
+    auto planned = plan(db, id, patch, wanted);
+    if (auto* refused = std::get_if<problem>(&planned))
+      return answer(request, std::move(*refused));
+    const auto& [fields, expected] = std::get<change>(planned);
+    std::optional<store::endpoint_row> row;
+    try {
+      row = store::change_endpoint(db, id, fields, expected);
+    } catch (const store::error& error) {
+      if (error.what_kind() != store::error::kind::conflict)
+        throw;
+      // Without If-Match, only our own merge has met another writer.
+      if (wanted || !expected)
+        return answer(request, precondition_failed());
+      continue;
+    }
+    if (!row)
+      return answer(request, no_endpoint());
+    request.on->engine.changed();
+    return answer_endpoint(request, 200, *row);
+  }
+  answer(request,
+         try_again(
+             "overloaded",
+             "the endpoint is being modified concurrently; retry the request"));
+}
+
+void patch_endpoint(call_ptr request) {
+  if (auto refused = refuse_media_type(
+          *request, {"application/merge-patch+json", "application/json"}))
+    return answer(*request, std::move(*refused));
+  auto id = parse_endpoint_id(request->parameter);
+  if (!id)
+    return answer(*request, no_endpoint());
+  auto wanted = read_if_match(*request);
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  auto text = read_json(request->request.body);
+  if (auto* fault = std::get_if<json_fault>(&text))
+    return answer(*request, malformed_json(*fault));
+  faults found;
+  auto patch = read_endpoint_patch(std::get<json_value>(text),
+                                   request->on->options.guard, found);
+  refuse_prefix(merged({}, patch), request->on->options.header_prefix,
+                "/headers", found);
+  refuse_signature_under(request->on->options.header_prefix, patch.fields,
+                         found);
+  if (!found.empty())
+    return answer(*request, invalid_body(found));
+  ask_store(std::move(request),
+            [id = *id, patch = std::move(patch),
+             version = std::get<0>(wanted)](call& of, store::catalog& db) {
+              apply(of, db, id, patch, version);
+            });
+}
+
 void delete_endpoint(call_ptr request) {
   auto id = parse_endpoint_id(request->parameter);
   if (!id)
@@ -127,6 +223,63 @@ void delete_endpoint(call_ptr request) {
               of.on->engine.changed();
               answer(of, net::server_response{204, {}, {}});
             });
+}
+
+} // namespace
+
+std::vector<route> endpoint_routes() {
+  return {
+      {"POST", "/v1/endpoints", post_endpoint, scope::manage,
+       belongs::to_filter,
+       operation{.id = "create_endpoint",
+                 .summary = "Create an endpoint",
+                 .body = &endpoint_body,
+                 .example =
+                     R"({"tenant":"acme","url":"https://shop.example/hooks",)"
+                     R"("types":["order.*"]})",
+                 .statuses = {201},
+                 .answer = &endpoint_shown,
+                 .refusals = {{409, "uid_taken"},
+                              {409, "tenant_quota"},
+                              {422, "unknown_tenant"}}}},
+      {"GET", "/v1/endpoints", get_endpoints, scope::read, belongs::to_filter,
+       operation{
+           .id = "list_endpoints",
+           .summary = "List endpoints, newest first",
+           .query =
+               {{"tenant", an_own_id, ""},
+                {"type", a_text,
+                 "Only endpoints subscribed to this event type, directly or "
+                 "through a pattern such as `order.*`."},
+                {"health",
+                 one_of({"healthy", "degraded", "suspended", "disabled",
+                         "paused"}),
+                 ""}},
+           .answer = &endpoint_shown,
+           .page = true}},
+      {"GET", "/v1/endpoints/{id}", get_endpoint, scope::read,
+       belongs::to_endpoint,
+       operation{.id = "get_endpoint",
+                 .summary = "Get an endpoint",
+                 .answer = &endpoint_shown,
+                 .versioned = true}},
+      {"PATCH", "/v1/endpoints/{id}", patch_endpoint, scope::manage,
+       belongs::to_endpoint,
+       operation{.id = "change_endpoint",
+                 .summary = "Update an endpoint",
+                 .body = &endpoint_change_body,
+                 .example = R"({"types":["order.*","refund.*"],"rate":null})",
+                 .answer = &endpoint_shown,
+                 .versioned = true,
+                 .refusals = {{503, "overloaded"}}}},
+      {"DELETE", "/v1/endpoints/{id}", delete_endpoint, scope::manage,
+       belongs::to_endpoint,
+       operation{.id = "delete_endpoint",
+                 .summary = "Delete an endpoint",
+                 .about = "Pending deliveries are recorded as cancelled.",
+                 .statuses = {204},
+                 .versioned = true}},
+  };
 }
 
 } // namespace postrider::api

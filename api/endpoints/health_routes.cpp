@@ -2,9 +2,12 @@
 #include "api/common/media.hpp"
 #include "api/common/views.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
+#include "api/endpoints/endpoint_schemas.hpp"
 #include "api/endpoints/health_body.hpp"
 #include "api/endpoints/lag.hpp"
+#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
+#include "core/limits/bottleneck.hpp"
 
 #include <algorithm>
 
@@ -50,8 +53,6 @@ void operate(call_ptr request, store::health_action what) {
             });
 }
 
-} // namespace
-
 void get_endpoint_health(call_ptr request) {
   auto id = parse_endpoint_id(request->parameter);
   if (!id)
@@ -89,6 +90,66 @@ void disable_endpoint(call_ptr request) {
 
 void enable_endpoint(call_ptr request) {
   operate(std::move(request), store::health_action::enable);
+}
+
+std::vector<member> health_and_backlog() {
+  auto out = health_members();
+  out.insert(
+      out.end(),
+      {{"open", a_count, "Number of pending deliveries."},
+       {"open_at_least", a_count,
+        "A lower bound that replaces `open` if there are too many to count."},
+       {"held", a_count, ""},
+       {"held_at_least", a_count, ""},
+       {"oldest_held_at", a_time, ""}});
+  out.push_back({"lag_seconds", a_number,
+                 "How long the oldest due delivery has waited.", always});
+  out.push_back(
+      {"limited_by",
+       or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
+       "The current delivery bottleneck, sampled every second.", always});
+  out.push_back({"remedy", a_text, "Suggested fix for `limited_by`."});
+  return out;
+}
+
+const shape endpoint_health_shown{"EndpointHealth", "", health_and_backlog()};
+
+operation by_operator(std::string_view id, std::string_view summary) {
+  return {.id = id,
+          .summary = summary,
+          .body = &reason_body,
+          .example = R"({"reason":"maintenance until noon"})",
+          .may_be_empty = true,
+          .answer = &endpoint_shown,
+          .versioned = true};
+}
+
+} // namespace
+
+std::vector<route> health_routes() {
+  return {
+      {"GET", "/v1/endpoints/{id}/health", get_endpoint_health, scope::read,
+       belongs::to_endpoint,
+       operation{.id = "get_endpoint_health",
+                 .summary = "Get an endpoint's health and backlog",
+                 .answer = &endpoint_health_shown}},
+      {"POST", "/v1/endpoints/{id}/pause", pause_endpoint, scope::manage,
+       belongs::to_endpoint,
+       by_operator("pause_endpoint",
+                   "Pause an endpoint and hold its deliveries")},
+      {"POST", "/v1/endpoints/{id}/resume", resume_endpoint, scope::manage,
+       belongs::to_endpoint,
+       by_operator("resume_endpoint",
+                   "Resume an endpoint and release held deliveries")},
+      {"POST", "/v1/endpoints/{id}/disable", disable_endpoint, scope::manage,
+       belongs::to_endpoint,
+       by_operator("disable_endpoint",
+                   "Disable an endpoint: stop queuing and sending deliveries")},
+      {"POST", "/v1/endpoints/{id}/enable", enable_endpoint, scope::manage,
+       belongs::to_endpoint,
+       by_operator("enable_endpoint",
+                   "Enable an endpoint and reset its circuit breaker")},
+  };
 }
 
 } // namespace postrider::api

@@ -6,7 +6,6 @@ namespace postrider::api {
 
 namespace {
 
-constexpr std::size_t longest_retry = 1024;
 constexpr std::size_t longest_part = 32;
 
 const std::vector<std::string> members{"waits", "max_attempts", "jitter",
@@ -75,13 +74,14 @@ std::optional<std::string> read_object(const json_value& value,
 
 } // namespace
 
-std::optional<std::string> read_retry(object_reader& body, faults& found) {
+std::optional<std::string> read_retry(object_reader& body,
+                                      std::size_t max_length, faults& found) {
   const auto* value = body.find("retry");
   if (value && value->kind == json_kind::object)
     return read_object(*value, body.at("retry"), found);
   auto text = value && value->kind == json_kind::array
                   ? join_waits(*value, body.at("retry"), found)
-                  : body.text("retry", longest_retry);
+                  : body.text("retry", max_length);
   if (!text)
     return {};
   const auto read = read_retry_policy(*text);

@@ -4,6 +4,7 @@
 #include "api/common/missing.hpp"
 #include "api/common/rfc3339.hpp"
 #include "api/events/event_body.hpp"
+#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "targets/http/wire.hpp"
@@ -96,8 +97,6 @@ void send(const call_ptr& request, store::catalog& db, const uuid& id,
            try_again("overloaded", "too many test requests are in flight"));
 }
 
-} // namespace
-
 void test_endpoint(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
@@ -110,6 +109,52 @@ void test_endpoint(call_ptr request) {
   ask_store(request,
             [request, id = *id, event = std::get<event_ptr>(event)](
                 call&, store::catalog& db) { send(request, db, id, event); });
+}
+
+const shape sample_result{
+    "SampleResult",
+    "",
+    {{"endpoint", id_of_kind("ep"), "", always},
+     {"event", id_of_kind("evt"), "", always},
+     {"webhook_id", a_text, "", always},
+     {"type", a_text, "", always},
+     {"outcome", one_of({"succeeded", "failed"}), "", always},
+     {"status_code", or_null(a_count), "", always},
+     {"error", a_text, "Error code, if no HTTP status was received."},
+     {"detail", a_text, ""},
+     {"would_retry", a_flag,
+      "On failure, whether a real delivery would be retried."},
+     {"duration_ms", a_count, "", always},
+     {"timings_ms",
+      object_of({{"dns", a_count, "", always},
+                 {"connect", a_count, "", always},
+                 {"tls", a_count, "", always},
+                 {"first_byte", a_count, "", always}}),
+      "", always},
+     {"response",
+      object_of({{"body_excerpt", a_text, "The start of the response body.",
+                  always}}),
+      "", always}}};
+
+} // namespace
+
+std::vector<route> sample_routes() {
+  return {
+      {"POST", "/v1/endpoints/{id}/test", test_endpoint, scope::manage,
+       belongs::to_endpoint,
+       operation{
+           .id = "test_endpoint",
+           .summary = "Send a test event to an endpoint",
+           .about = "Sent immediately, regardless of the endpoint's state. The "
+                    "request is signed like a delivery but not recorded.",
+           .body = &sample_body,
+           .example = R"({"type":"order.paid","payload":{"order":17}})",
+           .may_be_empty = true,
+           .answer = &sample_result,
+           .refusals = {{409, "unusable"},
+                        {503, "overloaded"},
+                        {503, "draining"}}}},
+  };
 }
 
 } // namespace postrider::api

@@ -3,6 +3,7 @@
 #include "api/common/rfc3339.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/secrets.hpp"
 
@@ -104,8 +105,6 @@ void show_secrets(call_ptr request, bool asymmetric) {
       });
 }
 
-} // namespace
-
 void get_secret(call_ptr request) {
   show_secrets(std::move(request), false);
 }
@@ -147,6 +146,67 @@ void rotate_secret(call_ptr request) {
               of.on->engine.changed();
               answer_rotated(of, done, to.fresh);
             });
+}
+
+std::vector<member> one_live(std::string name) {
+  return {{std::move(name), a_text, "", always},
+          {"created_at", a_time, "", always},
+          {"expires_at", or_null(a_time), "", always}};
+}
+
+const shape live_secrets{"Secrets",
+                         "",
+                         {{"secret", a_text, "The newest key.", always},
+                          {"secrets", list_of(object_of(one_live("secret"))),
+                           "All active keys, newest first.", always}}};
+
+const shape live_public_keys{
+    "PublicKeys",
+    "",
+    {{"public_key", a_text, "The newest key.", always},
+     {"public_keys", list_of(object_of(one_live("public_key"))),
+      "All active keys, newest first.", always}}};
+
+const shape rotated_secret{
+    "RotatedSecret",
+    "",
+    {{"secret", a_text, "The new secret, for `v1`."},
+     {"public_key", a_text, "The new public key, for `v1a`."},
+     {"secrets",
+      list_of(object_of({{"created_at", a_time, "", always},
+                         {"expires_at", or_null(a_time), "", always}})),
+      "All active keys, newest first.", always}}};
+
+} // namespace
+
+std::vector<route> secret_routes() {
+  return {
+      {"GET", "/v1/endpoints/{id}/secret", get_secret, scope::manage,
+       belongs::to_endpoint,
+       operation{.id = "get_secret",
+                 .summary = "Get an endpoint's signing secrets",
+                 .answer = &live_secrets,
+                 .refusals = {{409, "secret_locked"}}}},
+      {"GET", "/v1/endpoints/{id}/public-key", get_public_key, scope::read,
+       belongs::to_endpoint,
+       operation{.id = "get_public_key",
+                 .summary = "Get the public keys that verify `v1a` signatures",
+                 .answer = &live_public_keys,
+                 .refusals = {{409, "secret_locked"}}}},
+      {"POST", "/v1/endpoints/{id}/secret/rotate", rotate_secret, scope::manage,
+       belongs::to_endpoint,
+       operation{
+           .id = "rotate_secret",
+           .summary = "Rotate an endpoint's signing secret",
+           .about = "Previous secrets remain active for a grace period so that "
+                    "receivers can migrate.",
+           .body = &secret_change_body,
+           .example = R"({"grace_seconds":3600})",
+           .may_be_empty = true,
+           .answer = &rotated_secret,
+           .versioned = true,
+           .refusals = {{409, "too_many_secrets"}}}},
+  };
 }
 
 } // namespace postrider::api

@@ -31,8 +31,6 @@ list_page<store::event_row> find_events(store::catalog& db,
           found.next ? event_public_id(*found.next) : std::string{}};
 }
 
-} // namespace
-
 void get_events(call_ptr request) {
   answer_list(std::move(request), {"events", 0}, read_event_filter, find_events,
               write_event);
@@ -89,6 +87,78 @@ void erase_payload(call_ptr request) {
               of.on->engine.changed();
               answer(of, net::server_response{204, {}, {}});
             });
+}
+
+const shape event_shown{
+    "Event",
+    "An event without its payload.",
+    {{"id", id_of_kind("evt"), "", always},
+     {"tenant", a_text, "", always},
+     {"key", a_text, "The client-assigned id or Idempotency-Key."},
+     {"type", a_text, "", always},
+     {"kind", one_of({"event", "command"}), "", always},
+     {"content_type", a_text, "", always},
+     {"headers", some_headers, "Sensitive header values are masked.", always},
+     {"ordering_key", a_text, ""},
+     {"correlation_id", a_text, ""},
+     {"producer", a_text, ""},
+     {"schema_version", a_text, ""},
+     {"occurred_at", a_time, ""},
+     {"accepted_at", a_time, "", always},
+     {"size", a_count, "Payload size in bytes.", always},
+     {"deliveries", a_count, "Number of endpoints the event was routed to.",
+      always},
+     {"payload_erased_at", a_time, ""}}};
+
+const shape payload_bytes{"Payload",
+                          R"({"description":"The original payload bytes,)"
+                          R"( with their media type."})"};
+
+const member whose_key{
+    "tenant", an_own_id,
+    "If set, `{id}` may also be a client-assigned event id in this tenant."};
+
+} // namespace
+
+std::vector<route> event_routes() {
+  return {
+      {"GET", "/v1/events", get_events, scope::read, belongs::to_filter,
+       operation{
+           .id = "list_events",
+           .summary = "List events, newest first",
+           .about =
+               "Scans a limited number of events, so a page may be short or "
+               "empty even though more pages follow.",
+           .query = {{"tenant", an_own_id, ""},
+                     {"type", a_text, "Event type (exact match)."},
+                     {"since", a_time, "Accepted at or after this time."},
+                     {"until", a_time, "Accepted before this time."}},
+           .answer = &event_shown,
+           .page = true}},
+      {"GET", "/v1/events/{id}", get_event, scope::read, belongs::to_filter,
+       operation{.id = "get_event",
+                 .summary = "Get an event",
+                 .query = {whose_key},
+                 .answer = &event_shown}},
+      {"GET", "/v1/events/{id}/payload", get_payload, scope::read,
+       belongs::to_filter,
+       operation{.id = "get_event_payload",
+                 .summary = "Get an event's payload",
+                 .query = {whose_key},
+                 .answer = &payload_bytes,
+                 .answer_type = "*/*",
+                 .refusals = {{410, "payload_erased"}}}},
+      {"DELETE", "/v1/events/{id}/payload", erase_payload, scope::manage,
+       belongs::to_filter,
+       operation{
+           .id = "erase_event_payload",
+           .summary = "Erase an event's payload",
+           .about =
+               "Permanently erases the payload, the event's headers and the "
+               "receivers' responses. Pending deliveries are cancelled.",
+           .query = {whose_key},
+           .statuses = {204}}},
+  };
 }
 
 } // namespace postrider::api

@@ -4,6 +4,7 @@
 #include "api/common/missing.hpp"
 #include "api/common/names.hpp"
 #include "api/events/event_type_body.hpp"
+#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 #include "store/error.hpp"
 
@@ -75,8 +76,6 @@ void tell_change(const call& of) {
   of.on->engine.ingest->types_changed();
 }
 
-} // namespace
-
 void put_event_type(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
@@ -146,6 +145,77 @@ void get_event_types(call_ptr request) {
         return page;
       },
       write_event_type);
+}
+
+constexpr const char* a_schema = R"({"type":["object","boolean"]})";
+
+std::string validate_words() {
+  return one_of({"off", "warn", "reject"});
+}
+
+const shape event_type_shown{
+    "EventType",
+    "",
+    {{"name", a_text, "", always},
+     {"description", a_text, ""},
+     {"validate", validate_words(), "", always},
+     {"version", a_count, "Resource version, as in the ETag.", always},
+     {"schema", a_schema, ""},
+     {"unchecked", list_of(a_text), ""},
+     {"sample", anything, ""},
+     {"created_at", a_time, "", always},
+     {"updated_at", a_time, "", always}}};
+
+} // namespace
+
+const shape event_type_body{
+    "NewEventType",
+    "An event type definition.",
+    {{"description", text_up_to(2000), ""},
+     {"schema", R"({"type":["object","boolean","null"]})",
+      "JSON Schema, draft 7. See docs/events.md for supported keywords."},
+     {"validate", validate_words(),
+      "How to handle payloads that fail validation. Defaults to `warn` if a "
+      "schema is set."},
+     {"unchecked", list_of(a_text), "Unsupported schema keywords to ignore."},
+     {"sample", anything, "An example payload that matches the schema."}}};
+
+std::vector<route> event_type_routes() {
+  return {
+      // Every tenant may read the event types.
+      {"GET", "/v1/event-types", get_event_types, scope::read,
+       belongs::to_filter,
+       operation{.id = "list_event_types",
+                 .summary = "List event types by name",
+                 .answer = &event_type_shown,
+                 .page = true}},
+      {"GET", "/v1/event-types/{id}", get_event_type, scope::read,
+       belongs::to_filter,
+       operation{.id = "get_event_type",
+                 .summary = "Get an event type",
+                 .answer = &event_type_shown,
+                 .versioned = true}},
+      {"PUT", "/v1/event-types/{id}", put_event_type, scope::manage,
+       belongs::to_platform,
+       operation{.id = "put_event_type",
+                 .summary = "Create or replace an event type",
+                 .body = &event_type_body,
+                 .example =
+                     R"({"schema":{"type":"object","required":["order"]},)"
+                     R"("validate":"reject","sample":{"order":17}})",
+                 .statuses = {200, 201},
+                 .answer = &event_type_shown,
+                 .versioned = true,
+                 .refusals = {{409, "too_many_types"}}}},
+      {"DELETE", "/v1/event-types/{id}", delete_event_type, scope::manage,
+       belongs::to_platform,
+       operation{.id = "delete_event_type",
+                 .summary = "Delete an event type",
+                 .about = "Events of this type are then accepted without "
+                          "schema validation.",
+                 .statuses = {204},
+                 .versioned = true}},
+  };
 }
 
 } // namespace postrider::api

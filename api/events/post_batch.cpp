@@ -4,6 +4,7 @@
 #include "api/events/event_body.hpp"
 #include "api/events/ingest_answers.hpp"
 #include "api/events/intake.hpp"
+#include "api/openapi/components.hpp"
 #include "api/routes.hpp"
 #include "core/public_id.hpp"
 
@@ -139,8 +140,6 @@ void finish(call& request, const ingest_answer& said, batch items) {
   answer_json(request, 200, std::move(out));
 }
 
-} // namespace
-
 void post_batch(call_ptr request) {
   if (auto refused = refuse_media_type(
           *request, {"application/json", "application/x-ndjson"}))
@@ -170,6 +169,45 @@ void post_batch(call_ptr request) {
       [request, read = std::move(read)](const ingest_answer& said) {
         finish(*request, said, read);
       });
+}
+
+const shape event_batch{"EventBatch",
+                        list_of(R"({"$ref":"#/components/schemas/NewEvent"})")};
+
+const shape batch_results{
+    "BatchResults",
+    "Per-event results. Each event is accepted or rejected independently.",
+    {{"accepted", a_count, "", always},
+     {"duplicates", a_count, "", always},
+     {"rejected", a_count, "", always},
+     {"results",
+      list_of(object_of(
+          {{"index", a_count, "Position in the batch.", always},
+           {"id", id_of_kind("evt"), ""},
+           {"status", whole_number(200, 599),
+            "The HTTP status the event would get if published alone.", always},
+           {"deliveries", a_count, ""},
+           {"warnings", list_of(one_fault()), ""},
+           {"problem", R"({"$ref":"#/components/schemas/ItemProblem"})", ""}})),
+      "", always}}};
+
+} // namespace
+
+std::vector<route> batch_routes() {
+  return {
+      {"POST", "/v1/events/batch", post_batch, scope::ingest,
+       belongs::to_filter,
+       operation{.id = "publish_events",
+                 .summary = "Publish a batch of events",
+                 .about = "Accepts a JSON array or NDJSON.",
+                 .body = &event_batch,
+                 .example =
+                     R"([{"tenant":"acme","type":"order.paid","payload":17}])",
+                 .answer = &batch_results,
+                 .refusals = {{429, "tenant_quota"},
+                              {503, "overloaded"},
+                              {503, "draining"}}}},
+  };
 }
 
 } // namespace postrider::api

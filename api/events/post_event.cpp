@@ -7,6 +7,8 @@
 #include "api/events/intake.hpp"
 #include "api/events/wait_for_outcome.hpp"
 #include "api/events/waiting_room.hpp"
+#include "api/openapi/bodies.hpp"
+#include "api/openapi/components.hpp"
 #include "api/routes.hpp"
 #include "core/public_id.hpp"
 
@@ -75,8 +77,6 @@ void finish(const call_ptr& request, const ingest_answer& said,
               std::move(out.headers));
 }
 
-} // namespace
-
 void post_event(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
@@ -115,6 +115,57 @@ void post_event(call_ptr request) {
       [request, source, wait, key = std::move(key)](const ingest_answer& said) {
         finish(request, said, source, key, wait);
       });
+}
+
+const shape accepted_event{
+    "AcceptedEvent",
+    "The event and all its deliveries are committed to the database.",
+    {{"id", id_of_kind("evt"), "", always},
+     {"key", a_text, "The client-assigned id or Idempotency-Key."},
+     {"duplicate", a_flag, "Whether the event had already been accepted.",
+      always},
+     {"deliveries", a_count, "Number of deliveries, one per matching endpoint.",
+      always},
+     {"accepted_at", a_time, "", always},
+     {"warnings", list_of(one_fault()),
+      "Schema violations in a payload that was accepted anyway."},
+     {"outcome",
+      one_of({"succeeded", "failed", "partly", "pending", "no_receiver",
+              "unknown"}),
+      "With `wait`: the overall delivery outcome."},
+     {"outcomes", list_of(R"({"$ref":"#/components/schemas/Delivery"})"),
+      "With `wait`: the first 250 deliveries."}}};
+
+} // namespace
+
+std::vector<route> publish_routes() {
+  return {
+      {"POST", "/v1/events", post_event, scope::ingest, belongs::to_filter,
+       operation{
+           .id = "publish_event",
+           .summary = "Publish an event",
+           .about = "Responds once the event and its deliveries are committed: "
+                    "201, or 200 for a duplicate `id` or `Idempotency-Key`.",
+           .query =
+               {{"wait", a_text,
+                 "Waits up to this long for the deliveries to finish, such as "
+                 "`500ms` or `10s`; at most `60s`."}},
+           .body = &new_event_body,
+           .example =
+               R"({"tenant":"acme","type":"order.paid","id":"order-17-paid",)"
+               R"("payload":{"order":17,"total":"10.50"}})",
+           .statuses = {200, 201},
+           .answer = &accepted_event,
+           .refusals = {{409, "event_id_conflict"},
+                        {422, "idempotency_key_reused"},
+                        {422, "unknown_tenant"},
+                        {422, "not_one_receiver"},
+                        {422, "schema_mismatch"},
+                        {429, "tenant_quota"},
+                        {503, "overloaded"},
+                        {503, "draining"}},
+           .deduplicates = true}},
+  };
 }
 
 } // namespace postrider::api

@@ -2,8 +2,7 @@
 
 #include "api/openapi/shape.hpp"
 
-/// The bodies that callers send, one line each: what their readers and the
-/// document know of them is the same.
+/// Request bodies whose parser and route are in different files.
 namespace postrider::api {
 
 extern const shape new_event_body;
@@ -12,9 +11,6 @@ extern const shape endpoint_change_body;
 extern const shape secret_change_body;
 extern const shape event_type_body;
 extern const shape reason_body;
-extern const shape tenant_body;
-extern const shape new_key_body;
-extern const shape dead_letter_order_body;
 extern const shape replay_body;
 extern const shape replay_filter_body; ///< `filter` of it
 extern const shape event_replay_body;

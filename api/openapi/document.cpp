@@ -80,8 +80,8 @@ private:
     if (path.find('{') != path.npos)
       write_path_parameters(path);
     for (const auto& one : routes())
-      if (const auto* said = operation_of(one); one.path == path && said)
-        write_operation(one, *said);
+      if (one.path == path)
+        write_operation(one, one.spec);
     out_.end_object();
   }
 
@@ -118,7 +118,7 @@ private:
       write_success(status, said);
     if (said.versioned && what.method == "GET")
       out_.key("304").raw(R"({"description":"Not modified."})");
-    write_refusals_of(what, said);
+    write_refusals_of(what);
     out_.end_object().end_object();
   }
 
@@ -168,9 +168,9 @@ private:
   }
 
   /// One response for each status, which lists what it may mean.
-  void write_refusals_of(const route& what, const operation& said) {
+  void write_refusals_of(const route& what) {
     std::map<int, std::vector<std::string_view>> codes;
-    for (const auto& [status, code] : refusals_of(what, said))
+    for (const auto& [status, code] : refusals_of(what))
       codes[status].push_back(code);
     for (const auto& [status, all] : codes) {
       std::string name;
@@ -203,7 +203,8 @@ private:
 
   void write_schemas() {
     std::map<std::string_view, std::string> all;
-    for (const auto& one : operations()) {
+    for (const auto& entry : routes()) {
+      const auto& one = entry.spec;
       if (one.answer)
         all.emplace(one.answer->name(), one.answer->schema());
       if (one.body)

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "api/common/call.hpp"
 #include "api/openapi/shape.hpp"
 
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace postrider::api {
+
+struct route;
 
 /// A refusal that is this call's own.
 struct refusal {
@@ -20,10 +20,9 @@ struct refusal {
 /// for every call (keys, media types, a database that is away, …) is said once,
 /// in `refusals_of`.
 struct operation {
-  void (*handle)(call_ptr) = nullptr; ///< of the route, or routes
   /// What generated clients call it: `verb_noun`.
-  std::string_view id;
-  std::string_view summary; ///< one line
+  std::string_view id = {};
+  std::string_view summary = {}; ///< one line
   std::string_view about = {};
 
   /// Of the query; `answer_list` and `read_query` know these and no others.
@@ -43,31 +42,13 @@ struct operation {
   /// The thing has a version: ETag, If-Match and If-None-Match are known.
   bool versioned = false;
   std::vector<refusal> refusals = {};
+  /// The handler checks Idempotency-Key itself, in the event's transaction.
+  bool deduplicates = false;
 };
-
-// One function for each file that describes some.
-std::vector<operation> audit_operations();
-std::vector<operation> config_operations();
-std::vector<operation> dead_letter_operations();
-std::vector<operation> delivery_operations();
-std::vector<operation> endpoint_operations();
-std::vector<operation> event_operations();
-std::vector<operation> event_type_operations();
-std::vector<operation> key_operations();
-std::vector<operation> node_operations();
-std::vector<operation> replay_operations();
-std::vector<operation> sample_operations();
-std::vector<operation> stats_operations();
-std::vector<operation> tenant_operations();
-
-/// All of them.
-std::span<const operation> operations();
-/// Null where the route has none: a test says so.
-const operation* operation_of(const route& what);
 
 /// Every refusal that a route may answer with, without the server's own that
 /// come before a route is looked for; sorted.
-std::vector<refusal> refusals_of(const route& what, const operation& said);
+std::vector<refusal> refusals_of(const route& what);
 
 /// The document (OpenAPI 3.1), made once.
 const std::string& openapi();

@@ -1,8 +1,8 @@
 #include "api/auth/key_directory.hpp"
 #include "api/common/media.hpp"
 #include "api/common/names.hpp"
+#include "api/routes.hpp"
 #include "api/svix/parts.hpp"
-#include "api/svix/routes.hpp"
 #include "api/svix/views.hpp"
 #include "api/tenants/tenant_list.hpp"
 #include "core/crypto/base64.hpp"
@@ -60,8 +60,6 @@ problem is_the_operators() {
           {},
           {}};
 }
-
-} // namespace
 
 void post_app(call_ptr request) {
   auto query = read_parameters(*request, {"get_if_exists"});
@@ -153,6 +151,20 @@ void delete_app(call_ptr request) {
     of.on->engine.changed();
     answer(of, net::server_response{204, {}, {}});
   });
+}
+
+} // namespace
+
+std::vector<route> app_routes() {
+  return {
+      {"POST", "/api/v1/app", post_app, scope::manage, belongs::to_platform},
+      {"GET", "/api/v1/app", get_apps, scope::read, belongs::to_platform},
+      {"GET", "/api/v1/app/{app}", get_app, scope::read, belongs::to_tenant},
+      {"PUT", "/api/v1/app/{app}", put_app, scope::manage,
+       belongs::to_platform},
+      {"DELETE", "/api/v1/app/{app}", delete_app, scope::manage,
+       belongs::to_platform},
+  };
 }
 
 } // namespace postrider::api::svix

@@ -1,6 +1,6 @@
 #include "api/deliveries/attempt_list.hpp"
+#include "api/routes.hpp"
 #include "api/svix/parts.hpp"
-#include "api/svix/routes.hpp"
 #include "api/svix/views.hpp"
 
 namespace postrider::api::svix {
@@ -70,8 +70,6 @@ void answer_attempts(const call_ptr& request, std::string_view list,
       });
 }
 
-} // namespace
-
 void get_attempts_of_message(call_ptr request) {
   const auto name = request->below[0];
   with_message(request, name,
@@ -91,6 +89,17 @@ void get_attempts_of_endpoint(call_ptr request) {
         of.endpoint = row.id;
         answer_attempts(request, "svix-attempts-of-endpoint", of);
       });
+}
+
+} // namespace
+
+std::vector<route> attempt_routes() {
+  return {
+      {"GET", "/api/v1/app/{app}/attempt/msg/{msg}", get_attempts_of_message,
+       scope::read, belongs::to_tenant},
+      {"GET", "/api/v1/app/{app}/attempt/endpoint/{endpoint}",
+       get_attempts_of_endpoint, scope::read, belongs::to_tenant},
+  };
 }
 
 } // namespace postrider::api::svix

@@ -1,8 +1,8 @@
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/routes.hpp"
 #include "api/svix/endpoint_body.hpp"
 #include "api/svix/parts.hpp"
-#include "api/svix/routes.hpp"
 #include "api/svix/views.hpp"
 
 namespace postrider::api::svix {
@@ -64,8 +64,6 @@ void change_by(call_ptr request, body_use use) {
       });
 }
 
-} // namespace
-
 void post_endpoint(call_ptr request) {
   auto read = read_endpoint(*request, body_use::create);
   if (auto* refused = std::get_if<problem>(&read))
@@ -118,6 +116,25 @@ void delete_endpoint(call_ptr request) {
         of.on->engine.changed();
         answer(of, net::server_response{204, {}, {}});
       });
+}
+
+} // namespace
+
+std::vector<route> endpoint_routes() {
+  return {
+      {"POST", "/api/v1/app/{app}/endpoint", post_endpoint, scope::manage,
+       belongs::to_tenant},
+      {"GET", "/api/v1/app/{app}/endpoint", get_endpoints, scope::read,
+       belongs::to_tenant},
+      {"GET", "/api/v1/app/{app}/endpoint/{endpoint}", get_endpoint,
+       scope::read, belongs::to_tenant},
+      {"PUT", "/api/v1/app/{app}/endpoint/{endpoint}", put_endpoint,
+       scope::manage, belongs::to_tenant},
+      {"PATCH", "/api/v1/app/{app}/endpoint/{endpoint}", patch_endpoint,
+       scope::manage, belongs::to_tenant},
+      {"DELETE", "/api/v1/app/{app}/endpoint/{endpoint}", delete_endpoint,
+       scope::manage, belongs::to_tenant},
+  };
 }
 
 } // namespace postrider::api::svix

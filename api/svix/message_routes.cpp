@@ -3,8 +3,8 @@
 #include "api/events/event_body.hpp"
 #include "api/events/ingest_answers.hpp"
 #include "api/events/intake.hpp"
+#include "api/routes.hpp"
 #include "api/svix/parts.hpp"
-#include "api/svix/routes.hpp"
 #include "api/svix/views.hpp"
 
 #include <algorithm>
@@ -144,8 +144,6 @@ list_page<message_row> find_messages(store::catalog& db,
   return page;
 }
 
-} // namespace
-
 void post_message(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
@@ -210,6 +208,19 @@ void get_message(call_ptr request) {
                               with ? payload_of(db, row.id) : std::nullopt);
                  answer_json(of, 200, std::move(out));
                });
+}
+
+} // namespace
+
+std::vector<route> message_routes() {
+  return {
+      {"POST", "/api/v1/app/{app}/msg", post_message, scope::ingest,
+       belongs::to_tenant, operation{.deduplicates = true}},
+      {"GET", "/api/v1/app/{app}/msg", get_messages, scope::read,
+       belongs::to_tenant},
+      {"GET", "/api/v1/app/{app}/msg/{msg}", get_message, scope::read,
+       belongs::to_tenant},
+  };
 }
 
 } // namespace postrider::api::svix

@@ -2,8 +2,8 @@
 #include "api/common/rfc3339.hpp"
 #include "api/deliveries/begin_operation.hpp"
 #include "api/deliveries/retry_answers.hpp"
+#include "api/routes.hpp"
 #include "api/svix/parts.hpp"
-#include "api/svix/routes.hpp"
 #include "store/catalog/statistics.hpp"
 
 namespace postrider::api::svix {
@@ -41,8 +41,6 @@ void answer_task(call& to, int status, const store::operation_row& row) {
   out.end_object();
   answer_json(to, status, std::move(out));
 }
-
-} // namespace
 
 void resend_message(call_ptr request) {
   const auto message = request->below[0];
@@ -146,6 +144,22 @@ void get_health(call_ptr request) {
                     try_again("storage_unavailable",
                               "this node is not ready: " + check.name));
   answer(*request, net::server_response{204, {}, {}});
+}
+
+} // namespace
+
+std::vector<route> recovery_routes() {
+  return {
+      {"POST", "/api/v1/app/{app}/endpoint/{endpoint}/recover",
+       recover_endpoint, scope::manage, belongs::to_tenant},
+      {"GET", "/api/v1/background-task/{task}", get_task, scope::read,
+       belongs::to_operation},
+      {"GET", "/api/v1/app/{app}/endpoint/{endpoint}/stats", get_endpoint_stats,
+       scope::read, belongs::to_tenant},
+      {"POST", "/api/v1/app/{app}/msg/{msg}/endpoint/{endpoint}/resend",
+       resend_message, scope::manage, belongs::to_tenant},
+      {"GET", "/api/v1/health", get_health, scope::read, belongs::to_filter},
+  };
 }
 
 } // namespace postrider::api::svix

@@ -1,7 +1,7 @@
 #include "api/common/media.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/routes.hpp"
 #include "api/svix/parts.hpp"
-#include "api/svix/routes.hpp"
 #include "store/catalog/secrets.hpp"
 
 namespace postrider::api::svix {
@@ -30,8 +30,6 @@ new_secret read_new_secret(object_reader& body) {
                               body.whole("gracePeriodSeconds", 0, longest_grace)
                                   .value_or(usual_grace)}};
 }
-
-} // namespace
 
 void get_secret(call_ptr request) {
   const auto name = request->below[0];
@@ -82,6 +80,17 @@ void rotate_secret(call_ptr request) {
         of.on->engine.changed();
         answer(of, net::server_response{204, {}, {}});
       });
+}
+
+} // namespace
+
+std::vector<route> secret_routes() {
+  return {
+      {"GET", "/api/v1/app/{app}/endpoint/{endpoint}/secret", get_secret,
+       scope::manage, belongs::to_tenant},
+      {"POST", "/api/v1/app/{app}/endpoint/{endpoint}/secret/rotate",
+       rotate_secret, scope::manage, belongs::to_tenant},
+  };
 }
 
 } // namespace postrider::api::svix

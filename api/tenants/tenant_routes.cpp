@@ -6,13 +6,28 @@
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
 #include "api/common/views.hpp"
-#include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 #include "api/tenants/tenant_list.hpp"
+#include "store/catalog/quota.hpp"
 
 namespace postrider::api {
 
 namespace {
+
+const shape tenant_body{
+    "TenantSettings",
+    "In an update, omitted fields are unchanged and `null` restores the "
+    "configured default.",
+    {{"name", text_up_to(255), ""},
+     {"max_in_flight", whole_number(1, 100'000),
+      "Maximum concurrent delivery requests per node."},
+     {"rate", number_from(0.001, 1'000'000),
+      "Maximum attempts per second per node."},
+     {"ingest_rate", number_from(0.001, 1'000'000),
+      "Maximum events published per second per node. Excess requests get 429."},
+     {"daily_bytes", whole_number(1, store::most_daily_bytes),
+      "Payload quota in bytes per UTC day, across all nodes. Excess requests "
+      "get 429."}}};
 
 /// What the body says; it may be absent as a whole. `null` is the
 /// configuration's limit, or no name.
@@ -92,8 +107,6 @@ void change_guarded(call_ptr request, Change change) {
               }
             });
 }
-
-} // namespace
 
 void put_tenant(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
@@ -205,6 +218,72 @@ void delete_tenant(call_ptr request) {
     of.on->engine.changed();
     answer(of, net::server_response{204, {}, {}});
   });
+}
+
+const shape tenant_shown{
+    "Tenant",
+    "",
+    {{"id", a_text, "", always},
+     {"name", a_text, "", always},
+     {"max_in_flight", or_null(a_count),
+      "Null if the configured default applies.", always},
+     {"rate", or_null(a_number), "Null if the configured default applies.",
+      always},
+     {"ingest_rate", or_null(a_number),
+      "Null if the configured default applies.", always},
+     {"daily_bytes", or_null(a_count),
+      "Null if the configured default applies.", always},
+     {"version", a_count, "Resource version, as in the ETag.", always},
+     {"created_at", a_time, "", always}}};
+
+} // namespace
+
+std::vector<route> tenant_routes() {
+  return {
+      {"GET", "/v1/tenants", get_tenants, scope::read, belongs::to_platform,
+       operation{.id = "list_tenants",
+                 .summary = "List tenants by id",
+                 .answer = &tenant_shown,
+                 .page = true}},
+      {"PUT", "/v1/tenants/{id}", put_tenant, scope::manage,
+       belongs::to_platform,
+       operation{.id = "put_tenant",
+                 .summary = "Create a tenant or set its name",
+                 .body = &tenant_body,
+                 .example = R"({"name":"Acme"})",
+                 .may_be_empty = true,
+                 .statuses = {200, 201},
+                 .answer = &tenant_shown,
+                 .versioned = true,
+                 .refusals = {{409, "reserved_tenant"}}}},
+      {"PATCH", "/v1/tenants/{id}", patch_tenant, scope::manage,
+       belongs::to_platform,
+       operation{.id = "change_tenant",
+                 .summary = "Update a tenant",
+                 .body = &tenant_body,
+                 .example = R"({"rate":500})",
+                 .may_be_empty = true,
+                 .answer = &tenant_shown,
+                 .versioned = true}},
+      {"DELETE", "/v1/tenants/{id}", delete_tenant, scope::manage,
+       belongs::to_platform,
+       operation{
+           .id = "delete_tenant",
+           .summary = "Delete a tenant that has no endpoints",
+           .query = {{"endpoints", one_of({"delete"}),
+                      "Also deletes the tenant's endpoints and cancels their "
+                      "pending deliveries."}},
+           .statuses = {204},
+           .versioned = true,
+           .refusals = {{400, "bad_query"},
+                        {409, "wrong_state"},
+                        {409, "reserved_tenant"}}}},
+      {"GET", "/v1/tenants/{id}", get_tenant, scope::read, belongs::to_tenant,
+       operation{.id = "get_tenant",
+                 .summary = "Get a tenant",
+                 .answer = &tenant_shown,
+                 .versioned = true}},
+  };
 }
 
 } // namespace postrider::api

@@ -113,7 +113,7 @@ TEST_F(api_matrix, EachScopeIsGoodForWhatIsDocumented) {
                          .at("key")
                          .get<std::string>();
     for (const auto& one : api::all_routes()) {
-      if (one.handle == api::reload_config)
+      if (one.spec.id == "reload_config")
         continue; // there is no configuration here
       const auto answer =
           with(key, one.method,

@@ -14,29 +14,18 @@ protected:
   const json document_ = json::parse(api::openapi());
 };
 
-// A route without a row in api/openapi/ ends here.
 TEST_F(api_document, DescribesEveryRoute) {
   std::set<std::string_view> names;
   for (const auto& route : api::routes()) {
-    const auto* said = api::operation_of(route);
-    ASSERT_TRUE(said) << route.method << " " << route.path
-                      << " is not described: add it in api/openapi/";
-    EXPECT_FALSE(said->summary.empty()) << route.path;
-    EXPECT_TRUE(names.insert(said->id).second) << said->id;
+    ASSERT_FALSE(route.spec.id.empty()) << route.path << " has no operation";
+    EXPECT_FALSE(route.spec.summary.empty()) << route.path;
+    EXPECT_TRUE(names.insert(route.spec.id).second) << route.spec.id;
     const auto* call =
         testing::described_call(document_, route.method, route.path);
     ASSERT_TRUE(call) << route.path;
-    EXPECT_EQ(call->at("operationId"), said->id);
+    EXPECT_EQ(call->at("operationId"), route.spec.id);
     EXPECT_EQ(call->at("security")[0].at("key")[0], to_string(route.needs));
   }
-}
-
-TEST_F(api_document, DescribesNothingThatIsNotThere) {
-  const auto routes = api::routes();
-  for (const auto& said : api::operations())
-    EXPECT_TRUE(std::ranges::any_of(routes, [&](const auto& one) {
-      return one.handle == said.handle;
-    })) << said.id;
 }
 
 TEST_F(api_document, IsServedWithoutAKey) {

@@ -44,8 +44,8 @@ protected:
     net::server_response shown;
     api::answer_list(
         call_of(tenant,
-                *std::ranges::find(api::routes(), &api::get_endpoints,
-                                   &api::route::handle),
+                *std::ranges::find(api::routes(), "list_endpoints",
+                                   [](const auto& one) { return one.spec.id; }),
                 shown),
         {"endpoints", 1},
         [](const api::query_values&) -> std::variant<int, api::problem> {
@@ -112,8 +112,8 @@ TEST_F(api_second_wall, NothingForeignIsShownOrChangedByItsId) {
     ++cells;
     const auto got = let_in("acme", one, ids_for(one.path, foreign_));
     // Numbers alone, and a list without a row.
-    const bool says_nothing = one.handle == api::get_endpoint_stats
-                              || one.handle == api::get_attempts_of;
+    const bool says_nothing = one.spec.id == "get_endpoint_stats"
+                              || one.spec.id == "list_attempts_of_delivery";
     EXPECT_TRUE(got.status >= 400 || says_nothing) << got.body;
     for (const auto& id : {foreign_.endpoint, foreign_.event, foreign_.delivery,
                            foreign_.attempt, foreign_.operation})
@@ -125,7 +125,7 @@ TEST_F(api_second_wall, NothingForeignIsShownOrChangedByItsId) {
   EXPECT_EQ(samples_, 0);
   // The platform's own key is shown all of it.
   for (const auto& one : api::routes()) {
-    if (one.handle != api::get_endpoint && one.handle != api::get_delivery)
+    if (one.spec.id != "get_endpoint" && one.spec.id != "get_delivery")
       continue;
     const auto ids = ids_for(one.path, foreign_);
     EXPECT_EQ(let_in(std::nullopt, one, ids).status, 200) << one.path;

@@ -17,4 +17,11 @@ member included_details();
 /// What a delivery and a dead letter have in common.
 std::vector<member> delivery_members();
 
+/// Appends the query parameters that filter by an attempt's result.
+std::vector<member> with_result(std::vector<member> others);
+
+inline constexpr std::string_view bounded_look =
+    "The scan is time-limited, so with some filters a page may be short or "
+    "empty even though more pages follow.";
+
 } // namespace postrider::api

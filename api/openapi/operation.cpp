@@ -7,43 +7,8 @@
 
 namespace postrider::api {
 
-namespace {
-
-using described = std::vector<operation> (*)();
-
-constexpr described files[] = {
-    event_operations,       endpoint_operations, delivery_operations,
-    dead_letter_operations, node_operations,     tenant_operations,
-    key_operations,         config_operations,   event_type_operations,
-    audit_operations,       replay_operations,   sample_operations,
-    stats_operations,
-};
-
-std::vector<operation> gather() {
-  std::vector<operation> out;
-  for (const auto file : files)
-    for (auto& one : file())
-      out.push_back(std::move(one));
-  return out;
-}
-
-} // namespace
-
-std::span<const operation> operations() {
-  static const auto all = gather();
-  return all;
-}
-
-const operation* operation_of(const route& what) {
-  const auto all = operations();
-  const auto found =
-      std::find_if(all.begin(), all.end(), [&](const operation& one) {
-        return one.handle == what.handle;
-      });
-  return found == all.end() ? nullptr : &*found;
-}
-
-std::vector<refusal> refusals_of(const route& what, const operation& said) {
+std::vector<refusal> refusals_of(const route& what) {
+  const auto& said = what.spec;
   auto out = said.refusals;
   const auto add = [&out](bool may, std::initializer_list<refusal> more) {
     if (may)
@@ -64,7 +29,7 @@ std::vector<refusal> refusals_of(const route& what, const operation& said) {
   add(said.body != nullptr, {{400, "malformed_json"},
                              {413, "payload_too_large"},
                              {422, "validation_failed"}});
-  add(what.method == "POST" && what.handle != post_event,
+  add(what.method == "POST" && !said.deduplicates,
       {{409, "idempotency_in_progress"},
        {409, "idempotency_answer_lost"},
        {422, "idempotency_key_reused"},

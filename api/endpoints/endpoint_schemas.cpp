@@ -1,8 +1,7 @@
+#include "api/endpoints/endpoint_schemas.hpp"
+
 #include "api/openapi/bodies.hpp"
-#include "api/openapi/operation.hpp"
-#include "api/routes.hpp"
 #include "core/endpoint_field_table.hpp"
-#include "core/limits/bottleneck.hpp"
 
 namespace postrider::api {
 
@@ -141,8 +140,6 @@ const shape reason_body{
     "",
     {{"reason", text_up_to(500), "Stored and returned with the endpoint."}}};
 
-namespace {
-
 std::vector<member> health_members() {
   return {{"state", one_of({"healthy", "degraded", "suspended", "disabled"}),
            "", always},
@@ -164,26 +161,6 @@ std::vector<member> health_members() {
            "Whether the backlog of held deliveries is draining.", always}};
 }
 
-std::vector<member> health_and_backlog() {
-  auto out = health_members();
-  out.insert(
-      out.end(),
-      {{"open", a_count, "Number of pending deliveries."},
-       {"open_at_least", a_count,
-        "A lower bound that replaces `open` if there are too many to count."},
-       {"held", a_count, ""},
-       {"held_at_least", a_count, ""},
-       {"oldest_held_at", a_time, ""}});
-  out.push_back({"lag_seconds", a_number,
-                 "How long the oldest due delivery has waited.", always});
-  out.push_back(
-      {"limited_by",
-       or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
-       "The current delivery bottleneck, sampled every second.", always});
-  out.push_back({"remedy", a_text, "Suggested fix for `limited_by`."});
-  return out;
-}
-
 const shape endpoint_shown{
     "Endpoint", "",
     with_fields(
@@ -200,131 +177,5 @@ const shape endpoint_shown{
          {"updated_at", a_time, "", always},
          {"secret", a_text,
           "The signing secret, included only on creation."}})};
-
-const shape endpoint_health_shown{"EndpointHealth", "", health_and_backlog()};
-
-std::vector<member> one_live(std::string name) {
-  return {{std::move(name), a_text, "", always},
-          {"created_at", a_time, "", always},
-          {"expires_at", or_null(a_time), "", always}};
-}
-
-const shape live_secrets{"Secrets",
-                         "",
-                         {{"secret", a_text, "The newest key.", always},
-                          {"secrets", list_of(object_of(one_live("secret"))),
-                           "All active keys, newest first.", always}}};
-
-const shape live_public_keys{
-    "PublicKeys",
-    "",
-    {{"public_key", a_text, "The newest key.", always},
-     {"public_keys", list_of(object_of(one_live("public_key"))),
-      "All active keys, newest first.", always}}};
-
-const shape rotated_secret{
-    "RotatedSecret",
-    "",
-    {{"secret", a_text, "The new secret, for `v1`."},
-     {"public_key", a_text, "The new public key, for `v1a`."},
-     {"secrets",
-      list_of(object_of({{"created_at", a_time, "", always},
-                         {"expires_at", or_null(a_time), "", always}})),
-      "All active keys, newest first.", always}}};
-
-operation by_operator(void (*handle)(call_ptr), std::string_view id,
-                      std::string_view summary) {
-  return {.handle = handle,
-          .id = id,
-          .summary = summary,
-          .body = &reason_body,
-          .example = R"({"reason":"maintenance until noon"})",
-          .may_be_empty = true,
-          .answer = &endpoint_shown,
-          .versioned = true};
-}
-
-} // namespace
-
-std::vector<operation> endpoint_operations() {
-  return {
-      {.handle = post_endpoint,
-       .id = "create_endpoint",
-       .summary = "Create an endpoint",
-       .body = &endpoint_body,
-       .example = R"({"tenant":"acme","url":"https://shop.example/hooks",)"
-                  R"("types":["order.*"]})",
-       .statuses = {201},
-       .answer = &endpoint_shown,
-       .refusals = {{409, "uid_taken"},
-                    {409, "tenant_quota"},
-                    {422, "unknown_tenant"}}},
-      {.handle = get_endpoints,
-       .id = "list_endpoints",
-       .summary = "List endpoints, newest first",
-       .query = {{"tenant", an_own_id, ""},
-                 {"type", a_text,
-                  "Only endpoints subscribed to this event type, directly or "
-                  "through a pattern such as `order.*`."},
-                 {"health",
-                  one_of({"healthy", "degraded", "suspended", "disabled",
-                          "paused"}),
-                  ""}},
-       .answer = &endpoint_shown,
-       .page = true},
-      {.handle = get_endpoint,
-       .id = "get_endpoint",
-       .summary = "Get an endpoint",
-       .answer = &endpoint_shown,
-       .versioned = true},
-      {.handle = patch_endpoint,
-       .id = "change_endpoint",
-       .summary = "Update an endpoint",
-       .body = &endpoint_change_body,
-       .example = R"({"types":["order.*","refund.*"],"rate":null})",
-       .answer = &endpoint_shown,
-       .versioned = true,
-       .refusals = {{503, "overloaded"}}},
-      {.handle = delete_endpoint,
-       .id = "delete_endpoint",
-       .summary = "Delete an endpoint",
-       .about = "Pending deliveries are recorded as cancelled.",
-       .statuses = {204},
-       .versioned = true},
-      {.handle = rotate_secret,
-       .id = "rotate_secret",
-       .summary = "Rotate an endpoint's signing secret",
-       .about = "Previous secrets remain active for a grace period so that "
-                "receivers can migrate.",
-       .body = &secret_change_body,
-       .example = R"({"grace_seconds":3600})",
-       .may_be_empty = true,
-       .answer = &rotated_secret,
-       .versioned = true,
-       .refusals = {{409, "too_many_secrets"}}},
-      {.handle = get_secret,
-       .id = "get_secret",
-       .summary = "Get an endpoint's signing secrets",
-       .answer = &live_secrets,
-       .refusals = {{409, "secret_locked"}}},
-      {.handle = get_public_key,
-       .id = "get_public_key",
-       .summary = "Get the public keys that verify `v1a` signatures",
-       .answer = &live_public_keys,
-       .refusals = {{409, "secret_locked"}}},
-      {.handle = get_endpoint_health,
-       .id = "get_endpoint_health",
-       .summary = "Get an endpoint's health and backlog",
-       .answer = &endpoint_health_shown},
-      by_operator(pause_endpoint, "pause_endpoint",
-                  "Pause an endpoint and hold its deliveries"),
-      by_operator(resume_endpoint, "resume_endpoint",
-                  "Resume an endpoint and release held deliveries"),
-      by_operator(disable_endpoint, "disable_endpoint",
-                  "Disable an endpoint: stop queuing and sending deliveries"),
-      by_operator(enable_endpoint, "enable_endpoint",
-                  "Enable an endpoint and reset its circuit breaker"),
-  };
-}
 
 } // namespace postrider::api
