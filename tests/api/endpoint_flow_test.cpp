@@ -84,7 +84,7 @@ TEST_F(api_endpoint_flow, TellsWhichPartOfARetryPolicyIsWrong) {
   for (const auto& [retry, pointer, code] : cases)
     expect_fault(post("\"retry\":"s + retry), 422, pointer, code);
   const auto both = post(R"("retry":"1h 2h max_age=2h")").body;
-  EXPECT_NE(both.find("come to 3h"), std::string::npos) << both;
+  EXPECT_NE(both.find("total 3h"), std::string::npos) << both;
   EXPECT_NE(both.find("max_age is 2h"), std::string::npos) << both;
   EXPECT_NE(post(R"("retry":"shopp")").body.find("default, shop, railhook-out"),
             std::string::npos);
