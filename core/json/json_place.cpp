@@ -110,6 +110,9 @@ std::size_t find_control(std::string_view text) {
 std::size_t find_json_fault(std::string_view text) {
   simdjson::padded_string copy{text};
   ondemand::parser parser;
+  // Deep enough to reach the level at which the text is refused.
+  if (parser.allocate(text.size(), max_depth + 2))
+    return text.size();
   ondemand::document document;
   if (auto error = parser.iterate(copy).get(document))
     return error == error_code::UNESCAPED_CHARS ? find_control(text)
