@@ -145,7 +145,7 @@ net::http_server::handler make_api(api_options options, ports engine) {
 }
 
 net::server_response refuse(int status, std::string_view detail) {
-  problem what{status, code_for(status), std::string{detail}, {}, {}};
+  problem what{status, code_for(status), std::string{detail}};
   if (status == 503)
     what.headers.push_back({"Retry-After", "1"});
   if (status == 405)

@@ -78,11 +78,8 @@ void enter(call_ptr request) {
 }
 
 problem without_scope(scope needed) {
-  return {403,
-          "forbidden",
-          "this key lacks the scope " + std::string{to_string(needed)},
-          {},
-          {}};
+  return {403, "forbidden",
+          "this key lacks the scope " + std::string{to_string(needed)}};
 }
 
 } // namespace

@@ -24,12 +24,9 @@ std::string describe(const config::fault& one) {
 }
 
 problem invalid(const config_report& report) {
-  problem out{422,
-              "config_invalid",
+  problem out{422, "config_invalid",
               config::count_faults(report.faults.size(), 0)
-                  + "; nothing was changed",
-              {},
-              {}};
+                  + "; nothing was changed"};
   for (const auto& one : report.faults)
     if (out.errors.size() < most_faults)
       out.errors.push_back(
@@ -83,12 +80,9 @@ void run(
     return answer(*request,
                   not_found("this node has no reloadable configuration"));
   if (!request->request.body.empty())
-    return answer(*request, problem{422,
-                                    "validation_failed",
+    return answer(*request, problem{422, "validation_failed",
                                     "the request body must be empty: the node "
-                                    "reads its own files and environment",
-                                    {},
-                                    {}});
+                                    "reads its own files and environment"});
   ((*config).*what)([request, accept](const config_report& report) {
     if (!report.faults.empty())
       return answer(*request, invalid(report));

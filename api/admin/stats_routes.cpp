@@ -1,5 +1,4 @@
 #include "api/common/list.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/query.hpp"
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
@@ -202,13 +201,11 @@ void answer_groups(call& to, store::catalog& db, const chart& what) {
   const auto found = store::list_tallies(db, what.of, *what.by);
   if (!found)
     return answer(
-        to, problem{422,
-                    "too_many_groups",
-                    "there are more than "
-                        + std::to_string(store::tally_group::most)
-                        + " groups: filter by tenant or shorten the time range",
-                    {},
-                    {}});
+        to,
+        problem{422, "too_many_groups",
+                "there are more than "
+                    + std::to_string(store::tally_group::most)
+                    + " groups: filter by tenant or shorten the time range"});
   json_writer out;
   begin_chart(out, what);
   out.key("groups").begin_array();

@@ -127,21 +127,13 @@ void create(call& request, store::catalog& db, store::new_api_key wanted) {
     if (error.what_kind() != store::error::kind::conflict)
       throw;
     return answer(request,
-                  problem{409,
-                          "too_many_keys",
+                  problem{409, "too_many_keys",
                           "reached the limit of "
                               + std::to_string(store::api_key_row::most)
-                              + " API keys: delete unused keys",
-                          {},
-                          {}});
+                              + " API keys: delete unused keys"});
   }
   if (!row)
-    return answer(request,
-                  problem{422,
-                          "unknown_tenant",
-                          "create the tenant first: PUT /v1/tenants/{id}",
-                          {{"/tenant", "unknown_tenant", "does not exist"}},
-                          {}});
+    return answer(request, unknown_tenant());
   request.on->keys->forget();
   json_writer out;
   write_key(out, *row, key);

@@ -1,6 +1,5 @@
 #include "api/auth/tenancy.hpp"
 
-#include "api/common/missing.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/endpoints.hpp"
@@ -47,11 +46,8 @@ void enter_by_id(call_ptr request, Parse parse, Find find,
 }
 
 problem for_one_tenant(const std::string& tenant) {
-  return {403,
-          "tenant_mismatch",
-          "this API key is valid for tenant " + tenant + " only",
-          {},
-          {}};
+  return {403, "tenant_mismatch",
+          "this API key is valid for tenant " + tenant + " only"};
 }
 
 } // namespace
@@ -95,11 +91,8 @@ void enter_as_tenant(call_ptr request) {
   case belongs::to_platform:
     return answer(
         *request,
-        problem{403,
-                "forbidden",
-                "a tenant-scoped API key cannot perform this operation",
-                {},
-                {}});
+        problem{403, "forbidden",
+                "a tenant-scoped API key cannot perform this operation"});
   }
 }
 

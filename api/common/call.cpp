@@ -20,7 +20,7 @@ problem problem_of(const store::error& error) {
   case kind::defect:
     break;
   }
-  return {500, "internal", "a database statement failed", {}, {}};
+  return {500, "internal", "a database statement failed"};
 }
 
 /// What is another tenant's and got as far as here.
@@ -90,16 +90,12 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
         try {
           job(*of, db);
         } catch (const store::quota_reached& full) {
-          answer(*of, problem{409, "tenant_quota", full.what(), {}, {}});
+          answer(*of, problem{409, "tenant_quota", full.what()});
         } catch (const store::foreign_change&) {
           answer(*of, nothing_there());
         }
       },
       [of](const store::error& error) { answer(*of, problem_of(error)); });
-}
-
-problem not_found(std::string detail) {
-  return {404, "not_found", std::move(detail), {}, {}};
 }
 
 } // namespace postrider::api

@@ -74,7 +74,4 @@ asker asker_of(const call& request);
 /// call; it has to answer. A `store::error` it lets through becomes 503 or 500.
 void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job);
 
-/// 404.
-problem not_found(std::string detail);
-
 } // namespace postrider::api

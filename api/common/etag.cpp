@@ -50,11 +50,8 @@ void answer_unchanged(call& to, std::int64_t version) {
 }
 
 problem precondition_failed() {
-  return {412,
-          "precondition_failed",
-          "If-Match does not match the current ETag; fetch the resource again",
-          {},
-          {}};
+  return {412, "precondition_failed",
+          "If-Match does not match the current ETag; fetch the resource again"};
 }
 
 } // namespace postrider::api

@@ -55,11 +55,9 @@ std::variant<list_place, problem> read_place(const query_values& query,
     const auto text = read_cursor(list, *cursor);
     auto way = text ? trail::parse(*text) : std::nullopt;
     if (!way || !is_key_of(way->key(), numbers))
-      return problem{400,
-                     "bad_cursor",
-                     "cursor must be a next_cursor value returned by this list",
-                     {},
-                     {}};
+      return problem{
+          400, "bad_cursor",
+          "cursor must be a next_cursor value returned by this list"};
     place.way = *std::move(way);
     place.key = place.way.key();
   }

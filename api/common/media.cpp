@@ -43,11 +43,8 @@ refuse_media_type(const call& request,
   std::string wanted;
   for (auto name : known)
     wanted.append(wanted.empty() ? "" : " or ").append(name);
-  return problem{415,
-                 "unsupported_media_type",
-                 "send the body as " + wanted + " in UTF-8",
-                 {},
-                 {}};
+  return problem{415, "unsupported_media_type",
+                 "send the body as " + wanted + " in UTF-8"};
 }
 
 std::optional<problem> refuse_accept(const call& request) {
@@ -59,11 +56,8 @@ std::optional<problem> refuse_accept(const call& request) {
        {"*/*", "application/*", "application/json", "application/problem+json"})
     if (ranges.find(good) != ranges.npos)
       return {};
-  return problem{406,
-                 "not_acceptable",
-                 "the Accept header must allow application/json",
-                 {},
-                 {}};
+  return problem{406, "not_acceptable",
+                 "the Accept header must allow application/json"};
 }
 
 } // namespace postrider::api

@@ -75,19 +75,23 @@ problem invalid_body(const faults& found) {
                     ? std::string{"1 validation error"}
                     : std::to_string(found.count()) + " validation errors";
   if (found.ambiguous())
-    return {400, "malformed_json", detail, found.listed(), {}};
+    return {400, "malformed_json", detail, found.listed()};
   if (found.oversized())
-    return {413, "payload_too_large", detail, found.listed(), {}};
-  return {422, "validation_failed", detail, found.listed(), {}};
+    return {413, "payload_too_large", detail, found.listed()};
+  return {422, "validation_failed", detail, found.listed()};
+}
+
+problem invalid_field(std::string pointer, std::string_view code,
+                      std::string detail) {
+  faults found;
+  found.add(std::move(pointer), code, std::move(detail));
+  return invalid_body(found);
 }
 
 problem malformed_json(const json_fault& fault) {
-  return {400,
-          "malformed_json",
+  return {400, "malformed_json",
           std::string{fault.what} + " (at byte " + std::to_string(fault.offset)
-              + ")",
-          {},
-          {}};
+              + ")"};
 }
 
 problem try_again(std::string_view code, std::string detail) {
@@ -127,6 +131,45 @@ net::server_response to_response(problem what, std::string_view instance,
   out.end_object();
   what.headers.push_back({"Content-Type", "application/problem+json"});
   return {what.status, std::move(what.headers), out.take()};
+}
+
+problem unknown_tenant() {
+  return {422,
+          "unknown_tenant",
+          "create the tenant first: PUT /v1/tenants/{id}",
+          {{"/tenant", "unknown_tenant", "does not exist"}}};
+}
+
+problem not_found(std::string detail) {
+  return {404, "not_found", std::move(detail)};
+}
+
+problem no_endpoint() {
+  return not_found("endpoint not found");
+}
+
+problem no_event() {
+  return not_found("event not found");
+}
+
+problem no_delivery() {
+  return not_found("delivery not found");
+}
+
+problem no_attempt() {
+  return not_found("attempt not found");
+}
+
+problem no_tenant() {
+  return not_found("tenant not found");
+}
+
+problem no_event_type() {
+  return not_found("event type not found");
+}
+
+problem no_operation() {
+  return not_found("operation not found");
 }
 
 } // namespace postrider::api

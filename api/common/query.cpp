@@ -56,7 +56,7 @@ problem unknown_parameter(const std::string& name,
 } // namespace
 
 problem bad_query(std::string detail) {
-  return {400, "bad_query", std::move(detail), {}, {}};
+  return {400, "bad_query", std::move(detail)};
 }
 
 std::optional<std::string> query_values::find(std::string_view name) const {

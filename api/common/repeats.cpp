@@ -23,11 +23,10 @@ std::optional<std::string> read_call_key(const call& request) {
 }
 
 problem bad_key() {
-  faults found;
-  found.add("", "bad_key",
-            "Idempotency-Key must be given once, with 1 to 255 visible ASCII "
-            "characters");
-  return invalid_body(found);
+  return invalid_field(
+      "", "bad_key",
+      "Idempotency-Key must be given once, with 1 to 255 visible ASCII "
+      "characters");
 }
 
 problem in_progress() {
@@ -39,20 +38,14 @@ problem in_progress() {
 }
 
 problem reused() {
-  return {422,
-          "idempotency_key_reused",
-          "this Idempotency-Key was used for a different request",
-          {},
-          {}};
+  return {422, "idempotency_key_reused",
+          "this Idempotency-Key was used for a different request"};
 }
 
 problem unreadable() {
-  return {409,
-          "idempotency_answer_lost",
+  return {409, "idempotency_answer_lost",
           "the request was processed, but its stored response cannot be "
-          "decrypted because the encryption key has changed",
-          {},
-          {}};
+          "decrypted because the encryption key has changed"};
 }
 
 void answer_again(call& to, store::kept_answer first) {

@@ -1,4 +1,3 @@
-#include "api/common/missing.hpp"
 #include "api/deliveries/attempt_list.hpp"
 #include "api/deliveries/delivery_schemas.hpp"
 #include "api/deliveries/status_filter.hpp"

@@ -1,6 +1,5 @@
 #include "api/deliveries/begin_operation.hpp"
 
-#include "api/common/missing.hpp"
 #include "store/error.hpp"
 
 #include <string>
@@ -10,15 +9,12 @@ namespace postrider::api {
 namespace {
 
 problem too_many_operations() {
-  return {409,
-          "too_many_operations",
+  return {409, "too_many_operations",
           "at most " + std::to_string(store::operation_row::most_of_tenant)
               + " operations can run per tenant and "
               + std::to_string(store::operation_row::most)
               + " in total: wait for one to finish, or cancel one with DELETE "
-                "/v1/operations/{id}",
-          {},
-          {}};
+                "/v1/operations/{id}"};
 }
 
 } // namespace

@@ -87,14 +87,11 @@ void carry_out(call& request, store::catalog& db,
     from = store::count_dead_letters(db, wanted.filter, wanted.expected, count);
     if (!from)
       return answer(request,
-                    problem{409,
-                            "count_changed",
+                    problem{409, "count_changed",
                             "the filter matches " + std::to_string(count)
                                 + " dead letters, but expect_count is "
                                 + std::to_string(wanted.expected)
-                                + "; nothing was changed",
-                            {},
-                            {}});
+                                + "; nothing was changed"});
   }
   const auto result =
       store::treat_dead_letters(db, action, wanted.filter, *from);

@@ -1,4 +1,3 @@
-#include "api/common/missing.hpp"
 #include "api/common/views.hpp"
 #include "api/deliveries/delivery_list.hpp"
 #include "api/deliveries/delivery_schemas.hpp"
@@ -84,14 +83,11 @@ std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
   } catch (const store::error& error) {
     if (error.what_kind() != store::error::kind::conflict)
       throw;
-    return problem{409,
-                   "too_many_cancelled",
+    return problem{409, "too_many_cancelled",
                    "too many cancellations are pending for this endpoint: "
-                   "pause or disable the endpoint instead",
-                   {},
-                   {}};
+                   "pause or disable the endpoint instead"};
   }
-  return problem{409, "wrong_state", "this delivery has already ended", {}, {}};
+  return problem{409, "wrong_state", "this delivery has already ended"};
 }
 
 void get_deliveries(call_ptr request) {

@@ -1,6 +1,5 @@
 #include "api/common/list.hpp"
 #include "api/common/media.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/views.hpp"
 #include "api/deliveries/begin_operation.hpp"
 #include "api/deliveries/replay_body.hpp"
@@ -118,9 +117,7 @@ void cancel_operation(call_ptr request) {
     const auto done = store::cancel_operation(db, id);
     if (done == store::cancel_operation_answer::ended)
       return answer(
-          of,
-          problem{
-              409, "wrong_state", "this operation has already ended", {}, {}});
+          of, problem{409, "wrong_state", "this operation has already ended"});
     const auto row = store::find_operation(db, id);
     row ? answer_operation(of, 200, *row) : answer(of, no_operation());
   });

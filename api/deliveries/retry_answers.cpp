@@ -1,7 +1,5 @@
 #include "api/deliveries/retry_answers.hpp"
 
-#include "api/common/missing.hpp"
-
 namespace postrider::api {
 
 std::optional<problem> refusal_of(store::retry_answer said) {
@@ -11,26 +9,17 @@ std::optional<problem> refusal_of(store::retry_answer said) {
   case store::retry_answer::not_found:
     return no_delivery();
   case store::retry_answer::wrong_state:
-    return problem{409,
-                   "wrong_state",
+    return problem{409, "wrong_state",
                    "only a failed, cancelled or retrying delivery can be "
-                   "retried",
-                   {},
-                   {}};
+                   "retried"};
   case store::retry_answer::endpoint_disabled:
-    return problem{409,
-                   "endpoint_disabled",
+    return problem{409, "endpoint_disabled",
                    "the endpoint is disabled: enable it first with POST "
-                   "/v1/endpoints/{id}/enable",
-                   {},
-                   {}};
+                   "/v1/endpoints/{id}/enable"};
   case store::retry_answer::event_dropped:
-    return problem{409,
-                   "event_dropped",
+    return problem{409, "event_dropped",
                    "the event is past retention (retention.events, "
-                   "retention.dead_letters) or its payload was erased",
-                   {},
-                   {}};
+                   "retention.dead_letters) or its payload was erased"};
   }
   return std::nullopt;
 }

@@ -82,11 +82,10 @@ void read_certificate(object_reader& body, endpoint_fields& fields,
 }
 
 problem masked_beside_others(std::string_view pointer) {
-  faults found;
-  found.add(std::string{pointer}, "masked",
-            "mixes a masked placeholder with changed values; provide all "
-            "actual values or omit the field");
-  return invalid_body(found);
+  return invalid_field(
+      std::string{pointer}, "masked",
+      "mixes a masked placeholder with changed values; provide all "
+      "actual values or omit the field");
 }
 
 } // namespace

@@ -30,8 +30,7 @@ make_endpoint(store::catalog& db, const std::string& tenant,
     return problem{409,
                    "uid_taken",
                    "another endpoint of the same tenant has this uid",
-                   {{"/uid", "uid_taken", "is already in use"}},
-                   {}};
+                   {{"/uid", "uid_taken", "is already in use"}}};
   }
 }
 

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "api/common/call.hpp"
-#include "api/common/missing.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/endpoints.hpp"
 

@@ -25,12 +25,7 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
     return answer(request, std::move(*refused));
   const auto& row = std::get<0>(made);
   if (!row)
-    return answer(request,
-                  problem{422,
-                          "unknown_tenant",
-                          "create the tenant first: PUT /v1/tenants/{id}",
-                          {{"/tenant", "unknown_tenant", "does not exist"}},
-                          {}});
+    return answer(request, unknown_tenant());
   request.on->engine.changed();
   answer_endpoint(request, 201, *row, draft.key->text());
 }
@@ -109,9 +104,8 @@ void get_endpoint(call_ptr request) {
 constexpr int most_rounds = 5;
 
 problem too_many_headers() {
-  faults found;
-  found.add("/headers", "too_many", "must contain at most 50 headers");
-  return invalid_body(found);
+  return invalid_field("/headers", "too_many",
+                       "must contain at most 50 headers");
 }
 
 /// What to write: `fields`, with the headers of the present row merged in and

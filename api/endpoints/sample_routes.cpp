@@ -1,7 +1,6 @@
 #include "api/common/header_body.hpp"
 #include "api/common/list.hpp"
 #include "api/common/media.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/rfc3339.hpp"
 #include "api/events/event_body.hpp"
 #include "api/openapi/bodies.hpp"
@@ -75,11 +74,9 @@ void send(const call_ptr& request, store::catalog& db, const uuid& id,
                         std::chrono::system_clock::now())))
     return answer(
         *request,
-        problem{409,
-                "unusable",
-                "the endpoint's URL, secret or one of its headers is unusable",
-                {},
-                {}});
+        problem{
+            409, "unusable",
+            "the endpoint's URL, secret or one of its headers is unusable"});
   what.row.id = aimed->number;
   what.row.partition = what.to->partition;
   what.row.event = event->id;

@@ -53,12 +53,9 @@ bool takes_plain_secret(const endpoint_fields& of) {
 }
 
 problem locked_secret() {
-  return {409,
-          "secret_locked",
+  return {409, "secret_locked",
           "no master key on this node can decrypt the secret "
-          "(storage.secret_key_file)",
-          {},
-          {}};
+          "(storage.secret_key_file)"};
 }
 
 signing_key make_secret() {

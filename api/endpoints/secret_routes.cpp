@@ -14,18 +14,13 @@ namespace postrider::api {
 namespace {
 
 problem too_many_secrets() {
-  return {409,
-          "too_many_secrets",
+  return {409, "too_many_secrets",
           "the endpoint already has five active secrets: wait for the oldest "
-          "to expire, or expire them all with grace_seconds 0",
-          {},
-          {}};
+          "to expire, or expire them all with grace_seconds 0"};
 }
 
 problem no_text_secret() {
-  faults found;
-  found.add("/secret", "bad_secret", std::string{only_v1_secret});
-  return invalid_body(found);
+  return invalid_field("/secret", "bad_secret", std::string{only_v1_secret});
 }
 
 problem no_pair() {

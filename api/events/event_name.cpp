@@ -36,11 +36,8 @@ std::optional<store::event_row> find_event(store::catalog& db,
 }
 
 problem payload_erased(const store::event_row& event) {
-  return {410,
-          "payload_erased",
-          "the payload was erased on " + to_rfc3339(*event.erased_at),
-          {},
-          {}};
+  return {410, "payload_erased",
+          "the payload was erased on " + to_rfc3339(*event.erased_at)};
 }
 
 } // namespace postrider::api

@@ -1,5 +1,4 @@
 #include "api/common/list.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/views.hpp"
 #include "api/events/event_name.hpp"
 #include "api/routes.hpp"

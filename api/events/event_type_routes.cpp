@@ -1,7 +1,6 @@
 #include "api/common/etag.hpp"
 #include "api/common/list.hpp"
 #include "api/common/media.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/names.hpp"
 #include "api/events/event_type_body.hpp"
 #include "api/openapi/bodies.hpp"
@@ -44,12 +43,9 @@ void answer_event_type(call& to, int status, const store::event_type_row& row) {
 }
 
 problem too_many_types() {
-  return {409,
-          "too_many_types",
+  return {409, "too_many_types",
           "reached the limit of " + std::to_string(store::event_type_row::most)
-              + " event types: delete unused types",
-          {},
-          {}};
+              + " event types: delete unused types"};
 }
 
 /// Runs a change on a thread that may block; `job` may find another version

@@ -20,35 +20,25 @@ std::optional<problem> refusal_of(const ingest_result& result,
     return {};
   case status::key_conflict:
     if (source == key_source::header)
-      return problem{422,
-                     "idempotency_key_reused",
-                     "this Idempotency-Key was used for a different event",
-                     {},
-                     {}};
+      return problem{422, "idempotency_key_reused",
+                     "this Idempotency-Key was used for a different event"};
     return problem{409,
                    "event_id_conflict",
                    "this id was used for a different event",
-                   {{"/id", "event_id_conflict", "belongs to another event"}},
-                   {}};
+                   {{"/id", "event_id_conflict", "belongs to another event"}}};
   case status::unknown_tenant:
-    return problem{422,
-                   "unknown_tenant",
-                   "create the tenant first: PUT /v1/tenants/{id}",
-                   {{"/tenant", "unknown_tenant", "does not exist"}},
-                   {}};
+    return unknown_tenant();
   case status::not_one_receiver:
     return problem{
         422,
         "not_one_receiver",
         "this command matches no endpoint or more than one",
-        {{"/type", "not_one_receiver", "must match exactly one endpoint"}},
-        {}};
+        {{"/type", "not_one_receiver", "must match exactly one endpoint"}}};
   case status::schema_mismatch:
     return problem{422,
                    "schema_mismatch",
                    "the payload does not match the event type's schema",
-                   {fault_of(*result.mismatch)},
-                   {}};
+                   {fault_of(*result.mismatch)}};
   case status::over_quota:
     return problem{
         429,

@@ -46,11 +46,9 @@ std::variant<std::vector<item_text>, problem> read_items(const call& request) {
     return malformed_json(*fault);
   const auto& value = std::get<json_value>(text);
   if (value.kind != json_kind::array) {
-    faults found;
-    found.add("", "wrong_type",
-              "a batch must be an array of events, not "
-                  + std::string{describe(value.kind)});
-    return invalid_body(found);
+    return invalid_field("", "wrong_type",
+                         "a batch must be an array of events, not "
+                             + std::string{describe(value.kind)});
   }
   auto elements = elements_of(value);
   return std::vector<item_text>{elements.begin(), elements.end()};
@@ -150,12 +148,9 @@ void post_batch(call_ptr request) {
   const auto& texts = std::get<std::vector<item_text>>(items);
   auto most = request->on->options.max_batch;
   if (texts.size() > most)
-    return answer(*request, problem{413,
-                                    "payload_too_large",
+    return answer(*request, problem{413, "payload_too_large",
                                     "a batch may contain at most "
-                                        + std::to_string(most) + " events",
-                                    {},
-                                    {}});
+                                        + std::to_string(most) + " events"});
   batch read;
   for (const auto& text : texts)
     read.refused.push_back(

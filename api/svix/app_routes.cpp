@@ -54,11 +54,8 @@ void answer_app(call& to, store::catalog& db, const std::string& id,
 }
 
 problem is_the_operators() {
-  return {409,
-          "reserved_tenant",
-          "this tenant is reserved for Postrider's operational events",
-          {},
-          {}};
+  return {409, "reserved_tenant",
+          "this tenant is reserved for Postrider's operational events"};
 }
 
 void post_app(call_ptr request) {
@@ -83,8 +80,7 @@ void post_app(call_ptr request) {
                                  "uid_taken",
                                  "another application has this uid; use "
                                  "get_if_exists=true to return it",
-                                 {{"/uid", "uid_taken", "is already in use"}},
-                                 {}});
+                                 {{"/uid", "uid_taken", "is already in use"}}});
             });
 }
 
@@ -114,10 +110,10 @@ void put_app(call_ptr request) {
   auto& draft = std::get<app_draft>(read);
   const std::string id{request->parameter};
   if (!is_id(id) || (!draft.uid.empty() && draft.uid != id)) {
-    faults found;
-    found.add("/uid", "immutable",
-              "is the application's id and cannot be changed");
-    return answer(*request, invalid_body(found));
+    return answer(
+        *request,
+        invalid_field("/uid", "immutable",
+                      "is the application's id and cannot be changed"));
   }
   if (id == store::operators_tenant)
     return answer(*request, is_the_operators());

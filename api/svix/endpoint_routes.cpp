@@ -33,9 +33,8 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
 void change(call& request, store::catalog& db, const store::endpoint_row& was,
             const endpoint_draft& draft) {
   if (!draft.uid.empty() && draft.uid != was.uid) {
-    faults found;
-    found.add("/uid", "immutable", "can't be changed");
-    return answer(request, invalid_body(found));
+    return answer(request,
+                  invalid_field("/uid", "immutable", "can't be changed"));
   }
   auto row = store::change_endpoint(db, was.id, draft.fields, std::nullopt);
   if (row && draft.disabled

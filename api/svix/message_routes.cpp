@@ -60,10 +60,9 @@ std::optional<problem> read_key(const call& request, new_event& event) {
   event.key = std::string{header_key}.append(*key);
   if (is_key(*key) && is_key(event.key))
     return std::nullopt;
-  faults found;
-  found.add("", "bad_key",
-            "Idempotency-Key must be 1 to 239 visible ASCII characters");
-  return invalid_body(found);
+  return invalid_field(
+      "", "bad_key",
+      "Idempotency-Key must be 1 to 239 visible ASCII characters");
 }
 
 void finish(call& request, const ingest_answer& said, key_source source,

@@ -8,10 +8,6 @@ namespace postrider::api::svix {
 
 namespace {
 
-problem no_message() {
-  return not_found("event not found");
-}
-
 bool is_empty(const json_value& value) {
   switch (value.kind) {
   case json_kind::null:
@@ -49,11 +45,8 @@ std::variant<list_place, problem> read_iterator(const query_values& query,
   if (const auto cursor = query.find("iterator")) {
     auto key = read_cursor(list, *cursor);
     if (!key || (numbers != 0 && !numbers_of(*key, numbers)))
-      return problem{400,
-                     "bad_cursor",
-                     "iterator must be a value returned by this list",
-                     {},
-                     {}};
+      return problem{400, "bad_cursor",
+                     "iterator must be a value returned by this list"};
     place.key = *std::move(key);
   }
   return place;
@@ -120,7 +113,7 @@ void with_message(
               if (const auto id = parse_event_id(name); id && !row)
                 row = store::find_event(db, *id);
               if (!row || row->tenant != app)
-                return answer(of, no_message());
+                return answer(of, no_event());
               job(of, db, *row);
             });
 }

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "api/common/list.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/object_body.hpp"
 
 #include <functional>

@@ -71,12 +71,9 @@ void rotate_secret(call_ptr request) {
         if (done.what == verdict::no_endpoint)
           return answer(of, no_endpoint());
         if (done.what != verdict::rotated)
-          return answer(of, problem{409,
-                                    "too_many_secrets",
+          return answer(of, problem{409, "too_many_secrets",
                                     "the endpoint has too many active secrets: "
-                                    "wait for the oldest to expire",
-                                    {},
-                                    {}});
+                                    "wait for the oldest to expire"});
         of.on->engine.changed();
         answer(of, net::server_response{204, {}, {}});
       });

@@ -2,7 +2,6 @@
 #include "api/common/etag.hpp"
 #include "api/common/list.hpp"
 #include "api/common/media.hpp"
-#include "api/common/missing.hpp"
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
 #include "api/common/views.hpp"
@@ -71,12 +70,9 @@ store::tenant_limits limits_of(const store::tenant_change& body) {
 }
 
 problem reserved() {
-  return {409,
-          "reserved_tenant",
+  return {409, "reserved_tenant",
           "this tenant is reserved for Postrider's operational events and "
-          "cannot be created or deleted; use PATCH to change its limits",
-          {},
-          {}};
+          "cannot be created or deleted; use PATCH to change its limits"};
 }
 
 void answer_tenant(call& to, const std::optional<store::tenant_row>& row,
@@ -114,11 +110,9 @@ void put_tenant(call_ptr request) {
   if (!is_id(request->parameter))
     return answer(
         *request,
-        problem{422,
-                "validation_failed",
-                "a tenant id must be 1 to 128 characters from A-Z a-z 0-9 _ -",
-                {},
-                {}});
+        problem{
+            422, "validation_failed",
+            "a tenant id must be 1 to 128 characters from A-Z a-z 0-9 _ -"});
   if (request->parameter == store::operators_tenant)
     return answer(*request, reserved());
   auto body = read_tenant(*request);
@@ -203,12 +197,9 @@ void delete_tenant(call_ptr request) {
     case store::removal::not_found:
       return answer(of, no_tenant());
     case store::removal::in_use:
-      return answer(of, problem{409,
-                                "wrong_state",
+      return answer(of, problem{409, "wrong_state",
                                 "the tenant has endpoints: delete them first, "
-                                "or add ?endpoints=delete",
-                                {},
-                                {}});
+                                "or add ?endpoints=delete"});
     case store::removal::reserved:
       return answer(of, reserved());
     case store::removal::removed:
