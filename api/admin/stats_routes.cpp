@@ -139,10 +139,8 @@ std::variant<chart, problem> read_chart(const query_values& query) {
                      + config::did_you_mean(metric.substr(0, 64), metrics));
   out.durations = metric == metrics.back();
   out.of.tenant = query.find("tenant");
-  auto endpoint = read_endpoint_id(query);
-  if (auto* refused = std::get_if<problem>(&endpoint))
-    return std::move(*refused);
-  out.of.endpoint = std::get<0>(endpoint);
+  if (auto refused = read_endpoint_id(query, out.of.endpoint))
+    return *std::move(refused);
   std::optional<time_ms> since;
   if (auto refused = read_span(query, since, out.of.until))
     return *std::move(refused);

@@ -105,9 +105,7 @@ std::variant<store::new_api_key, problem> read_key(const call& request) {
         out.what.may = read_scopes(body, found);
         out.what.tenant = body.text("tenant");
         out.expires_at = read_expiry(body);
-        if (out.what.tenant && !is_id(*out.what.tenant))
-          body.fail("tenant", "bad_id",
-                    "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
+        body.check_id("tenant", out.what.tenant.value_or(""));
         if (out.what.tenant && out.what.may.allow(scope::admin))
           body.fail("scopes", "not_for_a_tenant",
                     "a tenant-scoped key cannot have the admin scope");

@@ -1,4 +1,5 @@
 #include "api/common/etag.hpp"
+#include "core/ascii.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -35,8 +36,7 @@ bool is_known(const call& request, std::int64_t version) {
     const auto end = std::min(rest.find(','), rest.size());
     auto one = rest.substr(0, end);
     rest.remove_prefix(std::min(end + 1, rest.size()));
-    one.remove_prefix(std::min(one.find_first_not_of(" \t"), one.size()));
-    one = one.substr(0, one.find_last_not_of(" \t") + 1);
+    one = trim(one);
     if (one.starts_with("W/")) // a proxy has packed the answer on the way
       one.remove_prefix(2);
     if (one == "*" || one == tag)

@@ -69,4 +69,12 @@ bool is_traceparent(std::string_view text) {
          && text.substr(36, 16).find_first_not_of('0') != text.npos;
 }
 
+std::string ascii_lower(std::string_view text) {
+  std::string out{text};
+  std::transform(out.begin(), out.end(), out.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
+  });
+  return out;
+}
+
 } // namespace postrider::api

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <string>
 #include <string_view>
 
 namespace postrider::api {
@@ -24,5 +25,8 @@ bool is_media_type(std::string_view text);
 
 /// A W3C `traceparent` of version 00.
 bool is_traceparent(std::string_view text);
+
+/// Lowercases A-Z, regardless of the locale.
+std::string ascii_lower(std::string_view text);
 
 } // namespace postrider::api

@@ -26,11 +26,8 @@ auto read_object(const call& request, std::span<const std::string> members,
     return malformed_json(*fault);
   const auto& value = std::get<json_value>(text);
   faults found;
-  if (value.kind != json_kind::object) {
-    found.add("", "wrong_type",
-              "must be an object, not " + std::string{describe(value.kind)});
+  if (!require_object(value, found))
     return invalid_body(found);
-  }
   object_reader body{value, members, found};
   auto out = read(body, found);
   if (!found.empty())

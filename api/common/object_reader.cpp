@@ -1,5 +1,6 @@
 #include "api/common/object_reader.hpp"
 
+#include "api/common/names.hpp"
 #include "config/nearest.hpp"
 
 #include <algorithm>
@@ -64,6 +65,11 @@ std::string object_reader::at(std::string_view name) const {
 void object_reader::fail(std::string_view name, std::string_view code,
                          std::string detail) {
   faults_.add(at(name), code, std::move(detail));
+}
+
+void object_reader::check_id(std::string_view name, std::string_view id) {
+  if (!id.empty() && !is_id(id))
+    fail(name, "bad_id", "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
 }
 
 void object_reader::wrong_type(std::string_view name,
@@ -200,6 +206,14 @@ std::optional<double> object_reader::number(std::string_view name,
        "must be from " + shown(lowest) + " to " + shown(highest)
            + (unit.empty() ? "" : " " + std::string{unit}));
   return {};
+}
+
+bool require_object(const json_value& body, faults& found) {
+  if (body.kind == json_kind::object)
+    return true;
+  found.add("", "wrong_type",
+            "must be an object, not " + std::string{describe(body.kind)});
+  return false;
 }
 
 } // namespace postrider::api

@@ -25,6 +25,8 @@ public:
   /// The member as it stands, `null` included; nothing when absent.
   const json_value* find(std::string_view name) const;
   bool is_null(std::string_view name) const;
+  /// Like `find`, but treats `null` as absent.
+  const json_value* present(std::string_view name) const;
 
   /// A string of 1 to `longest` bytes without NUL.
   std::optional<std::string> text(std::string_view name,
@@ -48,9 +50,10 @@ public:
   void fail(std::string_view name, std::string_view code, std::string detail);
   /// Notes that a member is something else than it should be.
   void wrong_type(std::string_view name, const std::string& wanted);
+  /// Records an error unless `id` is empty or a valid client-assigned id.
+  void check_id(std::string_view name, std::string_view id);
 
 private:
-  const json_value* present(std::string_view name) const;
   template <class Int>
   std::optional<Int> whole_from(std::string_view name, Int lowest, Int highest);
   std::optional<double> number(std::string_view name, double lowest,
@@ -65,5 +68,8 @@ private:
 std::optional<std::string> plain_text(const json_value& value,
                                       std::size_t longest,
                                       const std::string& pointer, faults& out);
+
+/// Records an error and returns false unless the body is a JSON object.
+bool require_object(const json_value& body, faults& found);
 
 } // namespace postrider::api

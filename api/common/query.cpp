@@ -125,23 +125,23 @@ std::optional<problem> read_span(const query_values& query,
   return std::nullopt;
 }
 
-std::variant<std::optional<uuid>, problem>
-read_endpoint_id(const query_values& query) {
+std::optional<problem> read_endpoint_id(const query_values& query,
+                                        std::optional<uuid>& into) {
   auto text = query.find("endpoint");
   if (!text)
-    return std::optional<uuid>{};
-  auto id = parse_endpoint_id(*text);
-  if (!id)
+    return std::nullopt;
+  into = parse_endpoint_id(*text);
+  if (!into)
     return bad_query("endpoint must be an id such as ep_…");
-  return id;
+  return std::nullopt;
 }
 
-std::variant<std::optional<std::string>, problem>
-read_type_pattern(const query_values& query) {
-  auto type = query.find("type");
-  if (type && !is_type_pattern(*type))
+std::optional<problem> read_type_pattern(const query_values& query,
+                                         std::optional<std::string>& into) {
+  into = query.find("type");
+  if (into && !is_type_pattern(*into))
     return bad_query("type must be an event type or a pattern ending in .*");
-  return type;
+  return std::nullopt;
 }
 
 } // namespace postrider::api

@@ -42,12 +42,12 @@ std::optional<problem> read_span(const query_values& query,
                                  const char* until_name = "until");
 
 /// The endpoint's id, where it is given.
-std::variant<std::optional<uuid>, problem>
-read_endpoint_id(const query_values& query);
+std::optional<problem> read_endpoint_id(const query_values& query,
+                                        std::optional<uuid>& into);
 
 /// `type`, where it is given: one, or a pattern such as `order.*`.
-std::variant<std::optional<std::string>, problem>
-read_type_pattern(const query_values& query);
+std::optional<problem> read_type_pattern(const query_values& query,
+                                         std::optional<std::string>& into);
 
 /// 400 `bad_query` for one parameter.
 problem bad_query(std::string detail);

@@ -10,32 +10,22 @@ namespace {
 std::variant<store::attempt_filter, problem>
 read_attempt_filter(const query_values& query) {
   store::attempt_filter filter;
-  auto endpoint = read_endpoint_id(query);
-  if (auto* refused = std::get_if<problem>(&endpoint))
-    return std::move(*refused);
-  filter.endpoint = std::get<0>(endpoint);
-  auto status = read_status(query);
-  if (auto* refused = std::get_if<problem>(&status))
-    return std::move(*refused);
-  filter.status = std::get<0>(status);
+  if (auto refused = read_endpoint_id(query, filter.endpoint))
+    return *std::move(refused);
+  if (auto refused = read_status(query, filter.status))
+    return *std::move(refused);
   if (auto text = query.find("event")) {
     filter.event = parse_event_id(*text);
     if (!filter.event)
       return bad_query("event must be an id such as evt_…");
   }
-  auto reason = read_end_reason(query);
-  if (auto* refused = std::get_if<problem>(&reason))
-    return std::move(*refused);
-  filter.reason = std::get<0>(std::move(reason));
-  auto type = read_type_pattern(query);
-  if (auto* refused = std::get_if<problem>(&type))
-    return std::move(*refused);
-  filter.type = std::get<0>(std::move(type));
+  if (auto refused = read_end_reason(query, filter.reason))
+    return *std::move(refused);
+  if (auto refused = read_type_pattern(query, filter.type))
+    return *std::move(refused);
   filter.tenant = query.find("tenant");
-  auto error = read_failure(query);
-  if (auto* refused = std::get_if<problem>(&error))
-    return std::move(*refused);
-  filter.error = std::get<0>(std::move(error));
+  if (auto refused = read_failure(query, filter.error))
+    return *std::move(refused);
   filter.outcome = query.find("outcome");
   if (filter.outcome && *filter.outcome != "succeeded"
       && *filter.outcome != "failed" && *filter.outcome != "cancelled")

@@ -11,26 +11,16 @@ std::variant<store::dead_letter_filter, problem>
 read_dead_letter_filter(const query_values& query) {
   store::dead_letter_filter filter;
   filter.tenant = query.find("tenant");
-  auto endpoint = read_endpoint_id(query);
-  if (auto* refused = std::get_if<problem>(&endpoint))
-    return std::move(*refused);
-  filter.endpoint = std::get<0>(endpoint);
-  auto type = read_type_pattern(query);
-  if (auto* refused = std::get_if<problem>(&type))
-    return std::move(*refused);
-  filter.type = std::get<0>(std::move(type));
-  auto status = read_status(query);
-  if (auto* refused = std::get_if<problem>(&status))
-    return std::move(*refused);
-  filter.status = std::get<0>(status);
-  auto error = read_failure(query);
-  if (auto* refused = std::get_if<problem>(&error))
-    return std::move(*refused);
-  filter.error = std::get<0>(std::move(error));
-  auto reason = read_end_reason(query);
-  if (auto* refused = std::get_if<problem>(&reason))
-    return std::move(*refused);
-  filter.reason = std::get<0>(std::move(reason));
+  if (auto refused = read_endpoint_id(query, filter.endpoint))
+    return *std::move(refused);
+  if (auto refused = read_type_pattern(query, filter.type))
+    return *std::move(refused);
+  if (auto refused = read_status(query, filter.status))
+    return *std::move(refused);
+  if (auto refused = read_failure(query, filter.error))
+    return *std::move(refused);
+  if (auto refused = read_end_reason(query, filter.reason))
+    return *std::move(refused);
   if (auto refused = read_span(query, filter.since, filter.until))
     return *std::move(refused);
   return filter;

@@ -17,10 +17,8 @@ std::variant<store::delivery_filter, problem>
 read_delivery_filter(const query_values& query) {
   store::delivery_filter filter;
   filter.tenant = query.find("tenant");
-  auto endpoint = read_endpoint_id(query);
-  if (auto* refused = std::get_if<problem>(&endpoint))
-    return std::move(*refused);
-  filter.endpoint = std::get<0>(endpoint);
+  if (auto refused = read_endpoint_id(query, filter.endpoint))
+    return *std::move(refused);
   if (auto text = query.find("event")) {
     filter.event = parse_event_id(*text);
     if (!filter.event)
@@ -32,25 +30,17 @@ read_delivery_filter(const query_values& query) {
       return bad_query("state must be queued, retrying, held, succeeded, "
                        "failed or cancelled");
   }
-  auto reason = read_end_reason(query);
-  if (auto* refused = std::get_if<problem>(&reason))
-    return std::move(*refused);
-  filter.dead.reason = std::get<0>(std::move(reason));
+  if (auto refused = read_end_reason(query, filter.dead.reason))
+    return *std::move(refused);
   // Each reason leads to one state.
   if (filter.dead.reason && !filter.state)
     filter.state = state_of(filter.dead);
-  auto status = read_status(query);
-  if (auto* refused = std::get_if<problem>(&status))
-    return std::move(*refused);
-  filter.status = std::get<0>(status);
-  auto type = read_type_pattern(query);
-  if (auto* refused = std::get_if<problem>(&type))
-    return std::move(*refused);
-  filter.type = std::get<0>(std::move(type));
-  auto error = read_failure(query);
-  if (auto* refused = std::get_if<problem>(&error))
-    return std::move(*refused);
-  filter.error = std::get<0>(std::move(error));
+  if (auto refused = read_status(query, filter.status))
+    return *std::move(refused);
+  if (auto refused = read_type_pattern(query, filter.type))
+    return *std::move(refused);
+  if (auto refused = read_failure(query, filter.error))
+    return *std::move(refused);
   if (auto text = query.find("attempt_gte")) {
     int least = 0;
     const auto* end = text->data() + text->size();

@@ -53,44 +53,45 @@ std::string failure_fault(const std::string& error) {
   return word_fault(error, failures());
 }
 
-std::variant<std::optional<std::string>, problem>
-read_failure(const query_values& query) {
-  auto out = query.find("error");
-  if (out)
-    if (const auto fault = failure_fault(*out); !fault.empty())
+std::optional<problem> read_failure(const query_values& query,
+                                    std::optional<std::string>& into) {
+  into = query.find("error");
+  if (into)
+    if (const auto fault = failure_fault(*into); !fault.empty())
       return bad_query("error " + fault);
-  return out;
+  return std::nullopt;
 }
 
-std::variant<std::optional<std::string>, problem>
-read_end_reason(const query_values& query) {
-  auto out = query.find("reason");
-  if (out)
-    if (const auto fault = end_reason_fault(*out); !fault.empty())
+std::optional<problem> read_end_reason(const query_values& query,
+                                       std::optional<std::string>& into) {
+  into = query.find("reason");
+  if (into)
+    if (const auto fault = end_reason_fault(*into); !fault.empty())
       return bad_query("reason " + fault);
-  return out;
+  return std::nullopt;
 }
 
-std::variant<std::optional<store::status_span>, problem>
-read_status(const query_values& query) {
+std::optional<problem> read_status(const query_values& query,
+                                   std::optional<store::status_span>& into) {
   const auto code = query.find("code");
   const auto whole = query.find("code_class");
   if (code && whole)
     return bad_query("code and code_class are mutually exclusive");
   if (whole) {
-    const auto span = parse_status_class(*whole);
-    if (!span)
+    into = parse_status_class(*whole);
+    if (!into)
       return bad_query("code_class must be 1xx, 2xx, 3xx, 4xx or 5xx");
-    return span;
+    return std::nullopt;
   }
   if (!code)
-    return std::optional<store::status_span>{};
+    return std::nullopt;
   int status = 0;
   const auto* end = code->data() + code->size();
   const auto [stop, error] = std::from_chars(code->data(), end, status);
   if (error != std::errc{} || stop != end || status < 100 || status > 599)
     return bad_query("code must be an HTTP status from 100 to 599");
-  return std::optional{store::status_span{status, status}};
+  into = store::status_span{status, status};
+  return std::nullopt;
 }
 
 std::vector<member> result_parameters() {

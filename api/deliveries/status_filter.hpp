@@ -11,21 +11,21 @@
 namespace postrider::api {
 
 /// Reads `code`, one status, or `code_class`, such as 5xx.
-std::variant<std::optional<store::status_span>, problem>
-read_status(const query_values& query);
+std::optional<problem> read_status(const query_values& query,
+                                   std::optional<store::status_span>& into);
 
 /// From 500 to 599 for 5xx; nothing for what is no class.
 std::optional<store::status_span> parse_status_class(std::string_view text);
 
 /// Reads `reason`, why a delivery was given up.
-std::variant<std::optional<std::string>, problem>
-read_end_reason(const query_values& query);
+std::optional<problem> read_end_reason(const query_values& query,
+                                       std::optional<std::string>& into);
 /// Nothing when it is one, else what would be right.
 std::string end_reason_fault(const std::string& reason);
 
 /// Reads `error`, what went wrong.
-std::variant<std::optional<std::string>, problem>
-read_failure(const query_values& query);
+std::optional<problem> read_failure(const query_values& query,
+                                    std::optional<std::string>& into);
 /// Nothing when something can go wrong so, else what would be right.
 std::string failure_fault(const std::string& error);
 

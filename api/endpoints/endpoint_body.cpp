@@ -15,14 +15,6 @@ namespace {
 
 constexpr std::string_view fixed[] = {"tenant", "uid", "secret"};
 
-bool is_object(const json_value& body, faults& found) {
-  if (body.kind == json_kind::object)
-    return true;
-  found.add("", "wrong_type",
-            "must be an object, not " + std::string{describe(body.kind)});
-  return false;
-}
-
 /// `null` in a patch means the value of a new endpoint.
 void reset(object_reader& body, endpoint_fields& fields) {
   const auto restore = [&](const endpoint_field& field, auto& change,
@@ -61,23 +53,19 @@ void patch_headers(object_reader& body, const json_value& value,
 endpoint_draft read_endpoint(const json_value& value,
                              const address_guard& guard, faults& found) {
   endpoint_draft draft;
-  if (!is_object(value, found))
+  if (!require_object(value, found))
     return draft;
   object_reader body{value, endpoint_body.names(), found};
   draft.tenant = body.required_text("tenant");
   draft.uid = body.text("uid").value_or("");
-  for (auto name : {"tenant", "uid"}) {
-    const auto& id = name[0] == 't' ? draft.tenant : draft.uid;
-    if (!id.empty() && !is_id(id))
-      body.fail(name, "bad_id",
-                "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
-  }
+  body.check_id("tenant", draft.tenant);
+  body.check_id("uid", draft.uid);
   for_each_endpoint_field([&](const endpoint_field& field) {
-    if (field.required && (!body.find(field.name) || body.is_null(field.name)))
+    if (field.required && !body.present(field.name))
       body.fail(field.name, "required", "is missing");
   });
   draft.fields = read_fields(body, guard, found);
-  if (auto* headers = body.find("headers"); headers && !body.is_null("headers"))
+  if (auto* headers = body.present("headers"))
     draft.fields.headers = read_headers(*headers, body.at("headers"), found);
   draft.key = read_secret(body);
   if (draft.key && draft.key->plain() && !takes_plain_secret(draft.fields))
@@ -88,7 +76,7 @@ endpoint_draft read_endpoint(const json_value& value,
 endpoint_patch read_endpoint_patch(const json_value& value,
                                    const address_guard& guard, faults& found) {
   endpoint_patch patch;
-  if (!is_object(value, found))
+  if (!require_object(value, found))
     return patch;
   object_reader body{value, endpoint_body.names(), found};
   for (auto name : fixed)
@@ -96,7 +84,7 @@ endpoint_patch read_endpoint_patch(const json_value& value,
       body.fail(name, "immutable", "can't be changed");
   patch.fields = read_fields(body, guard, found);
   reset(body, patch.fields);
-  if (auto* headers = body.find("headers"); headers && !body.is_null("headers"))
+  if (auto* headers = body.present("headers"))
     patch_headers(body, *headers, patch, found);
   return patch;
 }

@@ -67,14 +67,13 @@ void get_endpoints(call_ptr request) {
   answer_list(
       std::move(request), {list_of_endpoints, 1},
       [](const query_values& query) -> std::variant<filter, problem> {
-        auto health = read_health_filter(query);
-        if (auto* refused = std::get_if<problem>(&health))
-          return std::move(*refused);
-        auto type = read_type_pattern(query);
-        if (auto* refused = std::get_if<problem>(&type))
-          return std::move(*refused);
-        return filter{query.find("tenant"), std::get<0>(health),
-                      std::get<0>(std::move(type))};
+        filter out;
+        out.tenant = query.find("tenant");
+        if (auto refused = read_health_filter(query, out.health))
+          return *std::move(refused);
+        if (auto refused = read_type_pattern(query, out.type))
+          return *std::move(refused);
+        return out;
       },
       [](store::catalog& db, const filter& by, const list_place& place) {
         auto found = store::list_endpoints(db, by.tenant, page_at(place),

@@ -54,18 +54,19 @@ std::variant<std::string, problem> read_reason(const call& request) {
       });
 }
 
-std::variant<std::optional<store::health_filter>, problem>
-read_health_filter(const query_values& query) {
+std::optional<problem>
+read_health_filter(const query_values& query,
+                   std::optional<store::health_filter>& into) {
   const auto text = query.find("health");
   if (!text)
-    return std::optional<store::health_filter>{};
+    return std::nullopt;
   const auto found = std::find(filters.begin(), filters.end(), *text);
   if (found == filters.end())
     return bad_query("health must be healthy, degraded, suspended, disabled or "
                      "paused"
                      + config::did_you_mean(text->substr(0, 64), filters));
-  return std::optional{
-      static_cast<store::health_filter>(found - filters.begin())};
+  into = static_cast<store::health_filter>(found - filters.begin());
+  return std::nullopt;
 }
 
 } // namespace postrider::api

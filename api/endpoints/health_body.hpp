@@ -15,7 +15,8 @@ namespace postrider::api {
 std::variant<std::string, problem> read_reason(const call& request);
 
 /// The parameter `health` of a list, where it is given.
-std::variant<std::optional<store::health_filter>, problem>
-read_health_filter(const query_values& query);
+std::optional<problem>
+read_health_filter(const query_values& query,
+                   std::optional<store::health_filter>& into);
 
 } // namespace postrider::api

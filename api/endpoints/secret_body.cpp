@@ -16,7 +16,7 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
   const bool pair = scheme == "v1a";
   if (!pair && scheme != "v1")
     body.fail("scheme", "unknown_value", "must be v1 or v1a");
-  if (!body.find("secret") || body.is_null("secret"))
+  if (!body.present("secret"))
     return pair ? store::any_signing_key{ed25519_key::make()} : make_secret();
   if (!pair)
     return read_secret(body);

@@ -94,11 +94,8 @@ new_event read_sample(const json_value& value, std::size_t max_payload,
   new_event event;
   event.type = "postrider.test";
   event.payload = R"({"test":true,"message":"a test from Postrider"})";
-  if (value.kind != json_kind::object) {
-    found.add("", "wrong_type",
-              "must be an object, not " + std::string{describe(value.kind)});
+  if (!require_object(value, found))
     return event;
-  }
   object_reader body{value, sample_body.names(), found};
   if (auto type = body.text("type")) {
     event.type = std::move(*type);
@@ -109,7 +106,7 @@ new_event read_sample(const json_value& value, std::size_t max_payload,
   if (body.find("payload") || body.find("payload_base64"))
     read_payload(body, max_payload, event, found);
   read_content_type(body, event);
-  if (auto* headers = body.find("headers"); headers && !body.is_null("headers"))
+  if (auto* headers = body.present("headers"))
     event.headers = read_headers(*headers, body.at("headers"), found);
   return event;
 }
@@ -125,22 +122,18 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   }
   object_reader body{value, new_event_body.names(), found};
   event.tenant = body.required_text("tenant");
-  if (!event.tenant.empty() && !is_id(event.tenant))
-    body.fail("tenant", "bad_id",
-              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
+  body.check_id("tenant", event.tenant);
   event.type = body.required_text("type");
   if (!event.type.empty() && !is_event_type(event.type))
     body.fail("type", "bad_type",
               "must be dot-separated segments of A-Z a-z 0-9 _");
   event.key = body.text("id").value_or("");
-  if (!event.key.empty() && !is_id(event.key))
-    body.fail("id", "bad_id",
-              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
+  body.check_id("id", event.key);
   read_payload(body, max_payload, event, found);
   read_content_type(body, event);
   read_kind(body, event);
   read_occurred_at(body, event);
-  if (auto* headers = body.find("headers"); headers && !body.is_null("headers"))
+  if (auto* headers = body.present("headers"))
     event.headers = read_headers(*headers, body.at("headers"), found);
   read_traceparent(body, event);
   event.ordering_key = body.text("ordering_key").value_or("");

@@ -11,10 +11,8 @@ std::variant<store::event_filter, problem>
 read_event_filter(const query_values& query) {
   store::event_filter filter;
   filter.tenant = query.find("tenant");
-  auto type = read_type_pattern(query);
-  if (auto* refused = std::get_if<problem>(&type))
-    return std::move(*refused);
-  filter.type = std::get<0>(std::move(type));
+  if (auto refused = read_type_pattern(query, filter.type))
+    return *std::move(refused);
   if (auto refused = read_span(query, filter.since, filter.until))
     return *std::move(refused);
   return filter;

@@ -76,11 +76,8 @@ void judge_sample(const store::event_type_fields& type, object_reader& body,
 store::event_type_fields read_event_type(const json_value& value,
                                          faults& found) {
   store::event_type_fields out;
-  if (value.kind != json_kind::object) {
-    found.add("", "wrong_type",
-              "must be an object, not " + std::string{describe(value.kind)});
+  if (!require_object(value, found))
     return out;
-  }
   object_reader body{value, event_type_body.names(), found};
   out.description = body.text("description", longest_description).value_or("");
   if (const auto* sample = body.find("sample")) {

@@ -1,3 +1,4 @@
+#include "api/common/names.hpp"
 #include "api/events/event_body.hpp"
 #include "core/crypto/signature.hpp"
 
@@ -14,14 +15,6 @@ void append(std::string& out, std::string_view part) {
   out += part;
 }
 
-std::string lower(std::string_view text) {
-  std::string out{text};
-  std::transform(out.begin(), out.end(), out.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
-  });
-  return out;
-}
-
 } // namespace
 
 std::string fingerprint_of(const new_event& event) {
@@ -34,7 +27,7 @@ std::string fingerprint_of(const new_event& event) {
   append(text, event.ordering_key);
   std::vector<header> headers;
   for (const auto& field : event.headers)
-    headers.push_back({lower(field.name), field.value});
+    headers.push_back({ascii_lower(field.name), field.value});
   std::sort(headers.begin(), headers.end(),
             [](const header& a, const header& b) { return a.name < b.name; });
   for (const auto& field : headers) {

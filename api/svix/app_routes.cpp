@@ -30,9 +30,7 @@ std::variant<app_draft, problem> read_app(const call& request) {
     app_draft out;
     out.name = body.required_text("name");
     out.uid = body.text("uid").value_or("");
-    if (!out.uid.empty() && !is_id(out.uid))
-      body.fail("uid", "bad_id",
-                "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
+    body.check_id("uid", out.uid);
     out.limits.rate = read_rate(body);
     refuse_unkept(body, {"metadata"});
     return out;

@@ -17,27 +17,27 @@ struct shown_attempt : store::attempt_row {
 };
 
 /// An attempt is there when it has ended, so none is pending or sending.
-std::variant<std::optional<std::string>, problem>
-read_outcome(const query_values& query) {
+std::optional<problem> read_outcome(const query_values& query,
+                                    std::optional<std::string>& into) {
   const auto text = query.find("status");
   if (!text)
-    return std::optional<std::string>{};
+    return std::nullopt;
   if (*text == "0")
-    return std::optional<std::string>{"succeeded"};
-  if (*text == "2")
-    return std::optional<std::string>{"failed"};
-  if (*text == "4")
-    return std::optional<std::string>{"cancelled"};
-  return bad_query("status must be 0 (success), 2 (fail) or 4 (canceled)");
+    into = "succeeded";
+  else if (*text == "2")
+    into = "failed";
+  else if (*text == "4")
+    into = "cancelled";
+  else
+    return bad_query("status must be 0 (success), 2 (fail) or 4 (canceled)");
+  return std::nullopt;
 }
 
 std::variant<wanted_attempts, problem>
 read_filter(const query_values& query, const store::attempt_filter& of) {
   wanted_attempts out{of};
-  auto outcome = read_outcome(query);
-  if (auto* refused = std::get_if<problem>(&outcome))
-    return std::move(*refused);
-  out.attempts.outcome = std::get<0>(std::move(outcome));
+  if (auto refused = read_outcome(query, out.attempts.outcome))
+    return *std::move(refused);
   if (auto refused = read_span(query, out.attempts.since, out.attempts.until,
                                "after", "before"))
     return *std::move(refused);

@@ -52,16 +52,13 @@ endpoint_draft read_members(object_reader& body, body_use use,
   // `url` and `description` have the names that they have under `/v1`.
   out.fields = read_fields(body, options.guard, found);
   out.uid = body.text("uid").value_or("");
-  if (!out.uid.empty() && !is_id(out.uid))
-    body.fail("uid", "bad_id",
-              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
-  if (use != body_use::change && (!body.find("url") || body.is_null("url")))
+  body.check_id("uid", out.uid);
+  if (use != body_use::change && !body.present("url"))
     body.fail("url", "required", "is missing");
   out.fields.types = read_filter(body, found);
   out.fields.rate = read_rate(body);
-  out.disabled = read_flag(body, "disabled");
-  if (const auto* headers = body.find("headers");
-      headers && !body.is_null("headers")) {
+  out.disabled = body.flag("disabled");
+  if (const auto* headers = body.present("headers")) {
     out.fields.headers = read_headers(*headers, body.at("headers"), found);
     refuse_prefix(*out.fields.headers, options.header_prefix, "/headers",
                   found);
@@ -72,8 +69,7 @@ endpoint_draft read_members(object_reader& body, body_use use,
               "can only be changed with POST …/secret/rotate");
   refuse_unkept(body, {"metadata", "channels"});
   const auto by_default = [&](std::string_view name) {
-    return use == body_use::change ? body.is_null(name)
-                                   : !body.find(name) || body.is_null(name);
+    return use == body_use::change ? body.is_null(name) : !body.present(name);
   };
   if (by_default("description"))
     out.fields.description = "";

@@ -36,9 +36,7 @@ new_event read_message(object_reader& body, const call& request,
     body.fail("eventType", "bad_type",
               "must be dot-separated segments of A-Z a-z 0-9 _");
   out.key = body.text("eventId").value_or("");
-  if (!out.key.empty() && !is_id(out.key))
-    body.fail("eventId", "bad_id",
-              "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
+  body.check_id("eventId", out.key);
   if (const auto* payload = body.find("payload"))
     out.payload = payload->text;
   else

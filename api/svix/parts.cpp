@@ -66,16 +66,6 @@ std::optional<double> read_rate(object_reader& body) {
   return rate ? rate : former;
 }
 
-std::optional<bool> read_flag(object_reader& body, std::string_view name) {
-  const auto* value = body.find(name);
-  if (!value || value->kind == json_kind::null)
-    return std::nullopt;
-  if (value->kind == json_kind::boolean)
-    return value->text == "true";
-  body.wrong_type(name, "true or false");
-  return std::nullopt;
-}
-
 std::variant<bool, problem> read_flag(const query_values& query,
                                       std::string_view name, bool otherwise) {
   const auto text = query.find(name);

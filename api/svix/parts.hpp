@@ -61,8 +61,6 @@ void refuse_unkept(object_reader& body,
                    std::initializer_list<std::string_view> names);
 /// `throttleRate`, or by its former name `rateLimit`.
 std::optional<double> read_rate(object_reader& body);
-/// Nothing where it is absent or no boolean, which is noted.
-std::optional<bool> read_flag(object_reader& body, std::string_view name);
 /// A flag of a query.
 std::variant<bool, problem> read_flag(const query_values& query,
                                       std::string_view name, bool otherwise);

@@ -15,7 +15,7 @@ const std::vector<std::string> span_members{"since", "until"};
 store::dead_letter_filter read_times(object_reader& body, faults&) {
   store::dead_letter_filter out;
   read_span(body, out.since, out.until);
-  if (!body.find("since") || body.is_null("since"))
+  if (!body.present("since"))
     body.fail("since", "required", "is missing");
   return out;
 }
