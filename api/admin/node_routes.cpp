@@ -14,18 +14,13 @@ problem no_node() {
 void drain(call_ptr request, bool wanted) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
-  const auto id = parse_uuid(request->parameter);
-  if (!id)
-    return answer(*request, no_node());
-  ask_store(std::move(request),
-            [id = *id, wanted](call& of, store::catalog& db) {
-              const auto row = store::drain_node(db, id, wanted);
-              if (!row)
-                return answer(of, no_node());
-              json_writer out;
-              write_node(out, *row);
-              answer_json(of, 200, std::move(out));
-            });
+  ask_store_by_id(std::move(request), parse_uuid, no_node,
+                  [wanted](call& of, store::catalog& db, const uuid& id) {
+                    const auto row = store::drain_node(db, id, wanted);
+                    if (!row)
+                      return answer(of, no_node());
+                    answer_json(of, 200, render(write_node, *row));
+                  });
 }
 
 void get_nodes(call_ptr request) {

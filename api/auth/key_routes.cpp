@@ -166,29 +166,23 @@ void get_api_keys(call_ptr request) {
 }
 
 void get_api_key(call_ptr request) {
-  const auto id = parse_api_key_id(request->parameter);
-  if (!id)
-    return answer(*request, no_key());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = store::find_api_key(db, id);
-    if (!row)
-      return answer(of, no_key());
-    json_writer out;
-    write_key(out, *row);
-    answer_json(of, 200, std::move(out));
-  });
+  ask_store_by_id(std::move(request), parse_api_key_id, no_key,
+                  [](call& of, store::catalog& db, const auto& id) {
+                    const auto row = store::find_api_key(db, id);
+                    if (!row)
+                      return answer(of, no_key());
+                    answer_json(of, 200, render(write_listed_key, *row));
+                  });
 }
 
 void delete_api_key(call_ptr request) {
-  const auto id = parse_api_key_id(request->parameter);
-  if (!id)
-    return answer(*request, no_key());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    if (!store::delete_api_key(db, id))
-      return answer(of, no_key());
-    of.on->keys->forget();
-    answer(of, net::server_response{204, {}, {}});
-  });
+  ask_store_by_id(std::move(request), parse_api_key_id, no_key,
+                  [](call& of, store::catalog& db, const auto& id) {
+                    if (!store::delete_api_key(db, id))
+                      return answer(of, no_key());
+                    of.on->keys->forget();
+                    answer(of, net::server_response{204, {}, {}});
+                  });
 }
 
 const shape key_shown{

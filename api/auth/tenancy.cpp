@@ -11,8 +11,6 @@ namespace postrider::api {
 namespace {
 
 /// The tenant of what `{id}` names; nothing when there is no such thing.
-using find_owner = std::function<std::optional<std::string>(store::catalog&)>;
-
 template <class Row>
 std::optional<std::string> tenant_of(const std::optional<Row>& row) {
   return row ? std::optional{row->tenant} : std::nullopt;
@@ -23,26 +21,17 @@ tenant_of(const std::optional<store::operation_row>& row) {
   return row ? row->of.tenant : std::nullopt;
 }
 
-void enter(call_ptr request, find_owner owner, problem (*missing)()) {
-  ask_store(request, [request, owner = std::move(owner),
-                      missing](call&, store::catalog& db) {
-    if (owner(db) != request->who.tenant)
-      return answer(*request, missing());
-    request->chosen->handle(request);
-  });
-}
-
 /// Enters when the id can be read at all.
 template <class Parse, class Find>
 void enter_by_id(call_ptr request, Parse parse, Find find,
                  problem (*missing)()) {
-  const auto id = parse(request->parameter);
-  if (!id)
-    return answer(*request, missing());
-  enter(
-      std::move(request),
-      [id = *id, find](store::catalog& db) { return tenant_of(find(db, id)); },
-      missing);
+  ask_store_by_id(
+      request, parse, missing,
+      [request, find, missing](call&, store::catalog& db, const auto& id) {
+        if (tenant_of(find(db, id)) != request->who.tenant)
+          return answer(*request, missing());
+        request->chosen->handle(request);
+      });
 }
 
 problem for_one_tenant(const std::string& tenant) {

@@ -74,4 +74,26 @@ asker asker_of(const call& request);
 /// call; it has to answer. A `store::error` it lets through becomes 503 or 500.
 void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job);
 
+/// Like `ask_store`, and passes `job` the parsed `{id}` of the path. Responds
+/// with `missing()` if the id is malformed.
+template <class Parse, class Job>
+void ask_store_by_id(call_ptr request, Parse parse, problem (*missing)(),
+                     Job job) {
+  const auto id = parse(request->parameter);
+  if (!id)
+    return answer(*request, missing());
+  ask_store(std::move(request),
+            [id = *id, job = std::move(job)](call& of, store::catalog& db) {
+              job(of, db, id);
+            });
+}
+
+/// Serializes one row as a response body.
+template <class Write, class Row>
+json_writer render(Write write, const Row& row) {
+  json_writer out;
+  write(out, row);
+  return out;
+}
+
 } // namespace postrider::api

@@ -26,4 +26,24 @@ void answer_unchanged(call& to, std::int64_t version);
 /// 412.
 problem precondition_failed();
 
+/// Runs `change(call, catalog, version from If-Match)` through `ask_store`.
+/// Responds with 412 if the resource has a different version.
+template <class Change>
+void change_guarded(call_ptr request, Change change) {
+  auto wanted = read_if_match(*request);
+  if (auto* refused = std::get_if<problem>(&wanted))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request),
+            [change = std::move(change),
+             version = std::get<0>(wanted)](call& of, store::catalog& db) {
+              try {
+                change(of, db, version);
+              } catch (const store::error& error) {
+                if (error.what_kind() != store::error::kind::conflict)
+                  throw;
+                answer(of, precondition_failed());
+              }
+            });
+}
+
 } // namespace postrider::api

@@ -53,6 +53,12 @@ bool may_see(const call& of, const Row& row) {
     return true;
 }
 
+/// For lists that have no filter parameters.
+struct no_filter {};
+inline std::variant<no_filter, problem> read_no_filter(const query_values&) {
+  return no_filter{};
+}
+
 /// What tells one list from another.
 struct list_kind {
   std::string_view name;

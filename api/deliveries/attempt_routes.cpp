@@ -41,17 +41,13 @@ void get_attempts(call_ptr request) {
 }
 
 void get_attempt(call_ptr request) {
-  auto id = parse_attempt_id(request->parameter);
-  if (!id)
-    return answer(*request, no_attempt());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto row = store::find_attempt(db, id);
-    if (!row)
-      return answer(of, no_attempt());
-    json_writer out;
-    write_attempt(out, *row);
-    answer_json(of, 200, std::move(out));
-  });
+  ask_store_by_id(std::move(request), parse_attempt_id, no_attempt,
+                  [](call& of, store::catalog& db, const attempt_ref& id) {
+                    auto row = store::find_attempt(db, id);
+                    if (!row)
+                      return answer(of, no_attempt());
+                    answer_json(of, 200, render(write_attempt, *row));
+                  });
 }
 
 const shape attempt_shown{

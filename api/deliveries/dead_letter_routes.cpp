@@ -144,11 +144,8 @@ read_listed(const query_values& query) {
 }
 
 void get_dead_letters(call_ptr request) {
-  answer_list(
-      std::move(request), {list_of_dead_letters, 1}, read_listed,
-      [](store::catalog& db, const store::delivery_filter& filter,
-         const list_place& place) { return deliveries_of(db, filter, place); },
-      write_dead_letter);
+  answer_list(std::move(request), {list_of_dead_letters, 1}, read_listed,
+              deliveries_of, write_dead_letter);
 }
 
 void get_dead_letter_summary(call_ptr request) {

@@ -81,78 +81,65 @@ std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
 }
 
 void get_deliveries(call_ptr request) {
-  answer_list(
-      std::move(request), {list_of_deliveries, 1}, read_delivery_filter,
-      [](store::catalog& db, const store::delivery_filter& filter,
-         const list_place& place) { return deliveries_of(db, filter, place); },
-      write_delivery);
+  answer_list(std::move(request), {list_of_deliveries, 1}, read_delivery_filter,
+              deliveries_of, write_delivery);
 }
 
 void get_delivery(call_ptr request) {
-  auto id = parse_delivery_id(request->parameter);
-  if (!id)
-    return answer(*request, no_delivery());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto row = store::find_delivery(db, id);
-    if (!row)
-      return answer(of, no_delivery());
-    json_writer out;
-    write_delivery(out, *row);
-    answer_json(of, 200, std::move(out));
-  });
+  ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
+                  [](call& of, store::catalog& db, const delivery_ref& id) {
+                    auto row = store::find_delivery(db, id);
+                    if (!row)
+                      return answer(of, no_delivery());
+                    answer_json(of, 200, render(write_delivery, *row));
+                  });
 }
 
 void get_attempts_of(call_ptr request) {
-  auto id = parse_delivery_id(request->parameter);
-  if (!id)
-    return answer(*request, no_delivery());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto rows = store::list_attempts(db, id);
-    if (rows.empty() && !store::find_delivery(db, id))
-      return answer(of, no_delivery());
-    json_writer out;
-    begin_page(out);
-    for (const auto& row : rows)
-      write_attempt(out, row);
-    end_page(out);
-    answer_json(of, 200, std::move(out));
-  });
+  ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
+                  [](call& of, store::catalog& db, const delivery_ref& id) {
+                    auto rows = store::list_attempts(db, id);
+                    if (rows.empty() && !store::find_delivery(db, id))
+                      return answer(of, no_delivery());
+                    json_writer out;
+                    begin_page(out);
+                    for (const auto& row : rows)
+                      write_attempt(out, row);
+                    end_page(out);
+                    answer_json(of, 200, std::move(out));
+                  });
 }
 
 void retry_delivery(call_ptr request) {
-  auto id = parse_delivery_id(request->parameter);
-  if (!id)
-    return answer(*request, no_delivery());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    if (auto refused = refusal_of(store::retry_delivery(db, id)))
-      return answer(of, *std::move(refused));
-    of.on->engine.changed();
-    json_writer out;
-    out.begin_object();
-    out.key("id").string(delivery_public_id(id));
-    out.end_object();
-    answer_json(of, 202, std::move(out));
-  });
+  ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
+                  [](call& of, store::catalog& db, const delivery_ref& id) {
+                    if (auto refused =
+                            refusal_of(store::retry_delivery(db, id)))
+                      return answer(of, *std::move(refused));
+                    of.on->engine.changed();
+                    json_writer out;
+                    out.begin_object();
+                    out.key("id").string(delivery_public_id(id));
+                    out.end_object();
+                    answer_json(of, 202, std::move(out));
+                  });
 }
 
 void cancel_delivery(call_ptr request) {
-  auto id = parse_delivery_id(request->parameter);
-  if (!id)
-    return answer(*request, no_delivery());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto done = cancel(db, id);
-    if (auto* refused = std::get_if<problem>(&done))
-      return answer(of, *refused);
-    const bool told = std::get<bool>(done);
-    if (told)
-      of.on->engine.changed();
-    const auto row = store::find_delivery(db, id);
-    if (!row)
-      return answer(of, no_delivery());
-    json_writer out;
-    write_delivery(out, *row);
-    answer_json(of, told ? 202 : 200, std::move(out));
-  });
+  ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
+                  [](call& of, store::catalog& db, const delivery_ref& id) {
+                    const auto done = cancel(db, id);
+                    if (auto* refused = std::get_if<problem>(&done))
+                      return answer(of, *refused);
+                    const bool told = std::get<bool>(done);
+                    if (told)
+                      of.on->engine.changed();
+                    const auto row = store::find_delivery(db, id);
+                    if (!row)
+                      return answer(of, no_delivery());
+                    answer_json(of, told ? 202 : 200,
+                                render(write_delivery, *row));
+                  });
 }
 
 const shape delivery_shown{"Delivery", "", delivery_members()};

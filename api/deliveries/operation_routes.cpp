@@ -100,27 +100,25 @@ void get_operations(call_ptr request) {
 }
 
 void get_operation(call_ptr request) {
-  const auto id = parse_operation_id(request->parameter);
-  if (!id)
-    return answer(*request, no_operation());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = store::find_operation(db, id);
-    row ? answer_operation(of, 200, *row) : answer(of, no_operation());
-  });
+  ask_store_by_id(std::move(request), parse_operation_id, no_operation,
+                  [](call& of, store::catalog& db, const uuid& id) {
+                    const auto row = store::find_operation(db, id);
+                    row ? answer_operation(of, 200, *row)
+                        : answer(of, no_operation());
+                  });
 }
 
 void cancel_operation(call_ptr request) {
-  const auto id = parse_operation_id(request->parameter);
-  if (!id)
-    return answer(*request, no_operation());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto done = store::cancel_operation(db, id);
-    if (done == store::cancel_operation_answer::ended)
-      return answer(
-          of, problem{409, "wrong_state", "this operation has already ended"});
-    const auto row = store::find_operation(db, id);
-    row ? answer_operation(of, 200, *row) : answer(of, no_operation());
-  });
+  ask_store_by_id(
+      std::move(request), parse_operation_id, no_operation,
+      [](call& of, store::catalog& db, const uuid& id) {
+        const auto done = store::cancel_operation(db, id);
+        if (done == store::cancel_operation_answer::ended)
+          return answer(of, problem{409, "wrong_state",
+                                    "this operation has already ended"});
+        const auto row = store::find_operation(db, id);
+        row ? answer_operation(of, 200, *row) : answer(of, no_operation());
+      });
 }
 
 std::vector<std::string_view> choices() {

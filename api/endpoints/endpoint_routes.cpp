@@ -87,17 +87,15 @@ void get_endpoints(call_ptr request) {
 }
 
 void get_endpoint(call_ptr request) {
-  auto id = parse_endpoint_id(request->parameter);
-  if (!id)
-    return answer(*request, no_endpoint());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    auto row = store::find_endpoint(db, id);
-    if (!row)
-      return answer(of, no_endpoint());
-    if (is_known(of, row->version))
-      return answer_unchanged(of, row->version);
-    answer_endpoint(of, 200, *row);
-  });
+  ask_store_by_id(std::move(request), parse_endpoint_id, no_endpoint,
+                  [](call& of, store::catalog& db, const uuid& id) {
+                    auto row = store::find_endpoint(db, id);
+                    if (!row)
+                      return answer(of, no_endpoint());
+                    if (is_known(of, row->version))
+                      return answer_unchanged(of, row->version);
+                    answer_endpoint(of, 200, *row);
+                  });
 }
 
 constexpr int most_rounds = 5;
@@ -199,23 +197,14 @@ void delete_endpoint(call_ptr request) {
   auto id = parse_endpoint_id(request->parameter);
   if (!id)
     return answer(*request, no_endpoint());
-  auto wanted = read_if_match(*request);
-  if (auto* refused = std::get_if<problem>(&wanted))
-    return answer(*request, std::move(*refused));
-  auto version = std::get<0>(wanted);
-  ask_store(std::move(request),
-            [id = *id, version](call& of, store::catalog& db) {
-              try {
-                if (!store::delete_endpoint(db, id, version))
-                  return answer(of, no_endpoint());
-              } catch (const store::error& error) {
-                if (error.what_kind() != store::error::kind::conflict)
-                  throw;
-                return answer(of, precondition_failed());
-              }
-              of.on->engine.changed();
-              answer(of, net::server_response{204, {}, {}});
-            });
+  change_guarded(std::move(request),
+                 [id = *id](call& of, store::catalog& db,
+                            std::optional<std::int64_t> version) {
+                   if (!store::delete_endpoint(db, id, version))
+                     return answer(of, no_endpoint());
+                   of.on->engine.changed();
+                   answer(of, net::server_response{204, {}, {}});
+                 });
 }
 
 } // namespace

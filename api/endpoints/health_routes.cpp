@@ -54,26 +54,25 @@ void operate(call_ptr request, store::health_action what) {
 }
 
 void get_endpoint_health(call_ptr request) {
-  auto id = parse_endpoint_id(request->parameter);
-  if (!id)
-    return answer(*request, no_endpoint());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = store::find_endpoint(db, id);
-    const auto open = store::count_open(db, id);
-    if (!row || !open)
-      return answer(of, no_endpoint());
-    json_writer out;
-    out.note_owner(row->tenant);
-    out.begin_object();
-    write_health_members(out, row->health);
-    write_count(out, "open", open->open);
-    write_count(out, "held", open->held);
-    if (open->oldest_held)
-      out.key("oldest_held_at").string(to_rfc3339(*open->oldest_held));
-    write_lag(out, *row, *open);
-    out.end_object();
-    answer_json(of, 200, std::move(out));
-  });
+  ask_store_by_id(
+      std::move(request), parse_endpoint_id, no_endpoint,
+      [](call& of, store::catalog& db, const uuid& id) {
+        const auto row = store::find_endpoint(db, id);
+        const auto open = store::count_open(db, id);
+        if (!row || !open)
+          return answer(of, no_endpoint());
+        json_writer out;
+        out.note_owner(row->tenant);
+        out.begin_object();
+        write_health_members(out, row->health);
+        write_count(out, "open", open->open);
+        write_count(out, "held", open->held);
+        if (open->oldest_held)
+          out.key("oldest_held_at").string(to_rfc3339(*open->oldest_held));
+        write_lag(out, *row, *open);
+        out.end_object();
+        answer_json(of, 200, std::move(out));
+      });
 }
 
 void pause_endpoint(call_ptr request) {

@@ -84,11 +84,9 @@ void answer_secrets(call& to, const std::vector<store::live_secret>& all,
 }
 
 void show_secrets(call_ptr request, bool asymmetric) {
-  const auto id = parse_endpoint_id(request->parameter);
-  if (!id)
-    return answer(*request, no_endpoint());
-  ask_store(
-      std::move(request), [id = *id, asymmetric](call& of, store::catalog& db) {
+  ask_store_by_id(
+      std::move(request), parse_endpoint_id, no_endpoint,
+      [asymmetric](call& of, store::catalog& db, const uuid& id) {
         const auto found = store::list_secrets(db, id, asymmetric);
         if (!found)
           return answer(of, no_endpoint());

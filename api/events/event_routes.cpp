@@ -42,9 +42,7 @@ void get_event(call_ptr request) {
               auto row = find_event(db, name);
               if (!row)
                 return answer(of, no_event());
-              json_writer out;
-              write_event(out, *row);
-              answer_json(of, 200, std::move(out));
+              answer_json(of, 200, render(write_event, *row));
             });
 }
 

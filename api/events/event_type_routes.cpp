@@ -48,26 +48,6 @@ problem too_many_types() {
               + " event types: delete unused types"};
 }
 
-/// Runs a change on a thread that may block; `job` may find another version
-/// than the If-Match of the call.
-void change(call_ptr request, auto job) {
-  auto expected = read_if_match(*request);
-  if (auto* refused = std::get_if<problem>(&expected))
-    return answer(*request, std::move(*refused));
-  ask_store(std::move(request),
-            [job = std::move(job),
-             version = std::get<std::optional<std::int64_t>>(expected)](
-                call& of, store::catalog& db) {
-              try {
-                job(of, db, version);
-              } catch (const store::error& error) {
-                if (error.what_kind() != store::error::kind::conflict)
-                  throw;
-                answer(of, precondition_failed());
-              }
-            });
-}
-
 void tell_change(const call& of) {
   of.on->engine.ingest->types_changed();
 }
@@ -87,28 +67,28 @@ void put_event_type(call_ptr request) {
   if (!found.empty())
     return answer(*request, invalid_body(found));
   std::string name{request->parameter};
-  change(std::move(request),
-         [name = std::move(name),
-          fields = std::move(fields)](call& of, store::catalog& db,
-                                      std::optional<std::int64_t> version) {
-           const auto now = store::put_event_type(db, name, fields, version);
-           if (!now.row)
-             return answer(of, too_many_types());
-           tell_change(of);
-           answer_event_type(of, now.made ? 201 : 200, *now.row);
-         });
+  change_guarded(
+      std::move(request),
+      [name = std::move(name), fields = std::move(fields)](
+          call& of, store::catalog& db, std::optional<std::int64_t> version) {
+        const auto now = store::put_event_type(db, name, fields, version);
+        if (!now.row)
+          return answer(of, too_many_types());
+        tell_change(of);
+        answer_event_type(of, now.made ? 201 : 200, *now.row);
+      });
 }
 
 void delete_event_type(call_ptr request) {
   std::string name{request->parameter};
-  change(std::move(request),
-         [name = std::move(name)](call& of, store::catalog& db,
-                                  std::optional<std::int64_t> version) {
-           if (!store::delete_event_type(db, name, version))
-             return answer(of, no_event_type());
-           tell_change(of);
-           answer(of, net::server_response{204, {}, {}});
-         });
+  change_guarded(std::move(request),
+                 [name = std::move(name)](call& of, store::catalog& db,
+                                          std::optional<std::int64_t> version) {
+                   if (!store::delete_event_type(db, name, version))
+                     return answer(of, no_event_type());
+                   tell_change(of);
+                   answer(of, net::server_response{204, {}, {}});
+                 });
 }
 
 void get_event_type(call_ptr request) {
@@ -125,13 +105,9 @@ void get_event_type(call_ptr request) {
 }
 
 void get_event_types(call_ptr request) {
-  struct everything {};
   answer_list(
-      std::move(request), {"event-types", 0},
-      [](const query_values&) -> std::variant<everything, problem> {
-        return everything{};
-      },
-      [](store::catalog& db, const everything&, const list_place& place) {
+      std::move(request), {"event-types", 0}, read_no_filter,
+      [](store::catalog& db, no_filter, const list_place& place) {
         list_page<store::event_type_row> page;
         page.rows = store::list_event_types(db, place.key, place.limit);
         if (std::ssize(page.rows) > place.limit) {

@@ -46,9 +46,7 @@ void answer_app(call& to, store::catalog& db, const std::string& id,
   const auto row = store::find_tenant(db, id);
   if (!row)
     return answer(to, no_tenant());
-  json_writer out;
-  show_app(out, *row);
-  answer_json(to, status, std::move(out));
+  answer_json(to, status, render(show_app, *row));
 }
 
 problem is_the_operators() {
@@ -83,16 +81,8 @@ void post_app(call_ptr request) {
 }
 
 void get_apps(call_ptr request) {
-  struct everything {};
-  answer_pages(
-      request, {"svix-apps", 0, {}},
-      [](const query_values&) -> std::variant<everything, problem> {
-        return everything{};
-      },
-      [](store::catalog& db, const everything&, const list_place& place) {
-        return tenants_of(db, place);
-      },
-      show_app);
+  answer_pages(request, {"svix-apps", 0, {}}, read_no_filter, tenants_of,
+               show_app);
 }
 
 void get_app(call_ptr request) {

@@ -71,8 +71,7 @@ void answer_attempts(const call_ptr& request, std::string_view list,
 }
 
 void get_attempts_of_message(call_ptr request) {
-  const auto name = request->below[0];
-  with_message(request, name,
+  with_message(request, request->below[0],
                [request](call&, store::catalog&, const store::event_row& row) {
                  store::attempt_filter of;
                  of.event = row.id;
@@ -81,9 +80,8 @@ void get_attempts_of_message(call_ptr request) {
 }
 
 void get_attempts_of_endpoint(call_ptr request) {
-  const auto name = request->below[0];
   with_endpoint(
-      request, name,
+      request, request->below[0],
       [request](call&, store::catalog&, const store::endpoint_row& row) {
         store::attempt_filter of;
         of.endpoint = row.id;

@@ -9,12 +9,6 @@ namespace postrider::api::svix {
 
 namespace {
 
-void answer_with(call& to, int status, const store::endpoint_row& row) {
-  json_writer out;
-  show_endpoint(out, row);
-  answer_json(to, status, std::move(out));
-}
-
 void create(call& request, store::catalog& db, const endpoint_draft& draft) {
   auto made = make_endpoint(
       db, std::string{request.parameter}, draft.uid, draft.fields,
@@ -27,7 +21,7 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
   if (!row)
     return answer(request, no_tenant());
   request.on->engine.changed();
-  answer_with(request, 201, *row);
+  answer_json(request, 201, render(show_endpoint, *row));
 }
 
 void change(call& request, store::catalog& db, const store::endpoint_row& was,
@@ -47,16 +41,15 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
   if (!row)
     return answer(request, no_endpoint());
   request.on->engine.changed();
-  answer_with(request, 200, *row);
+  answer_json(request, 200, render(show_endpoint, *row));
 }
 
 void change_by(call_ptr request, body_use use) {
   auto read = read_endpoint(*request, use);
   if (auto* refused = std::get_if<problem>(&read))
     return answer(*request, std::move(*refused));
-  const auto name = request->below[0];
   with_endpoint(
-      std::move(request), name,
+      request, request->below[0],
       [draft = std::get<endpoint_draft>(std::move(read))](
           call& of, store::catalog& db, const store::endpoint_row& row) {
         change(of, db, row, draft);
@@ -90,10 +83,9 @@ void get_endpoints(call_ptr request) {
 }
 
 void get_endpoint(call_ptr request) {
-  const auto name = request->below[0];
-  with_endpoint(std::move(request), name,
+  with_endpoint(request, request->below[0],
                 [](call& of, store::catalog&, const store::endpoint_row& row) {
-                  answer_with(of, 200, row);
+                  answer_json(of, 200, render(show_endpoint, row));
                 });
 }
 
@@ -106,9 +98,8 @@ void patch_endpoint(call_ptr request) {
 }
 
 void delete_endpoint(call_ptr request) {
-  const auto name = request->below[0];
   with_endpoint(
-      std::move(request), name,
+      request, request->below[0],
       [](call& of, store::catalog& db, const store::endpoint_row& row) {
         if (!store::delete_endpoint(db, row.id))
           return answer(of, no_endpoint());

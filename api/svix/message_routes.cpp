@@ -196,8 +196,7 @@ void get_message(call_ptr request) {
   const auto content = wants_content(*request);
   if (const auto* refused = std::get_if<problem>(&content))
     return answer(*request, *refused);
-  const auto name = request->below[0];
-  with_message(std::move(request), name,
+  with_message(request, request->below[0],
                [with = std::get<bool>(content)](call& of, store::catalog& db,
                                                 const store::event_row& row) {
                  json_writer out;

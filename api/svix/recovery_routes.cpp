@@ -81,8 +81,7 @@ void recover_endpoint(call_ptr request) {
   auto read = read_object(*request, span_members, read_times);
   if (auto* refused = std::get_if<problem>(&read))
     return answer(*request, std::move(*refused));
-  const auto name = request->below[0];
-  with_endpoint(std::move(request), name,
+  with_endpoint(request, request->below[0],
                 [filter = std::get<store::dead_letter_filter>(std::move(read))](
                     call& of, store::catalog& db,
                     const store::endpoint_row& row) mutable {
@@ -96,13 +95,12 @@ void recover_endpoint(call_ptr request) {
 }
 
 void get_task(call_ptr request) {
-  const auto id = parse_operation_id(request->parameter);
-  if (!id)
-    return answer(*request, no_operation());
-  ask_store(std::move(request), [id = *id](call& of, store::catalog& db) {
-    const auto row = store::find_operation(db, id);
-    row ? answer_task(of, 200, *row) : answer(of, no_operation());
-  });
+  ask_store_by_id(std::move(request), parse_operation_id, no_operation,
+                  [](call& of, store::catalog& db, const uuid& id) {
+                    const auto row = store::find_operation(db, id);
+                    row ? answer_task(of, 200, *row)
+                        : answer(of, no_operation());
+                  });
 }
 
 void get_endpoint_stats(call_ptr request) {
@@ -113,8 +111,7 @@ void get_endpoint_stats(call_ptr request) {
   std::optional<time_ms> until;
   if (auto refused = read_span(std::get<query_values>(query), since, until))
     return answer(*request, *std::move(refused));
-  const auto name = request->below[0];
-  with_endpoint(std::move(request), name,
+  with_endpoint(request, request->below[0],
                 [since, until](call& of, store::catalog& db,
                                const store::endpoint_row& row) {
                   const auto rows = store::list_tallies(

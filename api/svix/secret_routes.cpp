@@ -32,9 +32,8 @@ new_secret read_new_secret(object_reader& body) {
 }
 
 void get_secret(call_ptr request) {
-  const auto name = request->below[0];
   with_endpoint(
-      std::move(request), name,
+      request, request->below[0],
       [](call& of, store::catalog& db, const store::endpoint_row& row) {
         const auto live = store::list_secrets(db, row.id, false);
         if (!live || live->empty())
@@ -60,9 +59,8 @@ void rotate_secret(call_ptr request) {
       });
   if (auto* refused = std::get_if<problem>(&read))
     return answer(*request, std::move(*refused));
-  const auto name = request->below[0];
   with_endpoint(
-      std::move(request), name,
+      request, request->below[0],
       [to = std::get<new_secret>(std::move(read))](
           call& of, store::catalog& db, const store::endpoint_row& row) {
         using verdict = store::secret_rotation::verdict;

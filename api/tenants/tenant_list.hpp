@@ -5,7 +5,7 @@
 namespace postrider::api {
 
 /// A page of tenants, by id.
-inline list_page<store::tenant_row> tenants_of(store::catalog& db,
+inline list_page<store::tenant_row> tenants_of(store::catalog& db, no_filter,
                                                const list_place& place) {
   list_page<store::tenant_row> page;
   page.rows = store::list_tenants(db, place.key, place.limit);

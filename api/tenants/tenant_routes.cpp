@@ -79,29 +79,8 @@ void answer_tenant(call& to, const std::optional<store::tenant_row>& row,
                    int status = 200) {
   if (!row)
     return answer(to, no_tenant());
-  json_writer out;
-  write_tenant(out, *row);
-  answer_json(to, status, std::move(out), {{"ETag", etag_of(row->version)}});
-}
-
-/// Runs `change(catalog, version of If-Match)`; 412 when the tenant has another
-/// one.
-template <class Change>
-void change_guarded(call_ptr request, Change change) {
-  auto wanted = read_if_match(*request);
-  if (auto* refused = std::get_if<problem>(&wanted))
-    return answer(*request, std::move(*refused));
-  ask_store(std::move(request),
-            [change = std::move(change),
-             version = std::get<0>(wanted)](call& of, store::catalog& db) {
-              try {
-                change(of, db, version);
-              } catch (const store::error& error) {
-                if (error.what_kind() != store::error::kind::conflict)
-                  throw;
-                answer(of, precondition_failed());
-              }
-            });
+  answer_json(to, status, render(write_tenant, *row),
+              {{"ETag", etag_of(row->version)}});
 }
 
 void put_tenant(call_ptr request) {
@@ -166,16 +145,8 @@ void get_tenant(call_ptr request) {
 }
 
 void get_tenants(call_ptr request) {
-  struct everything {};
-  answer_list(
-      std::move(request), {"tenants", 0},
-      [](const query_values&) -> std::variant<everything, problem> {
-        return everything{};
-      },
-      [](store::catalog& db, const everything&, const list_place& place) {
-        return tenants_of(db, place);
-      },
-      write_tenant);
+  answer_list(std::move(request), {"tenants", 0}, read_no_filter, tenants_of,
+              write_tenant);
 }
 
 void delete_tenant(call_ptr request) {
