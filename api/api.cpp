@@ -4,8 +4,6 @@
 #include "api/auth/key_directory.hpp"
 #include "api/auth/stranger_watch.hpp"
 #include "api/common/call.hpp"
-#include "api/common/media.hpp"
-#include "api/common/request_id.hpp"
 #include "api/events/waiting_room.hpp"
 #include "api/openapi/operation.hpp"
 #include "api/routes.hpp"

@@ -1,6 +1,5 @@
 #include "api/api.hpp"
 #include "api/common/call.hpp"
-#include "api/common/request_id.hpp"
 #include "api/openapi/operation.hpp"
 
 #include <algorithm>

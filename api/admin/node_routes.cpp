@@ -1,4 +1,3 @@
-#include "api/common/media.hpp"
 #include "api/common/query.hpp"
 #include "api/common/views.hpp"
 #include "api/routes.hpp"

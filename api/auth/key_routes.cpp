@@ -1,7 +1,6 @@
 #include "api/auth/auth.hpp"
 #include "api/auth/key_directory.hpp"
 #include "api/common/list.hpp"
-#include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
 #include "api/routes.hpp"

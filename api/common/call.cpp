@@ -1,9 +1,14 @@
 #include "api/common/call.hpp"
 
+#include "api/common/names.hpp"
 #include "api/common/repeats.hpp"
-#include "api/common/request_id.hpp"
 #include "api/routes.hpp"
+#include "core/ascii.hpp"
 #include "store/catalog/foreign.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <random>
 
 namespace postrider::api {
 
@@ -31,6 +36,15 @@ problem nothing_there() {
 /// Refused before an event of it was looked at.
 bool brings_events(const call& request) {
   return request.chosen && request.chosen->needs == scope::ingest;
+}
+
+bool is_sane(std::string_view text) {
+  return !text.empty() && text.size() <= 128
+         && std::all_of(text.begin(), text.end(), [](char c) {
+              return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')
+                     || (c >= 'A' && c <= 'Z') || c == '.' || c == '_'
+                     || c == '-';
+            });
 }
 
 } // namespace
@@ -96,6 +110,67 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
         }
       },
       [of](const store::error& error) { answer(*of, problem_of(error)); });
+}
+
+std::string make_request_id() {
+  // It only has to differ from others in the logs; nobody gains by guessing.
+  thread_local std::mt19937_64 random{
+      std::uint64_t{std::random_device{}()} << 32 | std::random_device{}()};
+  constexpr std::string_view digits = "0123456789abcdefghjkmnpqrstvwxyz";
+  std::string id = "req_";
+  for (int part = 0; part < 2; ++part) {
+    auto bits = random();
+    for (int i = 0; i < 13; ++i, bits >>= 5)
+      id += digits[bits & 31];
+  }
+  return id;
+}
+
+std::string request_id_from(std::optional<std::string_view> given) {
+  return given && is_sane(*given) ? std::string{*given} : make_request_id();
+}
+
+void add_common_headers(net::server_response& to, const std::string& id) {
+  to.headers.push_back({"X-Request-Id", id});
+  to.headers.push_back({"X-Content-Type-Options", "nosniff"});
+  to.headers.push_back({"Cache-Control", "no-store"});
+}
+
+std::string media_type_of(const call& request) {
+  auto type = request.request.find("content-type");
+  if (!type)
+    return "application/json";
+  return ascii_lower(trim(type->substr(0, type->find(';'))));
+}
+
+std::optional<problem>
+refuse_media_type(const call& request,
+                  std::initializer_list<std::string_view> known) {
+  auto full = ascii_lower(request.request.find("content-type").value_or(""));
+  auto charset = full.find("charset=");
+  auto unicode =
+      charset == full.npos || full.find("utf-8", charset) != full.npos;
+  auto type = media_type_of(request);
+  if (unicode && std::find(known.begin(), known.end(), type) != known.end())
+    return {};
+  std::string wanted;
+  for (auto name : known)
+    wanted.append(wanted.empty() ? "" : " or ").append(name);
+  return problem{415, "unsupported_media_type",
+                 "send the body as " + wanted + " in UTF-8"};
+}
+
+std::optional<problem> refuse_accept(const call& request) {
+  auto accept = request.request.find("accept");
+  if (!accept)
+    return {};
+  auto ranges = ascii_lower(*accept);
+  for (auto good :
+       {"*/*", "application/*", "application/json", "application/problem+json"})
+    if (ranges.find(good) != ranges.npos)
+      return {};
+  return problem{406, "not_acceptable",
+                 "the Accept header must allow application/json"};
 }
 
 } // namespace postrider::api

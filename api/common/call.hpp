@@ -4,12 +4,14 @@
 #include "api/common/problem.hpp"
 #include "core/access.hpp"
 #include "core/json/json_writer.hpp"
+#include "net/http_server.hpp"
 #include "store/catalog/audit.hpp"
 #include "store/catalog/kept_answer.hpp"
 
 #include <array>
 #include <chrono>
 #include <functional>
+#include <initializer_list>
 #include <memory>
 #include <optional>
 #include <string>
@@ -95,5 +97,27 @@ json_writer render(Write write, const Row& row) {
   write(out, row);
   return out;
 }
+
+/// `given` when it is 1 to 128 characters of `[A-Za-z0-9._-]`, else a new one.
+std::string request_id_from(std::optional<std::string_view> given);
+
+/// `req_` and 26 characters.
+std::string make_request_id();
+
+/// Adds what every answer says of itself: the request that it is for, and that
+/// nobody may keep it or guess at its type.
+void add_common_headers(net::server_response& to, const std::string& id);
+
+/// The media type of the request's body in lower case, without parameters;
+/// `application/json` when the header is absent.
+std::string media_type_of(const call& request);
+
+/// 415 unless the body is of one of these types and in UTF-8.
+std::optional<problem>
+refuse_media_type(const call& request,
+                  std::initializer_list<std::string_view> known);
+
+/// 406 when the caller accepts neither JSON nor anything.
+std::optional<problem> refuse_accept(const call& request);
 
 } // namespace postrider::api

@@ -1,4 +1,3 @@
-#include "api/common/media.hpp"
 #include "api/common/object_body.hpp"
 #include "api/deliveries/dead_letter_filter.hpp"
 #include "api/deliveries/delivery_list.hpp"

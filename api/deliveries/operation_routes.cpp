@@ -1,5 +1,4 @@
 #include "api/common/list.hpp"
-#include "api/common/media.hpp"
 #include "api/common/views.hpp"
 #include "api/deliveries/begin_operation.hpp"
 #include "api/deliveries/replay_body.hpp"

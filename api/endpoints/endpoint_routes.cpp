@@ -1,7 +1,6 @@
 #include "api/common/etag.hpp"
 #include "api/common/header_body.hpp"
 #include "api/common/list.hpp"
-#include "api/common/media.hpp"
 #include "api/common/views.hpp"
 #include "api/endpoints/access_body.hpp"
 #include "api/endpoints/endpoint_answer.hpp"

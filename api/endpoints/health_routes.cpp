@@ -1,5 +1,4 @@
 #include "api/common/etag.hpp"
-#include "api/common/media.hpp"
 #include "api/common/views.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/endpoint_schemas.hpp"

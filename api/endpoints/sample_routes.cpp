@@ -1,6 +1,5 @@
 #include "api/common/header_body.hpp"
 #include "api/common/list.hpp"
-#include "api/common/media.hpp"
 #include "api/common/rfc3339.hpp"
 #include "api/events/event_body.hpp"
 #include "api/openapi/bodies.hpp"

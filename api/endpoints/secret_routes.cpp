@@ -1,5 +1,4 @@
 #include "api/common/etag.hpp"
-#include "api/common/media.hpp"
 #include "api/common/rfc3339.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"

@@ -6,6 +6,9 @@
 #include "api/common/rfc3339.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
+
+#include <algorithm>
 
 namespace postrider::api {
 
@@ -82,6 +85,13 @@ void read_occurred_at(object_reader& body, new_event& event) {
               "must be RFC 3339, such as 2026-11-29T20:11:04.120Z");
 }
 
+/// The length in front keeps `a`,`bc` apart from `ab`,`c`.
+void append(std::string& out, std::string_view part) {
+  out += std::to_string(part.size());
+  out += ':';
+  out += part;
+}
+
 } // namespace
 
 void inherit_trace(new_event& event, std::optional<std::string_view> parent) {
@@ -141,6 +151,72 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   event.producer = body.text("producer").value_or("");
   event.schema_version = body.text("schema_version").value_or("");
   return event;
+}
+
+const shape new_event_body{
+    "NewEvent",
+    "An event to publish. Requires exactly one of `payload` and "
+    "`payload_base64`.",
+    {{"tenant", an_own_id, "The tenant that owns the event.", always},
+     {"type",
+      R"({"type":"string","pattern":"^[A-Za-z0-9_]+(\\.[A-Za-z0-9_]+)*$",)"
+      R"("maxLength":255})",
+      "Event type, matched against subscriptions: dot-separated segments of "
+      "A-Z a-z 0-9 _.",
+      always},
+     {"payload", anything,
+      "Any JSON value. It is stored, signed and sent byte for byte as "
+      "submitted."},
+     {"payload_base64", R"({"type":"string","contentEncoding":"base64"})",
+      "A base64-encoded binary payload, instead of `payload`."},
+     {"content_type", text_up_to(255),
+      "Media type of the payload. Defaults to `application/json`, or "
+      "`application/octet-stream` for `payload_base64`."},
+     {"id", an_own_id,
+      "Client-assigned id for deduplication. A duplicate returns the original "
+      "event."},
+     {"kind", one_of({"event", "command"}),
+      "An event may have any number of receivers; a command is rejected unless "
+      "it has exactly one."},
+     {"ordering_key", text_up_to(255),
+      "Endpoints that order by key receive events with the same key in order."},
+     {"headers", some_headers, "Custom headers sent with each delivery."},
+     {"correlation_id", text_up_to(255), ""},
+     {"producer", text_up_to(255), ""},
+     {"schema_version", text_up_to(255), ""},
+     {"occurred_at", a_time, "When the event occurred, if not at publication."},
+     {"traceparent", a_text,
+      "W3C trace context sent with each delivery. Defaults to the request's "
+      "`traceparent` header."}}};
+
+const shape sample_body{
+    "Sample",
+    "A test event. All fields are optional.",
+    {{"type", text_up_to(255), "Defaults to `postrider.test`."},
+     {"payload", anything, "Any JSON value."},
+     {"payload_base64", R"({"type":"string","contentEncoding":"base64"})",
+      "A base64-encoded binary payload, instead of `payload`."},
+     {"content_type", text_up_to(255), "Media type of the payload."},
+     {"headers", some_headers, "Custom headers sent with the request."}}};
+
+std::string fingerprint_of(const new_event& event) {
+  std::string text;
+  text.reserve(event.payload.size() + 256);
+  append(text, event.type);
+  append(text, event.kind == event_kind::command ? "command" : "event");
+  append(text, event.payload);
+  append(text, event.content_type);
+  append(text, event.ordering_key);
+  std::vector<header> headers;
+  for (const auto& field : event.headers)
+    headers.push_back({ascii_lower(field.name), field.value});
+  std::sort(headers.begin(), headers.end(),
+            [](const header& a, const header& b) { return a.name < b.name; });
+  for (const auto& field : headers) {
+    append(text, field.name);
+    append(text, field.value);
+  }
+  return sha256(text);
 }
 
 } // namespace postrider::api

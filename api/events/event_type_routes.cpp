@@ -1,6 +1,5 @@
 #include "api/common/etag.hpp"
 #include "api/common/list.hpp"
-#include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/events/event_type_body.hpp"
 #include "api/openapi/bodies.hpp"

@@ -3,6 +3,7 @@
 #include "api/common/call.hpp"
 
 #include <optional>
+#include <string>
 
 namespace postrider::api {
 
@@ -23,5 +24,9 @@ void write_warnings(json_writer& out, const ingest_result& result);
 
 /// 201 or 200.
 int status_of(const ingest_result& result);
+
+/// Counts an event of the tenant. 429 when it has sent all that it may for now;
+/// where there is a limit, the answer says what is left of it.
+std::optional<problem> refuse_flood(call& request, const std::string& tenant);
 
 } // namespace postrider::api

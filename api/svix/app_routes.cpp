@@ -1,5 +1,4 @@
 #include "api/auth/key_directory.hpp"
-#include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/routes.hpp"
 #include "api/svix/parts.hpp"

@@ -1,7 +1,7 @@
 #include "api/svix/endpoint_body.hpp"
 
+#include "api/common/call.hpp"
 #include "api/common/header_body.hpp"
-#include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/secret_body.hpp"

@@ -1,8 +1,6 @@
-#include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/events/event_body.hpp"
 #include "api/events/ingest_answers.hpp"
-#include "api/events/intake.hpp"
 #include "api/routes.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/views.hpp"

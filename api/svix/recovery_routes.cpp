@@ -1,4 +1,3 @@
-#include "api/common/media.hpp"
 #include "api/common/rfc3339.hpp"
 #include "api/deliveries/begin_operation.hpp"
 #include "api/deliveries/retry_answers.hpp"

@@ -1,4 +1,3 @@
-#include "api/common/media.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
 #include "api/svix/parts.hpp"

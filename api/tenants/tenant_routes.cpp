@@ -1,7 +1,6 @@
 #include "api/auth/key_directory.hpp"
 #include "api/common/etag.hpp"
 #include "api/common/list.hpp"
-#include "api/common/media.hpp"
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
 #include "api/common/views.hpp"

@@ -9,7 +9,6 @@ set(sources
   api/common/names.cpp
   api/common/object_reader.cpp
   api/common/rfc3339.cpp
-  api/events/event_bodies.cpp
   api/events/event_body.cpp
   api/openapi/shape.cpp
   config/nearest.cpp
