@@ -103,7 +103,7 @@ void schema_compiler::checks(node schema, place at) {
   if (schema.what == json_node::type::boolean) {
     if (schema.text == "false")
       check(
-          "never", [&] { out_.null(); }, at, "must not be there");
+          "never", [&] { out_.null(); }, at, "must not be present");
     return;
   }
   if (schema.what != json_node::type::object)

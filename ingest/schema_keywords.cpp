@@ -131,7 +131,7 @@ void schema_compiler::one_of_values(node, node value, place at) {
   check(
       "enum", [&] { out_.raw(value.raw); }, at,
       shown.size() > longest_shown
-          ? "must be one of the values that the schema lists"
+          ? "must be one of the values listed in the schema"
           : "must be one of " + std::string{shown});
 }
 
@@ -139,20 +139,20 @@ void schema_compiler::constant(node, node value, place at) {
   check(
       "enum", [&] { out_.begin_array().raw(value.raw).end_array(); }, at,
       value.raw.size() > longest_shown
-          ? "must be the value that the schema names"
+          ? "must be the value specified in the schema"
           : "must be " + std::string{value.raw});
 }
 
 void schema_compiler::min_properties(node, node value, place at) {
-  count("min_members", value, at, "must have # members or more");
+  count("min_members", value, at, "must have at least # fields");
 }
 
 void schema_compiler::max_properties(node, node value, place at) {
-  count("max_members", value, at, "must have at most # members");
+  count("max_members", value, at, "must have at most # fields");
 }
 
 void schema_compiler::min_items(node, node value, place at) {
-  count("min_items", value, at, "must have # items or more");
+  count("min_items", value, at, "must have at least # items");
 }
 
 void schema_compiler::max_items(node, node value, place at) {
@@ -164,7 +164,8 @@ void schema_compiler::unique_items(node, node value, place at) {
     return fail(at, "wrong_type", "must be true or false");
   if (value.text == "true")
     check(
-        "distinct", [&] { out_.null(); }, at, "must have no item twice");
+        "distinct", [&] { out_.null(); }, at,
+        "must not contain duplicate items");
 }
 
 void schema_compiler::minimum(node, node value, place at) {
@@ -176,11 +177,11 @@ void schema_compiler::maximum(node, node value, place at) {
 }
 
 void schema_compiler::exclusive_minimum(node, node value, place at) {
-  number("above", value, at, "must be above");
+  number("above", value, at, "must be greater than");
 }
 
 void schema_compiler::exclusive_maximum(node, node value, place at) {
-  number("below", value, at, "must be below");
+  number("below", value, at, "must be less than");
 }
 
 void schema_compiler::multiple_of(node, node value, place at) {
@@ -192,7 +193,7 @@ void schema_compiler::multiple_of(node, node value, place at) {
 }
 
 void schema_compiler::min_length(node, node value, place at) {
-  count("min_length", value, at, "must have # characters or more");
+  count("min_length", value, at, "must have at least # characters");
 }
 
 void schema_compiler::max_length(node, node value, place at) {

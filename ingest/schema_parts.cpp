@@ -44,7 +44,7 @@ void schema_compiler::required(node, node value, place at) {
       return fail(step(at, i), "wrong_type", "must be a property name");
     check(
         "required", [&] { out_.string(name.text); }, step(at, i),
-        "must have the member " + quoted(name.text));
+        "must have the field " + quoted(name.text));
   }
 }
 
@@ -118,7 +118,7 @@ void schema_compiler::dependencies(node, node value, place at) {
         out_.begin_array().string(member.name).string(other.text).end_array();
       };
       check("needs", write, here,
-            "must have the member " + quoted(other.text) + " beside "
+            "must have the field " + quoted(other.text) + " when it has "
                 + quoted(member.name));
     }
   }
@@ -154,7 +154,7 @@ void schema_compiler::additional_items(node schema, node value, place at) {
 void schema_compiler::contains(node, node value, place at) {
   check(
       "contains", [&] { rule(value, at); }, at,
-      "must have an item such as the schema describes");
+      "must contain an item that matches the schema");
 }
 
 void schema_compiler::all_of(node, node value, place at) {
@@ -170,7 +170,7 @@ void schema_compiler::any_of(node, node value, place at) {
       rule(one, step(at, i++));
     out_.end_array();
   };
-  check("any", write, at, "must fit one of the schemas there at least");
+  check("any", write, at, "must match at least one of the anyOf schemas");
 }
 
 void schema_compiler::exactly_one_of(node, node value, place at) {
@@ -180,13 +180,13 @@ void schema_compiler::exactly_one_of(node, node value, place at) {
       rule(one, step(at, i++));
     out_.end_array();
   };
-  check("one", write, at, "must fit exactly one of the schemas there");
+  check("one", write, at, "must match exactly one of the oneOf schemas");
 }
 
 void schema_compiler::negated(node, node value, place at) {
   check(
       "not", [&] { rule(value, at); }, at,
-      "must not be what the schema describes there");
+      "must not match the excluded schema");
 }
 
 void schema_compiler::condition(node schema, node value, place at) {

@@ -323,7 +323,7 @@ TEST_F(ClientCommands, SeeToEventTypesAndCheckPayloads) {
                     "validate\treject\n"));
   const auto refused = run({"send", name, "--tenant", tenant_, "--data", "{}"});
   EXPECT_EQ(refused.status, app::exit_refused);
-  EXPECT_TRUE(holds(refused.output, "must have the member \"order\""))
+  EXPECT_TRUE(holds(refused.output, "must have the field \"order\""))
       << refused.output;
   EXPECT_EQ(output({"event-types", "check", name, "--data", good}), "");
   const auto wrong = run({"event-types", "check", name, "--data", bad});
