@@ -1,11 +1,10 @@
 #include "bench/load/backlog.hpp"
+#include "bench/load/isolation.hpp"
 #include "bench/load/measured_work.hpp"
 #include "bench/load/payload.hpp"
 #include "bench/load/progress.hpp"
 #include "bench/load/scenarios.hpp"
 #include "store/bench/bench_rows.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
@@ -122,16 +121,9 @@ bench_report bench_deep(bench_stage& stage, const deep_options& options) {
   stage.judge(run.drained(), report, whole, {}, run.left());
   stage.judge_attempts(report, whole);
   phase.facts.insert(phase.facts.end(), whole.facts.begin(), whole.facts.end());
-  const auto& small = report.phases.front();
-  const auto percent = 100 * phase.each(phase.used.cpu())
-                       / std::max(small.each(small.used.cpu()), 1e-9);
-  phase.facts.emplace_back("cpu_percent_of_small",
-                           static_cast<std::uint64_t>(percent));
-  report.verdicts.push_back(
-      {fmt::format("cpu per delivery within {:g} % of a small backlog's",
-                   options.tolerance),
-       phase.name, percent, percent <= 100 + options.tolerance});
   report.phases.push_back(std::move(phase));
+  judge_cpu("a small backlog", "cpu_percent_of_small", options.tolerance,
+            report);
   return report;
 }
 

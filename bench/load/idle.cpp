@@ -53,15 +53,10 @@ bench_report bench_idle(bench_stage& stage, const idle_options& options) {
                   stage.secret_key()});
   const auto beside =
       part(stage, "beside idle endpoints", how, report, loads, accepted);
-  bench_phase whole;
-  whole.name = "all";
-  stage.judge(accepted, report, whole,
-              {&loads[0]->tally(), &loads[1]->tally()});
-  stage.stop_node();
-  stage.judge_attempts(report, whole);
+  judge_and_stop(stage, accepted, report, report.phases.back(),
+                 {&loads[0]->tally(), &loads[1]->tally()});
   rows.remove_idle(bench_stage::tenant);
   auto& phase = report.phases.back();
-  phase.facts.insert(phase.facts.end(), whole.facts.begin(), whole.facts.end());
   const auto each = std::max<std::int64_t>(beside - alone, 0)
                     / static_cast<std::int64_t>(options.idle);
   phase.facts.emplace_back("node_bytes_alone",

@@ -41,4 +41,17 @@ void judge_delay(const std::string& alone, const isolation_bounds& bounds,
        longer <= std::chrono::microseconds{bounds.most_delay}.count()});
 }
 
+void judge_cpu(const std::string& baseline, const std::string& fact,
+               double tolerance, bench_report& report) {
+  const auto& first = report.phases.front();
+  auto& phase = report.phases.back();
+  const auto percent = 100 * phase.each(phase.used.cpu())
+                       / std::max(first.each(first.used.cpu()), 1e-9);
+  phase.facts.emplace_back(fact, static_cast<std::uint64_t>(percent));
+  report.verdicts.push_back(
+      {fmt::format("cpu per delivery within {:g} % of {}'s", tolerance,
+                   baseline),
+       phase.name, percent, percent <= 100 + tolerance});
+}
+
 } // namespace postrider::app

@@ -16,4 +16,9 @@ void judge_share(double percent, const isolation_bounds& bounds,
 void judge_delay(const std::string& alone, const isolation_bounds& bounds,
                  bench_report& report);
 
+/// Adds the verdict on the last phase's CPU per delivery against the first's,
+/// which the verdict calls `baseline`, and records the percentage as `fact`.
+void judge_cpu(const std::string& baseline, const std::string& fact,
+               double tolerance, bench_report& report);
+
 } // namespace postrider::app

@@ -1,10 +1,9 @@
 #include "bench/load/backlog.hpp"
+#include "bench/load/isolation.hpp"
 #include "bench/load/measured_work.hpp"
 #include "bench/load/scenarios.hpp"
 
 #include <fmt/format.h>
-
-#include <algorithm>
 
 namespace postrider::app {
 
@@ -37,16 +36,8 @@ bench_report bench_nodes(bench_stage& stage, const nodes_options& options) {
   auto phase = part(stage, options.nodes, options.events, options.events);
   stage.judge(2 * options.events, report, phase);
   stage.judge_attempts(report, phase);
-  const auto& alone = report.phases.front();
-  const auto percent = 100 * phase.each(phase.used.cpu())
-                       / std::max(alone.each(alone.used.cpu()), 1e-9);
-  phase.facts.emplace_back("cpu_percent_of_one_node",
-                           static_cast<std::uint64_t>(percent));
-  report.verdicts.push_back(
-      {fmt::format("cpu per delivery within {:g} % of one node's",
-                   options.tolerance),
-       phase.name, percent, percent <= 100 + options.tolerance});
   report.phases.push_back(std::move(phase));
+  judge_cpu("one node", "cpu_percent_of_one_node", options.tolerance, report);
   return report;
 }
 

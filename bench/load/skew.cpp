@@ -65,13 +65,8 @@ bench_report bench_skew(bench_stage& stage, const skew_options& options) {
   accepted += crowded.accepted + beside.tally().counts().accepted;
   stage.wait_until_delivered(accepted, "waiting for remaining deliveries");
   add_latencies(stage, beside, phase);
-  bench_phase whole;
-  whole.name = "all";
-  stage.judge(accepted, report, whole,
-              {&alone.tally(), &crowd.tally(), &beside.tally()});
-  stage.stop_node();
-  stage.judge_attempts(report, whole);
-  phase.facts.insert(phase.facts.end(), whole.facts.begin(), whole.facts.end());
+  judge_and_stop(stage, accepted, report, phase,
+                 {&alone.tally(), &crowd.tally(), &beside.tally()});
   report.phases.push_back(std::move(phase));
   judge_delay("alone", options.bounds, report);
   return report;

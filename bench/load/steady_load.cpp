@@ -102,4 +102,15 @@ void add_latencies(bench_stage& stage, const steady_load& load,
   phase.latencies.emplace_back("arrived", stage.receiver().latencies());
 }
 
+void judge_and_stop(bench_stage& stage, std::uint64_t accepted,
+                    bench_report& report, bench_phase& phase,
+                    const std::vector<const load_tally*>& tallies) {
+  bench_phase whole;
+  whole.name = "all";
+  stage.judge(accepted, report, whole, tallies);
+  stage.stop_node();
+  stage.judge_attempts(report, whole);
+  phase.facts.insert(phase.facts.end(), whole.facts.begin(), whole.facts.end());
+}
+
 } // namespace postrider::app

@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace postrider::app {
 
@@ -68,5 +69,10 @@ void judge_load(const load_tally& tally, const std::string& name,
 /// Of what was accepted and what arrived, measured by this load.
 void add_latencies(bench_stage& stage, const steady_load& load,
                    bench_phase& phase);
+
+/// Verifies the whole run, stops the node and adds the facts to `phase`.
+void judge_and_stop(bench_stage& stage, std::uint64_t accepted,
+                    bench_report& report, bench_phase& phase,
+                    const std::vector<const load_tally*>& tallies);
 
 } // namespace postrider::app
