@@ -1,7 +1,4 @@
-#include "bench/load/run_bench.hpp"
-#include "bench/load/scenarios.hpp"
-#include "cli/bench/bench_options.hpp"
-#include "cli/command.hpp"
+#include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 
 #include <CLI/CLI.hpp>
@@ -16,15 +13,9 @@ namespace {
 void add_deliver(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
       "deliver", "Measure delivery throughput on a backlog");
-  struct given {
-    bench_options all;
-    deliver_options own;
-  };
-  auto options = std::make_shared<given>();
-  command->add_option("--events", options->own.events, "Events in the backlog")
-      ->check(CLI::Range(1, 100'000'000))
-      ->type_name("N")
-      ->capture_default_str();
+  auto options = std::make_shared<given<deliver_options>>();
+  add_bounded(*command, "--events", options->own.events,
+              CLI::Range(1, 100'000'000), "Events in the backlog");
   add_bench_options(*command, options->all);
   command->footer(
       "Writes a backlog, then runs VACUUM and CHECKPOINT. Measures from node\n"
@@ -35,28 +26,16 @@ void add_deliver(CLI::App& bench, action& chosen) {
       "  postrider bench deliver\n"
       "  postrider bench deliver --events 1000000 --endpoints 1000\n"
       "  postrider bench deliver --assert 'rate>20000' --report run.json");
-  command->callback([&chosen, options] {
-    chosen = [options] {
-      return run_checked_bench(options->all, [options](bench_stage& stage) {
-        return bench_deliver(stage, options->own);
-      });
-    };
-  });
+  run_with(*command, chosen, options, bench_deliver);
 }
 
 void add_ingest(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
       "ingest", "Measure ingest throughput over HTTP and SQL");
-  struct given {
-    bench_options all;
-    ingest_options own;
-  };
-  auto options = std::make_shared<given>();
+  auto options = std::make_shared<given<ingest_options>>();
   auto& own = options->own;
-  command->add_option("--events", own.events, "Events per ingest method")
-      ->check(CLI::Range(1, 100'000'000))
-      ->type_name("N")
-      ->capture_default_str();
+  add_bounded(*command, "--events", own.events, CLI::Range(1, 100'000'000),
+              "Events per ingest method");
   const std::map<std::string, producer_way> names{
       {"http", producer_way::http},
       {"http-batch", producer_way::http_batch},
@@ -68,15 +47,10 @@ void add_ingest(CLI::App& bench, action& chosen) {
       ->transform(CLI::CheckedTransformer(names))
       ->type_name("WAY")
       ->delimiter(',');
-  command->add_option("--batch", own.batch, "Events per batch")
-      ->check(CLI::Range(1, 1000))
-      ->type_name("N")
-      ->capture_default_str();
-  command
-      ->add_option("--connections", own.connections, "Concurrent connections")
-      ->check(CLI::Range(1, 1000))
-      ->type_name("N")
-      ->capture_default_str();
+  add_bounded(*command, "--batch", own.batch, CLI::Range(1, 1000),
+              "Events per batch");
+  add_bounded(*command, "--connections", own.connections, CLI::Range(1, 1000),
+              "Concurrent connections");
   add_bench_options(*command, options->all);
   command->footer(
       "Closed loop: each connection waits for a response before its next "
@@ -86,28 +60,16 @@ void add_ingest(CLI::App& bench, action& chosen) {
       "  postrider bench ingest\n"
       "  postrider bench ingest --by http --connections 64 --events 50000\n"
       "  postrider bench ingest --by sql-batch --batch 500");
-  command->callback([&chosen, options] {
-    chosen = [options] {
-      return run_checked_bench(options->all, [options](bench_stage& stage) {
-        return bench_ingest(stage, options->own);
-      });
-    };
-  });
+  run_with(*command, chosen, options, bench_ingest);
 }
 
 void add_e2e(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
       "e2e", "Measure end-to-end latency at a steady rate");
-  struct given {
-    bench_options all;
-    e2e_options own;
-  };
-  auto options = std::make_shared<given>();
+  auto options = std::make_shared<given<e2e_options>>();
   auto& own = options->own;
-  auto* rate = command->add_option("--rate", own.rate, "Events per second")
-                   ->check(CLI::Range(0.1, 1e6))
-                   ->type_name("N")
-                   ->capture_default_str();
+  auto* rate = add_bounded(*command, "--rate", own.rate, CLI::Range(0.1, 1e6),
+                           "Events per second");
   command
       ->add_flag_callback(
           "--closed-loop", [&own] { own.rate = 0; },
@@ -117,16 +79,9 @@ void add_e2e(CLI::App& bench, action& chosen) {
                       "Measurement time (default 20s)");
   add_duration_option(*command, "--warmup", own.warm_up,
                       "Warm-up time (default 3s)");
-  command
-      ->add_option_function<std::string>(
-          "--by", [&own](const std::string& way) { own.sql = way == "sql"; },
-          "http or sql; one event in each request or transaction")
-      ->check(CLI::IsMember({"http", "sql"}));
-  command
-      ->add_option("--connections", own.connections, "Concurrent connections")
-      ->check(CLI::Range(1, 1000))
-      ->type_name("N")
-      ->capture_default_str();
+  add_way(*command, own.sql);
+  add_bounded(*command, "--connections", own.connections, CLI::Range(1, 1000),
+              "Concurrent connections");
   add_bench_options(*command, options->all);
   command->footer(
       "Open loop: events are sent on schedule, regardless of earlier "
@@ -139,13 +94,7 @@ void add_e2e(CLI::App& bench, action& chosen) {
       "  postrider bench e2e --rate 5000 --duration 1m --warmup 10s\n"
       "  postrider bench e2e --by sql --connections 8\n"
       "  postrider bench e2e --closed-loop --connections 64");
-  command->callback([&chosen, options] {
-    chosen = [options] {
-      return run_checked_bench(options->all, [options](bench_stage& stage) {
-        return bench_e2e(stage, options->own);
-      });
-    };
-  });
+  run_with(*command, chosen, options, bench_e2e);
 }
 
 } // namespace

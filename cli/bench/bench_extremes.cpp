@@ -34,12 +34,9 @@ void add_slow_receiver(CLI::App& bench, action& chosen) {
   auto& own = options->own;
   add_count(*command, "--in-flight", own.in_flight, 50'000,
             "Concurrent requests, one per endpoint");
-  command
-      ->add_option("--keep-memory", own.most_memory,
-                   "Fail if the node's resident memory exceeds this")
-      ->check(CLI::Range(1, 1'000'000))
-      ->type_name("MIB")
-      ->capture_default_str();
+  add_bounded(*command, "--keep-memory", own.most_memory,
+              CLI::Range(1, 1'000'000),
+              "Fail if the node's resident memory exceeds this", "MIB");
   add_bench_options(*command, options->all, false);
   command->footer(
       "The receiver delays its responses until all requests are in flight and "
@@ -97,14 +94,10 @@ void add_idle(CLI::App& bench, action& chosen) {
   add_rate(*command, "--rate", own.rate, "Events per second");
   add_duration_option(*command, "--duration", own.duration,
                       "Measurement time (default 15s)");
-  command
-      ->add_option("--keep-bytes", own.most_bytes,
-                   "Fail if resident memory per idle endpoint exceeds this")
-      ->check(CLI::Range(1, 1'000'000))
-      ->type_name("BYTES")
-      ->capture_default_str();
-  add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail if p99 rises by more than this (default 50ms)");
+  add_bounded(
+      *command, "--keep-bytes", own.most_bytes, CLI::Range(1, 1'000'000),
+      "Fail if resident memory per idle endpoint exceeds this", "BYTES");
+  add_keep_p99(*command, own.bounds);
   add_bench_options(*command, options->all, false);
   command->footer(
       "Runs an open loop, as in `e2e`, then creates the idle endpoints and\n"
@@ -126,10 +119,8 @@ void add_deep(CLI::App& bench, action& chosen) {
             "Size of the deep backlog");
   add_count(*command, "--drain", own.drain, 100'000'000,
             "Deliveries to measure; also the size of the small backlog");
-  command->add_option("--held", own.held, "Additional held deliveries")
-      ->check(CLI::Range(0, 10'000'000))
-      ->type_name("N")
-      ->capture_default_str();
+  add_bounded(*command, "--held", own.held, CLI::Range(0, 10'000'000),
+              "Additional held deliveries");
   command->add_flag("--snapshot", own.snapshot,
                     "Hold a snapshot in another session, like a long query");
   add_percent(*command, "--keep-cpu", own.tolerance, 1e6,

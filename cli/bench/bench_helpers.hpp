@@ -3,6 +3,7 @@
 #include "bench/load/run_bench.hpp"
 #include "bench/load/scenarios.hpp"
 #include "cli/bench/bench_options.hpp"
+#include "cli/options.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -19,6 +20,12 @@ struct given {
   Options own;
 };
 
+/// Whether the benchmark adjusts the default stage.
+template <class Options>
+concept has_set_up = requires(const Options& own, stage_options& stage) {
+  set_up(own, stage);
+};
+
 /// Makes the command run this benchmark, on the stage that it wants.
 template <class Options>
 void run_with(CLI::App& command, action& chosen,
@@ -26,7 +33,8 @@ void run_with(CLI::App& command, action& chosen,
               bench_report (*work)(bench_stage&, const Options&)) {
   command.callback([&chosen, options, work] {
     chosen = [options, work] {
-      set_up(options->own, options->all.stage);
+      if constexpr (has_set_up<Options>)
+        set_up(options->own, options->all.stage);
       return run_checked_bench(options->all,
                                [options, work](bench_stage& stage) {
                                  return work(stage, options->own);
@@ -35,31 +43,35 @@ void run_with(CLI::App& command, action& chosen,
   });
 }
 
+/// A number within `range`; the help shows its default.
+CLI::Option* add_bounded(CLI::App& command, const std::string& name, auto& into,
+                         const CLI::Range& range,
+                         const std::string& description,
+                         const std::string& type_name = "N") {
+  return command.add_option(name, into, description)
+      ->check(range)
+      ->type_name(type_name)
+      ->capture_default_str();
+}
+
 /// A whole number from 1 on.
 CLI::Option* add_count(CLI::App& command, const std::string& name, auto& into,
                        std::uint64_t most, const std::string& description) {
-  return command.add_option(name, into, description)
-      ->check(CLI::Range(std::uint64_t{1}, most))
-      ->type_name("N")
-      ->capture_default_str();
+  return add_bounded(command, name, into, CLI::Range(std::uint64_t{1}, most),
+                     description);
 }
 
 /// So many a second.
 inline void add_rate(CLI::App& command, const std::string& name, double& into,
                      const std::string& description) {
-  command.add_option(name, into, description)
-      ->check(CLI::Range(0.1, 1e5))
-      ->type_name("N")
-      ->capture_default_str();
+  add_bounded(command, name, into, CLI::Range(0.1, 1e5), description);
 }
 
 inline CLI::Option* add_percent(CLI::App& command, const std::string& name,
                                 double& into, double most,
                                 const std::string& description) {
-  return command.add_option(name, into, description)
-      ->check(CLI::Range(0.0, most))
-      ->type_name("PERCENT")
-      ->capture_default_str();
+  return add_bounded(command, name, into, CLI::Range(0.0, most), description,
+                     "PERCENT");
 }
 
 /// `--by`: how producers publish.
@@ -69,6 +81,11 @@ inline void add_way(CLI::App& command, bool& sql) {
           "--by", [&sql](const std::string& way) { sql = way == "sql"; },
           "http or sql; one event in each request or transaction")
       ->check(CLI::IsMember({"http", "sql"}));
+}
+
+inline void add_keep_p99(CLI::App& command, isolation_bounds& bounds) {
+  add_duration_option(command, "--keep-p99", bounds.most_delay,
+                      "Fail if p99 rises by more than this (default 50ms)");
 }
 
 } // namespace postrider::app

@@ -28,8 +28,7 @@ void add_sick(CLI::App& bench, action& chosen) {
             "Rounds, each with and without unresponsive endpoints");
   add_percent(*command, "--keep-rate", own.bounds.least_share, 1e6,
               "Fail if throughput falls below this percentage of the baseline");
-  add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail if p99 rises by more than this (default 50ms)");
+  add_keep_p99(*command, own.bounds);
   add_bench_options(*command, options->all, false);
   command->footer(
       "Alternates between healthy endpoints alone and alongside unresponsive "
@@ -63,8 +62,7 @@ void add_neighbour(CLI::App& bench, action& chosen) {
   add_way(*command, own.sql);
   add_duration_option(*command, "--duration", own.duration,
                       "Measurement time (default 15s)");
-  add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail if p99 rises by more than this (default 50ms)");
+  add_keep_p99(*command, own.bounds);
   add_bench_options(*command, options->all, false);
   command->footer(
       "Open loop, as in `e2e`: nine tenants with two endpoints each, first "
@@ -92,8 +90,7 @@ void add_skew(CLI::App& bench, action& chosen) {
   add_way(*command, own.sql);
   add_duration_option(*command, "--duration", own.duration,
                       "Measurement time (default 15s)");
-  add_duration_option(*command, "--keep-p99", own.bounds.most_delay,
-                      "Fail if p99 rises by more than this (default 50ms)");
+  add_keep_p99(*command, own.bounds);
   add_bench_options(*command, options->all, false);
   command->footer(
       "Open loop, as in `e2e`: the other endpoints first run alone with their\n"

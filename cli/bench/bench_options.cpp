@@ -1,5 +1,6 @@
 #include "cli/bench/bench_options.hpp"
 
+#include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 #include "node/process/exit_code.hpp"
 
@@ -17,14 +18,10 @@ void add_bench_options(CLI::App& command, bench_options& into,
                        bool with_endpoints) {
   auto& stage = into.stage;
   if (with_endpoints)
-    command.add_option("--endpoints", stage.endpoints, "Number of endpoints")
-        ->check(CLI::Range(1, 100'000))
-        ->type_name("N")
-        ->capture_default_str();
-  command.add_option("--payload", stage.payload, "JSON payload size in bytes")
-      ->check(CLI::Range(64, 200'000))
-      ->type_name("BYTES")
-      ->capture_default_str();
+    add_bounded(command, "--endpoints", stage.endpoints, CLI::Range(1, 100'000),
+                "Number of endpoints");
+  add_bounded(command, "--payload", stage.payload, CLI::Range(64, 200'000),
+              "JSON payload size in bytes", "BYTES");
   command
       .add_option("--verify-every", stage.verify_every,
                   "Check every Nth signature; 0: none")
@@ -76,12 +73,8 @@ void add_bench_options(CLI::App& command, bench_options& into,
               },
               "Fail if CPU, WAL or node memory exceeds this baseline report")
           ->type_name("FILE");
-  command
-      .add_option("--tolerance", into.tolerance,
-                  "Allowed regression for --compare")
-      ->check(CLI::Range(0.0, 1e6))
-      ->type_name("PERCENT")
-      ->capture_default_str()
+  add_bounded(command, "--tolerance", into.tolerance, CLI::Range(0.0, 1e6),
+              "Allowed regression for --compare", "PERCENT")
       ->needs(compared);
   command
       .add_option_function<std::string>("--receiver-fault",

@@ -54,10 +54,8 @@ void add_bench_realistic(CLI::App& bench, action& chosen) {
   add_count(*command, "--endpoints", own.endpoints, 10'000,
             "Number of endpoints");
   add_rate(*command, "--rate", own.rate, "Total events per second");
-  command->add_option("--skew", own.skew, "Zipf exponent; 0: even traffic")
-      ->check(CLI::Range(0.0, 2.0))
-      ->type_name("N")
-      ->capture_default_str();
+  add_bounded(*command, "--skew", own.skew, CLI::Range(0.0, 2.0),
+              "Zipf exponent; 0: even traffic");
   add_receiver_model_options(*command, own);
   add_duration_option(*command, "--duration", own.duration,
                       "How long to publish (default 60s)");
