@@ -48,4 +48,15 @@ void add_completion(CLI::App& root, action& chosen);
 void add_man(CLI::App& root, action& chosen);
 void add_version(CLI::App& root, action& chosen);
 
+/// `endpoints create` and `endpoints update`.
+void add_endpoint_changes(CLI::App& endpoints, action& chosen);
+/// `endpoints health`, `pause`, `resume`, `disable` and `enable`.
+void add_endpoint_health(CLI::App& endpoints, action& chosen);
+/// `endpoints rotate-secret`.
+void add_endpoint_secret(CLI::App& endpoints, action& chosen);
+/// Adds `test` and `stats` to `endpoints`.
+void add_endpoint_sample(CLI::App& endpoints, action& chosen);
+/// The verbs of `config` that talk to a node.
+void add_config_client(CLI::App& config, action& chosen);
+
 } // namespace postrider::app

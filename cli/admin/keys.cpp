@@ -1,6 +1,5 @@
 #include "api/common/rfc3339.hpp"
 #include "cli/client/client_command.hpp"
-#include "cli/client/confirm.hpp"
 
 #include <chrono>
 
@@ -12,28 +11,6 @@ using std::chrono::milliseconds;
 
 std::string path_of_key(const std::string& id) {
   return "/v1/api-keys/" + path_segment(id);
-}
-
-struct key_list : list_options {
-  std::string tenant;
-};
-
-int list_keys(const key_list& options) {
-  query_text query;
-  query.add("tenant", options.tenant);
-  return print_list(options, "/v1/api-keys" + query.text(),
-                    {{"ID", "id"},
-                     {"NAME", "name"},
-                     {"SCOPES", "scopes"},
-                     {"TENANT", "tenant"},
-                     {"CREATED", "created_at"},
-                     {"EXPIRES", "expires_at"}});
-}
-
-int get_key(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get(path_of_key(options.id)));
-  return exit_done;
 }
 
 struct key_options : client_options {
@@ -65,31 +42,28 @@ int create_key(const key_options& options) {
 }
 
 int delete_key(const get_options& options) {
-  api_session api{options};
-  api.get(path_of_key(options.id)); // what is not there needs no question
-  confirm(
-      options,
+  return confirm_and_delete(
+      options, path_of_key(options.id),
       fmt::format("delete the key {}; requests that use it will be rejected",
-                  options.id),
-      1, {});
-  api.call("DELETE", path_of_key(options.id));
-  tell_done(options, "deleted", options.id);
-  return exit_done;
+                  options.id));
 }
 
 } // namespace
 
 void add_keys(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "keys", "Manage API keys");
-  auto [listing, list_given] = add_client_command<key_list>(
-      *noun, chosen, "list", "List API keys, newest first",
-      "  postrider keys list", list_keys);
-  add_tenant_option(*listing, list_given->tenant);
-  add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show an API key's permissions",
-      "  postrider keys get key_…", get_key);
-  add_id(*getting, get_given->id, "Key ID (not the secret key)");
+  add_list_command(*noun, chosen, "list", "List API keys, newest first",
+                   "  postrider keys list", "/v1/api-keys",
+                   {{"ID", "id"},
+                    {"NAME", "name"},
+                    {"SCOPES", "scopes"},
+                    {"TENANT", "tenant"},
+                    {"CREATED", "created_at"},
+                    {"EXPIRES", "expires_at"}},
+                   {tenant_list_filter});
+  add_get_command(*noun, chosen, "get", "Show an API key's permissions",
+                  "  postrider keys get key_…", "/v1/api-keys/{}",
+                  "Key ID (not the secret key)");
   auto [making, given] = add_client_command<key_options>(
       *noun, chosen, "create", "Create an API key and print it once",
       "  postrider keys create --name shop --scopes ingest --tenant acme\n"

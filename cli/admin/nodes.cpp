@@ -4,7 +4,7 @@ namespace postrider::app {
 
 namespace {
 
-int list(const client_options& options) {
+int list_nodes(const client_options& options) {
   api_session api{options};
   const auto body = api.get("/v1/nodes");
   if (options.json) {
@@ -36,7 +36,7 @@ void add_nodes(CLI::App& root, action& chosen) {
       "and clock offset from the database",
       "  postrider nodes\n"
       "  postrider nodes --json",
-      list);
+      list_nodes);
 }
 
 } // namespace postrider::app

@@ -1,27 +1,11 @@
 #include "cli/client/client_command.hpp"
-#include "cli/client/confirm.hpp"
 
 namespace postrider::app {
 
 namespace {
 
-std::string path_of(const std::string& id) {
+std::string path_of_tenant(const std::string& id) {
   return "/v1/tenants/" + path_segment(id);
-}
-
-int list(const list_options& options) {
-  return print_list(options, "/v1/tenants",
-                    {{"ID", "id"},
-                     {"NAME", "name"},
-                     {"IN FLIGHT", "max_in_flight"},
-                     {"RATE", "rate"},
-                     {"CREATED", "created_at"}});
-}
-
-int get_tenant(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get(path_of(options.id)));
-  return exit_done;
 }
 
 struct tenant_options : get_options {
@@ -46,7 +30,8 @@ std::string body_of(const tenant_options& options) {
 
 int create(const tenant_options& options) {
   api_session api{options};
-  print_object(options, api.call("PUT", path_of(options.id), body_of(options)));
+  print_object(options,
+               api.call("PUT", path_of_tenant(options.id), body_of(options)));
   return exit_done;
 }
 
@@ -56,7 +41,7 @@ int update(const tenant_options& options) {
     throw failure{exit_usage, "no changes specified\n"
                               "try: postrider tenants update --help"};
   api_session api{options};
-  print_object(options, api.call("PATCH", path_of(options.id), body));
+  print_object(options, api.call("PATCH", path_of_tenant(options.id), body));
   return exit_done;
 }
 
@@ -86,32 +71,29 @@ struct removal : get_options {
 };
 
 int remove(const removal& options) {
-  api_session api{options};
-  api.get(path_of(options.id)); // what is not there needs no question
-  confirm(options,
-          fmt::format("delete the tenant {}{}", options.id,
-                      options.endpoints ? " and all its endpoints" : ""),
-          1, {});
-  api.call("DELETE", path_of(options.id)
-                         + (options.endpoints ? "?endpoints=delete" : ""));
-  tell_done(options, "deleted", options.id);
-  return exit_done;
+  return confirm_and_delete(
+      options, path_of_tenant(options.id),
+      fmt::format("delete the tenant {}{}", options.id,
+                  options.endpoints ? " and all its endpoints" : ""),
+      options.endpoints ? "?endpoints=delete" : "");
 }
 
 } // namespace
 
 void add_tenants(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "tenants", "Manage tenants");
-  auto [listing, list_given] = add_client_command<list_options>(
-      *noun, chosen, "list", "List tenants by ID",
-      "  postrider tenants list\n"
-      "  postrider tenants list --all --plain",
-      list);
-  add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show a tenant", "  postrider tenants get acme",
-      get_tenant);
-  add_id(*getting, get_given->id, "Tenant ID");
+  add_list_command(*noun, chosen, "list", "List tenants by ID",
+                   "  postrider tenants list\n"
+                   "  postrider tenants list --all --plain",
+                   "/v1/tenants",
+                   {{"ID", "id"},
+                    {"NAME", "name"},
+                    {"IN FLIGHT", "max_in_flight"},
+                    {"RATE", "rate"},
+                    {"CREATED", "created_at"}});
+  add_get_command(*noun, chosen, "get", "Show a tenant",
+                  "  postrider tenants get acme", "/v1/tenants/{}",
+                  "Tenant ID");
   auto [making, make_given] = add_client_command<tenant_options>(
       *noun, chosen, "create", "Create or replace a tenant",
       "  postrider tenants create acme --name 'Acme Inc.' --rate 100", create);

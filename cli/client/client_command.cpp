@@ -1,12 +1,32 @@
 #include "cli/client/client_command.hpp"
 
+#include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/time_argument.hpp"
 #include "cli/help/tree.hpp"
 #include "config/size.hpp"
 
 #include <cstdlib>
+#include <map>
 
 namespace postrider::app {
+
+namespace {
+
+struct filtered_list_options : list_options {
+  std::map<std::string, std::string> values; ///< by filter name
+};
+
+CLI::Option* add_list_filter(CLI::App& command, const list_filter& filter,
+                             std::string& into) {
+  auto* option = command.add_option("--" + filter.name, into, filter.help);
+  if (!filter.choices.empty())
+    option->check(one_of(filter.choices));
+  return option->envname(filter.environment_variable)
+      ->type_name(filter.type_name);
+}
+
+} // namespace
 
 void add_client_options(CLI::App& command, client_options& into) {
   command
@@ -52,9 +72,7 @@ void add_client_options(CLI::App& command, client_options& into) {
 }
 
 CLI::Option* add_tenant_option(CLI::App& command, std::string& into) {
-  return command.add_option("--tenant", into, "Filter by tenant")
-      ->envname("POSTRIDER_TENANT")
-      ->type_name("ID");
+  return add_list_filter(command, tenant_list_filter, into);
 }
 
 void add_limit_options(CLI::App& command, list_options& into) {
@@ -114,6 +132,57 @@ void write_size_or_none(api::json_writer& out, std::string_view name,
 
 void add_id(CLI::App& command, std::string& into, const std::string& help) {
   command.add_option("id", into, help)->required()->type_name("ID");
+}
+
+void add_list_command(CLI::App& parent, action& chosen, const std::string& name,
+                      const std::string& description,
+                      const std::string& examples, const std::string& path,
+                      const std::vector<column>& columns,
+                      const std::vector<list_filter>& filters) {
+  const auto work = [=](const filtered_list_options& options) {
+    query_text query;
+    for (const auto& filter : filters) {
+      const auto& value = options.values.at(filter.name);
+      query.add(filter.name, filter.type_name == "TIME"
+                                 ? time_argument("--" + filter.name, value)
+                                 : value);
+    }
+    return print_list(options, path + query.text(), columns);
+  };
+  auto [command, parsed] = add_client_command<filtered_list_options>(
+      parent, chosen, name, description, examples, work);
+  for (const auto& filter : filters)
+    add_list_filter(*command, filter, parsed->values[filter.name]);
+  add_limit_options(*command, *parsed);
+}
+
+void add_get_command(CLI::App& parent, action& chosen, const std::string& name,
+                     const std::string& description,
+                     const std::string& examples, const std::string& path,
+                     const std::string& id_help) {
+  const auto work = [path](const get_options& options) {
+    api_session api{options};
+    print_object(options, api.get(fmt::format(fmt::runtime(path),
+                                              path_segment(options.id))));
+    return exit_done;
+  };
+  auto [command, parsed] = add_client_command<get_options>(
+      parent, chosen, name, description, examples, work);
+  add_id(*command, parsed->id, id_help);
+}
+
+int confirm_and_delete(const get_options& options, const std::string& path,
+                       const std::string& what, const std::string& query) {
+  api_session api{options};
+  api.get(path); // do not prompt for an object that does not exist
+  confirm(options, what, 1, {});
+  api.call("DELETE", path + query);
+  tell_done(options, "deleted", options.id);
+  return exit_done;
+}
+
+void add_endpoint_option(CLI::App& command, std::string& into) {
+  command.add_option("--endpoint", into, "Filter by endpoint")->type_name("ID");
 }
 
 } // namespace postrider::app

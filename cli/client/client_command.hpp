@@ -14,6 +14,7 @@
 #include <cstddef>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace postrider::app {
 
@@ -40,11 +41,11 @@ struct client_command {
 
 /// Adds a verb with the options of every client command; `Options` derives
 /// from `client_options`. `examples` are whole lines, each indented by two.
-template <class Options>
+template <class Options, class Work = int (*)(const Options&)>
 client_command<Options>
 add_client_command(CLI::App& parent, action& chosen, const std::string& name,
                    const std::string& description, const std::string& examples,
-                   int (*work)(const Options&)) {
+                   Work work) {
   auto options = std::make_shared<Options>();
   auto* command = parent.add_subcommand(name, description);
   command->footer("EXAMPLES\n" + examples);
@@ -81,5 +82,36 @@ struct get_options : client_options {
   std::string id;
 };
 void add_id(CLI::App& command, std::string& into, const std::string& help);
+
+/// An option `--name` whose value is sent as the query parameter `name`.
+struct list_filter {
+  std::string name;
+  std::string type_name; ///< a `TIME` is converted by `time_argument`
+  std::string help;
+  std::vector<std::string> choices = {}; ///< empty: any value
+  std::string environment_variable = {};
+};
+inline const list_filter tenant_list_filter{
+    "tenant", "ID", "Filter by tenant", {}, "POSTRIDER_TENANT"};
+
+/// Adds a command that prints the paginated list at `path`.
+void add_list_command(CLI::App& parent, action& chosen, const std::string& name,
+                      const std::string& description,
+                      const std::string& examples, const std::string& path,
+                      const std::vector<column>& columns,
+                      const std::vector<list_filter>& filters = {});
+
+/// Adds a command that prints the object at `path`, where `{}` is the ID.
+void add_get_command(CLI::App& parent, action& chosen, const std::string& name,
+                     const std::string& description,
+                     const std::string& examples, const std::string& path,
+                     const std::string& id_help);
+
+/// Deletes the object at `path` once the user has confirmed `what`.
+int confirm_and_delete(const get_options& options, const std::string& path,
+                       const std::string& what, const std::string& query = {});
+
+/// `--endpoint ID`, as a filter.
+void add_endpoint_option(CLI::App& command, std::string& into);
 
 } // namespace postrider::app

@@ -1,5 +1,4 @@
 #include "cli/command.hpp"
-#include "cli/config/config_client.hpp"
 #include "cli/options.hpp"
 #include "config/docs.hpp"
 #include "config/reference.hpp"

@@ -1,5 +1,3 @@
-#include "cli/config/config_client.hpp"
-
 #include "api/api_client.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"

@@ -19,7 +19,7 @@ struct attempt_list : list_options {
   std::string until;
 };
 
-int list(const attempt_list& options) {
+int list_attempts(const attempt_list& options) {
   query_text query;
   // Also comes from the environment, where one delivery is asked for.
   query.add("tenant", options.delivery.empty() ? options.tenant : "")
@@ -50,12 +50,6 @@ int list(const attempt_list& options) {
                             "cannot be combined with other filters"};
 }
 
-int get_attempt(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get("/v1/attempts/" + path_segment(options.id)));
-  return exit_done;
-}
-
 } // namespace
 
 void add_attempts(CLI::App& root, action& chosen) {
@@ -64,14 +58,13 @@ void add_attempts(CLI::App& root, action& chosen) {
       *noun, chosen, "list", "List attempts, newest first",
       "  postrider attempts list --outcome failed --since 15m\n"
       "  postrider attempts list --delivery dlv_…",
-      list);
+      list_attempts);
   listing
       ->add_option("--delivery", list_given->delivery,
                    "Show all attempts of this delivery")
       ->type_name("ID");
   add_tenant_option(*listing, list_given->tenant);
-  listing->add_option("--endpoint", list_given->endpoint, "Filter by endpoint")
-      ->type_name("ID");
+  add_endpoint_option(*listing, list_given->endpoint);
   listing->add_option("--event", list_given->event, "Filter by event")
       ->type_name("ID");
   add_type_option(*listing, list_given->type);
@@ -87,12 +80,11 @@ void add_attempts(CLI::App& root, action& chosen) {
   listing->add_option("--until", list_given->until, "Finished before this time")
       ->type_name("TIME");
   add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show an attempt and the start of its response",
-      "  postrider attempts get att_…\n"
-      "  postrider attempts get att_… --json",
-      get_attempt);
-  add_id(*getting, get_given->id, "Attempt ID");
+  add_get_command(*noun, chosen, "get",
+                  "Show an attempt and the start of its response",
+                  "  postrider attempts get att_…\n"
+                  "  postrider attempts get att_… --json",
+                  "/v1/attempts/{}", "Attempt ID");
 }
 
 } // namespace postrider::app

@@ -148,8 +148,7 @@ int purge(const dead_letter_options& options) {
 
 void add_filter(CLI::App& verb, dead_letter_options& into) {
   add_tenant_option(verb, into.tenant);
-  verb.add_option("--endpoint", into.endpoint, "Filter by endpoint")
-      ->type_name("ID");
+  add_endpoint_option(verb, into.endpoint);
   add_type_option(verb, into.type);
   add_result_options(verb, into.result);
   add_reason_option(verb, into.reason);

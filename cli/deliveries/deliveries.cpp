@@ -21,7 +21,7 @@ struct delivery_list : list_options {
   std::string until;
 };
 
-int list(const delivery_list& options) {
+int list_deliveries(const delivery_list& options) {
   query_text query;
   query.add("tenant", options.tenant)
       .add("endpoint", options.endpoint)
@@ -42,12 +42,6 @@ int list(const delivery_list& options) {
                      {"DUE/ENDED", "due_at|ended_at"},
                      {"ENDPOINT", "endpoint"},
                      {"EVENT", "event"}});
-}
-
-int get_delivery(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get("/v1/deliveries/" + path_segment(options.id)));
-  return exit_done;
 }
 
 struct many_options : client_options {
@@ -102,10 +96,9 @@ void add_deliveries(CLI::App& root, action& chosen) {
       *noun, chosen, "list", "List deliveries, newest first",
       "  postrider deliveries list --state retrying\n"
       "  postrider deliveries list --endpoint ep_… --limit 500 --plain",
-      list);
+      list_deliveries);
   add_tenant_option(*listing, list_given->tenant);
-  listing->add_option("--endpoint", list_given->endpoint, "Filter by endpoint")
-      ->type_name("ID");
+  add_endpoint_option(*listing, list_given->endpoint);
   listing->add_option("--event", list_given->event, "Filter by event")
       ->type_name("ID");
   listing->add_option("--state", list_given->state, "Filter by state")
@@ -128,12 +121,10 @@ void add_deliveries(CLI::App& root, action& chosen) {
                    "Events accepted before this time")
       ->type_name("TIME");
   add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show a delivery",
-      "  postrider deliveries get dlv_…\n"
-      "  postrider attempts list --delivery dlv_…",
-      get_delivery);
-  add_id(*getting, get_given->id, "Delivery ID");
+  add_get_command(*noun, chosen, "get", "Show a delivery",
+                  "  postrider deliveries get dlv_…\n"
+                  "  postrider attempts list --delivery dlv_…",
+                  "/v1/deliveries/{}", "Delivery ID");
   const auto add_treatment = [&](const char* name, const char* description,
                                  const char* examples,
                                  int (*work)(const many_options&)) {

@@ -4,38 +4,10 @@ namespace postrider::app {
 
 namespace {
 
-struct operation_list : list_options {
-  std::string tenant;
-  std::string state;
-};
-
-std::string path_of_operation(const get_options& options) {
-  return "/v1/operations/" + path_segment(options.id);
-}
-
-int list_operations(const operation_list& options) {
-  query_text query;
-  query.add("tenant", options.tenant).add("state", options.state);
-  return print_list(options, "/v1/operations" + query.text(),
-                    {{"ID", "id"},
-                     {"KIND", "kind"},
-                     {"STATE", "state"},
-                     {"DONE", "done"},
-                     {"TOTAL", "total"},
-                     {"SKIPPED", "skipped"},
-                     {"CREATED", "created_at"},
-                     {"ENDED", "ended_at"}});
-}
-
-int get_operation(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get(path_of_operation(options)));
-  return exit_done;
-}
-
 int cancel_operation(const get_options& options) {
   api_session api{options};
-  print_object(options, api.call("DELETE", path_of_operation(options)));
+  print_object(options, api.call("DELETE",
+                                 "/v1/operations/" + path_segment(options.id)));
   return exit_done;
 }
 
@@ -44,18 +16,24 @@ int cancel_operation(const get_options& options) {
 void add_operations(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "operations",
                         "Manage long-running operations, such as replays");
-  auto [listing, list_given] = add_client_command<operation_list>(
-      *noun, chosen, "list", "List operations, newest first",
-      "  postrider operations list", list_operations);
-  add_tenant_option(*listing, list_given->tenant);
-  listing->add_option("--state", list_given->state, "Filter by state")
-      ->check(one_of({"running", "done", "cancelled", "failed"}))
-      ->type_name("STATE");
-  add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show an operation's progress",
-      "  postrider operations get op_…", get_operation);
-  add_id(*getting, get_given->id, "Operation ID");
+  add_list_command(*noun, chosen, "list", "List operations, newest first",
+                   "  postrider operations list", "/v1/operations",
+                   {{"ID", "id"},
+                    {"KIND", "kind"},
+                    {"STATE", "state"},
+                    {"DONE", "done"},
+                    {"TOTAL", "total"},
+                    {"SKIPPED", "skipped"},
+                    {"CREATED", "created_at"},
+                    {"ENDED", "ended_at"}},
+                   {tenant_list_filter,
+                    {"state",
+                     "STATE",
+                     "Filter by state",
+                     {"running", "done", "cancelled", "failed"}}});
+  add_get_command(*noun, chosen, "get", "Show an operation's progress",
+                  "  postrider operations get op_…", "/v1/operations/{}",
+                  "Operation ID");
   auto [ending, end_given] = add_client_command<get_options>(
       *noun, chosen, "cancel",
       "Cancel an operation; completed work is not undone",

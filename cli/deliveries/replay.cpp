@@ -82,8 +82,7 @@ void add_replay(CLI::App& root, action& chosen) {
       "  postrider replay --tenant acme --status any --since 1d --rate 50",
       replay);
   add_tenant_option(*verb, given->tenant);
-  verb->add_option("--endpoint", given->endpoint, "Filter by endpoint")
-      ->type_name("ID");
+  add_endpoint_option(*verb, given->endpoint);
   verb->add_option("--type", given->type,
                    "Filter by event type, such as order.*")
       ->type_name("TYPE");

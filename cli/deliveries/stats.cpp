@@ -93,8 +93,7 @@ void add_stats(CLI::App& root, action& chosen) {
       ->check(one_of({"deliveries", "duration_ms"}))
       ->type_name("WHAT");
   add_tenant_option(*verb, given->tenant);
-  verb->add_option("--endpoint", given->endpoint, "Filter by endpoint")
-      ->type_name("ID");
+  add_endpoint_option(*verb, given->endpoint);
   verb->add_option("--since", given->since,
                    "Start time or age (default 24h); 8 days are kept")
       ->type_name("TIME");

@@ -82,8 +82,7 @@ void add_tail(CLI::App& root, action& chosen) {
       "  postrider tail --endpoint ep_… --status 5xx\n"
       "  postrider tail --last 0 --json | jq .status_code",
       follow);
-  verb->add_option("--endpoint", given->endpoint, "Filter by endpoint")
-      ->type_name("ID");
+  add_endpoint_option(*verb, given->endpoint);
   verb->add_option("--outcome", given->outcome, "Filter by outcome")
       ->check(one_of({"succeeded", "failed", "cancelled"}))
       ->type_name("OUTCOME");

@@ -1,5 +1,3 @@
-#include "cli/endpoints/endpoint_changes.hpp"
-
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/endpoints/field_options.hpp"

@@ -1,5 +1,3 @@
-#include "cli/endpoints/endpoint_health.hpp"
-
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
@@ -8,14 +6,8 @@ namespace postrider::app {
 
 namespace {
 
-std::string path_of(const std::string& id, const char* verb) {
+std::string action_path(const std::string& id, const char* verb) {
   return fmt::format("/v1/endpoints/{}/{}", path_segment(id), verb);
-}
-
-int health(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get(path_of(options.id, "health")));
-  return exit_done;
 }
 
 struct operate_options : get_options {
@@ -26,7 +18,7 @@ int operate(const operate_options& options, const char* verb,
             std::string_view done) {
   api_session api{options};
   if (std::string_view{verb} == "disable") {
-    const auto now = api.get(path_of(options.id, "health"));
+    const auto now = api.get(action_path(options.id, "health"));
     const auto open = json_member(now, "open");
     const auto many = json_member(now, "open_at_least");
     confirm(options,
@@ -39,7 +31,7 @@ int operate(const operate_options& options, const char* verb,
       options.reason.empty()
           ? std::string{"{}"}
           : fmt::format("{{\"reason\":{}}}", json_quote(options.reason));
-  const auto answer = api.call("POST", path_of(options.id, verb), body);
+  const auto answer = api.call("POST", action_path(options.id, verb), body);
   if (options.json)
     print_object(options, answer);
   else if (!options.quiet)
@@ -47,33 +39,18 @@ int operate(const operate_options& options, const char* verb,
   return exit_done;
 }
 
-int pause(const operate_options& options) {
-  return operate(options, "pause", "paused");
-}
-
-int resume(const operate_options& options) {
-  return operate(options, "resume", "resumed");
-}
-
-int disable(const operate_options& options) {
-  return operate(options, "disable", "disabled");
-}
-
-int enable(const operate_options& options) {
-  return operate(options, "enable", "enabled");
-}
-
 } // namespace
 
 void add_endpoint_health(CLI::App& endpoints, action& chosen) {
-  auto [showing, show_given] = add_client_command<get_options>(
-      endpoints, chosen, "health",
-      "Show an endpoint's health, its lag and what limits it",
-      "  postrider endpoints health ep_…", health);
-  add_id(*showing, show_given->id, "Endpoint ID");
+  add_get_command(endpoints, chosen, "health",
+                  "Show an endpoint's health, its lag and what limits it",
+                  "  postrider endpoints health ep_…",
+                  "/v1/endpoints/{}/health", "Endpoint ID");
   const auto add = [&](const char* verb, const char* description,
-                       const char* examples,
-                       int (*work)(const operate_options&)) {
+                       const char* examples, const char* done) {
+    const auto work = [verb, done](const operate_options& options) {
+      return operate(options, verb, done);
+    };
     auto [command, given] = add_client_command<operate_options>(
         endpoints, chosen, verb, description, examples, work);
     add_id(*command, given->id, "Endpoint ID");
@@ -84,18 +61,18 @@ void add_endpoint_health(CLI::App& endpoints, action& chosen) {
   };
   add("pause", "Pause an endpoint and hold its deliveries",
       "  postrider endpoints pause ep_… --reason 'maintenance until noon'",
-      pause);
+      "paused");
   add("resume", "Resume a paused endpoint; held deliveries are sent in order",
-      "  postrider endpoints resume ep_…", resume);
+      "  postrider endpoints resume ep_…", "resumed");
   add("disable", "Disable an endpoint; cancels pending and future deliveries",
       "  postrider endpoints disable ep_… --reason 'contract ended'\n"
       "  postrider endpoints disable ep_… --yes",
-      disable);
+      "disabled");
   add("enable", "Reset an endpoint to healthy from any state",
       "  postrider endpoints enable ep_…\n"
       "  postrider dead-letters retry --endpoint ep_… --reason "
       "endpoint_disabled",
-      enable);
+      "enabled");
 }
 
 } // namespace postrider::app

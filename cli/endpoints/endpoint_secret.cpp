@@ -1,5 +1,3 @@
-#include "cli/endpoints/endpoint_secret.hpp"
-
 #include "cli/client/client_command.hpp"
 #include "cli/listen/signing_secret.hpp"
 
@@ -41,34 +39,17 @@ int rotate(const rotate_options& options) {
   return exit_done;
 }
 
-template <std::size_t Size>
-int show(const get_options& options, const char (&what)[Size]) {
-  api_session api{options};
-  print_object(options, api.get(fmt::format("/v1/endpoints/{}/{}",
-                                            path_segment(options.id), what)));
-  return exit_done;
-}
-
-int show_secret(const get_options& options) {
-  return show(options, "secret");
-}
-
-int show_public_key(const get_options& options) {
-  return show(options, "public-key");
-}
-
 } // namespace
 
 void add_endpoint_secret(CLI::App& endpoints, action& chosen) {
-  auto [secret, secret_of] = add_client_command<get_options>(
-      endpoints, chosen, "secret", "Show an endpoint's signing secrets",
-      "  postrider endpoints secret ep_…", show_secret);
-  add_id(*secret, secret_of->id, "Endpoint ID");
-  auto [pair, pair_of] = add_client_command<get_options>(
-      endpoints, chosen, "public-key",
-      "Show the public key that verifies v1a signatures",
-      "  postrider endpoints public-key ep_…", show_public_key);
-  add_id(*pair, pair_of->id, "Endpoint ID");
+  add_get_command(endpoints, chosen, "secret",
+                  "Show an endpoint's signing secrets",
+                  "  postrider endpoints secret ep_…",
+                  "/v1/endpoints/{}/secret", "Endpoint ID");
+  add_get_command(endpoints, chosen, "public-key",
+                  "Show the public key that verifies v1a signatures",
+                  "  postrider endpoints public-key ep_…",
+                  "/v1/endpoints/{}/public-key", "Endpoint ID");
   auto [rotating, given] = add_client_command<rotate_options>(
       endpoints, chosen, "rotate-secret",
       "Rotate the signing secret, with a grace period for old ones",

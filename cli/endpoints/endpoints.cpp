@@ -1,9 +1,5 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
-#include "cli/endpoints/endpoint_changes.hpp"
-#include "cli/endpoints/endpoint_health.hpp"
-#include "cli/endpoints/endpoint_sample.hpp"
-#include "cli/endpoints/endpoint_secret.hpp"
 
 namespace postrider::app {
 
@@ -11,35 +7,6 @@ namespace {
 
 std::string path_of(const std::string& id) {
   return "/v1/endpoints/" + path_segment(id);
-}
-
-struct endpoint_list : list_options {
-  std::string tenant;
-  std::string type;
-  std::string health;
-};
-
-int list(const endpoint_list& options) {
-  query_text query;
-  query.add("tenant", options.tenant)
-      .add("type", options.type)
-      .add("health", options.health);
-  return print_list(options, "/v1/endpoints" + query.text(),
-                    {{"ID", "id"},
-                     {"TENANT", "tenant"},
-                     {"URL", "url"},
-                     {"TYPES", "types"},
-                     {"HEALTH", "health.state"},
-                     {"PAUSED", "health.paused"},
-                     {"ORDERING", "ordering"},
-                     {"RETRY", "retry"},
-                     {"IN FLIGHT", "max_in_flight"}});
-}
-
-int get_endpoint(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get(path_of(options.id)));
-  return exit_done;
 }
 
 struct delete_options : client_options {
@@ -68,28 +35,30 @@ int remove(const delete_options& options) {
 
 void add_endpoints(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "endpoints", "Manage webhook endpoints");
-  auto [listing, list_given] = add_client_command<endpoint_list>(
+  add_list_command(
       *noun, chosen, "list", "List endpoints, newest first",
       "  postrider endpoints list --tenant acme\n"
       "  postrider endpoints list --health suspended\n"
       "  postrider endpoints list --all --plain | cut -f1",
-      list);
-  add_tenant_option(*listing, list_given->tenant);
-  listing
-      ->add_option("--type", list_given->type,
-                   "Filter by subscribed event type")
-      ->type_name("TYPE");
-  listing
-      ->add_option("--health", list_given->health,
-                   "Filter by health state; paused matches any paused endpoint")
-      ->check(
-          one_of({"healthy", "degraded", "suspended", "disabled", "paused"}))
-      ->type_name("STATE");
-  add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show an endpoint",
-      "  postrider endpoints get ep_…", get_endpoint);
-  add_id(*getting, get_given->id, "Endpoint ID");
+      "/v1/endpoints",
+      {{"ID", "id"},
+       {"TENANT", "tenant"},
+       {"URL", "url"},
+       {"TYPES", "types"},
+       {"HEALTH", "health.state"},
+       {"PAUSED", "health.paused"},
+       {"ORDERING", "ordering"},
+       {"RETRY", "retry"},
+       {"IN FLIGHT", "max_in_flight"}},
+      {tenant_list_filter,
+       {"type", "TYPE", "Filter by subscribed event type"},
+       {"health",
+        "STATE",
+        "Filter by health state; paused matches any paused endpoint",
+        {"healthy", "degraded", "suspended", "disabled", "paused"}}});
+  add_get_command(*noun, chosen, "get", "Show an endpoint",
+                  "  postrider endpoints get ep_…", "/v1/endpoints/{}",
+                  "Endpoint ID");
   add_endpoint_changes(*noun, chosen);
   add_endpoint_health(*noun, chosen);
   add_endpoint_secret(*noun, chosen);

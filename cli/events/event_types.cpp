@@ -1,5 +1,4 @@
 #include "cli/client/client_command.hpp"
-#include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/whole_input.hpp"
 #include "cli/events/event_type_check.hpp"
@@ -10,21 +9,6 @@ namespace {
 
 std::string path_of_type(const std::string& name) {
   return "/v1/event-types/" + path_segment(name);
-}
-
-int list_types(const list_options& options) {
-  return print_list(options, "/v1/event-types",
-                    {{"NAME", "name"},
-                     {"VALIDATE", "validate"},
-                     {"VERSION", "version"},
-                     {"UPDATED", "updated_at"},
-                     {"DESCRIPTION", "description"}});
-}
-
-int get_type(const get_options& options) {
-  api_session api{options};
-  print_object(options, api.get(path_of_type(options.id)));
-  return exit_done;
 }
 
 struct type_options : get_options {
@@ -64,17 +48,11 @@ int put_type(const type_options& options) {
 }
 
 int delete_type(const get_options& options) {
-  api_session api{options};
-  api.get(path_of_type(options.id)); // what is not there needs no question
-  confirm(
-      options,
+  return confirm_and_delete(
+      options, path_of_type(options.id),
       fmt::format(
           "delete the event type {}; its events will no longer be validated",
-          options.id),
-      1, {});
-  api.call("DELETE", path_of_type(options.id));
-  tell_done(options, "deleted", options.id);
-  return exit_done;
+          options.id));
 }
 
 void add_put(CLI::App& noun, action& chosen) {
@@ -107,14 +85,16 @@ void add_put(CLI::App& noun, action& chosen) {
 void add_event_types(CLI::App& root, action& chosen) {
   auto* noun =
       add_noun(root, "event-types", "Manage event types and their schemas");
-  auto [listing, list_given] = add_client_command<list_options>(
-      *noun, chosen, "list", "List event types by name",
-      "  postrider event-types list", list_types);
-  add_limit_options(*listing, *list_given);
-  auto [getting, get_given] = add_client_command<get_options>(
-      *noun, chosen, "get", "Show an event type and its schema",
-      "  postrider event-types get order.paid --json", get_type);
-  add_id(*getting, get_given->id, "Event type");
+  add_list_command(*noun, chosen, "list", "List event types by name",
+                   "  postrider event-types list", "/v1/event-types",
+                   {{"NAME", "name"},
+                    {"VALIDATE", "validate"},
+                    {"VERSION", "version"},
+                    {"UPDATED", "updated_at"},
+                    {"DESCRIPTION", "description"}});
+  add_get_command(*noun, chosen, "get", "Show an event type and its schema",
+                  "  postrider event-types get order.paid --json",
+                  "/v1/event-types/{}", "Event type");
   add_put(*noun, chosen);
   auto [removing, remove_given] = add_client_command<get_options>(
       *noun, chosen, "delete",

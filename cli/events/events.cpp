@@ -1,8 +1,6 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/follow_operation.hpp"
-#include "cli/client/time_argument.hpp"
-#include "cli/deliveries/result_filter.hpp"
 
 #include <cstdio>
 
@@ -10,34 +8,11 @@ namespace postrider::app {
 
 namespace {
 
-struct event_list : list_options {
-  std::string tenant;
-  std::string type;
-  std::string since;
-  std::string until;
-};
-
-int list(const event_list& options) {
-  query_text query;
-  query.add("tenant", options.tenant)
-      .add("type", options.type)
-      .add("since", time_argument("--since", options.since))
-      .add("until", time_argument("--until", options.until));
-  return print_list(options, "/v1/events" + query.text(),
-                    {{"ACCEPTED", "accepted_at"},
-                     {"TYPE", "type"},
-                     {"TENANT", "tenant"},
-                     {"DELIVERIES", "deliveries"},
-                     {"SIZE", "size"},
-                     {"KEY", "key"},
-                     {"ID", "id"}});
-}
-
 struct one_event : get_options {
   std::string tenant;
 };
 
-std::string path_of(const one_event& options, const char* part) {
+std::string path_of_event(const one_event& options, const char* part) {
   query_text query;
   // An id of ours needs no tenant, and one from the environment may be wrong.
   if (!options.id.starts_with("evt_"))
@@ -48,13 +23,13 @@ std::string path_of(const one_event& options, const char* part) {
 
 int get_event(const one_event& options) {
   api_session api{options};
-  print_object(options, api.get(path_of(options, "")));
+  print_object(options, api.get(path_of_event(options, "")));
   return exit_done;
 }
 
 int payload(const one_event& options) {
   api_session api{options};
-  const auto bytes = api.get(path_of(options, "/payload"));
+  const auto bytes = api.get(path_of_event(options, "/payload"));
   const bool written =
       std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size()
       && std::fflush(stdout) == 0;
@@ -65,13 +40,13 @@ int payload(const one_event& options) {
 
 int erase(const one_event& options) {
   api_session api{options};
-  api.get(path_of(options, "")); // what is not there needs no question
+  api.get(path_of_event(options, "")); // what is not there needs no question
   confirm(options,
           fmt::format("permanently erase the payload of {} and cancel its "
                       "pending deliveries",
                       options.id),
           1, {});
-  api.call("DELETE", path_of(options, "/payload"));
+  api.call("DELETE", path_of_event(options, "/payload"));
   tell_done(options, "erased", options.id);
   return exit_done;
 }
@@ -92,27 +67,29 @@ int replay_event(const replayed_event& options) {
   body.end_object();
   api_session api{options};
   return follow_operation(
-      api, options, api.call("POST", path_of(options, "/replay"), body.take()));
+      api, options,
+      api.call("POST", path_of_event(options, "/replay"), body.take()));
 }
 
 } // namespace
 
 void add_events(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "events", "Inspect, replay and erase events");
-  auto [listing, list_given] = add_client_command<event_list>(
-      *noun, chosen, "list", "List events, newest first",
-      "  postrider events list --tenant acme --type order.paid\n"
-      "  postrider events list --since 1h --limit 1000 --plain",
-      list);
-  add_tenant_option(*listing, list_given->tenant);
-  add_type_option(*listing, list_given->type);
-  listing
-      ->add_option("--since", list_given->since,
-                   "Accepted since this time or age")
-      ->type_name("TIME");
-  listing->add_option("--until", list_given->until, "Accepted before this time")
-      ->type_name("TIME");
-  add_limit_options(*listing, *list_given);
+  add_list_command(*noun, chosen, "list", "List events, newest first",
+                   "  postrider events list --tenant acme --type order.paid\n"
+                   "  postrider events list --since 1h --limit 1000 --plain",
+                   "/v1/events",
+                   {{"ACCEPTED", "accepted_at"},
+                    {"TYPE", "type"},
+                    {"TENANT", "tenant"},
+                    {"DELIVERIES", "deliveries"},
+                    {"SIZE", "size"},
+                    {"KEY", "key"},
+                    {"ID", "id"}},
+                   {tenant_list_filter,
+                    {"type", "TYPE", "Filter by event type"},
+                    {"since", "TIME", "Accepted since this time or age"},
+                    {"until", "TIME", "Accepted before this time"}});
   const auto add_one = [&](const char* name, const char* description,
                            const char* examples,
                            int (*work)(const one_event&)) {
