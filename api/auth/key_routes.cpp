@@ -166,7 +166,7 @@ void get_api_keys(call_ptr request) {
 
 void get_api_key(call_ptr request) {
   ask_store_by_id(std::move(request), parse_api_key_id, no_key,
-                  [](call& of, store::catalog& db, const auto& id) {
+                  [](call& of, store::catalog& db, const uuid& id) {
                     const auto row = store::find_api_key(db, id);
                     if (!row)
                       return answer(of, no_key());
@@ -176,7 +176,7 @@ void get_api_key(call_ptr request) {
 
 void delete_api_key(call_ptr request) {
   ask_store_by_id(std::move(request), parse_api_key_id, no_key,
-                  [](call& of, store::catalog& db, const auto& id) {
+                  [](call& of, store::catalog& db, const uuid& id) {
                     if (!store::delete_api_key(db, id))
                       return answer(of, no_key());
                     of.on->keys->forget();

@@ -1,4 +1,5 @@
 #include "api/common/etag.hpp"
+
 #include "core/ascii.hpp"
 
 #include <algorithm>

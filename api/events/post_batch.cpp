@@ -1,4 +1,3 @@
-#include "api/common/call.hpp"
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
 #include "api/events/event_body.hpp"

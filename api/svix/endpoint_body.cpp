@@ -1,6 +1,5 @@
 #include "api/svix/endpoint_body.hpp"
 
-#include "api/common/call.hpp"
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
