@@ -1,5 +1,7 @@
 #include "core/uuid.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 
 namespace postrider {
@@ -9,16 +11,6 @@ namespace {
 // Where a dash stands in front of a byte of the text form.
 bool dash_before(std::size_t byte) {
   return byte == 4 || byte == 6 || byte == 8 || byte == 10;
-}
-
-int hex_value(char digit) {
-  if (digit >= '0' && digit <= '9')
-    return digit - '0';
-  if (digit >= 'a' && digit <= 'f')
-    return digit - 'a' + 10;
-  if (digit >= 'A' && digit <= 'F')
-    return digit - 'A' + 10;
-  return -1;
 }
 
 } // namespace

@@ -6,7 +6,7 @@
 #include "api/common/rfc3339.hpp"
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
-#include "core/json/utf8.hpp"
+#include "core/utf8.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -3,7 +3,7 @@
 #include "cli/client/printable.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/json/json_writer.hpp"
-#include "core/json/utf8.hpp"
+#include "core/utf8.hpp"
 
 #include <fmt/format.h>
 
@@ -42,7 +42,7 @@ std::string as_json(const arrival& here) {
   for (const auto& one : request.headers)
     out.begin_array().string(one.name).string(one.value).end_array();
   out.end_array();
-  if (api::find_invalid_utf8(request.body) == std::string_view::npos)
+  if (find_invalid_utf8(request.body) == std::string_view::npos)
     out.key("body").string(request.body);
   else
     out.key("body_base64").string(encode_base64(request.body));

@@ -1,5 +1,6 @@
 #include "core/http/header.hpp"
 
+#include "core/ascii.hpp"
 #include "core/http/header_names.hpp"
 
 #include <algorithm>
@@ -21,12 +22,9 @@ constexpr std::array<std::string_view, 14> ours{
     "upgrade",    "user-agent",
 };
 
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 bool is_token_char(char c) {
-  return (c >= '0' && c <= '9') || (lower(c) >= 'a' && lower(c) <= 'z')
+  return (c >= '0' && c <= '9')
+         || (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z')
          || (c != '\0'
              && std::string_view{"!#$%&'*+-.^_`|~"}.find(c)
                     != std::string_view::npos);
@@ -69,7 +67,7 @@ std::optional<std::string> refuse_header(const header& candidate,
 }
 
 bool same_header_name(std::string_view a, std::string_view b) {
-  return std::ranges::equal(a, b, {}, lower, lower);
+  return std::ranges::equal(a, b, {}, lower, ascii_lower);
 }
 
 } // namespace postrider

@@ -1,5 +1,6 @@
 #include "core/http/url.hpp"
 
+#include "core/ascii.hpp"
 #include "core/http/address.hpp"
 
 #include <boost/url/parse.hpp>
@@ -30,10 +31,6 @@ bool ascii(std::string_view text) {
 
 bool digit(char c) {
   return c >= '0' && c <= '9';
-}
-
-char lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
 }
 
 // Strict IDNA 2008: a lookup that maps (wide digits, soft hyphens, other full
@@ -90,7 +87,7 @@ std::optional<url_fault> refuse_name(std::string_view host) {
 
 host_or_fault normal_name(std::string_view written) {
   std::string host{written};
-  std::transform(host.begin(), host.end(), host.begin(), lower);
+  std::transform(host.begin(), host.end(), host.begin(), ascii_lower);
   if (!ascii(host)) {
     auto converted = to_alabels(host);
     if (!converted)

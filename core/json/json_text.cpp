@@ -2,7 +2,7 @@
 
 #include "core/json/json_place.hpp"
 #include "core/json/json_tame.hpp"
-#include "core/json/utf8.hpp"
+#include "core/utf8.hpp"
 
 #include <simdjson.h>
 

@@ -1,6 +1,6 @@
 #include "core/json/json_writer.hpp"
 
-#include "core/json/utf8.hpp"
+#include "core/utf8.hpp"
 
 #include <charconv>
 

@@ -1,22 +1,10 @@
 #include "net/client/chunked_body.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 
 namespace postrider::net::client {
-
-namespace {
-
-int hex_value(char c) {
-  if (c >= '0' && c <= '9')
-    return c - '0';
-  if (c >= 'a' && c <= 'f')
-    return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F')
-    return c - 'A' + 10;
-  return -1;
-}
-
-} // namespace
 
 chunked_body::piece chunked_body::feed(std::string_view bytes) {
   piece result;

@@ -1,5 +1,7 @@
 #include "net/client/response_head.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cassert>
@@ -33,13 +35,6 @@ bool control_free(std::string_view text) {
   for (const char c : text)
     found |= (static_cast<unsigned char>(c) < 0x20 && c != '\t') || c == 0x7f;
   return !found;
-}
-
-std::string_view trimmed(std::string_view text) {
-  const auto from = text.find_first_not_of(" \t");
-  if (from == std::string_view::npos)
-    return {};
-  return text.substr(from, text.find_last_not_of(" \t") + 1 - from);
 }
 
 // Whether the text can still become a status line. Asked early, so that what
@@ -116,7 +111,7 @@ void response_head::take_field(std::string_view line) {
       return;
     }
     fields_.back().value += ' ';
-    fields_.back().value += trimmed(line);
+    fields_.back().value += trim(line);
     return;
   }
   const auto colon = line.find(':');
@@ -129,7 +124,7 @@ void response_head::take_field(std::string_view line) {
     return;
   }
   fields_.push_back({std::string{line.substr(0, colon)},
-                     std::string{trimmed(line.substr(colon + 1))}});
+                     std::string{trim(line.substr(colon + 1))}});
 }
 
 } // namespace postrider::net::client

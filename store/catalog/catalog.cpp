@@ -24,6 +24,18 @@ std::optional<time_ms> optional_time_of(const pqxx::field& field) {
   return time_of(field);
 }
 
+std::optional<std::int64_t> number_of(const std::optional<time_ms>& time) {
+  if (!time)
+    return std::nullopt;
+  return time->time_since_epoch().count();
+}
+
+std::optional<std::string> optional_text_of(const pqxx::field& field) {
+  if (field.is_null())
+    return std::nullopt;
+  return field.as<std::string>();
+}
+
 std::string text_of(const pqxx::field& field) {
   return field.is_null() ? std::string{} : field.as<std::string>();
 }

@@ -80,12 +80,6 @@ std::optional<event_row> find_event(pqxx::work& work, const std::string& id) {
   return read_event(rows[0]);
 }
 
-std::optional<std::int64_t> number_of(const std::optional<time_ms>& time) {
-  if (!time)
-    return std::nullopt;
-  return time->time_since_epoch().count();
-}
-
 } // namespace
 
 std::optional<event_row> find_event(catalog& db, const uuid& id) {

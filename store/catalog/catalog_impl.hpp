@@ -27,6 +27,8 @@ public:
 /// Milliseconds since 1970, as the statements of the catalog give times.
 time_ms time_of(const pqxx::field& field);
 std::optional<time_ms> optional_time_of(const pqxx::field& field);
+std::optional<std::int64_t> number_of(const std::optional<time_ms>& time);
+std::optional<std::string> optional_text_of(const pqxx::field& field);
 /// Empty for null.
 std::string text_of(const pqxx::field& field);
 std::optional<int> optional_int_of(const pqxx::field& field);

@@ -62,18 +62,6 @@ select o.id as key, o.public_id, o.kind, o.state, o.tenant, o.which, o.event,
        floor(extract(epoch from o.ended_at) * 1000)::int8 as ended_at
 from postrider.operation o )";
 
-std::optional<std::string> optional_text_of(const pqxx::field& field) {
-  if (field.is_null())
-    return std::nullopt;
-  return field.as<std::string>();
-}
-
-std::optional<std::int64_t> number_of(const std::optional<time_ms>& time) {
-  if (!time)
-    return std::nullopt;
-  return time->time_since_epoch().count();
-}
-
 replay_choice choice_of(std::string_view text) {
   for (std::size_t i = 0; i < replay_choices.size(); ++i)
     if (replay_choices[i] == text)

@@ -74,12 +74,6 @@ std::vector<std::int64_t> read_counts(std::string_view text) {
   return out;
 }
 
-std::optional<std::int64_t> number_of(const std::optional<time_ms>& time) {
-  if (!time)
-    return std::nullopt;
-  return time->time_since_epoch().count();
-}
-
 std::vector<tally_row> rows_of(pqxx::work& work, const std::string& tenant,
                                std::int64_t endpoint, const tally_filter& of) {
   std::vector<tally_row> out;

@@ -1,6 +1,7 @@
 #include "store/maintenance/replayer.hpp"
 
 #include "core/failpoint.hpp"
+#include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/dead_letter_chunk.hpp"
 #include "store/maintenance/replay_query.hpp"
 #include "store/maintenance/retention_lock.hpp"
@@ -78,12 +79,6 @@ where ctid = any(array(
                  where i.inhparent in ('postrider.event'::regclass,
                                        'postrider.attempt'::regclass))
   order by event limit $1::int4 for update skip locked)))";
-
-std::optional<std::string> optional_text_of(const pqxx::field& field) {
-  if (field.is_null())
-    return std::nullopt;
-  return field.as<std::string>();
-}
 
 replay_order read_order(const pqxx::row& row) {
   replay_order out;

@@ -88,7 +88,7 @@ TEST_F(api_matrix, WhatIsAnotherTenantsIsNotThere) {
   EXPECT_EQ(json_of(get("/v1/endpoints/" + foreign_.endpoint)), before);
 }
 
-/// What docs/access.md says, without the table.
+/// What docs/security.md says, without the table.
 scope scope_by_rule(const api::route& one) {
   const auto path = one.path;
   for (const auto* noun :

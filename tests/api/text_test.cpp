@@ -3,7 +3,7 @@
 #include "api/events/event_body.hpp"
 #include "core/json/json_text.hpp"
 #include "core/json/json_writer.hpp"
-#include "core/json/utf8.hpp"
+#include "core/utf8.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -209,7 +209,7 @@ TEST(json_writer, WritesValidJsonWhateverIsPutIn) {
     ASSERT_TRUE(accepts(text)) << text;
     auto read = nlohmann::json::parse(text);
     EXPECT_EQ(read.at("always the same"), 2);
-    if (api::find_invalid_utf8(bytes) == bytes.npos) {
+    if (find_invalid_utf8(bytes) == bytes.npos) {
       EXPECT_EQ(read.at(bytes).at(0), bytes);
       EXPECT_EQ(read.at(bytes).at(2), 1.5);
     }

@@ -28,7 +28,7 @@ set(sources
   core/json/json_tame.cpp
   core/json/json_text.cpp
   core/json/json_writer.cpp
-  core/json/utf8.cpp
+  core/utf8.cpp
   core/retry/retry.cpp
   core/retry/retry_after.cpp
   core/retry/retry_statuses.cpp
