@@ -222,7 +222,7 @@ std::vector<delivery> read_window::in_order(std::vector<delivery> rows) {
       return false;
     const auto behind = lagging_.find(row.endpoint);
     if (behind != lagging_.end() && row.id > behind->second.after) {
-      leave(row.id); // its endpoint is read by itself from further back
+      give_back(row); // its endpoint is read by itself from further back
       return true;
     }
     if (!unread || row.id <= *unread)
@@ -281,9 +281,14 @@ void read_window::leave(std::int64_t id) {
 void read_window::give_back(const delivery& row) {
   const bool here = rows_.contains(row.id);
   leave(row.id);
-  // Nothing of it was done: its share doesn't grow.
+  // Nothing was delivered, so undo the share that `leave` credited. After an
+  // endpoint's last row, that credit is in its lag entries.
   if (const auto of = totals_.find(row.endpoint); here && of != totals_.end())
     --of->second.left;
+  else if (here)
+    for (auto* behind : {&lagging_, &due_lagging_})
+      if (const auto own = behind->find(row.endpoint); own != behind->end())
+        --own->second.left;
   if (row.due != 0)
     reread_due(row.endpoint, row.due);
   else if (const auto own = lagging_.find(row.endpoint); own != lagging_.end())

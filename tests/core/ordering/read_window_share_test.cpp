@@ -296,6 +296,60 @@ TEST(ReadWindowShare, DoesNotGrowWithWhatIsGivenBack) {
   EXPECT_EQ(more, 4u);
 }
 
+TEST(ReadWindowShare, DoesNotGrowWhenTheLastRowIsGivenBack) {
+  auto window = started({400, 1'000'000, 64}, 10'000);
+  for (const auto& one : take(window, backlog(1, 1, 40, 1)))
+    window.give_back(one);
+  window.asking();
+  EXPECT_EQ(window.next_shares().at(0).limit, 8);
+}
+
+/// Serves per-endpoint reads from `table` until the window asks for no more.
+void fill_shares(read_window& window, const std::vector<delivery>& table) {
+  for (int round = 0; round < 100; ++round) {
+    window.asking();
+    const auto shares = window.next_shares();
+    std::vector<delivery> rows;
+    for (const auto& share : shares) {
+      int left = share.limit;
+      for (const auto& one : table)
+        if (one.endpoint == share.endpoint && one.id > share.after
+            && left-- > 0)
+          rows.push_back(one);
+    }
+    // Like the reader, learn an endpoint's group only from its first rows.
+    std::map<std::int64_t, std::size_t> allowed;
+    for (const auto& one : window.take_shares(shares, rows)) {
+      const auto keep = window.assign(one.endpoint, 7);
+      auto& left = allowed.try_emplace(one.endpoint, keep).first->second;
+      if (left == 0)
+        window.give_back(one);
+      else
+        --left;
+    }
+  }
+}
+
+// A large transaction commits after the cursor has passed its first ids, so the
+// rows that were read first are dropped to preserve the order.
+TEST(ReadWindowShare, LeavesRoomInTheGroupAfterALateCommit) {
+  auto window = started({200, 1'000'000, 16}, 600);
+  const auto table = backlog(1, 30, 40, 1);
+  take(window, {});
+  window.saw({1, {}}, 10'000);
+  const auto early = take(window, {table.begin() + 600, table.end()});
+  window.put_back({0, 600, 0});
+  const auto late =
+      window.take_late(window.next_late().value(), std::span{table}.first(200));
+  ASSERT_TRUE(late.empty());
+  ASSERT_TRUE(window.in_order(early).empty());
+  EXPECT_EQ(window.next_shares().at(0).limit, 8) << "nothing was delivered";
+
+  fill_shares(window, table);
+  window.assign(31, 7);
+  EXPECT_EQ(take(window, {row(1'201, 31)}).size(), 1u) << window.size();
+}
+
 // It knows of no transaction any more that may have ended behind it.
 TEST(ReadWindowShare, IsReadFromTheBeginningByAReaderThatStartsAnew) {
   read_window window{{40, 1 << 20, 8}};
