@@ -117,9 +117,15 @@ private:
       const std::lock_guard lock{mutex_};
       batch.swap(inbox_);
     }
+    client::steady::time_point now;
     for (std::size_t i = 0; i < batch.size(); ++i) {
-      if (i % look_every == 0)
+      if (i % look_every == 0) {
         pool_.look();
+        now = client::steady::now();
+        pool_.discount_stall(now);
+      }
+      // Time spent in the inbox does not count against the receiver.
+      batch[i]->deadline = now + batch[i]->request.timeout;
       if (client::token_desk::concerns(batch[i]->request))
         tokens_.submit(std::move(batch[i]));
       else

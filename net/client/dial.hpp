@@ -53,6 +53,7 @@ public:
   void start();
   /// Called every few dozen milliseconds: deadline and next address.
   void tick(steady::time_point now);
+  void extend_deadline(steady::duration by) { deadline_ += by; }
   void cancel();
   /// What it goes by from its first to its last step.
   const http_client_settings& settings() const { return tools_.settings; }

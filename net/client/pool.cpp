@@ -100,6 +100,7 @@ void pool::begin_dial(exchange_ptr work) {
 }
 
 void pool::dialled(std::list<dialling>::iterator which, dial_result result) {
+  discount_stall(steady::now());
   auto work = std::move(which->work);
   // The dial is in the middle of this call and must outlive it.
   const auto done = std::move(which->connecting);

@@ -28,6 +28,10 @@ public:
   void submit(exchange_ptr work);
   /// Before many are submitted: hears what has come for those that are idle.
   void look() { ready_.poll(); }
+  /// If the event loop is running late, extends the deadlines of requests that
+  /// are still connecting by the delay, so that they are not sent with their
+  /// timeout already spent.
+  void discount_stall(steady::time_point now);
   /// Ends every request and closes every connection; later ones are cancelled.
   void shut_down();
 
@@ -80,6 +84,7 @@ private:
   std::deque<exchange_ptr> waiting_;
   std::size_t sweep_ = 0;
   boost::asio::steady_timer timer_;
+  steady::time_point discounted_until_;
   bool ticking_ = false;
   bool stopped_ = false;
   std::atomic<std::size_t> active_{0};

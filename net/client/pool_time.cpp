@@ -19,10 +19,22 @@ void pool::keep_time() {
   ticking_ = true;
   timer_.expires_after(look_every);
   timer_.async_wait([this](boost::system::error_code fault) {
+    discount_stall(steady::now());
     ticking_ = false;
     if (!fault && !stopped_)
       tick();
   });
+}
+
+void pool::discount_stall(steady::time_point now) {
+  const auto stall = now - std::max(timer_.expiry(), discounted_until_);
+  if (!ticking_ || stall < look_every)
+    return;
+  discounted_until_ = now;
+  for (auto& each : dials_) {
+    each.work->deadline += stall;
+    each.connecting->extend_deadline(stall);
+  }
 }
 
 void pool::tick() {

@@ -34,5 +34,33 @@ TEST(HttpClientDeadline, AbortsARequestOnlyAfterTheLeaseMargin) {
   EXPECT_EQ(outlive_lease(late, 60s).status, 204);
 }
 
+/// Blocks the event loop for longer than both timeouts, either before it picks
+/// the request up or while it connects.
+attempt_result post_across_stall(bool while_connecting) {
+  receiver healthy{always({pause(200ms), write("HTTP/1.1 204 OK\r\n\r\n")})};
+  std::promise<attempt_result> result;
+  http_client client{loopback_allowed()};
+  auto request = request_to(healthy.url());
+  request.timeout = request.connect_timeout = 2s;
+  const auto stall = [] { std::this_thread::sleep_for(2'100ms); };
+  client.later([&] {
+    client.send(request,
+                [&](attempt_result got) { result.set_value(std::move(got)); });
+    if (while_connecting)
+      client.later(stall);
+    else
+      stall();
+  });
+  return result.get_future().get();
+}
+
+TEST(HttpClientDeadline, ExcludesTimeQueuedForTheEventLoop) {
+  EXPECT_EQ(post_across_stall(false).status, 204);
+}
+
+TEST(HttpClientDeadline, ExcludesAnEventLoopStallWhileConnecting) {
+  EXPECT_EQ(post_across_stall(true).status, 204);
+}
+
 } // namespace
 } // namespace postrider::net
