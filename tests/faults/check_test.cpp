@@ -163,6 +163,8 @@ TEST_F(Checker, I2CountsARequestReadLongAfterItsSenderWasKilledAsU1) {
     return true;
   });
   good("U1", 1);
+  lines_.back() = mark_line{"crash", "n1", 50 * ms, 0, 0};
+  good("U1", 1);
 }
 
 TEST_F(Checker, I2CountsAKilledNodesRequestReadAfterItsSuccessorsAsU1) {
@@ -175,6 +177,8 @@ TEST_F(Checker, I2CountsAKilledNodesRequestReadAfterItsSuccessorsAsU1) {
   add(mark_line{"kill", "n2", 1'000 * ms, 0, 0});
   broken("I2"); // still alive when the other node sent it
   lines_.back() = mark_line{"kill", "n2", 450 * ms, 0, 0};
+  good("U1", 1);
+  lines_.back() = mark_line{"crash", "n2", 450 * ms, 0, 0};
   good("U1", 1);
 }
 

@@ -17,9 +17,10 @@ bool happened(const history& of, const reception& before,
   const auto from = before.arrival.at - leeway;
   return std::any_of(
       of.marks.begin(), of.marks.end(), [&](const mark_line& one) {
-        // A killed node sends nothing more, however late a busy receiver
+        // A dead node sends nothing more, however late a busy receiver
         // reads its last requests.
-        const bool gone = one.did == "kill" && one.node != again.arrival.node;
+        const bool gone = (one.did == "kill" || one.did == "crash")
+                          && one.node != again.arrival.node;
         return std::find(what.begin(), what.end(), one.did) != what.end()
                && one.node == before.arrival.node && one.at <= again.arrival.at
                && (gone || std::max(one.at, one.until) >= from);
@@ -94,9 +95,9 @@ repeat same_attempt(const history& of, const reception& before,
                     const reception& again) {
   if (happened(of, before, again, {"kill", "crash", "cut"}))
     return {kind::u1, ""};
-  // A killed node's request may even be read after its successor's.
+  // A dead node's request may even be read after its successor's.
   if (before.arrival.node != again.arrival.node
-      && happened(of, again, before, {"kill"}))
+      && happened(of, again, before, {"kill", "crash"}))
     return {kind::u1, ""};
   if (happened(of, before, again, {"pause"}) || went_on(of, before, again))
     return {kind::u2, ""};
