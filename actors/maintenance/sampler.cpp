@@ -21,17 +21,23 @@ struct sampler_state {
 
   void round() {
     auto& to = counters->meters.backlog;
-    if (!to.wanted)
-      to.known = false;
-    else
+    if (to.wanted) {
       sample(to);
+    } else {
+      to.known = false;
+      samples = 0;
+    }
     self->delayed_send(self, period, atom::tick_v);
   }
 
   void sample(backlog_gauges& to) {
     const auto done = watch.run<bool>(store_query::upkeep, [&] {
-      const bool oldest = samples++ % oldest_every == 0;
+      // A node without its leases delivers nothing. Refresh the age in every
+      // sample while that lasts, and in the first one afterwards.
+      const bool delivering = counters->leased;
+      const bool oldest = !delivering || samples % oldest_every == 0;
       const auto got = rows->take(oldest);
+      samples = delivering ? samples + 1 : 0;
       const auto age = [](const auto& of) { return of ? of->count() : 0; };
       to.queued = got.queued;
       to.retrying = got.retrying;
