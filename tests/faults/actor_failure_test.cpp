@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <thread>
 
 namespace postrider::testing {
 namespace {
@@ -56,9 +57,15 @@ void fail_each(const kinds& which) {
   const auto struck = [&](const std::string& one) {
     return node.log().find("failpoint actor." + one) != std::string::npos;
   };
-  // Until each has failed, in the middle of work.
+  // Keep the node busy until each actor has failed. Some only get timer
+  // messages, so the limit is a time, and events are paced to avoid a backlog.
+  const auto deadline = std::chrono::steady_clock::now() + 60s;
   int sent = 0;
-  while (sent < 48 || (sent < 3'000 && !std::ranges::all_of(which, struck))) {
+  while (sent < 48
+         || (std::chrono::steady_clock::now() < deadline
+             && !std::ranges::all_of(which, struck))) {
+    if (sent >= 48)
+      std::this_thread::sleep_for(20ms);
     if (!bench.insist(fmt::format("k{}", sent), fmt::format("s{}", sent % 8),
                       20s)) {
       ADD_FAILURE() << "not accepted" << node.log();

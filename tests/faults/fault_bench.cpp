@@ -41,15 +41,27 @@ raw_answer call_at(std::uint16_t port, const std::string& key,
   return got.value_or(raw_answer{});
 }
 
-std::map<std::string, std::string> quick() {
-  return {{"HTTP__CONNECT_TIMEOUT", "500ms"},
-          {"HTTP__TIMEOUT", "1s"},
-          {"DELIVERY__LEASE", fmt::format("{}ms", lease.count())},
-          {"DELIVERY__HEARTBEAT", "200ms"},
-          {"SHUTDOWN__TIMEOUT", "5s"}};
-}
+constexpr std::chrono::milliseconds default_lease{15'000};
+
+// The lock waits for any renewal that the dead node had already sent.
+constexpr const char* expire_leases_sql = R"(
+lock table postrider.partition in exclusive mode;
+with dead as (
+  update postrider.node set heartbeat_at = now() - lease_ms * interval '1 ms'
+  where name = '{}' and lease_ms = {} returning id
+)
+update postrider.partition set expires_at = now()
+where owner in (select id from dead))";
 
 } // namespace
+
+std::map<std::string, std::string>
+with_lease(std::chrono::milliseconds length,
+           std::map<std::string, std::string> settings) {
+  settings["DELIVERY__LEASE"] = fmt::format("{}ms", length.count());
+  settings["HTTP__TIMEOUT"] = fmt::format("{}ms", length.count() - 100);
+  return settings;
+}
 
 fault_bench::fault_bench(receiver::behaviour how)
     : folder_{new_folder()},
@@ -93,7 +105,9 @@ node_process& fault_bench::start(const std::string& failpoints,
                                  bool until_ready) {
   ++started_;
   defective_ = defective_ || failpoints.starts_with("defect.");
-  auto all = quick();
+  auto all = with_lease(default_lease, {{"HTTP__CONNECT_TIMEOUT", "2s"},
+                                        {"DELIVERY__HEARTBEAT", "200ms"},
+                                        {"SHUTDOWN__TIMEOUT", "5s"}});
   all["NODE__NAME"] = name();
   all["HTTP__USER_AGENT"] = name();
   all["FAILPOINTS"] = failpoints;
@@ -198,6 +212,8 @@ void fault_bench::mark(const std::string& did, const std::string& name,
                        std::chrono::milliseconds within) {
   producer_.write_durably(
       mark_line{did, name, ledger_now(), 0, within.count() * 1'000});
+  if (did == "kill" || did == "crash")
+    here_.sql(fmt::format(expire_leases_sql, name, default_lease.count()));
 }
 
 bool fault_bench::drained(std::chrono::milliseconds limit) {

@@ -15,8 +15,13 @@
 
 namespace postrider::testing {
 
-/// How long its nodes have a lease.
-inline constexpr std::chrono::milliseconds lease{1'100};
+/// The lease of tests that wait for one to expire.
+inline constexpr std::chrono::milliseconds lease{3'000};
+
+/// Adds a lease of `length`, and a request timeout just below it, to `settings`.
+std::map<std::string, std::string>
+with_lease(std::chrono::milliseconds length,
+           std::map<std::string, std::string> settings = {});
 
 /// One run: a platform whose nodes can be given failpoints, a producer and a
 /// receiver that keep ledgers, and the verdict on them. The ledgers are
@@ -31,7 +36,8 @@ public:
   fault_bench(const std::string& url, receiver::behaviour how);
   ~fault_bench();
 
-  /// Starts a node `n1`, `n2`, … that takes over within about a second.
+  /// Starts a node `n1`, `n2`, … whose lease and timeouts are too long to
+  /// expire on a busy machine, unless `settings` come from `with_lease`.
   /// `settings` as `platform` takes them; `failpoints` as
   /// `parse_failpoints` does.
   node_process& start(const std::string& failpoints = "",
@@ -64,6 +70,8 @@ public:
 
   /// Kills a node as kill -9 does.
   void kill(node_process& which, const std::string& name);
+  /// Records a fault. "kill" and "crash" also expire the node's leases if they
+  /// have the default length, so that its successor need not wait.
   void mark(const std::string& did, const std::string& name,
             std::chrono::milliseconds within = {});
   /// Stops a node for so long, as SIGSTOP does.

@@ -102,10 +102,12 @@ TEST(KilledJob, OfAReplayGoesOnAndMakesNothingTwice) {
       R"({"filter":{"tenant":"acme"},"rate_per_second":400})");
   EXPECT_EQ(begun.status, 202) << begun.body;
   EXPECT_NE(first.wait(), 0);
+  bench.mark("crash", bench.name());
   const auto half = number(bench, "select done from postrider.operation");
   EXPECT_GT(half, 0);
   EXPECT_LT(half, count);
   EXPECT_NE(bench.start("replayer.committed=crash(1,2)", {}, false).wait(), 0);
+  bench.mark("crash", bench.name());
   auto& last = bench.start();
   EXPECT_TRUE(eventually(
       [&] {
@@ -165,6 +167,7 @@ TEST(KilledJob, OfRetentionIsNotDoneAndIsDoneByTheNextNode) {
     bench.here().sql(one);
   const std::map<std::string, std::string> often{{"RETENTION__EVERY", "1s"}};
   EXPECT_NE(bench.start("retention.before_drop=crash", often, false).wait(), 0);
+  bench.mark("crash", bench.name());
   EXPECT_EQ(number(bench, "select count(*) from postrider.event"), 10);
   auto& next = bench.start("", often);
   EXPECT_TRUE(eventually(

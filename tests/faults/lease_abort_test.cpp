@@ -24,7 +24,7 @@ TEST(LeaseAbort, SparesARequestUntilRenewalsStopAndConsumesNoAttempt) {
                   + std::to_string(bench.shop().raw().port()))
                 .output.empty();
   };
-  bench.start("", {{"DELIVERY__LEASE", "4s"}});
+  bench.start("", with_lease(4s));
   bench.endpoint(R"("timeout_seconds":60)");
   ASSERT_TRUE(bench.insist("slow"));
   ASSERT_TRUE(bench.shop().wait_for(1));

@@ -27,7 +27,7 @@ TEST(LostAnswer, LeadsToOneMoreAttemptOfTheSameDelivery) {
   // Its health is not what is tried here.
   bench.start(
       "", {{"HEALTH__DEGRADED_AFTER", "1000"}, {"HEALTH__FAILURE_RATIO", "2"}});
-  bench.endpoint(R"("retry":"50ms 50ms")");
+  bench.endpoint(R"("retry":"50ms 50ms","timeout_seconds":3)");
   const int count = long_run() ? 200 : 12;
   for (int i = 0; i < count; ++i)
     EXPECT_EQ(bench.send(fmt::format("k{}", i), fmt::format("s{}", i)), 201);

@@ -235,10 +235,10 @@ std::int64_t peak_after(fault_bench& bench, steady_clock::time_point from) {
 // does. What has gathered comes in order, one at a time for each stream, and
 // not as a herd.
 TEST(Machine, ThatFreezesAsAWholeLosesNothingAndSendsNoHerd) {
-  const auto span = long_run() ? 60s : 2s;
+  const auto span = long_run() ? 60s : lease + 1s;
   postgres_server server;
   fault_bench bench{server, after_a_moment<20>};
-  fleet nodes{bench, 2};
+  fleet nodes{bench, 2, with_lease(lease)};
   for (int i = 0; i < 4; ++i)
     bench.endpoint();
   ASSERT_TRUE(bench.insist("warm"));

@@ -28,7 +28,9 @@ struct kill_case {
 /// before has been taken over and another stands in its place.
 void kill_nodes(const kill_case& what) {
   fault_bench bench{after_a_moment<20>};
-  fleet nodes{bench, 3};
+  // The survivors must keep their leases while six nodes share the machine.
+  const auto length = long_run() ? lease : 2 * lease;
+  fleet nodes{bench, 3, with_lease(length)};
   for (int i = 0; i < what.endpoints; ++i)
     bench.endpoint();
   producers load{bench, 4, "p", what.pause};
@@ -41,7 +43,7 @@ void kill_nodes(const kill_case& what) {
     const auto name = nodes[which].name;
     bench.kill(*nodes[which].process, name);
     back.push_back(nodes.given_up(name).count());
-    EXPECT_LE(back.back(), (lease + 3s).count()) << "LEASE-06, I6";
+    EXPECT_LE(back.back(), (length + 3s).count()) << "LEASE-06, I6";
     nodes.rejoin(which);
     // What two that were killed have held goes carefully for a minute.
     ASSERT_TRUE(nodes.shared(90s)) << bench.node().log();

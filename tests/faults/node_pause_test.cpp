@@ -23,7 +23,7 @@ struct pause_case {
 
 void pause_a_node(const pause_case& what) {
   fault_bench bench{after_a_moment<10>};
-  fleet nodes{bench, 2};
+  fleet nodes{bench, 2, with_lease(lease)};
   for (int i = 0; i < 4; ++i)
     bench.endpoint();
   producers load{bench, 2, "p", 10ms};
@@ -61,9 +61,9 @@ void stall_in_the_gap(const gap_case& what) {
   fault_bench bench{after_a_moment<10>};
   const auto from = ledger_now();
   // Past the time after which it gives up, and the lease behind it.
-  bench.start(fmt::format("{}=stall(1,5,3000)", what.place),
-              {{"DELIVERY__STALLED_AFTER", "1s"}});
-  bench.start();
+  bench.start(fmt::format("{}=stall(1,5,{})", what.place, (lease + 2s).count()),
+              with_lease(lease, {{"DELIVERY__STALLED_AFTER", "1s"}}));
+  bench.start("", with_lease(lease));
   auto& first = *bench.here().nodes()[0];
   for (int i = 0; i < 8; ++i)
     bench.endpoint();
@@ -108,10 +108,10 @@ struct stall_case {
 void stall_a_part(const stall_case& what) {
   fault_bench bench{after_a_moment<10>};
   const auto from = ledger_now();
-  const auto span = long_run() ? 60'000 : 3'500;
+  const auto span = long_run() ? 60'000 : (lease + 4s).count();
   bench.start(fmt::format("{}=stall(1,30,{})", what.place, span),
-              {{"DELIVERY__STALLED_AFTER", "1s"}});
-  bench.start();
+              with_lease(lease, {{"DELIVERY__STALLED_AFTER", "1s"}}));
+  bench.start("", with_lease(lease));
   auto& first = *bench.here().nodes()[0];
   const auto ready = [&] {
     return bench.here().call(first, "READY", "/readyz").status == 200;
@@ -161,18 +161,23 @@ TEST(NodePause, OfDispatchAloneShowsInReadinessAndInTheAgeOfTheOldest) {
   bench.kill(bench.node(), bench.name());
   auto& node = bench.start("partition.begin=stall(1,1,14000)",
                            {{"DELIVERY__STALLED_AFTER", "1s"}});
+  const auto metrics = [&] {
+    const auto got = exchange(node.admin_port(), "GET /metrics HTTP/1.1\r\n"
+                                                 "Host: t\r\n"
+                                                 "Connection: close\r\n\r\n");
+    return got ? got->body : "";
+  };
+  const std::string age = "postrider_delivery_oldest_due_age_seconds";
+  // The worst case: the stall begins just after the age was sampled.
+  ASSERT_TRUE(
+      eventually([&] { return metrics().find(age) != std::string::npos; }));
   ASSERT_TRUE(bench.insist("stuck"));
   EXPECT_TRUE(eventually(
       [&] { return bench.here().call(node, "READY", "/readyz").status == 503; },
       30s));
   EXPECT_TRUE(bench.insist("meanwhile")) << "ingest goes on";
   const auto oldest = [&] {
-    const auto got = exchange(node.admin_port(), "GET /metrics HTTP/1.1\r\n"
-                                                 "Host: t\r\n"
-                                                 "Connection: close\r\n\r\n");
-    return sum_of(read_metrics(got ? got->body : ""),
-                  "postrider_delivery_oldest_due_age_seconds",
-                  {{"state", "queued"}});
+    return sum_of(read_metrics(metrics()), age, {{"state", "queued"}});
   };
   EXPECT_TRUE(eventually([&] { return oldest() > 2; }, 30s)) << node.log();
   EXPECT_TRUE(bench.drained()) << node.log();

@@ -64,10 +64,10 @@ std::vector<verdict> late_commit(const std::string& defect, std::string& said) {
     quick.publish(fmt::format("k{}", i));
     quick.commit();
   }
-  bench.shop().wait_for(5, 3s);
+  bench.shop().wait_for(5);
   slow.commit();
-  bench.shop().wait_for(7, 3s);
-  bench.drained(1s);
+  // With the defect the queue never drains.
+  bench.drained(defect.starts_with("defect.") ? 4s : 60s);
   const auto out = bench.judge();
   said = bench.said();
   return out;
@@ -101,14 +101,15 @@ std::vector<verdict> stall(const std::string& defect, std::string& said) {
         {step::kind::write, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n", {}},
         {step::kind::keep, "", {}}};
   }};
-  auto& stalled = bench.start(defect, {{"DELIVERY__SETTLE_DELAY", "1s"}});
+  auto& stalled =
+      bench.start(defect, with_lease(lease, {{"DELIVERY__SETTLE_DELAY", "1s"}}));
   for (int i = 0; i < 8; ++i)
     bench.endpoint();
   bench.send("k");
   bench.shop().wait_for(8);
   const auto began = ledger_now();
   stalled.signal(SIGSTOP);
-  bench.start("", {}, false);
+  bench.start("", with_lease(lease), false);
   bench.shop().wait_for(16, 10s); // the new owner's
   stalled.signal(SIGCONT);
   bench.producer().write_durably(

@@ -22,8 +22,8 @@ TEST(ServerHang, IsAnsweredInTimeAndLosesNothing) {
   const auto span = long_run() ? 20s : 4s;
   postgres_server server;
   fault_bench bench{server, [](const arrival&) { return answer(204); }};
-  bench.start("", {{"STORAGE__STATEMENT_TIMEOUT", "500ms"},
-                   {"INGEST__TIMEOUT", "500ms"}});
+  bench.start("", with_lease(lease, {{"STORAGE__STATEMENT_TIMEOUT", "500ms"},
+                                     {"INGEST__TIMEOUT", "500ms"}}));
   bench.endpoint();
   producers load{bench, 2, "p", 5ms};
   ASSERT_TRUE(bench.shop().wait_for(20)) << bench.node().log();

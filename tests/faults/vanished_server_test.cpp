@@ -54,9 +54,9 @@ TEST(VanishedServer, IsFoundOutAndEndsNewWorkWithTheLease) {
       [&] { server.emplace(std::vector<std::string>{"listen_addresses=*"}); });
   fault_bench bench{*server, [](const arrival&) { return answer(204); }};
   const auto database = bench.here().sql("select current_database()");
-  bench.start("", {{"STORAGE__URL",
-                    fmt::format("postgresql://postgres@{}/{}?sslmode=disable{}",
-                                island.address(), database, times)}});
+  const auto url = fmt::format("postgresql://postgres@{}/{}?sslmode=disable{}",
+                               island.address(), database, times);
+  bench.start("", with_lease(lease, {{"STORAGE__URL", url}}));
   bench.endpoint();
   producers load{bench, 2, "p", 5ms};
   ASSERT_TRUE(bench.shop().wait_for(20)) << bench.node().log();
@@ -64,8 +64,8 @@ TEST(VanishedServer, IsFoundOutAndEndsNewWorkWithTheLease) {
   EXPECT_GE(before.size(), 5u);
   island.cut();
   const auto cut_at = steady_clock::now();
-  // Its lease is 1.1 s and may have been renewed just before.
-  std::this_thread::sleep_until(cut_at + 2s);
+  // Its lease may have been renewed just before.
+  std::this_thread::sleep_until(cut_at + lease + 900ms);
   const auto known = bench.shop().count();
   EXPECT_TRUE(eventually(
       [&] {
@@ -73,7 +73,7 @@ TEST(VanishedServer, IsFoundOutAndEndsNewWorkWithTheLease) {
         return std::none_of(before.begin(), before.end(),
                             [&](const auto& one) { return now.contains(one); });
       },
-      dead_within - 2s))
+      dead_within - lease - 900ms))
       << "after " << dead_within.count() << " s";
   const auto found_after = steady_clock::now() - cut_at;
   std::this_thread::sleep_until(cut_at + span);

@@ -69,7 +69,7 @@ void wait_for_share(fault_bench& bench, int nodes) {
   EXPECT_TRUE(eventually([&] {
     return bench.here().sql("select count(distinct owner) = "
                             + std::to_string(nodes)
-                            + " and count(owner) = 256 and max(c) - min(c) < 3 "
+                            + " and count(owner) = 256 and max(c) - min(c) < 2 "
                               "from (select owner, count(*) over (partition by "
                               "owner) as c from postrider.partition) p")
            == "t";
@@ -84,12 +84,9 @@ TEST(WrongClocks, OfNodesStealNoLeaseAndRepeatNothing) {
   fault_bench bench{[](const arrival&) { return answer(204); }};
   const wrong_clock ahead{600};
   const wrong_clock behind{-600};
-  bench.start("", {{"DELIVERY__LEASE", "3s"}});
-  for (const auto* clock : {&ahead, &behind}) {
-    auto settings = clock->environment();
-    settings["DELIVERY__LEASE"] = "3s";
-    bench.start("", settings, false);
-  }
+  bench.start("", with_lease(lease));
+  for (const auto* clock : {&ahead, &behind})
+    bench.start("", with_lease(lease, clock->environment()), false);
   bench.endpoint();
   bench.endpoint();
   wait_for_share(bench, 3);
