@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <csignal>
 #include <map>
 #include <set>
@@ -63,11 +64,18 @@ TEST(Crash, KillingANodeInMidFlightLosesNothingAndAnotherTakesOver) {
   first.signal(SIGKILL);
   first.wait();
   const auto killed = std::chrono::steady_clock::now();
-  const auto seen = shop.arrivals().size();
   const auto recorded = std::stoul(
       here.sql("select count(*) from postrider.attempt where final"));
-  here.start(quick_lease(), false);
-  ASSERT_TRUE(shop.wait_for(seen + 1));
+  // The receiver may still be reading requests of the killed node, so tell the
+  // nodes apart by user agent rather than by arrival time.
+  auto settings = quick_lease();
+  settings["HTTP__USER_AGENT"] = "successor";
+  const auto from_successor = [](const arrival& got) {
+    return got.find("User-Agent") == "successor";
+  };
+  here.start(settings, false);
+  ASSERT_TRUE(eventually(
+      [&] { return std::ranges::any_of(shop.arrivals(), from_successor); }));
   // Lease time and three seconds.
   EXPECT_LT(std::chrono::steady_clock::now() - killed, 6s);
   ASSERT_TRUE(here.settled());
@@ -81,7 +89,9 @@ TEST(Crash, KillingANodeInMidFlightLosesNothingAndAnotherTakesOver) {
       EXPECT_EQ(one.attempt, 0) << "no attempt of it was recorded";
   }
   // At most what had arrived and was not on record.
-  EXPECT_LE(repeated, seen - recorded);
+  auto seen = shop.arrivals();
+  std::erase_if(seen, from_successor);
+  EXPECT_LE(repeated, seen.size() - recorded);
   EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final"),
             fmt::format("{}", 4 * events));
 }

@@ -5,6 +5,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <map>
 #include <thread>
 #include <vector>
@@ -69,7 +70,12 @@ TEST(Order, FirstAttemptsOf64StreamsKeepTheirOrderBehindFailingHeads) {
 
 // One attempt at a time in a stream, and none of another held up by it.
 TEST(Order, AStreamHasOneAttemptInFlightAndOtherStreamsGoOn) {
-  receiver shop{[](const arrival&) {
+  std::atomic<int> arrived{0};
+  receiver shop{[&](const arrival&) {
+    // No request is answered until all six streams have one in flight.
+    const int round_end = (arrived++ / 6 + 1) * 6;
+    EXPECT_TRUE(eventually([&] { return arrived >= round_end; },
+                           std::chrono::seconds{10}));
     return script{{step::kind::pause, "", std::chrono::milliseconds{20}},
                   {step::kind::write, "HTTP/1.1 204 No Content\r\n\r\n", {}},
                   {step::kind::keep, "", {}}};
@@ -97,9 +103,6 @@ TEST(Order, AStreamHasOneAttemptInFlightAndOtherStreamsGoOn) {
     }
     last[stream] = one.at;
   }
-  // Sixty attempts of 20 ms, one after the other, would take 1200 ms.
-  const auto all = shop.arrivals();
-  EXPECT_LT(all.back().at - all.front().at, std::chrono::milliseconds{1000});
 }
 
 // What one transaction wrote becomes visible at once, in part behind where the

@@ -235,7 +235,7 @@ TEST(Retry, A2xxThatStallsItsBodyIsOneArrival) {
   here.tenant();
   for (const auto* path : {"/length", "/chunked", "/head"})
     here.endpoint(shop.url(path), "*",
-                  R"("retry":"50ms 50ms 50ms","timeout_seconds":1)");
+                  R"("retry":"50ms 50ms 50ms","timeout_seconds":5)");
   here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 3u);

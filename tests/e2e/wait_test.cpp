@@ -84,7 +84,7 @@ TEST_F(Wait, IsForOtherNodesTooAndNotForOneThatStops) {
   EXPECT_EQ(nlohmann::json::parse(post("20s").body).at("outcome"), "succeeded");
   status = 503;
   std::jthread stopper{[&] {
-    std::this_thread::sleep_for(1s);
+    EXPECT_TRUE(shop.wait_for(2)); // the second event has been accepted
     front.signal(SIGTERM);
   }};
   const auto begun = wait_clock::now();

@@ -72,6 +72,8 @@ struct receiver::state {
 
   mutable std::mutex mutex;
   mutable std::condition_variable changed;
+  // Separate from `changed`, or each arrival would wake every paused response.
+  std::condition_variable stopped;
   bool stopping = false;
   int accepted = 0;
   std::list<server> servers;
@@ -204,7 +206,7 @@ bool receiver::state::perform(receiver_socket& socket, const arrival& request,
       return false;
     case step::kind::pause: {
       std::unique_lock lock{mutex};
-      changed.wait_for(lock, each.wait, [&] { return stopping; });
+      stopped.wait_for(lock, each.wait, [&] { return stopping; });
       break;
     }
     case step::kind::reset: {
@@ -282,7 +284,7 @@ receiver::~receiver() {
     for (auto* each : state_->open)
       each->interrupt();
   }
-  state_->changed.notify_all();
+  state_->stopped.notify_all();
   shutdown(state_->listener, SHUT_RDWR);
   state_->acceptor.join();
   ::close(state_->listener);
