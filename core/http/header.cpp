@@ -67,7 +67,7 @@ std::optional<std::string> refuse_header(const header& candidate,
 }
 
 bool same_header_name(std::string_view a, std::string_view b) {
-  return std::ranges::equal(a, b, {}, lower, ascii_lower);
+  return std::ranges::equal(a, b, {}, ascii_lower, ascii_lower);
 }
 
 } // namespace postrider
