@@ -64,7 +64,8 @@ struct http_request {
   bytes_ptr body;
   /// For lookup, connect and TLS handshake together.
   std::chrono::milliseconds connect_timeout{3'000};
-  /// From `send` to the end of the response body.
+  /// To the end of the response body, not counting this loop's own delays
+  /// before the request is sent.
   std::chrono::milliseconds timeout{15'000};
   std::string_view method = "POST"; ///< a literal
   /// In nanoseconds of the steady clock. Looked at right before the first byte

@@ -91,7 +91,6 @@ struct root_state {
     if (stopping || node)
       return;
     options.store.log(level::info, name, "the database is ready");
-    options.store.counters->migrated = true;
     last_said.clear();
     pause = milliseconds{100};
     auto& system = self->system();
@@ -114,6 +113,8 @@ struct root_state {
             spawn_health_store(system, store, options.node.partition.tenants)),
         std::move(workers)));
     spawn_services();
+    // Last, so that the node is not ready before it can accept requests.
+    options.store.counters->migrated = true;
   }
 
   outcome_box& outcomes() { return *options.node.partition.outcomes; }
