@@ -36,3 +36,6 @@ postrider_test(watch_test UNITE LABEL e2e
             nlohmann_json::nlohmann_json)
 target_compile_definitions(watch_test PRIVATE
   POSTRIDER_SOURCE="${CMAKE_SOURCE_DIR}" POSTRIDER_PROMTOOL="${PROMTOOL}")
+
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
+  "${CMAKE_SOURCE_DIR}/tests/runner/heavy_tests.cmake")

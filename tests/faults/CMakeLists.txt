@@ -147,3 +147,6 @@ target_compile_definitions(faults_test PRIVATE
   POSTRIDER_RULES="${CMAKE_SOURCE_DIR}/deploy/nftables/postrider.nft"
   POSTRIDER_PRODUCT="${POSTRIDER_PLAIN}/app/postrider"
   POSTRIDER_HURT="${POSTRIDER_PLAIN}/tests/faults/postrider_failpoints")
+
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
+  "${CMAKE_SOURCE_DIR}/tests/runner/heavy_tests.cmake")
