@@ -65,8 +65,8 @@ int running(const client_options& options) {
   list_output out{options,
                   {{"KEY", "key"}, {"VALUE", "value"}, {"SET BY", "set_by"}}};
   const auto shown = json::parse(body, nullptr, false);
-  for (const auto& [section, keys] :
-       shown.value("config", json::object()).items())
+  const auto settings = shown.value("config", json::object());
+  for (const auto& [section, keys] : settings.items())
     for (const auto& [key, one] : keys.items())
       out.add(json{{"key", section + "." + key},
                    {"value", text_in(one, "value")},
