@@ -29,7 +29,7 @@ void expect_sound(const json& phase, int count) {
   EXPECT_GE(phase.at("other_cores"), 0.0);
 }
 
-void expect_delivered(const json& phase, int count) {
+void expect_phase_delivered(const json& phase, int count) {
   const auto& facts = phase.at("facts");
   EXPECT_EQ(facts.at("unique"), count);
   EXPECT_EQ(facts.at("duplicates"), 0);
@@ -49,7 +49,7 @@ TEST(BenchDeliver, DrainsABacklogAndReportsWhatItCost) {
   EXPECT_EQ(run.report.at("settings").at("payload"), "1024");
   ASSERT_EQ(run.report.at("phases").size(), 1U);
   expect_sound(run.report["phases"][0], 3000);
-  expect_delivered(run.report["phases"][0], 3000);
+  expect_phase_delivered(run.report["phases"][0], 3000);
 }
 
 TEST(BenchIngest, AcceptsInEveryWayAndDeliversAllOfIt) {
@@ -68,7 +68,7 @@ TEST(BenchIngest, AcceptsInEveryWayAndDeliversAllOfIt) {
     EXPECT_GT(times.at("p50"), 0);
     EXPECT_GE(times.at("max"), times.at("p99.9"));
   }
-  expect_delivered(phases[4], 1600);
+  expect_phase_delivered(phases[4], 1600);
 }
 
 TEST(BenchE2e, MeasuresFromTheIntendedMomentAndChecksEveryEvent) {
@@ -81,7 +81,7 @@ TEST(BenchE2e, MeasuresFromTheIntendedMomentAndChecksEveryEvent) {
   EXPECT_EQ(phase.at("name"), "open loop");
   EXPECT_EQ(phase.at("latency_us").at("arrived").at("count"), 400);
   EXPECT_EQ(phase.at("latency_us").at("accepted").at("count"), 400);
-  expect_delivered(phase, 500);
+  expect_phase_delivered(phase, 500);
 }
 
 TEST(BenchE2e, CallsAClosedLoopByItsName) {
@@ -152,7 +152,7 @@ TEST(Bench, WorksOnADatabaseThatItIsGivenAndTakesItsEndpointsAway) {
     const auto run = bench({"deliver", "--endpoints", "16", "--events", "300",
                             "--database-url-file", file});
     ASSERT_EQ(run.status, 0) << run.output;
-    expect_delivered(run.report.at("phases").at(0), 300);
+    expect_phase_delivered(run.report.at("phases").at(0), 300);
   }
 }
 
