@@ -122,6 +122,10 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
   for (const auto& lease : got.held)
     if (!mine.contains(lease.partition)
         && !releasing.contains(lease.partition)) {
+      if (options.partition.flights->was_released(lease)) {
+        give({lease});
+        continue;
+      }
       drive(lease);
       // Those before this supervisor may have left something in flight.
       mine.at(lease.partition).draining = stopping;

@@ -26,8 +26,10 @@ void node_state::give(const lease_list& leases) {
     options.partition.log(level::info, name,
                           "releasing the partition "
                               + std::to_string(one.partition) + " lease");
-  for (const auto& one : leases)
+  for (const auto& one : leases) {
     releasing.insert(one.partition);
+    options.partition.flights->note_release(one);
+  }
   returning.insert(returning.end(), leases.begin(), leases.end());
   give_next();
 }
@@ -47,10 +49,9 @@ void node_state::give_next() {
       .then([done](bool) { done(); },
             [this, done](const caf::error& fault) {
               done();
-              options.partition.log(
-                  level::warn, name,
-                  "cannot release a lease, leaving it to expire: "
-                      + text_of(fault));
+              options.partition.log(level::warn, name,
+                                    "cannot release a lease, retrying: "
+                                        + text_of(fault));
             });
 }
 

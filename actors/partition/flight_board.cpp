@@ -57,6 +57,17 @@ void flight_board::abandon(const store::lease& lost) {
     *deadline = 0;
 }
 
+void flight_board::note_release(const store::lease& given) {
+  const std::lock_guard lock{mutex_};
+  places_[given.partition].released = given.epoch;
+}
+
+bool flight_board::was_released(const store::lease& held) const {
+  const std::lock_guard lock{mutex_};
+  const auto found = places_.find(held.partition);
+  return found != places_.end() && found->second.released == held.epoch;
+}
+
 bool flight_board::in_use() const {
   const std::lock_guard lock{mutex_};
   return std::any_of(places_.begin(), places_.end(), [](const auto& item) {

@@ -50,6 +50,11 @@ public:
   /// The lease is lost: its requests are aborted and their results dropped.
   void abandon(const store::lease& lost);
 
+  /// A release can commit after it timed out or its supervisor crashed, so a
+  /// lease is never used again once its release was requested.
+  void note_release(const store::lease& given);
+  bool was_released(const store::lease& held) const;
+
   /// Whether a driver is at work, or what one had in flight waits for its
   /// successor: the node must not leave as if there were nothing.
   bool in_use() const;
@@ -79,6 +84,7 @@ private:
     bool taken = false;
     std::int64_t epoch = 0; ///< of what is left
     std::int64_t abandoned = 0;
+    std::optional<std::int64_t> released; ///< an epoch
     std::optional<flights> left;
     std::shared_ptr<std::atomic<std::int64_t>> begin_before;
     std::int64_t extended = 0; ///< the epoch of `begin_before`

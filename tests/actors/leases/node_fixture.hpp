@@ -20,6 +20,7 @@ struct lease_world {
   std::int64_t epochs = 0;
   bool away = false;
   bool hold = false;
+  bool release_fails = false;
   std::vector<store::standing> told;
   bool drain = false;
   int left = 0;
@@ -79,6 +80,8 @@ fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
         return out;
       },
       [=](atom::release, const actors::lease_list& given) -> caf::result<bool> {
+        if (world->release_fails)
+          return away();
         ++world->releases;
         for (const auto& one : given) {
           const auto place = world->held.find(one.partition);

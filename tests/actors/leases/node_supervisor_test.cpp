@@ -89,6 +89,26 @@ TEST_F(NodeSupervisor, DoesNotDriveAgainWhatIsBeingReleased) {
   EXPECT_EQ(read(), (partitions{0, 2}));
 }
 
+// The first release may still commit at any time.
+TEST_F(NodeSupervisor, RepeatsAnUnconfirmedReleaseInsteadOfUsingTheLease) {
+  world_.release_fails = true;
+  world_.live_nodes = 2;
+  pass(2'100ms);
+  world_.live_nodes = 1;
+  pass(2'100ms);
+  EXPECT_EQ(read(), (partitions{0, 2}));
+  kill(node_);
+  node_ = spawn_node();
+  pass(2'100ms);
+  EXPECT_EQ(read(), (partitions{0, 2}));
+  world_.release_fails = false;
+  pass(2'100ms);
+  EXPECT_EQ(world_.released, 2);
+  world_.others.clear();
+  pass(2'100ms);
+  EXPECT_EQ(read(), (partitions{0, 1, 2, 3}));
+}
+
 // RELIABILITY A-12: what it has told may have been lost.
 TEST_F(NodeSupervisor, SaysAgainWhoDrivesWhat) {
   reader_seen_.owned.clear();
