@@ -41,7 +41,7 @@ function(postrider_unite target)
     endif()
     set(kind part)
     if(source IN_LIST with_failpoints)
-      set(kind failpoints)
+      set(kind apart) # the word "failpoint" must not reach the binary
     endif()
     postrider_private_names(${source} names)
     list(REMOVE_ITEM names ${ARGN})

@@ -125,7 +125,7 @@ TEST_F(api_endpoint_fields, RejectValuesOutsideTheirBounds) {
   for (const auto& test : field_cases()) {
     const std::string name{test.field.name};
     for (const auto& [value, code] : test.invalid) {
-      SCOPED_TRACE(name + " " + code);
+      SCOPED_TRACE(::testing::Message{} << name << " " << code);
       expect_fault(create_with(name, value), 422, "/" + name, code);
       expect_fault(patch(path, name, value), 422, "/" + name, code);
     }

@@ -123,7 +123,7 @@ TEST_F(ClientCommands, SetTheFlowOfAnEndpointAndOfATenant) {
             app::exit_usage);
   auto done = run({"endpoints", "update", to, "--retry", "1h 2h max_age=2h"});
   EXPECT_EQ(done.status, app::exit_refused);
-  EXPECT_TRUE(holds(done.output, "come to 3h")) << done.output;
+  EXPECT_TRUE(holds(done.output, "total 3h")) << done.output;
 
   shown = output({"tenants", "update", tenant_, "--max-in-flight", "50",
                   "--rate", "0.5", "--plain"});

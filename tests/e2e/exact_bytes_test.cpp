@@ -115,6 +115,7 @@ TEST_F(ExactBytes, OfJsonByBatchesArrive) {
   EXPECT_NE(first.body.find("\"rejected\":0"), std::string::npos) << first.body;
   const auto text = fmt::format("POST /v1/events/batch HTTP/1.1\r\nHost: t\r\n"
                                 "Authorization: Bearer {}\r\n"
+                                "Connection: close\r\n"
                                 "Content-Type: application/x-ndjson\r\n"
                                 "Content-Length: {}\r\n\r\n{}",
                                 here_.key(), lines.size(), lines);

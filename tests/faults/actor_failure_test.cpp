@@ -111,11 +111,15 @@ TEST(ActorFailure, ThatNeverEndsEndsTheProcess) {
       [](const std::string& failpoint) {
         fault_bench bench{slowly};
         bench.start();
-        bench.endpoint();
+        const auto path = "/v1/endpoints/" + bench.endpoint();
         bench.kill(bench.node(), bench.name());
         auto& node = bench.start(failpoint, {}, false);
-        for (int i = 0; i < 40 && node.wait(10ms) < 0; ++i)
-          bench.send(fmt::format("k{}", i));
+        // Events reach the reader and the partition, changes the supervisor.
+        for (int i = 0; i < 1'000 && node.wait(i < 40 ? 10ms : 50ms) < 0; ++i) {
+          bench.send(fmt::format("k{}", i % 40));
+          bench.call("PATCH", path,
+                     fmt::format(R"({{"description":"{}"}})", i));
+        }
         EXPECT_EQ(node.wait(), 1) << failpoint << node.log();
         EXPECT_NE(node.log().find("fatal error"), std::string::npos)
             << node.log();

@@ -37,7 +37,8 @@ void lose_messages(double share) {
   const auto enough = [&] {
     return load.sent() >= events
            && (share == 0
-               || node.log().find("database: lost") != std::string::npos);
+               || node.log().find("database, retrying: lost")
+                      != std::string::npos);
   };
   EXPECT_TRUE(eventually(enough, 120s)) << node.log();
   EXPECT_GE(load.stop(), events);

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
-#include <iterator>
+#include <sstream>
 #include <string>
 
 namespace postrider::testing {
@@ -9,7 +9,7 @@ namespace {
 
 std::string bytes_of(const char* program) {
   std::ifstream in{program, std::ios::binary};
-  return {std::istreambuf_iterator<char>{in}, {}};
+  return (std::ostringstream{} << in.rdbuf()).str();
 }
 
 bool holds(const std::string& program, const char* text) {
