@@ -4,7 +4,7 @@ import hashlib
 import hmac
 import os
 import time
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 KEY = base64.b64decode(os.environ["WEBHOOK_SECRET"].removeprefix("whsec_"))
 seen = set()  # keep it where a restart does not lose it
@@ -39,6 +39,6 @@ class Hooks(BaseHTTPRequestHandler):
         pass
 
 
-server = HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hooks)
+server = ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hooks)
 print("ready", flush=True)
 server.serve_forever()
