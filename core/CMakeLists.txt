@@ -8,3 +8,6 @@ postrider_precompile(postrider_core)
 postrider_failpoints(postrider_core
   ordering/read_window.cpp)
 postrider_unite(postrider_core)
+# In a large unit GCC stops inlining its string appends.
+set_source_files_properties(http/header_lines.cpp PROPERTIES
+  SKIP_UNITY_BUILD_INCLUSION ON)

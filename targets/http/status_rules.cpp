@@ -6,11 +6,6 @@ namespace {
 
 using enum classification::action;
 
-bool says(const attempt_result& result, std::string_view word) {
-  auto value = find_header(result.headers, "webhook-delivery");
-  return value && same_header_name(*value, word);
-}
-
 classification classify_status(int status) {
   if (status < 100 || status > 599) // no HTTP; as if nothing had come
     return {retry, end_reason::none, health_effect::transient};
@@ -64,14 +59,18 @@ classification classify(const attempt_result& result,
   auto verdict = retryable && status >= 300 && status <= 599
                      ? by_expression(status, *retryable)
                      : classify_status(status);
-  if (says(result, "disable")) {
+  const auto order = find_header(result.headers, "webhook-delivery");
+  if (!order)
+    return verdict;
+  if (same_header_name(*order, "disable")) {
     verdict.health = health_effect::gone;
     verdict.asked = true;
     if (verdict.what != succeed) {
       verdict.what = fail;
       verdict.reason = end_reason::gone;
     }
-  } else if (verdict.what != succeed && says(result, "abort-message")) {
+  } else if (verdict.what != succeed
+             && same_header_name(*order, "abort-message")) {
     return {fail, end_reason::aborted, health_effect::none};
   }
   return verdict;
