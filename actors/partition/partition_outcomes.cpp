@@ -2,6 +2,7 @@
 #include "actors/partition/partition_state.hpp"
 #include "core/crypto/redaction.hpp"
 #include "core/ordering/withdrawal.hpp"
+#include "core/public_id.hpp"
 
 #include <algorithm>
 #include <iterator>
