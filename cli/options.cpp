@@ -40,9 +40,9 @@ CLI::Option* add_duration_option(CLI::App& command, const std::string& name,
             const auto wait = parse_duration(text);
             if (!wait)
               throw CLI::ValidationError{
-                  name,
-                  fmt::format("\"{}\" is not a duration (write 250ms, 15s, 5m)",
-                              text)};
+                  name, fmt::format("\"{}\" is not a duration from 1ms to 30d "
+                                    "(write 250ms, 15s, 5m)",
+                                    text)};
             into = *wait;
           },
           description)
@@ -71,8 +71,9 @@ CLI::Validator number_or_none() {
                 || (fault == std::errc{} && stop == end && number > 0
                     && std::isfinite(number)))
               return {};
-            return fmt::format("\"{}\" is not a number (write 20, 0.5 or none)",
-                               given);
+            return fmt::format(
+                "\"{}\" is not a positive number (write 20, 0.5 or none)",
+                given);
           },
           ""};
 }

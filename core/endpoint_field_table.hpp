@@ -74,7 +74,8 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
       structs.url...);
   row({.name = "types",
        .option = "--types",
-       .help = "Event types, such as order.paid, order.* or *",
+       .help =
+           "Event types, such as order.paid, order.* or *; required on create",
        .required = true},
       structs.types...);
   row({.name = "description",

@@ -78,7 +78,7 @@ int summary(const dead_letter_options& options) {
   for_each_row(body, [&](std::string_view row) { out.add(row); });
   out.finish(false);
   if (!options.quiet && out.rows() > 0)
-    fmt::print(stderr, "{} dead letters, by endpoint and error: {}\n",
+    fmt::print(stderr, "{} dead letters in {} groups\n",
                json_member(body, "count"), json_member(body, "groups"));
   return exit_done;
 }

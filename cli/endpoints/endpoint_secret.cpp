@@ -34,8 +34,9 @@ int rotate(const rotate_options& options) {
                                              path_segment(options.id)),
                                  out.take()));
   if (options.secret_file.empty() && !options.quiet)
-    fmt::print(stderr,
-               "give it to the receiver before the previous secrets expire\n");
+    fmt::print(stderr, "give it to the receiver {}\n",
+               options.at_once ? "now: the previous secrets have expired"
+                               : "before the previous secrets expire");
   return exit_done;
 }
 

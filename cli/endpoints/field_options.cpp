@@ -36,6 +36,7 @@ struct option_value {
   std::vector<std::string> list;
   std::optional<int> integer;
   std::chrono::milliseconds duration{0};
+  const CLI::Option* option = nullptr;
 };
 
 template <class T>
@@ -59,7 +60,7 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
   if (std::is_same_v<T, int> && !field.nullable())
     return command.add_option(name, into.integer, help)->type_name("N");
   auto* option = command.add_option(
-      name, into.text, field.nullable() ? help + ", or none" : help);
+      name, into.text, field.nullable() ? help + "; none resets it" : help);
   if constexpr (std::is_same_v<T, bool>)
     return option->check(one_of({"true", "false"}));
   if constexpr (std::is_arithmetic_v<T>)
@@ -88,6 +89,9 @@ void write_option(api::json_writer& out, const endpoint_field& field,
   } else if (std::is_arithmetic_v<
                  T> || (field.nullable() && given.text == "none")) {
     write_number_or_none(out, field.name, given.text);
+  } else if (std::is_same_v<T, std::string> && field.kind == text_kind::plain
+             && given.option->count() > 0) {
+    out.key(field.name).string(given.text); // even if empty
   } else {
     out.text_if(field.name, given.text);
   }
@@ -102,7 +106,8 @@ std::vector<field_writer> add_field_options(CLI::App& command, bool creating) {
     if (positional)
       field.option = "target";
     const auto value = std::make_shared<option_value>();
-    add_field_option<T>(command, field, *value)->required(positional);
+    value->option =
+        add_field_option<T>(command, field, *value)->required(positional);
     writers.emplace_back([field, value](api::json_writer& out) {
       write_option<T>(out, field, *value);
     });

@@ -84,7 +84,7 @@ void add_send(CLI::App& root, action& chosen) {
                    "Your own event ID, used as the idempotency key")
       ->type_name("ID");
   verb->add_option("--ordering-key", given->ordering_key,
-                   "Events with the same key arrive in order")
+                   "Stream, for endpoints with --ordering-key event")
       ->type_name("KEY");
   auto* lines =
       verb->add_option("--ndjson", given->lines,

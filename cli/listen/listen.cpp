@@ -144,7 +144,7 @@ void add_listen(CLI::App& root, action& chosen) {
       root, chosen, "listen", "Receive webhooks and show them",
       "  postrider listen 127.0.0.1:9000 --secret-file endpoint.secret\n"
       "  postrider listen --fail-rate 0.2 --latency 50ms --print body\n"
-      "  postrider listen --register --tenant acme --types order.*\n"
+      "  postrider listen --register --tenant acme --types 'order.*'\n"
       "  postrider listen --forward http://127.0.0.1:3000/hooks",
       listen);
   verb->add_option("address", given->address, "Address and port")

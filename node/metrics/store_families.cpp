@@ -46,7 +46,8 @@ void add_retention(page& to, const sources& from) {
   constexpr double day = 86'400;
   constexpr auto overdue = "postrider_retention_overdue_seconds";
   to.gauge(overdue,
-           "Daily partitions past retention that are still needed or could not "
+           "Time span of the daily partitions past retention that are still "
+           "needed or could not "
            "be dropped.",
            static_cast<double>(of.overdue_event_days) * day,
            {{"table", "event"}});
