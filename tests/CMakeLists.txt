@@ -5,14 +5,12 @@ include(GoogleTest)
 set(POSTRIDER_PLAIN "${CMAKE_BINARY_DIR}")
 if(POSTRIDER_SANITIZE)
   set(POSTRIDER_PLAIN "${CMAKE_SOURCE_DIR}/build/release")
-  if(POSTRIDER_SANITIZE MATCHES "address")
-    add_compile_definitions(POSTRIDER_SANITIZED)
-  endif()
   # Instrumented, parts of the standard library look to GCC as if they were read
   # unset.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 
+add_compile_definitions($<$<CONFIG:Debug>:POSTRIDER_SLOW_BUILD>)
 # The code under test is optimized; the tests should compile quickly.
 add_compile_options(
   $<$<NOT:$<STREQUAL:$<TARGET_PROPERTY:NAME>,postrider_failpoints>>:-O0>)

@@ -2,9 +2,9 @@
 
 namespace postrider::testing {
 
-/// How many times as long, and as much memory, this build may take compared with
-/// the one that is shipped: the address sanitizer looks at every access.
-#ifdef POSTRIDER_SANITIZED
+/// How many times as long, and as much memory, this build may take compared
+/// with the one that is shipped: it is unoptimized or has sanitizers.
+#ifdef POSTRIDER_SLOW_BUILD
 inline constexpr int slower = 10;
 #else
 inline constexpr int slower = 1;
