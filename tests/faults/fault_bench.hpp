@@ -89,10 +89,11 @@ public:
   /// The same, as text for a failed test, with the place of the ledgers.
   const std::string& said() const { return said_; }
 
-private:
-  void prepare();
   raw_answer call(std::string_view method, std::string_view path,
                   std::string_view body);
+
+private:
+  void prepare();
 
   std::filesystem::path folder_;
   ledger_file producer_;
