@@ -55,7 +55,6 @@ bench_report bench_skew(bench_stage& stage, const skew_options& options) {
   others.first = hot.first + crowd.planned();
   steady_load beside{stage, others};
   auto phase = measure_steady(stage, "beside the hot one", beside, report);
-  crowd.finish();
   while (!crowd.done())
     stage.pause(5ms);
   judge_load(crowd.tally(), "the hot one", report);

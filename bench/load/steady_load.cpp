@@ -59,13 +59,18 @@ bench_phase measure_steady(bench_stage& stage, const std::string& name,
     auto meter = stage.start_meter();
     const auto before = stage.receiver().totals().unique;
     const auto began = monotonic_now();
-    while (monotonic_now() < load.end() && (!wanted || wanted())) {
+    // Events that are behind schedule at the end are still sent: dropping them
+    // would hide the worst latencies.
+    while (monotonic_now() < load.end()) {
+      if (wanted && !wanted() && load.tally().latencies().count() > 0) {
+        load.finish();
+        break;
+      }
       bar.show(load.tally().counts().accepted);
       stage.pause(20ms);
     }
     phase.count = stage.receiver().totals().unique - before;
     phase.used = meter.stop(static_cast<double>(monotonic_now() - began) / 1e6);
-    load.finish();
     while (!load.done())
       stage.pause(5ms);
   }
