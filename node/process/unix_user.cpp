@@ -26,9 +26,10 @@ std::optional<unix_user> service_user() {
     return std::nullopt;
   if (auto user = find_user("postrider"))
     return user;
-  run({{"/usr/sbin/useradd", "--system", "--user-group", "--no-create-home",
-        "--home-dir", "/nonexistent", "--shell", "/usr/sbin/nologin",
-        "postrider"}});
+  // Concurrent useradd calls can both succeed, and the second changes the uid.
+  run({{"/usr/bin/flock", "/run/postrider-useradd.lock", "/usr/sbin/useradd",
+        "--system", "--user-group", "--no-create-home", "--home-dir",
+        "/nonexistent", "--shell", "/usr/sbin/nologin", "postrider"}});
   if (auto user = find_user("postrider"))
     return user;
   if (auto user = find_user("postgres"))
