@@ -8,6 +8,10 @@
 namespace postrider {
 namespace {
 
+double as_ms(std::chrono::duration<double, std::milli> time) {
+  return time.count();
+}
+
 using namespace std::chrono_literals;
 
 class Circuit : public ::testing::Test {
@@ -72,10 +76,10 @@ TEST_F(Circuit, NeedsALongerStreakAmidSteadyErrors) {
 TEST_F(Circuit, BacksOffByAQuarterOfTheOutageUpToItsCaps) {
   open();
   fail_for(60s);
-  EXPECT_NEAR(wait() / 1.0ms, (now_ - testing::start) / 4.0ms, 2);
+  EXPECT_NEAR(as_ms(wait()), as_ms(now_ - testing::start) / 4, 2);
   random_ = 0.999;
   probe();
-  EXPECT_NEAR(wait() / 1.0ms, 0.9 * ((now_ - testing::start) / 4.0ms), 5);
+  EXPECT_NEAR(as_ms(wait()), 0.9 * as_ms(now_ - testing::start) / 4, 5);
   random_ = 0;
   fail_for(5h);
   EXPECT_EQ(health_.state, health_state::degraded);
@@ -89,7 +93,7 @@ TEST_F(Circuit, DegradesAtMinOutageAndContinuesOnAnotherNode) {
   open();
   fail_for(10s);
   ASSERT_EQ(health_.state, health_state::degraded);
-  EXPECT_NEAR((health_.since - testing::start) / 1.0s, 10, 0.11);
+  EXPECT_NEAR(as_ms(health_.since - testing::start), 10000, 110);
   fail_for(100s);
   EXPECT_EQ(health_.rung, 3) << "the cooldowns 5s, 15s and 1m have passed";
   const auto before = wait();
