@@ -193,8 +193,8 @@ std::string rules_of(std::string_view schema,
   const json_tree tree{schema};
   if (!tree.fits()) {
     found.add(at, "bad_text",
-              "must hold no \\u0000, no half of a surrogate pair and no number "
-              "out of range");
+              "must not contain \\u0000, unpaired surrogates or out-of-range "
+              "numbers");
     return {};
   }
   return schema_compiler{tree.root(), unchecked, at, found}.run();

@@ -233,8 +233,8 @@ payload_rules::judge(std::string_view json) const {
   if (!payload.fits())
     return schema_mismatch{{},
                            {},
-                           "must hold no \\u0000, no half of a surrogate pair "
-                           "and no number out of range"};
+                           "must not contain \\u0000, unpaired surrogates or "
+                           "out-of-range numbers"};
   return judge_rule(parts_->root, payload.root());
 }
 

@@ -5,24 +5,24 @@ create or replace function postrider.check_event(
 language plpgsql immutable as $$
 begin
   if tenant is null then
-    perform refuse(label || 'tenant', 'is null', 'give the tenant''s id');
+    perform refuse(label || 'tenant', 'is null', 'pass the tenant ID');
   end if;
   if type is null or type = '' or length(type) > 255
      or type ~ '[^A-Za-z0-9_.]' or '.' || type || '.' like '%..%' then
     perform refuse(label || 'type', coalesce(quote_literal(left(type, 64))
-                                             || ' is no event type',
+                                             || ' is not a valid event type',
                                              'is null'),
-                   'use groups of letters, digits and underscores with dots '
-                   'between, such as order.created; at most 255 characters');
+                   'use letters, digits and underscores, separated by '
+                   'dots, such as order.created; at most 255 characters');
   end if;
   if kind is null or kind not in ('event', 'command') then
     perform refuse(label || 'kind', coalesce(quote_literal(left(kind, 64)),
-                                             'null') || ' is no kind',
+                                             'null') || ' is not a valid kind',
                    'use event or command');
   end if;
   if key = '' or length(key) > 255 or key ~ '[^\x21-\x7e]' then
-    perform refuse(label || 'key', 'not a key',
-                   'use 1 to 255 visible ASCII characters without blanks');
+    perform refuse(label || 'key', 'invalid idempotency key',
+                   'use 1 to 255 visible ASCII characters without spaces');
   end if;
   if content_type = 'application/json' then
     null; -- the usual one

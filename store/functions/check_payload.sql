@@ -6,7 +6,7 @@ declare
 begin
   if payload is null then
     perform refuse(field, 'is null',
-                   'give the bytes; an empty JSON payload is the text null');
+                   'pass a payload; for JSON null, pass the text ''null''');
   elsif octet_length(payload) > 1048576 then
     perform refuse(field, format('%s bytes', octet_length(payload)),
                    'at most 1048576 bytes: send a reference instead');
@@ -18,7 +18,7 @@ begin
       when invalid_text_representation or character_not_in_repertoire
            or untranslatable_character then
         perform refuse(field, 'not valid JSON: ' || sqlerrm,
-                       'give JSON in UTF-8, or name another content_type');
+                       'pass UTF-8 JSON, or set another content_type');
       when statement_too_complex then
         perform refuse(field, 'nested too deeply', 'flatten the JSON');
     end;

@@ -9,6 +9,6 @@ begin
 exception
   when untranslatable_character or invalid_text_representation
        or character_not_in_repertoire or numeric_value_out_of_range then
-    return array['', '', 'must hold no \u0000, no half of a surrogate pair and '
-                         'no number out of range'];
+    return array['', '', 'must not contain \u0000, unpaired surrogates or '
+                         'out-of-range numbers'];
 end $$;

@@ -13,13 +13,14 @@ begin
     raise 'postrider: %key: % was used for another event', label,
           quote_literal(key)
       using errcode = 'unique_violation',
-            hint = 'a repeat has the same type, kind, payload, content type, '
-                   'ordering key and headers; something new needs a new key';
+            hint = 'a retry must have the same type, kind, payload, content '
+                   'type, ordering key and headers; use a new key for a new '
+                   'event';
   when 'not_one_receiver' then
     raise 'postrider: %kind: the command % has % receivers', label, type,
           receivers
       using errcode = 'check_violation',
-            hint = 'a command goes to exactly one endpoint: see to its '
+            hint = 'a command must match exactly one endpoint: check the '
                    'subscriptions, or publish an event';
   end case;
 end $$;
