@@ -42,9 +42,9 @@ void add_ingest(CLI::App& bench, action& chosen) {
       {"sql", producer_way::sql},
       {"sql-batch", producer_way::sql_batch}};
   command
-      ->add_option("--by", own.ways,
-                   "http, http-batch, sql, sql-batch (default: all of them)")
-      ->transform(CLI::CheckedTransformer(names))
+      ->add_option("--by", own.ways, "Ingest methods to measure (default: all)")
+      ->transform(CLI::CheckedTransformer(names).description(
+          "{http,http-batch,sql,sql-batch}"))
       ->type_name("WAY")
       ->delimiter(',');
   add_bounded(*command, "--batch", own.batch, CLI::Range(1, 1000),

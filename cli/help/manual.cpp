@@ -90,7 +90,7 @@ std::string closing(std::string_view footer) {
 void add_leaves(const described_command& command, std::string& out) {
   for (const auto& one : command.commands)
     add_leaves(one, out);
-  if (!command.commands.empty() || command.path.empty())
+  if (!command.commands.empty() || command.path.empty() || command.hidden)
     return;
   out += fmt::format(".SS \"{}\"\n{}.\n", roff(synopsis(command)),
                      roff(one_line(command.description)));
@@ -98,7 +98,8 @@ void add_leaves(const described_command& command, std::string& out) {
   for (const auto& option : command.options)
     if (option.group == client_options_group)
       shared = true;
-    else if (option.names.empty() || option.names.front() != "--help")
+    else if (!option.group.empty()
+             && (option.names.empty() || option.names.front() != "--help"))
       out += item(option);
   if (shared)
     out += ".PP\n"
@@ -172,7 +173,7 @@ std::string manual_page(const described_command& root,
                   roff(version), roff(one_line(root.description)));
   add_leaves(root, out);
   if (const auto* shared = with_shared(root)) {
-    out += ".SH OPTIONS OF EVERY COMMAND THAT TALKS TO A NODE\n";
+    out += ".SH OPTIONS COMMON TO ALL API CLIENT COMMANDS\n";
     for (const auto& option : shared->options)
       if (option.group == client_options_group)
         out += item(option);

@@ -48,6 +48,7 @@ described_command describe(const CLI::App& command, const std::string& path) {
   out.path = path;
   out.description = command.get_description();
   out.footer = command.get_footer();
+  out.hidden = command.get_group().empty();
   for (const auto* option : command.get_options())
     out.options.push_back(describe(*option));
   for (const auto* one :

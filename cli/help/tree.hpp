@@ -29,6 +29,7 @@ struct described_command {
   std::string path; ///< the words after `postrider`, joined by spaces
   std::string description;
   std::string footer;
+  bool hidden = false;
   std::vector<described_option> options;
   std::vector<described_command> commands;
 };

@@ -84,6 +84,7 @@ TEST(Completion, IsGoodBashAndOffersWhatFits) {
   EXPECT_EQ(offered("deliveries list --state f"), "failed\n");
   EXPECT_EQ(offered("deliveries list --state = f"), "failed\n");
   EXPECT_EQ(offered("completion f"), "fish\n");
+  EXPECT_EQ(offered("bench ingest --by s"), "sql sql-batch\n");
   // The value of an option is no command.
   EXPECT_EQ(offered("deliveries --tenant events li"), "list\n");
   EXPECT_TRUE(holds(offered("''"), "serve"));
@@ -117,6 +118,8 @@ TEST(Manual, HasEveryCommandAndNoFaultThatGroffFinds) {
     EXPECT_TRUE(holds(page.output, fmt::format(".SS \"postrider {}", command)))
         << command;
   EXPECT_TRUE(holds(page.output, "POSTRIDER_TOKEN_FILE"));
+  for (const auto* hidden : {"fault\\-seed", "bench receiver"})
+    EXPECT_FALSE(holds(page.output, hidden)) << hidden;
   const auto checked = in_bash(
       fmt::format("{} man | groff -man -Tutf8 -ww -z 2>&1", POSTRIDER_BINARY));
   EXPECT_EQ(checked.output, "");
