@@ -195,7 +195,7 @@ std::vector<key> keys_of(config& c) {
        duration_field{&c.health.failure_ratio_window, 1s, 1h}, live},
       {"health", "cooldowns",
        "An endpoint that fails for the sum of these is suspended. Changing\n"
-       "them selects the fixed probe schedule: one probe after each wait, the\n"
+       "them selects the fixed probe schedule: one probe per cooldown, the\n"
        "last repeating, and no min_outage.",
        durations_field{&c.health.cooldowns, 1s, 30 * 24h, 20}, live},
       {"health", "max_suspended",

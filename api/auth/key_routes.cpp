@@ -226,7 +226,7 @@ std::vector<route> key_routes() {
        belongs::to_platform,
        operation{.id = "delete_api_key",
                  .summary = "Delete an API key",
-                 .about = "All nodes reject the key within 5 s.",
+                 .about = "All nodes reject the key within 4 s.",
                  .statuses = {204}}},
   };
 }

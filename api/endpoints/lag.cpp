@@ -23,7 +23,8 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of) {
   case bottleneck::none:
     break;
   case bottleneck::circuit_breaker:
-    return "The receiver is failing; its attempts show how. Delivery resumes "
+    return "The receiver is failing; see its attempts for the errors. Delivery "
+           "resumes "
            "when a probe succeeds. Once the receiver is fixed, enabling the "
            "endpoint skips the wait.";
   case bottleneck::ramp:

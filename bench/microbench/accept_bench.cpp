@@ -29,7 +29,7 @@ void check_the_key(benchmark::State& state) {
     request->who = {};
     api::authenticate(request, [](api::call_ptr) {});
     if (!request->who.may.allow(scope::ingest))
-      state.SkipWithError("the key was refused");
+      state.SkipWithError("the key was rejected");
   }
 }
 BENCHMARK(check_the_key);

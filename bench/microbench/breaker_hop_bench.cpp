@@ -50,7 +50,7 @@ void report_a_failure(benchmark::State& state) {
     one.stage.run();
   }
   if (one.words < state.iterations() * words_a_round)
-    state.SkipWithError("the breaker has not answered");
+    state.SkipWithError("the circuit breaker did not respond");
   state.SetItemsProcessed(state.iterations() * words_a_round);
 }
 BENCHMARK(report_a_failure);
@@ -67,7 +67,7 @@ void ask_for_tokens(benchmark::State& state) {
       one.stage.run();
     }
   if (one.words < state.iterations() * words_a_round)
-    state.SkipWithError("the breaker has not answered");
+    state.SkipWithError("the circuit breaker did not respond");
   state.SetItemsProcessed(state.iterations() * words_a_round);
 }
 BENCHMARK(ask_for_tokens);

@@ -21,7 +21,7 @@ void read_event_body(benchmark::State& state) {
     const auto text = api::read_json(body, 64);
     const auto* value = std::get_if<api::json_value>(&text);
     if (value == nullptr) {
-      state.SkipWithError("the body is no JSON");
+      state.SkipWithError("the body is not valid JSON");
       break;
     }
     api::faults found;

@@ -45,7 +45,7 @@ void exchange_requests(benchmark::State& state) {
   }
   client.stop();
   if (good != state.iterations() * many)
-    state.SkipWithError("not every request was answered with 204");
+    state.SkipWithError("not every request returned 204");
   state.SetItemsProcessed(state.iterations() * many);
 }
 BENCHMARK(exchange_requests)->Arg(1)->Arg(32)->Arg(256)->UseRealTime();

@@ -34,7 +34,7 @@ void ingest_calls(benchmark::State& state) {
     stage.run();
   }
   if (answered != state.iterations() * state.range(0))
-    state.SkipWithError("not every call was answered");
+    state.SkipWithError("some requests got no response");
   state.SetItemsProcessed(answered);
 }
 BENCHMARK(ingest_calls)->Arg(1)->Arg(64);

@@ -45,7 +45,7 @@ void read_late_rows(benchmark::State& state) {
     window.saw({writer + 1, std::vector{writer}, writer + 1}, id);
     const auto range = window.next();
     if (!range) {
-      state.SkipWithError("the window has no room");
+      state.SkipWithError("the prefetch buffer is full");
       break;
     }
     window.take(*range, std::span{rows}.subspan(1));

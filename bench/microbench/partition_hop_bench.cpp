@@ -113,7 +113,7 @@ void measure(benchmark::State& state, Measured measured) {
     const std::chrono::duration<double> took = measured(claimed, answered);
     state.SetIterationTime(took.count());
     if (all.settled != static_cast<std::size_t>(bench::endpoints))
-      state.SkipWithError("not all was settled");
+      state.SkipWithError("some outcomes were not recorded");
   }
   state.SetItemsProcessed(state.iterations() * bench::endpoints);
 }

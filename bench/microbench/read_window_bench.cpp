@@ -10,7 +10,7 @@ void read_and_settle(benchmark::State& state) {
   bench::read_round round;
   for (auto step : state)
     if (round() == 0)
-      state.SkipWithError("the window has no room");
+      state.SkipWithError("the prefetch buffer is full");
   state.SetItemsProcessed(state.iterations() * bench::read_round::batch);
 }
 BENCHMARK(read_and_settle);
@@ -20,7 +20,7 @@ void read_and_settle_for_tenants(benchmark::State& state) {
   bench::read_round round{9};
   for (auto step : state)
     if (round() == 0)
-      state.SkipWithError("the window has no room");
+      state.SkipWithError("the prefetch buffer is full");
   state.SetItemsProcessed(state.iterations() * bench::read_round::batch);
 }
 BENCHMARK(read_and_settle_for_tenants);
@@ -42,7 +42,7 @@ void read_what_is_due(benchmark::State& state) {
     window.asking();
     const auto taken = window.take_due(rows, now, now);
     if (taken.empty())
-      state.SkipWithError("the window has no room");
+      state.SkipWithError("the prefetch buffer is full");
     for (const auto& one : taken)
       window.leave(one.id);
   }

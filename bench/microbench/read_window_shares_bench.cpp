@@ -74,7 +74,7 @@ void step_over_a_backlog(benchmark::State& state) {
     window.saw({1, {}, 0}, id);
     const auto range = window.next();
     if (!range) {
-      state.SkipWithError("the window has no room");
+      state.SkipWithError("the prefetch buffer is full");
       break;
     }
     auto taken = window.take(*range, rows);

@@ -44,7 +44,7 @@ void read_and_hand_out(benchmark::State& state) {
     stage.run();
   }
   if (read != last)
-    state.SkipWithError("not all was handed out");
+    state.SkipWithError("some deliveries were not dispatched");
   state.SetItemsProcessed(read);
 }
 BENCHMARK(read_and_hand_out);

@@ -20,7 +20,7 @@ void write_head(benchmark::State& state) {
   std::string into;
   for (auto step : state) {
     if (refuse_request(request))
-      state.SkipWithError("the request was refused");
+      state.SkipWithError("the request was rejected");
     write_request_head(request, into);
     benchmark::DoNotOptimize(into);
   }

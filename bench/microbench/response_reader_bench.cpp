@@ -13,7 +13,7 @@ void read(benchmark::State& state, std::string_view bytes) {
     response_reader reader{limits};
     reader.feed(bytes);
     if (!reader.reusable()) {
-      state.SkipWithError("the response did not end well");
+      state.SkipWithError("the response was incomplete or invalid");
       break;
     }
     attempt_result result;

@@ -38,7 +38,7 @@ std::string_view next_step(std::string_view code) {
     return "try: postrider endpoints list";
   if (code == "overloaded" || code == "storage_unavailable"
       || code == "draining")
-    return "try: again in a moment, or postrider health --ready";
+    return "try: the same command again shortly, or postrider health --ready";
   return {};
 }
 

@@ -35,15 +35,15 @@ std::string block(const screen_facts& now, double rate) {
       "  running      {:>10} s    {:.0f} deliveries/s\n"
       "  accepted     {:>10} events, {} deliveries\n"
       "  delivered    {:>10}      retried {}   pending {}\n"
-      "  first order  {:>10}      signatures {}\n"
+      "  ordering     {:>10}      signatures {}\n"
       "  latency      {:>10} p50  {} p99\n"
-      "  yours        {:>10} deliveries{}\n",
+      "  your events  {:>10} deliveries{}\n",
       now.running.count(), rate, t.accepted, t.expected, t.delivered, t.retried,
       t.pending(), order_word(t), signature_word(t), milliseconds_of(t.p50),
       milliseconds_of(t.p99), now.foreign,
       now.trouble.empty()
           ? ""
-          : fmt::format("   sent again {}: {:.60}", now.resent, now.trouble));
+          : fmt::format("   resent {}: {:.60}", now.resent, now.trouble));
 }
 
 std::string failure_lines(const demo_result& end) {
@@ -92,7 +92,7 @@ void demo_screen::show(const screen_facts& now) {
                t.pending(), order_word(t), signature_word(t),
                milliseconds_of(t.p50), milliseconds_of(t.p99));
     if (!now.trouble.empty())
-      fmt::print("        sent again {}: {}\n", now.resent, now.trouble);
+      fmt::print("        resent {}: {}\n", now.resent, now.trouble);
   }
   std::fflush(stdout);
   last_ = moment;

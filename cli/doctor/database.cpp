@@ -62,7 +62,7 @@ check_result check_connections(const store::database_facts& found) {
       fmt::format("{} of {}", found.connections, found.max_connections)};
   if (found.max_connections - found.connections < 20) {
     out.what = verdict::warn;
-    out.hint = "a node needs about ten connections: raise max_connections";
+    out.hint = "a node needs about 14 connections: raise max_connections";
   }
   return out;
 }
@@ -114,11 +114,11 @@ check_result check_retention(const store::database_facts& found,
   const auto events =
       behind(found.oldest_event_day, longer(kept.events, letters));
   const auto attempts = behind(found.oldest_attempt_day, attempts_kept(kept));
-  check_result out{"retention", verdict::ok,
-                   fmt::format("the oldest events are {} days old, the oldest "
-                               "attempts {}",
-                               found.oldest_event_day.value_or(0),
-                               found.oldest_attempt_day.value_or(0))};
+  check_result out{
+      "retention", verdict::ok,
+      fmt::format("age of the oldest partition in days: events {}, attempts {}",
+                  found.oldest_event_day.value_or(0),
+                  found.oldest_attempt_day.value_or(0))};
   if (events <= 0 && attempts <= 0)
     return out;
   out.what = verdict::warn;
@@ -137,7 +137,7 @@ check_results check_database(const std::string& url,
   check_results out;
   try {
     const auto found = store::facts_of(url);
-    out.push_back({"database", verdict::ok, "answers"});
+    out.push_back({"database", verdict::ok, "reachable"});
     out.push_back(check_version(found));
     out.push_back(check_clock(found));
     out.push_back(check_settings(found));
