@@ -56,6 +56,9 @@ TEST_F(api_hostile, TextsInAQueryAreValuesOrRefused) {
                     || answer.status == 404)
             << target << ": " << answer.status << " " << answer.body;
         taken += answer.status == 200;
+        // The route rejects this parameter whatever its value.
+        if (answer.body.find("`" + name + "` is unknown") != std::string::npos)
+          break;
       }
   EXPECT_GT(taken, 100);
   EXPECT_EQ(get("/v1/tenants/other").status, 200);

@@ -7,13 +7,14 @@
 
 #include <atomic>
 #include <chrono>
+#include <cstdlib>
 
 namespace postrider::testing {
 namespace {
 
 using namespace std::chrono_literals;
 
-constexpr int rows = 100'000;
+const int rows = std::getenv("POSTRIDER_LONG") ? 100'000 : 20'000;
 
 std::string open_of(const platform& here, const std::string& tenant) {
   return here.sql(
