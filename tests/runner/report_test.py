@@ -14,10 +14,11 @@ SKIP = ("[ RUN      ] A.Skips\na.cpp:1: Skipped\nneeds root\n"
         "[  SKIPPED ] A.Skips (0 ms)\n")
 
 
-def report(output, code, program="sh"):
+def report(output, code, program="sh", failed_checks=""):
     """The summary of one test that prints `output` and exits with `code`."""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "output").write_text(output)
+        Path(folder, "failed").write_text(failed_checks)
         Path(folder, "CTestTestfile.cmake").write_text(
             f'add_test(whole {program} -c "cat output && exit {code}")\n'
             "set_tests_properties(whole PROPERTIES SKIP_RETURN_CODE 77)\n")
@@ -51,6 +52,10 @@ class Report(unittest.TestCase):
         self.assertEqual(report("no valgrind", 77),
                          (1, "skipped: whole: no valgrind",
                           "0 passed, 0 failed, 1 skipped"))
+
+    def test_fails_on_a_check_outside_ctest(self):
+        self.assertEqual(report(START + PASS, 0, failed_checks="Lint\n"),
+                         (1, "FAILED: Lint", "1 passed, 1 failed, 0 skipped"))
 
     def test_counts_the_cases_of_a_script(self):
         self.assertEqual(report("# pass 7\n# fail 0\n", 0),
