@@ -56,7 +56,9 @@ target_compile_options(postrider_flags INTERFACE
   # name of a variable.
   $<$<NOT:$<BOOL:$<TARGET_PROPERTY:UNITY_BUILD>>>:-Wshadow>
   # GCC leaves it out of -Wconversion.
-  $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>)
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
+  # Compiles faster: no garbage collection below a heap of 512 MiB.
+  $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>)
 target_link_libraries(postrider_flags INTERFACE Threads::Threads)
 if(MOLD)
   target_link_options(postrider_flags INTERFACE -fuse-ld=mold)

@@ -13,7 +13,7 @@ endif()
 add_compile_definitions($<$<CONFIG:Debug>:POSTRIDER_SLOW_BUILD>)
 # The code under test is optimized; the tests should compile quickly.
 add_compile_options(
-  $<$<NOT:$<STREQUAL:$<TARGET_PROPERTY:NAME>,postrider_failpoints>>:-O0>)
+  $<IF:$<STREQUAL:$<TARGET_PROPERTY:NAME>,postrider_failpoints>,-Og,-O0>)
 
 # Debian's own, which has python3-jsonschema and python3-psycopg2.
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)

@@ -26,9 +26,14 @@ configure() {
   }
 }
 
+# Compilers and clang-tidy run faster with jemalloc and huge pages.
+with_jemalloc() {
+  LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always "$@"
+}
+
 # compile PRESET [TARGET...]
 compile() {
-  NINJA_STATUS='  [%f/%t] ' ninja -C "build/$1" -j "$(nproc)" "${@:2}"
+  NINJA_STATUS='  [%f/%t] ' with_jemalloc ninja -C "build/$1" -j "$(nproc)" "${@:2}"
 }
 
 # run_tests PRESET LABEL JOBS: failed tests are reported by `finish`.
