@@ -77,7 +77,7 @@ if(POSTRIDER_SANITIZE)
 endif()
 
 foreach(folder IN ITEMS support core net store config targets actors api node
-    bench cli e2e faults simulation clients compatibility)
+    bench cli e2e faults simulation clients)
   add_subdirectory(${folder})
 endforeach()
 
@@ -86,6 +86,13 @@ get_property(programs GLOBAL PROPERTY postrider_unit_programs)
 list(JOIN programs " " programs)
 file(WRITE "${CMAKE_BINARY_DIR}/unit-programs.txt" "${programs}")
 
-add_test(NAME Runner.Report
-  COMMAND "${PYTHON}" "${CMAKE_CURRENT_SOURCE_DIR}/runner/report_test.py")
-set_tests_properties(Runner.Report PROPERTIES LABELS e2e TIMEOUT 180)
+# <folder>/<name>_test.py is the test <folder>.<name>. It can import from support.
+file(GLOB scripts CONFIGURE_DEPENDS */*_test.py)
+set(environment "POSTRIDER_BINARY=$<TARGET_FILE:postrider>"
+  "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/support")
+foreach(script IN LISTS scripts)
+  string(REGEX REPLACE ".*/(.*)/(.*)_test.py" "\\1.\\2" name "${script}")
+  add_test(NAME ${name} COMMAND "${PYTHON}" -B "${script}")
+  set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 180
+    ENVIRONMENT "${environment}")
+endforeach()

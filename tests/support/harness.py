@@ -24,7 +24,7 @@ import psycopg2
 
 BINARY = os.environ["POSTRIDER_BINARY"]
 CLUSTER = os.environ["POSTRIDER_TEST_PG"]
-RELEASE = Path(__file__).resolve().parent / "release"
+RELEASE = Path(__file__).resolve().parents[1] / "compatibility/release"
 API_KEY = RELEASE / "test-only-api.key"
 MASTER_KEY = RELEASE / "test-only-master.key"
 # One self-signed certificate serves as CA, server and client certificate.
@@ -53,7 +53,7 @@ def sql(url: str, statement: str, *values: Any) -> list[Any]:
 @contextmanager
 def database() -> Iterator[str]:
     """Yields the URL of an empty database."""
-    name = f"compatibility_{uuid.uuid4().hex}"
+    name = f"test_{uuid.uuid4().hex}"
     sql(CLUSTER, f"create database {name} template template0")
     try:
         yield f"{CLUSTER}{'&' if '?' in CLUSTER else '?'}dbname={name}"
