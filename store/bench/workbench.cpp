@@ -122,8 +122,7 @@ void workbench::forget(endpoint_ids endpoints) {
 
 std::int64_t workbench::last_delivery() {
   return impl_->ask<std::int64_t>(
-      "select case when is_called then last_value else 0 end "
-      "from postrider.delivery_id");
+      "select coalesce(pg_sequence_last_value('postrider.delivery_id'), 0)");
 }
 
 workbench::stored workbench::since(endpoint_ids endpoints,

@@ -16,7 +16,7 @@ constexpr int counted_at_most = 200'000;
 
 constexpr const char* now_sql = R"(
 select (extract(epoch from now()) * 1000000)::int8 as now,
-       (select last_value from postrider.delivery_id) as last)";
+       coalesce(pg_sequence_last_value('postrider.delivery_id'), 0) as last)";
 
 // Those that are made at the same time are counted one after the other.
 constexpr const char* running_sql = R"(

@@ -19,6 +19,12 @@
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
   "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \
   "null::bool"
+// Selecting last_value from the sequence takes no lock, and can return a value
+// 32 ahead while nextval writes its WAL record. The cursor would then pass ids
+// that a later transaction gets.
+#define POSTRIDER_POSITION                                                     \
+  "coalesce(pg_sequence_last_value('postrider.delivery_id'), 0), "             \
+  "pg_current_snapshot()::text, age('3'::xid)"
 
 namespace postrider::store::statements {
 
@@ -44,17 +50,12 @@ inline std::vector<std::string> reader_settings() {
 
 /// One row: the highest id given out, the snapshot, and the transaction id that
 /// comes next (`age` counts to it), read after the snapshot was taken.
-inline constexpr pg::statement peek{"peek", R"(
-select case when is_called then last_value else 0 end,
-       pg_current_snapshot()::text, age('3'::xid)
-from postrider.delivery_id)"};
+inline constexpr pg::statement peek{"peek", "select " POSTRIDER_POSITION};
 
 /// The row of `peek`, under the same snapshot as the rows behind it.
 inline constexpr pg::statement read{"read", R"(
 select )" POSTRIDER_NO_DELIVERY R"(,
-       case when is_called then last_value else 0 end,
-       pg_current_snapshot()::text, age('3'::xid)
-from postrider.delivery_id
+       )" POSTRIDER_POSITION R"(
 union all
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(, null, null, null
  from postrider.delivery d
@@ -67,9 +68,7 @@ union all
 /// of a partition are those of its deliveries.
 inline constexpr pg::statement leap{"leap", R"(
 select )" POSTRIDER_NO_DELIVERY R"(,
-       case when is_called then last_value else 0 end,
-       pg_current_snapshot()::text, age('3'::xid)
-from postrider.delivery_id
+       )" POSTRIDER_POSITION R"(
 union all
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(, null, null, null
  from postrider.endpoint e
@@ -211,5 +210,6 @@ inline constexpr pg::statement endpoint_version{
 
 #undef POSTRIDER_DELIVERY_COLUMNS
 #undef POSTRIDER_NO_DELIVERY
+#undef POSTRIDER_POSITION
 
 } // namespace postrider::store::statements

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <gtest/gtest.h>
+#include <thread>
 
 using namespace postrider;
 using postrider::testing::backlog;
@@ -47,6 +48,24 @@ TEST_F(Reader, CountsFromZeroBeforeTheFirstDelivery) {
   endpoint({"order.*"});
   publish(3);
   EXPECT_EQ(in.peek().allocated, 3);
+}
+
+TEST_F(Reader, NeverReportsAnIdThatWasNotAllocated) {
+  // After setval, every nextval writes a WAL record for 32 values ahead.
+  const auto allocate = [this] {
+    db("select count(setval('postrider.delivery_id', 100) "
+       "+ nextval('postrider.delivery_id')) from generate_series(1, 10000)");
+  };
+  allocate();
+  const std::jthread producer{[&](const std::stop_token& stop) {
+    while (!stop.stop_requested())
+      allocate();
+  }};
+  for (int round = 0; round < 2'000; ++round) {
+    ASSERT_LE(in.peek().allocated, 101);
+    ASSERT_LE(in.read(mine, 0, far, {}, 1).allocated, 101);
+    ASSERT_LE(in.leap(mine, 0, far, {}).allocated, 101);
+  }
 }
 
 TEST_F(Reader, ReadsTheLowestIdsOfItsPartitions) {
