@@ -1,6 +1,7 @@
 """Writes release/ from a released binary. Never run it to fix a failing test.
 
-    POSTRIDER_BINARY=... POSTRIDER_TEST_PG=... python3 -B record_release.py
+    export POSTRIDER_BINARY=... POSTRIDER_TEST_PG=...
+    PYTHONPATH=../support python3 -B record_release.py
 
 The stored files come from Postrider 0.1.0 (commit 5817f6c, schema 36).
 PostgreSQL and the binary ran 2000 days in the past, so a test that depends on
