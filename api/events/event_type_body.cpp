@@ -99,4 +99,15 @@ store::event_type_fields read_event_type(const json_value& value,
   return out;
 }
 
+problem event_type_refusal(const store::event_type_change& change) {
+  if (change.older_node)
+    return {409, "upgrade_in_progress",
+            "node " + *change.older_node
+                + " runs an older version that cannot validate this schema: "
+                  "upgrade or stop it, or set `validate` to off"};
+  return {409, "too_many_types",
+          "reached the limit of " + std::to_string(store::event_type_row::most)
+              + " event types: delete unused types"};
+}
+
 } // namespace postrider::api

@@ -41,12 +41,6 @@ void answer_event_type(call& to, int status, const store::event_type_row& row) {
   answer_json(to, status, std::move(out), std::move(headers));
 }
 
-problem too_many_types() {
-  return {409, "too_many_types",
-          "reached the limit of " + std::to_string(store::event_type_row::most)
-              + " event types: delete unused types"};
-}
-
 void tell_change(const call& of) {
   of.on->engine.ingest->types_changed();
 }
@@ -72,7 +66,7 @@ void put_event_type(call_ptr request) {
           call& of, store::catalog& db, std::optional<std::int64_t> version) {
         const auto now = store::put_event_type(db, name, fields, version);
         if (!now.row)
-          return answer(of, too_many_types());
+          return answer(of, event_type_refusal(now));
         tell_change(of);
         answer_event_type(of, now.made ? 201 : 200, *now.row);
       });
@@ -177,7 +171,8 @@ std::vector<route> event_type_routes() {
                  .statuses = {200, 201},
                  .answer = &event_type_shown,
                  .versioned = true,
-                 .refusals = {{409, "too_many_types"}}}},
+                 .refusals = {{409, "too_many_types"},
+                              {409, "upgrade_in_progress"}}}},
       {"DELETE", "/v1/event-types/{id}", delete_event_type, scope::manage,
        belongs::to_platform,
        operation{.id = "delete_event_type",

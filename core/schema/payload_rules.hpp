@@ -17,35 +17,8 @@ struct schema_mismatch {
                          const schema_mismatch&) = default;
 };
 
-/// What a JSON Schema demands, taken apart once and asked often; the database's
-/// `schema_fault` goes by the same text. A rule is a JSON array of checks:
-/// [what, argument, the keyword's place in the schema, what would be right].
-/// Checks follow each other; the first that fails counts. What is not of the
-/// kind that a check speaks of passes it.
-///
-/// | what | argument | a value passes when |
-/// |---|---|---|
-/// | type | [type, …] | it is of one of them |
-/// | enum | [value, …] | it equals one of them |
-/// | minimum maximum above below multiple | number | the number is that |
-/// | min_length max_length | n | the string has so many code points |
-/// | pattern | pattern | it is found in the string |
-/// | required | name | the object has this member |
-/// | property | [name, rule] | that member, if there, passes |
-/// | like | [pattern, rule] | all members with such names pass |
-/// | others | [[name, …], [pattern, …], rule] | all other members pass |
-/// | names | rule | the names of all members pass |
-/// | needs | [name, other] | with the one member it has the other |
-/// | with | [name, rule] | with this member it passes itself |
-/// | min_members max_members min_items max_items | n | it has so many |
-/// | items | [from, rule] | all items from this index on pass |
-/// | item | [index, rule] | that item, if there, passes |
-/// | distinct | null | no two items are equal |
-/// | contains | rule | one item at least passes |
-/// | any one | [rule, …] | it passes one at least, or exactly one |
-/// | not | rule | it does not pass |
-/// | if | [rule, rule, rule] | it passes the second, or else the third |
-/// | never | null | never |
+/// A compiled JSON Schema, in the format that payload_checks.hpp describes.
+/// The SQL function `schema_fault` evaluates the same text.
 class payload_rules {
 public:
   /// Null when `text` is no rule.

@@ -83,6 +83,20 @@ std::optional<event_type_row> hold_type(pqxx::work& work,
   return found;
 }
 
+/// Nodes that record no `migrations` read only the nested form of rules. The
+/// table form starts with its format number (core/schema/payload_checks.hpp).
+std::optional<std::string> node_unable_to_read(pqxx::work& work,
+                                               std::string_view rules) {
+  if (!rules.starts_with("[2,"))
+    return std::nullopt;
+  const auto rows = work.exec(
+      "select name from postrider.node where migrations = 0 "
+      "and heartbeat_at > now() - lease_ms * interval '1 ms' limit 1");
+  if (rows.empty())
+    return std::nullopt;
+  return text_of(rows[0]["name"]);
+}
+
 } // namespace
 
 std::string_view to_string(validation what) {
@@ -98,6 +112,10 @@ event_type_change put_event_type(catalog& db, const std::string& name,
     if (out.made
         && work.exec1("select count(*) from postrider.event_type")[0].as<int>()
                >= event_type_row::most)
+      return out;
+    if (fields.validate != validation::off)
+      out.older_node = node_unable_to_read(work, fields.rules);
+    if (out.older_node)
       return out;
     work.exec_params0(
         put_type, name, fields.description,

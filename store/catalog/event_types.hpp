@@ -36,10 +36,13 @@ struct event_type_row {
   time_ms updated_at;
 };
 
-/// What came of a change: no row when there are too many already.
+/// What came of a change: no row when there are too many types already, or
+/// when `older_node` is set.
 struct event_type_change {
   bool made = false; ///< it was not there
   std::optional<event_type_row> row;
+  /// The name of a running node that could not read the rules.
+  std::optional<std::string> older_node;
 };
 
 /// A type whose payloads are judged.
