@@ -2,6 +2,7 @@
 
 #include "core/failpoint.hpp"
 #include "core/supervision/caution.hpp"
+#include "store/migrations.hpp"
 #include "store/pg/session.hpp"
 
 #include <algorithm>
@@ -23,8 +24,8 @@ using std::chrono::milliseconds;
 constexpr const char* beat_sql = R"(
 with me as (
   insert into postrider.node
-    (id, name, version, role, standing, lease_ms, clock_ahead_ms)
-  values ($1::uuid, $2, $4, $5, $6, $3::int8, $7::int8)
+    (id, name, version, role, standing, lease_ms, clock_ahead_ms, migrations)
+  values ($1::uuid, $2, $4, $5, $6, $3::int8, $7::int8, $10::int4)
   on conflict (id) do update
   set name = excluded.name, version = excluded.version, role = excluded.role,
       standing = excluded.standing, lease_ms = excluded.lease_ms,
@@ -186,7 +187,7 @@ heartbeat leases::beat(standing how) {
     const auto rows = work.exec_params(
         as_claimed(beat_sql), impl_->node, impl_->name, impl_->lease_time,
         impl_->version, impl_->role, name_of(how), impl_->clock_ahead,
-        calm_milliseconds, culprit_after);
+        calm_milliseconds, culprit_after, migrations().size());
     const auto after = wall_clock();
     heartbeat out;
     // The database looked at its clock somewhere in between.
