@@ -1,0 +1,24 @@
+create or replace function postrider.detach_deleted_tenant(
+  reused text, created timestamptz) returns void
+language plpgsql set search_path = postrider, pg_temp as $$
+declare
+  -- Not a valid id, so no tenant or API key can ever have it.
+  former constant text := reused || '~deleted';
+begin
+  -- Events have no index by tenant, so queries tell them apart by id.
+  insert into tenant_reuse (tenant, first_event)
+  values (reused, uuid_at(created))
+  on conflict (tenant) do update set first_event = excluded.first_event;
+  delete from event_key where tenant = reused and created_at < created;
+  delete from kept_answer where caller = reused and began_at < created;
+  delete from tally where tenant = reused and at < created
+    and not exists (select from endpoint as e
+                    where e.id = tally.endpoint and e.created_at >= created);
+  update operation
+  set tenant = former, ended_at = coalesce(ended_at, now()),
+      state = case state when 'running' then 'cancelled' else state end
+  where tenant = reused and created_at < created;
+  -- Deliveries, attempts and dead letters follow their endpoint.
+  update endpoint set tenant = former
+  where tenant = reused and deleted_at is not null and created_at < created;
+end $$;
