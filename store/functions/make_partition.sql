@@ -28,6 +28,8 @@ begin
                     for values from (%L) to (%L)',
                    parent, child, uuid_at(start), uuid_at(stop));
   else
+    -- Attempts have no primary key, and a partition does not inherit this.
+    execute format('alter table %I replica identity full', child);
     execute format('alter table %I attach partition %I
                     for values from (%L) to (%L)',
                    parent, child, start, stop);
