@@ -17,6 +17,10 @@ begin
     exception
       when invalid_text_representation or character_not_in_repertoire
            or untranslatable_character then
+        if substr(payload, 1, 3) = decode('efbbbf', 'hex') then
+          perform refuse(field, 'not valid JSON: starts with a byte order mark',
+                         'remove it; payloads are delivered byte for byte');
+        end if;
         perform refuse(field, 'not valid JSON: ' || sqlerrm,
                        'pass UTF-8 JSON, or set another content_type');
       when statement_too_complex then

@@ -8,9 +8,11 @@ declare
   stored jsonb := '[]';
   seen text[] := '{}';
 begin
-  if jsonb_typeof(given) <> 'object' then
+  if given = 'null' then
+    return null;
+  elsif jsonb_typeof(given) <> 'object' then
     perform refuse(field, 'not a JSON object',
-                   'pass {"name": "value", …} or null');
+                   'pass {"name": "value", ...} or null');
   end if;
   for name, value in select * from jsonb_each(given) loop
     if name !~ '^[!#$%&''*+.^_`|~0-9A-Za-z-]{1,128}$' then

@@ -1,3 +1,6 @@
+-- This runs in the producer's session, so it pins the settings that affect how
+-- function bodies are parsed and how partition bounds are written. Arguments
+-- bring the collation of their columns; `collate` overrides it for a whole call.
 create or replace function postrider.publish(
   tenant text, type text, payload bytea, key text default null,
   kind text default 'event', ordering_key text default null,
@@ -7,7 +10,9 @@ create or replace function postrider.publish(
   occurred_at timestamptz default null,
   out event uuid, out duplicate boolean, out deliveries int)
 language plpgsql security definer
-set search_path = postrider, pg_temp as $$
+set search_path = postrider, pg_temp
+set standard_conforming_strings = on
+set timezone = 'UTC' as $$
 #variable_conflict use_variable
 declare
   validate text;
@@ -15,21 +20,25 @@ declare
   stored jsonb;
   status text;
 begin
-  perform check_event('', tenant, type, payload, key, kind, ordering_key,
-                      content_type, correlation_id, producer, schema_version,
-                      traceparent);
+  perform check_event('' collate "default", tenant, type, payload, key, kind,
+                      ordering_key, content_type, correlation_id, producer,
+                      schema_version, traceparent);
+  if occurred_at is not null then
+    perform check_time('occurred_at', occurred_at);
+  end if;
   select t.validate, t.rules into validate, rules from event_type as t
-  where t.name = type and t.validate <> 'off';
+  where t.name = type collate "C" and t.validate <> 'off';
   if validate is not null then
-    perform check_schema('', type, validate, rules, payload, content_type);
+    perform check_schema('' collate "default", type, validate, rules, payload,
+                         content_type);
   end if;
   if headers is not null then
     stored := checked_headers('', headers);
   end if;
   select * into status, event, deliveries
-  from ingest_one(tenant, type, kind, payload, key, null, content_type, stored,
-                  ordering_key, correlation_id, producer, schema_version,
-                  traceparent, occurred_at);
+  from ingest_one(tenant collate "default", type, kind, payload, key, null,
+                  content_type, stored, ordering_key, correlation_id, producer,
+                  schema_version, traceparent, occurred_at);
   duplicate := status = 'duplicate';
   if status not in ('accepted', 'duplicate') then
     perform raise_refusal('', status, tenant, type, key, deliveries);
@@ -52,4 +61,144 @@ begin
   from publish(tenant, type, convert_to(payload, 'UTF8'), key, kind,
                ordering_key, headers, content_type, correlation_id, producer,
                schema_version, traceparent, occurred_at);
+end $$;
+
+-- The overloads below only convert types. PostgreSQL prefers exact matches, and
+-- `text` for an untyped argument, so none of them competes with the two above.
+-- One with `headers text` would: it would capture every untyped `headers`.
+
+create or replace function postrider.publish(
+  tenant text, type text, payload json, key text default null,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
+               headers, content_type, correlation_id, producer,
+               schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant text, type text, payload jsonb, key text default null,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
+               headers, content_type, correlation_id, producer,
+               schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant text, type text, payload anycompatible, key text default null,
+  kind text default 'event', ordering_key text default null,
+  headers json default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
+               headers::jsonb, content_type, correlation_id, producer,
+               schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant text, type text, payload anycompatible, key anyelement,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant, type, payload_bytes(payload), key_text(key), kind,
+               ordering_key, headers, content_type, correlation_id, producer,
+               schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant bigint, type text, payload anycompatible, key text default null,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type, payload_bytes(payload), key, kind,
+               ordering_key, headers, content_type, correlation_id, producer,
+               schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant bigint, type text, payload anycompatible, key anyelement,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type, payload_bytes(payload), key_text(key),
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant uuid, type text, payload anycompatible, key text default null,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type, payload_bytes(payload), key, kind,
+               ordering_key, headers, content_type, correlation_id, producer,
+               schema_version, traceparent, occurred_at);
+end $$;
+
+create or replace function postrider.publish(
+  tenant uuid, type text, payload anycompatible, key anyelement,
+  kind text default 'event', ordering_key text default null,
+  headers jsonb default null, content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type, payload_bytes(payload), key_text(key),
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
 end $$;
