@@ -181,7 +181,7 @@ union all
 inline const std::string endpoint_select = R"(
 select e.id, e.public_id, e.tenant, e.version, e.partition,
        e.deleted_at is not null, e.headers::text, e.certificate, e.withdrawn,
-       s.kind, s.sealed, (extract(epoch from s.expires_at - now()) * 1000)::int8,
+       s.kind, s.sealed, postrider.ms_until(s.expires_at),
 )" POSTRIDER_HEALTH_COLUMNS ", " + endpoint_columns();
 
 /// One row for each secret, newest first, with the time left to it in
