@@ -85,6 +85,7 @@ class Response:
 @dataclass
 class Client:
     port: int
+    log: Path | None = None
 
     def request(self, method: str, path: str, body: Any = None, key: str = "",
                 idempotency_key: str = "") -> Response:
@@ -136,7 +137,7 @@ def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
         try:
             ports = poll(find_ports)
             assert ports, "the node did not log its ports"
-            api, admin = (Client(int(port)) for port in ports.groups())
+            api, admin = (Client(int(port), log) for port in ports.groups())
             assert poll(lambda: admin.request("GET", "/readyz").status == 200)
             yield api, admin
             process.terminate()
