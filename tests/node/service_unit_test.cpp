@@ -31,6 +31,11 @@ TEST(ServiceUnit, IsUnderstoodBySystemd) {
   EXPECT_EQ(said.output, "");
 }
 
+TEST(ServiceUnit, DeniesNoAddressThatADnsServerMayHave) {
+  ASSERT_NE(unit().find("\n[Service]"), std::string::npos);
+  EXPECT_EQ(unit().find("\nIPAddressDeny="), std::string::npos);
+}
+
 // ECOSYSTEM, unit lines: 1.2 on systemd 252.
 TEST(ServiceUnit, IsSealedOff) {
   if (!there())
