@@ -26,11 +26,10 @@ namespace postrider::actors {
 namespace {
 
 struct system_config : metered_config {
-  system_config() {
+  explicit system_config(std::size_t threads) {
     // Work sharing wakes idle workers at once; stealing polls (CAF.md 4).
     set("scheduler.policy", caf::atom("sharing"));
-    set("scheduler.max-threads",
-        std::max<std::size_t>(1, std::thread::hardware_concurrency()));
+    set("scheduler.max-threads", threads);
   }
 };
 
@@ -305,7 +304,7 @@ private:
   std::shared_ptr<question_inbox> questions_ =
       std::make_shared<question_inbox>();
   std::vector<targets::dispatcher_ptr> senders_;
-  system_config config_;
+  system_config config_{options_.actor_threads};
   std::optional<caf::actor_system> system_;
   std::optional<root_supervisor_actor> root_;
   std::atomic<std::size_t> queries_{0};

@@ -34,6 +34,7 @@ struct engine_options {
   std::string version; ///< of this program, for the node's row
   std::string role = "all";
   std::size_t loops = 1; ///< HTTP loops, one thread each
+  std::size_t actor_threads = 2;
   std::chrono::milliseconds lease{20'000};
   std::chrono::milliseconds heartbeat{2'000};
   /// When a loop or an actor stands still for so long the node gives its

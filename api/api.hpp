@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace postrider::api {
 
@@ -32,6 +33,8 @@ struct api_options {
   /// its own; 0: no limit.
   std::int64_t daily_bytes = 0;
   store::tenant_quota quota = {};
+  /// Peers whose X-Forwarded-For header is honoured.
+  std::vector<ip_network> trusted_proxies = {};
 };
 
 struct service;

@@ -15,8 +15,11 @@ namespace {
 constexpr std::size_t longest_answer = 64 << 20;
 
 /// Whoever runs this program may call any address and port.
-net::http_client_options unguarded(std::uint16_t port, std::size_t idle) {
+net::http_client_options unguarded(std::uint16_t port, std::size_t idle,
+                                   const api_trust& trust) {
   net::http_client_options options;
+  options.ca_file = trust.ca_file;
+  options.known_server = trust.node_chain;
   options.max_idle_per_origin = idle;
   options.guard.ports = {port};
   options.guard.allow = {*parse_network("0.0.0.0/0"), *parse_network("::/0")};
@@ -39,11 +42,12 @@ url parse_base(const std::string& text) {
 } // namespace
 
 api_client::api_client(const std::string& base, std::string token,
-                       std::chrono::milliseconds timeout, std::size_t idle)
+                       std::chrono::milliseconds timeout, std::size_t idle,
+                       const api_trust& trust)
     : base_{parse_base(base)},
       token_{std::move(token)},
       timeout_{timeout},
-      client_{unguarded(base_.port, idle)} {}
+      client_{unguarded(base_.port, idle, trust)} {}
 
 void api_client::send(std::string_view method, const std::string& path,
                       std::string json, callback done) {
@@ -61,7 +65,7 @@ void api_client::send(std::string_view method, const std::string& path,
   client_.send(std::move(request),
                [done = std::move(done)](const attempt_result& result) {
                  done({result.status.value_or(0), result.body_excerpt,
-                       std::string{to_string(result.error)}});
+                       std::string{to_string(result.error)}, result.detail});
                });
 }
 

@@ -14,16 +14,23 @@ struct api_answer {
   int status = 0; ///< 0: no answer came, `fault` says why
   std::string body;
   std::string fault;
+  std::string detail = {}; ///< more about `fault`, if known
+};
+
+/// How to verify an HTTPS node.
+struct api_trust {
+  std::string ca_file;    ///< empty: the system trust store
+  std::string node_chain; ///< the certificates in the node's configuration
 };
 
 /// Calls a Postrider node's API with JSON. Thread-safe.
 class api_client {
 public:
   /// `token` may be empty; up to `idle` connections are kept for further
-  /// requests. Throws `std::runtime_error` for a bad URL.
+  /// requests. Throws `std::runtime_error` for a bad URL or CA file.
   api_client(const std::string& base, std::string token,
              std::chrono::milliseconds timeout = std::chrono::seconds{15},
-             std::size_t idle = 32);
+             std::size_t idle = 32, const api_trust& trust = {});
 
   using callback = std::function<void(api_answer)>;
   /// `done` is called once, on another thread, and must not block.

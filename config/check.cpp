@@ -1,12 +1,37 @@
 #include "config/check.hpp"
 
 #include "config/size.hpp"
+#include "core/crypto/pem.hpp"
 
 #include <fmt/format.h>
 
 namespace postrider::config {
 
 using namespace std::chrono_literals;
+
+namespace {
+
+void check_api(const api_config& api,
+               std::vector<std::pair<std::string, std::string>>& faults) {
+  if (api.max_buffered_bytes != 0 && api.max_buffered_bytes < 8 * api.max_body)
+    faults.emplace_back(
+        "api.max_buffered_bytes",
+        fmt::format("{} is too small for api.max_body ({}): use at least {}",
+                    render_size(api.max_buffered_bytes),
+                    render_size(api.max_body), render_size(8 * api.max_body)));
+  if (api.tls_certificate.empty() && api.tls_key.empty())
+    return;
+  if (api.tls_key.empty())
+    faults.emplace_back("api.tls_certificate_file",
+                        "requires api.tls_key_file");
+  else if (api.tls_certificate.empty())
+    faults.emplace_back("api.tls_key_file",
+                        "requires api.tls_certificate_file");
+  else if (const auto error = pem::pair_error(api.tls_certificate, api.tls_key))
+    faults.emplace_back("api.tls_key_file", *error);
+}
+
+} // namespace
 
 std::vector<std::pair<std::string, std::string>> check(const config& whole) {
   std::vector<std::pair<std::string, std::string>> faults;
@@ -54,6 +79,7 @@ std::vector<std::pair<std::string, std::string>> check(const config& whole) {
       && whole.api.listen.address == whole.admin.address)
     faults.emplace_back("admin.listen",
                         "is the same address and port as api.listen");
+  check_api(whole.api, faults);
   return faults;
 }
 

@@ -32,6 +32,10 @@ struct api_config {
   milliseconds idle_timeout{60'000};
   std::size_t max_connections = 10'000;
   std::size_t max_connections_per_client = 0; ///< 0: three quarters of them
+  std::size_t max_buffered_bytes = 0;         ///< 0: derived from `max_body`
+  std::vector<std::string> trusted_proxies = {}; ///< CIDR
+  std::string tls_certificate = {}; ///< PEM text; empty: plain HTTP
+  std::string tls_key = {};         ///< PEM text
 };
 
 struct storage_config {

@@ -1,6 +1,7 @@
 #include "config/keys.hpp"
 
 #include "config/secret.hpp"
+#include "core/crypto/pem.hpp"
 #include "core/http/url.hpp"
 
 #include <algorithm>
@@ -40,6 +41,13 @@ std::optional<std::string> refuse_proxy(std::string_view text) {
          "http.proxy_credentials";
 }
 
+template <judge Check>
+std::optional<std::string> read_pem(std::string_view content,
+                                    std::string& into) {
+  into = content;
+  return Check(content);
+}
+
 constexpr auto live = applies::on_reload;
 
 } // namespace
@@ -55,7 +63,8 @@ std::vector<key> keys_of(config& c) {
        "only, with no API listener.",
        choice_field{&c.node.role, {"all", "api", "worker"}}},
       {"node", "threads",
-       "Number of HTTP event loops. 0: one per core, at most 8.",
+       "Number of HTTP event loops. 0: one per CPU that the affinity mask and\n"
+       "cgroup quota allow, at most 8.",
        count_field{&c.node.threads, 0, 64}},
 
       {"api", "listen", "Listen address of the API.",
@@ -63,6 +72,21 @@ std::vector<key> keys_of(config& c) {
       {"api", "key", "Bearer API key with full access.",
        secret_field{&c.api.key, read_api_key, false, "/etc/postrider/api.key"},
        live},
+      {"api", "tls_certificate",
+       "PEM certificate chain, server certificate first. If set, the API "
+       "serves\n"
+       "only HTTPS.",
+       secret_field{&c.api.tls_certificate, read_pem<pem::chain_error>, true,
+                    "/etc/postrider/fullchain.pem", false},
+       live},
+      {"api", "tls_key", "Unencrypted PEM private key of the certificate.",
+       secret_field{&c.api.tls_key, read_pem<pem::key_error>, true,
+                    "/etc/postrider/privkey.pem"},
+       live},
+      {"api", "trusted_proxies",
+       "Networks of the reverse proxies whose X-Forwarded-For header is\n"
+       "honoured, such as [\"10.0.1.0/24\"].",
+       networks_field{&c.api.trusted_proxies}, live},
       {"api", "max_body", "Maximum event payload size; larger ones get 413.",
        size_field{&c.api.max_body, 1 << 10, 64 << 20}, live},
       {"api", "max_batch", "Maximum events per batch request.",
@@ -71,8 +95,12 @@ std::vector<key> keys_of(config& c) {
        "Maximum events received but not yet committed; further requests get "
        "503.",
        count_field{&c.api.queue_limit, 1, 1'000'000}, live},
+      {"api", "max_buffered_bytes",
+       "Maximum total size of request bodies in memory; further requests get\n"
+       "503. 0B: 256MiB or 64 times max_body, whichever is larger.",
+       size_field{&c.api.max_buffered_bytes, 0, std::size_t{64} << 30}, live},
       {"api", "header_timeout",
-       "Timeout for reading the request line and headers.",
+       "Timeout for the TLS handshake, and for the request line and headers.",
        duration_field{&c.api.header_timeout, 100ms, 10min}},
       {"api", "body_timeout", "Timeout for reading the request body.",
        duration_field{&c.api.body_timeout, 100ms, 10min}},
@@ -83,7 +111,7 @@ std::vector<key> keys_of(config& c) {
        count_field{&c.api.max_connections, 1, 1'000'000}},
       {"api", "max_connections_per_client",
        "Maximum open connections per IP address or IPv6 /64; further ones get\n"
-       "503. A reverse proxy counts as one client. 0: 75% of the total limit.",
+       "503. Trusted proxies are exempt. 0: 75% of the total limit.",
        count_field{&c.api.max_connections_per_client, 0, 1'000'000}},
 
       {"admin", "listen", "Listen address for health checks and metrics.",

@@ -67,6 +67,7 @@ struct secret_field {
                                        std::string& into);
   bool file_only;
   std::string_view example; ///< of the file's name
+  bool confidential = true; ///< warn if the file is world-readable
 };
 
 using field =

@@ -50,6 +50,8 @@ struct http_client_options {
   /// Open or being opened, all origins together. Further requests wait for one
   /// within their own timeout.
   std::size_t max_connections = 4096;
+  /// See `accept_known_server`. For calls to our own API, never for deliveries.
+  std::string known_server = {};
 };
 
 /// Options with the trust store made of them.
@@ -78,6 +80,8 @@ struct http_request {
   /// flight is aborted. Without a status line its result is `cancelled`.
   std::chrono::milliseconds abort_after{0};
   bool whole_answer = false; ///< keeps up to 64 KiB of the response body
+  /// Converts a compressed, UTF-16 or Latin-1 response body to UTF-8.
+  bool text_response = false;
 };
 
 struct http_client_gauges {
@@ -88,7 +92,7 @@ struct http_client_gauges {
 /// An I/O loop on a thread of its own, with keep-alive connections per origin.
 ///
 /// Every address is looked up, judged by the guard and then dialled as judged,
-/// on each new connection. No redirect is followed, nothing is decompressed,
+/// on each new connection. No redirect is followed and
 /// nothing is tried twice, but for one case: a reused connection that ends
 /// before the first byte of a response gets one fresh connection (and no
 /// further one), uncounted. A connection with unread, surplus or malformed

@@ -1,12 +1,12 @@
 #include "net/http_server.hpp"
 
+#include "core/http/client_address.hpp"
 #include "net/server/connection.hpp"
 #include "net/server/loop.hpp"
 #include "net/server/wire.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
-#include <boost/beast/http/write.hpp>
 
 #include <algorithm>
 #include <future>
@@ -51,7 +51,7 @@ public:
       : shared_{std::make_shared<server::shared_state>()} {
     shared_->options = with_defaults(std::move(options));
     shared_->handle = std::move(handle);
-    shared_->body_limit = shared_->options.body_limit;
+    apply(shared_->options);
     for (std::size_t i = 0; i < shared_->options.threads; ++i)
       loops_.push_back(std::make_shared<server::loop>(shared_));
     acceptor_.emplace(loops_.front()->context());
@@ -68,7 +68,11 @@ public:
     started_ = true;
   }
 
-  void limit_body(std::size_t bytes) { shared_->body_limit = bytes; }
+  void apply(const http_server_options& options) {
+    shared_->body_limit = options.body_limit;
+    shared_->budget->set_limit(options.buffer_limit);
+    latest_ = std::make_shared<const http_server_options>(options);
+  }
 
   std::uint16_t port() const { return port_; }
 
@@ -157,29 +161,38 @@ private:
     if (shared_->connections >= options.max_connections)
       return turn_away(std::move(socket), "too many open connections");
     boost::system::error_code gone;
-    const auto who =
-        server::guests::client_of(socket.remote_endpoint(gone).address());
-    if (!shared_->clients.enter(who, options.max_connections_per_client))
+    const auto address = socket.remote_endpoint(gone).address();
+    const auto who = server::guests::client_of(address);
+    const auto latest = latest_.load();
+    const auto peer = parse_client_address(address.to_string());
+    const bool proxy = peer && is_trusted_proxy(*peer, latest->trusted_proxies);
+    if (!shared_->clients.enter(who, proxy
+                                         ? options.max_connections
+                                         : options.max_connections_per_client))
       return turn_away(std::move(socket),
                        "too many open connections from this client");
     ++shared_->connections;
-    asio::post(
-        loop->context(), [loop, who, socket = std::move(socket)]() mutable {
-          std::make_shared<server::connection>(loop, std::move(socket), who)
-              ->start();
-        });
+    asio::post(loop->context(), [loop, who, latest,
+                                 socket = std::move(socket)]() mutable {
+      std::make_shared<server::connection>(loop, std::move(socket), who)
+          ->start(latest->tls);
+    });
   }
 
   /// Says why in one write that must not wait, and forgets the connection.
   void turn_away(tcp::socket socket, std::string_view why) {
+    // A response would need the handshake that the limit is there to prevent.
+    if (latest_.load()->tls)
+      return;
     auto answer = server::to_message(shared_->options.refuse(503, why), false,
                                      loops_.front()->date());
     boost::system::error_code ignored;
     socket.non_blocking(true, ignored);
-    boost::beast::http::write(socket, answer, ignored);
+    socket.write_some(asio::buffer(server::to_bytes(answer)), ignored);
   }
 
   std::shared_ptr<server::shared_state> shared_;
+  std::atomic<std::shared_ptr<const http_server_options>> latest_;
   std::vector<std::shared_ptr<server::loop>> loops_;
   std::optional<tcp::acceptor> acceptor_;
   std::optional<asio::steady_timer> pause_;
@@ -196,8 +209,8 @@ http_server::~http_server() = default;
 void http_server::start() {
   impl_->start();
 }
-void http_server::limit_body(std::size_t bytes) {
-  impl_->limit_body(bytes);
+void http_server::apply(const http_server_options& options) {
+  impl_->apply(options);
 }
 std::uint16_t http_server::port() const {
   return impl_->port();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/http/address.hpp"
 #include "core/http/header.hpp"
 #include "net/loop_meters.hpp"
 
@@ -13,7 +14,27 @@
 #include <string_view>
 #include <vector>
 
+struct ssl_ctx_st;
+
 namespace postrider::net {
+
+using server_tls = std::shared_ptr<ssl_ctx_st>;
+/// Takes PEM text. Throws `std::runtime_error` if the pair is unusable.
+server_tls make_server_tls(std::string_view chain, std::string_view key);
+
+struct received_body {
+  std::string bytes;
+  /// The body counts against `buffer_limit` until this is released.
+  std::shared_ptr<void> reservation;
+};
+
+/// A handler's request to read the body.
+struct body_demand {
+  std::string caller; ///< whose share of `buffer_limit` to use
+  /// Called on a server thread, with nothing if that share is used up. Not
+  /// called if the upload fails; the server then responds by itself.
+  std::function<void(std::optional<received_body>)> done;
+};
 
 struct server_request {
   std::string method; ///< upper case
@@ -21,6 +42,9 @@ struct server_request {
   std::vector<header> headers;
   std::string body;
   std::string peer; ///< `address:port`
+  /// Set if `body` has yet to be read; see `bodies_on_demand`. May be called
+  /// once, from any thread, before responding.
+  std::function<void(body_demand)> read_body = {};
 
   std::optional<std::string_view> find(std::string_view name) const;
 };
@@ -41,7 +65,8 @@ struct http_server_options {
   /// Of one address, or one /64 of IPv6. 0: three quarters of all, so that
   /// nobody alone shuts the others out.
   std::size_t max_connections_per_client = 0;
-  /// For the whole head of a request, from its first byte.
+  /// For the whole head of a request, from its first byte. Also for the TLS
+  /// handshake, from the accept.
   std::chrono::milliseconds header_timeout{10'000};
   /// For the whole body.
   std::chrono::milliseconds body_timeout{30'000};
@@ -49,6 +74,14 @@ struct http_server_options {
   /// Makes the answer to a request that never reaches the handler (400, 408,
   /// 413, 431, 501, 505, …), so that the caller decides its form.
   std::function<server_response(int status, std::string_view detail)> refuse;
+  /// Calls the handler right after the headers. A body that did not arrive with
+  /// them is discarded unless the handler calls `read_body`.
+  bool bodies_on_demand = false;
+  /// Total size of the bodies over 8 KiB that were read on demand.
+  std::size_t buffer_limit = 256 << 20;
+  /// Exempt from `max_connections_per_client`.
+  std::vector<ip_network> trusted_proxies = {};
+  server_tls tls = {}; ///< null: plain HTTP
 };
 
 /// An HTTP/1.1 server on threads of its own.
@@ -71,8 +104,9 @@ public:
   http_server& operator=(const http_server&) = delete;
 
   void start();
-  /// The bound of a request's body from the next request on; from any thread.
-  void limit_body(std::size_t bytes);
+  /// Applies `body_limit` and `buffer_limit` to new requests, and `tls` and
+  /// `trusted_proxies` to new connections. Callable from any thread.
+  void apply(const http_server_options& options);
   /// The port that was bound.
   std::uint16_t port() const;
   /// Stops accepting, lets requests that are being handled answer until the

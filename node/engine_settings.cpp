@@ -2,31 +2,16 @@
 
 #include "core/http/url.hpp"
 #include "core/version.hpp"
+#include "node/process/cpu_count.hpp"
 #include "store/pg/hosts.hpp"
 
 #include <algorithm>
 #include <stdexcept>
-#include <thread>
 #include <utility>
 
 namespace postrider::app {
 
 namespace {
-
-std::vector<ip_network> networks(const std::vector<std::string>& texts) {
-  std::vector<ip_network> out;
-  for (const auto& text : texts)
-    if (auto network = parse_network(text))
-      out.push_back(*network);
-    else
-      throw std::runtime_error{
-          "guard: \"" + text + "\" is not a CIDR network, such as 10.0.0.0/8"};
-  return out;
-}
-
-std::size_t default_loops() {
-  return std::clamp<std::size_t>(std::thread::hardware_concurrency(), 1, 8);
-}
 
 health_policy make_policy(const config::health_config& from) {
   health_policy out;
@@ -50,9 +35,20 @@ health_policy make_policy(const config::health_config& from) {
 
 } // namespace
 
+std::vector<ip_network> parse_networks(const std::vector<std::string>& texts) {
+  std::vector<ip_network> out;
+  for (const auto& text : texts)
+    if (auto network = parse_network(text))
+      out.push_back(*network);
+    else
+      throw std::runtime_error{
+          '"' + text + "\" is not a CIDR network, such as 10.0.0.0/8"};
+  return out;
+}
+
 address_guard make_guard(const config::config& from) {
-  address_guard out{networks(from.guard.allow), networks(from.guard.deny),
-                    from.guard.ports};
+  address_guard out{parse_networks(from.guard.allow),
+                    parse_networks(from.guard.deny), from.guard.ports};
   out.listeners = {from.admin.port};
   if (from.node.role != "worker")
     out.listeners.push_back(from.api.listen.port);
@@ -117,7 +113,9 @@ actors::engine_options engine_options(const config::config& from,
   out.ingest_timeout = from.ingest.timeout;
   out.node_name = from.node.name;
   out.version = version();
-  out.loops = from.node.threads ? from.node.threads : default_loops();
+  out.actor_threads = usable_cpus();
+  out.loops = from.node.threads ? from.node.threads
+                                : std::min<std::size_t>(out.actor_threads, 8);
   out.lease = from.delivery.lease;
   out.heartbeat = from.delivery.heartbeat;
   out.stalled_after = stalled_after(from.delivery);

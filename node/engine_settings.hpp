@@ -7,6 +7,9 @@
 
 namespace postrider::app {
 
+/// Throws `std::runtime_error` for a text that is not in CIDR notation.
+std::vector<ip_network> parse_networks(const std::vector<std::string>& texts);
+
 /// The guard that the configuration describes, which knows where this node and
 /// its database listen. Its networks were judged when it was read.
 address_guard make_guard(const config::config& from);

@@ -49,8 +49,7 @@ public:
             std::bind_front(&impl::commit, this), queries())},
         calls_{api_options(config_, meters_), ports()},
         api_{make_api()},
-        admin_{server_options(config_, config_.admin, 1),
-               api::make_admin(ports())},
+        admin_{admin_listener(config_), api::make_admin(ports())},
         exporter_{metric_sources()},
         vitals_{loops(), [this] { return engine_.actors(); }},
         reloader_{std::move(started),
@@ -77,7 +76,8 @@ public:
          (api_ ? "api on port " + std::to_string(api_->port())
                : std::string{"no api"})
              + ", admin on port " + std::to_string(admin_.port()) + ", role "
-             + config_.node.role);
+             + config_.node.role
+             + (api_ && !config_.api.tls_key.empty() ? ", TLS on" : ""));
   }
 
   void reload() {
@@ -189,12 +189,14 @@ private:
                     || one.key.starts_with("guard.");
            });
     judge_key_change(reloader_.running(), wanted);
+    check_certificate_change(reloader_.running().api, wanted.api);
     auto part = actors::engine::prepare(live_options(wanted), connect_anew);
-    return [this, wanted, part = std::move(part)] {
+    return [this, wanted, listener = api_listener(wanted),
+            part = std::move(part)] {
       engine_.apply(part);
       calls_.apply(api_options(wanted, meters_));
       if (api_)
-        api_->limit_body(request_limit(wanted));
+        api_->apply(listener);
       lines_.use_level(wanted.log.level);
     };
   }
@@ -209,9 +211,8 @@ private:
   std::unique_ptr<net::http_server> make_api() {
     if (config_.node.role == "worker")
       return nullptr;
-    return std::make_unique<net::http_server>(
-        server_options(config_, config_.api.listen, api_threads()),
-        calls_.handler());
+    return std::make_unique<net::http_server>(api_listener(config_),
+                                              calls_.handler());
   }
 
   void commit(std::vector<new_event> events, ingest_callback done) {

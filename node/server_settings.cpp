@@ -1,12 +1,41 @@
 #include "node/server_settings.hpp"
 
+#include "core/crypto/pem.hpp"
 #include "node/engine_settings.hpp"
+#include "node/process/cpu_count.hpp"
 
 #include <algorithm>
-#include <thread>
+#include <stdexcept>
 #include <utility>
 
 namespace postrider::app {
+
+namespace {
+
+net::http_server_options listener_options(const config::api_config& from,
+                                          const config::listen_config& where) {
+  net::http_server_options out;
+  out.address = where.address;
+  out.port = where.port;
+  out.bodies_on_demand = true;
+  // A batch may be larger than one event, and base64 and the envelope add to
+  // it.
+  const auto largest = std::max<std::size_t>(from.max_body * 16, 1 << 20);
+  out.buffer_limit = from.max_buffered_bytes != 0
+                         ? from.max_buffered_bytes
+                         : std::max(out.buffer_limit, 4 * largest);
+  // A body that could hardly ever be admitted gets 413 instead of endless 503s.
+  out.body_limit = std::min(largest, out.buffer_limit / 4);
+  out.header_timeout = from.header_timeout;
+  out.body_timeout = from.body_timeout;
+  out.idle_timeout = from.idle_timeout;
+  out.max_connections = from.max_connections;
+  out.max_connections_per_client = from.max_connections_per_client;
+  out.refuse = api::refuse;
+  return out;
+}
+
+} // namespace
 
 api::api_options api_options(const config::config& from,
                              std::shared_ptr<api::api_meters> meters) {
@@ -19,34 +48,30 @@ api::api_options api_options(const config::config& from,
           from.limits.tenant_ingest_rate,
           static_cast<std::int64_t>(from.limits.tenant_daily_bytes),
           {static_cast<int>(from.limits.tenant_endpoints),
-           static_cast<int>(from.limits.tenant_keys)}};
+           static_cast<int>(from.limits.tenant_keys)},
+          parse_networks(from.api.trusted_proxies)};
 }
 
-// A batch of small events may be larger than one event; base64 and the envelope
-// around a payload take their part.
-std::size_t request_limit(const config::config& from) {
-  return std::max<std::size_t>(from.api.max_body * 16, 1 << 20);
-}
-
-std::size_t api_threads() {
-  return std::clamp<std::size_t>(std::thread::hardware_concurrency(), 1, 4);
-}
-
-net::http_server_options server_options(const config::config& from,
-                                        const config::listen_config& where,
-                                        std::size_t threads) {
-  net::http_server_options out;
-  out.address = where.address;
-  out.port = where.port;
-  out.threads = threads;
-  out.body_limit = request_limit(from);
-  out.header_timeout = from.api.header_timeout;
-  out.body_timeout = from.api.body_timeout;
-  out.idle_timeout = from.api.idle_timeout;
-  out.max_connections = from.api.max_connections;
-  out.max_connections_per_client = from.api.max_connections_per_client;
-  out.refuse = api::refuse;
+net::http_server_options api_listener(const config::config& from) {
+  auto out = listener_options(from.api, from.api.listen);
+  out.threads = std::min<std::size_t>(usable_cpus(), 4);
+  out.trusted_proxies = parse_networks(from.api.trusted_proxies);
+  if (!from.api.tls_certificate.empty())
+    out.tls = net::make_server_tls(from.api.tls_certificate, from.api.tls_key);
   return out;
+}
+
+net::http_server_options admin_listener(const config::config& from) {
+  return listener_options(from.api, from.admin);
+}
+
+void check_certificate_change(const config::api_config& running,
+                              const config::api_config& wanted) {
+  if (wanted.tls_certificate == running.tls_certificate)
+    return;
+  if (const auto error = pem::validity_error(wanted.tls_certificate,
+                                             std::chrono::system_clock::now()))
+    throw std::runtime_error{"api.tls_certificate_file: " + *error};
 }
 
 } // namespace postrider::app

@@ -4,7 +4,6 @@
 #include "config/config.hpp"
 #include "net/http_server.hpp"
 
-#include <cstddef>
 #include <memory>
 
 namespace postrider::app {
@@ -13,15 +12,14 @@ namespace postrider::app {
 api::api_options api_options(const config::config& from,
                              std::shared_ptr<api::api_meters> meters);
 
-/// Bytes that the body of a request may have.
-std::size_t request_limit(const config::config& from);
+/// Throws `std::runtime_error` if the TLS certificate and key are unusable.
+net::http_server_options api_listener(const config::config& from);
 
-/// How many threads serve the API.
-std::size_t api_threads();
+net::http_server_options admin_listener(const config::config& from);
 
-/// A listener of this node.
-net::http_server_options server_options(const config::config& from,
-                                        const config::listen_config& where,
-                                        std::size_t threads);
+/// Throws `std::runtime_error` if a reload would replace the certificate with
+/// one that is expired or not yet valid.
+void check_certificate_change(const config::api_config& running,
+                              const config::api_config& wanted);
 
 } // namespace postrider::app

@@ -2,8 +2,10 @@
 
 #include "api/auth/key_directory.hpp"
 #include "api/auth/stranger_watch.hpp"
+#include "core/ascii.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/http/client_address.hpp"
 
 #include <algorithm>
 #include <variant>
@@ -26,8 +28,8 @@ problem unknown_key() {
 
 /// 401, or 429 for an address that has had enough of them.
 void turn_away(call& request, problem why) {
-  const auto wait = request.on->strangers->note(address_of(request),
-                                                stranger_watch::clock::now());
+  const auto wait = request.on->strangers->note(
+      client_network(address_of(request)), stranger_watch::clock::now());
   if (wait.count() == 0)
     return answer(request, std::move(why));
   answer(request,
@@ -54,7 +56,7 @@ std::variant<std::string_view, problem> read_bearer(const call& request) {
   if (!same_header_name(credentials.substr(0, scheme.size()), scheme))
     return unauthenticated("the Authorization header is not `Bearer <key>`");
   credentials.remove_prefix(scheme.size());
-  return credentials;
+  return trim(credentials);
 }
 
 /// What can't be a key of ours costs no look into the database.
@@ -74,11 +76,7 @@ void read_again(const call_ptr& request) {
   request->on->engine.query(
       {.tenant = "", .first = true},
       [keys](store::catalog& db) {
-        try {
-          keys->read(db);
-        } catch (const store::error&) {
-          // Whoever needs them next waits for them, and is told.
-        }
+        keys->read(db);
         keys->done_reading();
       },
       [keys](const store::error&) { keys->done_reading(); });

@@ -4,6 +4,7 @@
 #include "api/common/repeats.hpp"
 #include "api/routes.hpp"
 #include "core/ascii.hpp"
+#include "core/http/client_address.hpp"
 #include "store/catalog/foreign.hpp"
 
 #include <algorithm>
@@ -15,17 +16,13 @@ namespace postrider::api {
 namespace {
 
 problem problem_of(const store::error& error) {
-  using kind = store::error::kind;
-  switch (error.what_kind()) {
-  case kind::transient:
-  case kind::broken:
-    return try_again("storage_unavailable",
-                     "the database is temporarily unavailable");
-  case kind::conflict:
-  case kind::defect:
-    break;
-  }
-  return {500, "internal", "a database statement failed"};
+  if (error.what_kind() != store::error::kind::transient)
+    return {500, "internal",
+            "a database statement failed; the node's log has the cause"};
+  return try_again("storage_unavailable",
+                   error.is_outage()
+                       ? "the database is temporarily unavailable"
+                       : "a database statement timed out or was rolled back");
 }
 
 /// What is another tenant's and got as far as here.
@@ -36,6 +33,20 @@ problem nothing_there() {
 /// Refused before an event of it was looked at.
 bool brings_events(const call& request) {
   return request.chosen && request.chosen->needs == scope::ingest;
+}
+
+/// UTF-16 has been converted by now, and ASCII is the same in legacy charsets.
+bool has_readable_charset(const call& request) {
+  const auto type =
+      ascii_lower(request.request.find("content-type").value_or(""));
+  const auto charset = type.find("charset=");
+  if (charset == type.npos)
+    return true;
+  for (const auto* name : {"utf-8", "utf8", "utf-16"})
+    if (type.find(name, charset) != type.npos)
+      return true;
+  return std::ranges::all_of(request.request.body,
+                             [](unsigned char c) { return c < 0x80; });
 }
 
 bool is_sane(std::string_view text) {
@@ -57,6 +68,7 @@ void answer(call& to, net::server_response response) {
   for (auto& one : to.also)
     response.headers.push_back(std::move(one));
   add_common_headers(response, to.id);
+  to.body_reservation.reset();
   to.respond(std::move(response));
 }
 
@@ -74,16 +86,18 @@ void answer_json(call& to, int status, json_writer body,
   answer(to, net::server_response{status, std::move(headers), body.take()});
 }
 
-std::string_view address_of(const call& request) {
+ip_address address_of(const call& request) {
   const std::string_view peer = request.request.peer;
-  return peer.substr(0, peer.rfind(':'));
+  const auto address = parse_client_address(peer.substr(0, peer.rfind(':')));
+  return client_address(address.value_or(ip_address{}), request.request.headers,
+                        request.on->options.trusted_proxies);
 }
 
 store::author author_of(const call& request) {
   store::author out;
   out.key = request.who.key;
   out.what = "configuration";
-  out.address = address_of(request);
+  out.address = to_string(address_of(request));
   out.request = request.id;
   out.tenant = request.who.tenant;
   return out;
@@ -140,29 +154,33 @@ std::string media_type_of(const call& request) {
   auto type = request.request.find("content-type");
   if (!type)
     return "application/json";
-  return ascii_lower(trim(type->substr(0, type->find(';'))));
+  auto name = ascii_lower(trim(type->substr(0, type->find(';'))));
+  for (const std::string_view alias : {"/ndjson", "jsonl", "jsonlines"})
+    if (name.ends_with(alias))
+      return "application/x-ndjson";
+  return name;
 }
 
 std::optional<problem>
 refuse_media_type(const call& request,
                   std::initializer_list<std::string_view> known) {
-  auto full = ascii_lower(request.request.find("content-type").value_or(""));
-  auto charset = full.find("charset=");
-  auto unicode =
-      charset == full.npos || full.find("utf-8", charset) != full.npos;
-  auto type = media_type_of(request);
-  if (unicode && std::find(known.begin(), known.end(), type) != known.end())
+  // Many clients declare a form for a POST without a body.
+  if (request.request.body.empty())
+    return {};
+  const auto type = media_type_of(request);
+  if (std::ranges::count(known, type) > 0 && has_readable_charset(request))
     return {};
   std::string wanted;
   for (auto name : known)
     wanted.append(wanted.empty() ? "" : " or ").append(name);
   return problem{415, "unsupported_media_type",
-                 "send the body as " + wanted + " in UTF-8"};
+                 "send the body as " + wanted
+                     + " in UTF-8, and say so in Content-Type"};
 }
 
 std::optional<problem> refuse_accept(const call& request) {
   auto accept = request.request.find("accept");
-  if (!accept)
+  if (!accept || accept->empty())
     return {};
   auto ranges = ascii_lower(*accept);
   for (auto good :

@@ -51,6 +51,8 @@ struct call : std::enable_shared_from_this<call> {
   std::vector<header> also; ///< of its answer, whatever that is
   /// Set while its answer has to be kept for repeats.
   std::optional<store::call_key> repeatable;
+  /// While set, the body counts against the limit on buffered bytes.
+  std::shared_ptr<void> body_reservation;
   std::chrono::steady_clock::time_point since =
       std::chrono::steady_clock::now();
 };
@@ -63,8 +65,8 @@ void answer(call& to, problem what);
 void answer_json(call& to, int status, json_writer body,
                  std::vector<header> headers = {});
 
-/// From where the call comes, without the port.
-std::string_view address_of(const call& request);
+/// The client's address, looking through trusted proxies.
+ip_address address_of(const call& request);
 
 /// Whom the audit log names for what a call changes.
 store::author author_of(const call& request);

@@ -2,6 +2,7 @@
 
 #include "net/server/loop.hpp"
 #include "net/server/request_reader.hpp"
+#include "net/server/tls_stream.hpp"
 #include "net/server/wire.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
@@ -26,7 +27,10 @@ public:
   connection(std::shared_ptr<loop> loop, boost::asio::ip::tcp::socket socket,
              const guests::client& who);
 
-  void start();
+  /// `tls` is null for plain HTTP.
+  void start(const server_tls& tls);
+  /// Reads the body of request number `serial` for its handler.
+  void demand_body(std::uint64_t serial, body_demand demand);
   /// Writes the answer to request number `serial`; a second one is ignored.
   void answer(std::uint64_t serial, server_response response);
   /// Refuses or closes when the present stage has taken too long.
@@ -36,15 +40,29 @@ public:
   void close();
 
 private:
-  enum class stage : std::uint8_t { head, body, handling, writing, lingering };
+  enum class stage : std::uint8_t {
+    head,
+    body,
+    handling,
+    writing,
+    skipping, ///< the rest of a body whose request has had its response
+    lingering
+  };
 
+  void detect_tls(const server_tls& tls);
+  void await_request();
   void read_more();
   void on_read(boost::system::error_code error, std::size_t count);
   void go_on();
   void read_head();
   void begin_body();
   void read_body();
-  void dispatch();
+  void invite_body();
+  bool reserve_body();
+  void end_demand(std::optional<received_body> body);
+  void skip_body();
+  void dispatch(server_request request);
+  void release_request();
   void refuse(const framing_fault& fault);
   void write(server_response response, bool keep);
   void on_written();
@@ -56,6 +74,7 @@ private:
 
   std::shared_ptr<loop> loop_;
   boost::asio::ip::tcp::socket socket_;
+  std::unique_ptr<tls_stream> tls_; ///< null for plain HTTP
   guests::client client_;
   std::string peer_;
 
@@ -74,6 +93,11 @@ private:
 
   std::optional<request_reader> reader_; ///< of the present request
   bool head_only_ = false;               ///< the answer to HEAD has no body
+  bool awaits_continue_ = false; ///< the client is holding its body back
+  bool answered_early_ = false;  ///< before the end of the body
+  std::size_t to_skip_ = 0;
+  body_demand demand_; ///< while the handler waits for the body
+  std::shared_ptr<body_reservation> reservation_;
 
   message out_;
   std::optional<boost::beast::http::response_serializer<message::body_type>>

@@ -5,6 +5,7 @@
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
+#include <csignal>
 #include <ctime>
 
 namespace postrider::net::server {
@@ -37,7 +38,14 @@ loop::loop(std::shared_ptr<shared_state> shared)
 
 void loop::start() {
   boost::asio::post(context_, [this] { tick(); });
-  thread_ = std::thread{[this] { context_.run(); }};
+  thread_ = std::thread{[this] {
+    // OpenSSL writes to sockets without MSG_NOSIGNAL.
+    sigset_t blocked;
+    sigemptyset(&blocked);
+    sigaddset(&blocked, SIGPIPE);
+    pthread_sigmask(SIG_BLOCK, &blocked, nullptr);
+    context_.run();
+  }};
 }
 
 void loop::add(std::shared_ptr<connection> connection) {
@@ -79,6 +87,17 @@ void loop::deliver(std::shared_ptr<connection> to, std::uint64_t serial,
     scheduled_ = true;
   }
   boost::asio::post(context_, [this] { hand_out(); });
+}
+
+void loop::demand_body(std::shared_ptr<connection> from, std::uint64_t serial,
+                       body_demand demand) {
+  // Posted under the lock, so that it runs before `finish` ends the thread.
+  const std::lock_guard lock{mutex_};
+  if (!closed_)
+    boost::asio::post(context_, [from = std::move(from), serial,
+                                 demand = std::move(demand)]() mutable {
+      from->demand_body(serial, std::move(demand));
+    });
 }
 
 void loop::hand_out() {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "net/http_server.hpp"
+#include "net/server/body_budget.hpp"
 #include "net/server/guests.hpp"
 
 #include <boost/asio/io_context.hpp>
@@ -22,12 +23,13 @@ class connection;
 
 /// What the connections of one server share and none may change.
 struct shared_state {
-  http_server_options options; ///< but for the body's limit
+  http_server_options options; ///< as given at construction
   std::atomic<std::size_t> body_limit = 0;
   http_server::handler handle;
   std::atomic<bool> stopping = false;
   std::atomic<std::size_t> connections = 0;
   guests clients;
+  std::shared_ptr<body_budget> budget = std::make_shared<body_budget>();
 };
 
 /// One thread with its I/O loop and the connections that live on it. A coarse
@@ -51,6 +53,9 @@ public:
   /// the loop once.
   void deliver(std::shared_ptr<connection> to, std::uint64_t serial,
                server_response response);
+  /// Passes a handler's demand to its connection; from any thread.
+  void demand_body(std::shared_ptr<connection> from, std::uint64_t serial,
+                   body_demand demand);
   /// Closes what is idle; from any thread.
   void close_idle();
   /// Closes everything and joins; answers that come later are dropped.

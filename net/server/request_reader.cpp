@@ -56,15 +56,20 @@ std::size_t request_reader::missing(std::size_t unknown) const {
   return parser_.content_length_remaining().value_or(unknown);
 }
 
-server_request request_reader::take() {
-  auto message = parser_.release();
+server_request request_reader::head() const {
+  const auto& message = parser_.get();
   server_request request;
   request.method = message.method_string();
   request.target = message.target();
   request.headers.reserve(12);
   for (const auto& field : message)
     request.headers.push_back({field.name_string(), field.value()});
-  request.body = std::move(message.body());
+  return request;
+}
+
+server_request request_reader::take() {
+  auto request = head();
+  request.body = take_body();
   return request;
 }
 

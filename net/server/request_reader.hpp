@@ -35,8 +35,13 @@ public:
   bool expects_continue() const;
   /// How much of the body is missing; `unknown` when it is chunked.
   std::size_t missing(std::size_t unknown) const;
+  /// Bytes of the body read so far.
+  std::size_t body_size() const { return parser_.get().body().size(); }
+  /// The request without its body.
+  server_request head() const;
 
-  /// The request, once it is done.
+  // Of a request that is done.
+  std::string take_body() { return std::move(parser_.release().body()); }
   server_request take();
 
 private:

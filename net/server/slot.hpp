@@ -29,6 +29,11 @@ public:
       loop_->deliver(std::move(to), serial_, std::move(response));
   }
 
+  void demand_body(body_demand demand) {
+    if (to_)
+      loop_->demand_body(to_, serial_, std::move(demand));
+  }
+
 private:
   std::shared_ptr<loop> loop_;
   std::shared_ptr<connection> to_;

@@ -1,5 +1,8 @@
 #include "net/server/wire.hpp"
 
+#include <boost/beast/core/buffers_to_string.hpp>
+#include <boost/beast/http/serializer.hpp>
+
 #include <utility>
 
 namespace postrider::net::server {
@@ -34,6 +37,19 @@ message to_message(server_response response, bool keep_alive,
       out.body() = std::move(response.body);
   }
   out.set(http::field::connection, keep_alive ? "keep-alive" : "close");
+  return out;
+}
+
+std::string to_bytes(message& response) {
+  std::string out;
+  http::response_serializer<message::body_type> serializer{response};
+  boost::system::error_code error;
+  while (!error && !serializer.is_done())
+    serializer.next(error, [&](auto&, const auto& buffers) {
+      const auto part = boost::beast::buffers_to_string(buffers);
+      out += part;
+      serializer.consume(part.size());
+    });
   return out;
 }
 

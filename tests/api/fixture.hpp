@@ -34,6 +34,7 @@ protected:
   void serve(api::ports engine) {
     net::http_server_options server;
     server.body_limit = 600'000;
+    server.bodies_on_demand = true;
     server.refuse = api::refuse;
     server_ = std::make_unique<net::http_server>(
         server, api::make_api(options_, std::move(engine)));
