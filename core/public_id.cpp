@@ -1,7 +1,6 @@
 #include "core/public_id.hpp"
 
 #include <array>
-#include <cassert>
 
 namespace postrider {
 
@@ -11,7 +10,6 @@ using words = std::array<std::uint64_t, 2>;
 
 constexpr std::size_t digits = 26; // 130 bits; the top two are zero
 constexpr std::string_view alphabet = "0123456789abcdefghjkmnpqrstvwxyz";
-constexpr std::int64_t max_id = (std::int64_t{1} << 48) - 1;
 
 std::string encode(std::string_view prefix, words value) {
   std::string text(prefix.size() + digits, '\0');
@@ -62,9 +60,10 @@ std::optional<uuid> decode_uuid(std::string_view prefix,
   return std::nullopt;
 }
 
+// The values come from stored rows, so one out of range is truncated, not
+// fatal.
 std::string encode_row(std::string_view prefix, const delivery_ref& ref,
                        std::uint16_t low) {
-  assert(ref.id >= 1 && ref.id <= max_id);
   return encode(prefix,
                 {static_cast<std::uint64_t>(ref.id) << 16 | low, ref.salt});
 }
@@ -88,7 +87,6 @@ std::string delivery_public_id(const delivery_ref& ref) {
 }
 
 std::string attempt_public_id(const delivery_ref& ref, int number) {
-  assert(number >= 0 && number <= 0xFFFF);
   return encode_row("att_", ref, static_cast<std::uint16_t>(number));
 }
 
@@ -101,6 +99,9 @@ std::string operation_public_id(const uuid& id) {
 }
 
 std::optional<uuid> parse_event_id(std::string_view text) {
+  // SQL and operational events give the bare UUID, which is always version 7.
+  if (const auto id = parse_uuid(text); id && id->bytes[6] >> 4 == 7)
+    return id;
   return decode_uuid("evt_", text);
 }
 
@@ -134,7 +135,8 @@ std::optional<attempt_ref> parse_attempt_id(std::string_view text) {
   if (!value || (*value)[0] >> 16 == 0)
     return std::nullopt;
   return attempt_ref{static_cast<std::int64_t>((*value)[0] >> 16),
-                     static_cast<int>((*value)[0] & 0xFFFF), (*value)[1]};
+                     static_cast<std::int16_t>((*value)[0] & 0xFFFF),
+                     (*value)[1]};
 }
 
 } // namespace postrider

@@ -23,8 +23,9 @@ select $1, coalesce((select k.name from postrider.api_key k
 from unnest($7::text[]) as o(id))";
 
 constexpr const char* columns =
-    "select id, floor(extract(epoch from at) * 1000)::int8 as at, "
-    "(extract(epoch from at) * 1000000)::int8 as us, actor, name, address, "
+    "select id, postrider.epoch_ms(at) as at, "
+    "(extract(epoch from least(greatest(at, 'epoch'), '9999-12-31')) "
+    "* 1000000)::int8 as us, actor, name, address, "
     "request, action, object, tenant, before, after "
     "from postrider.audit_log l where true";
 

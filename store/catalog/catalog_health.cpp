@@ -36,9 +36,9 @@ select (select count(*) from (select from postrider.delivery d
         order by d.id + 0 limit 1) as oldest,
        (extract(epoch from now()) * 1000)::int8 as now_ms,
        head.event as head_event,
-       (extract(epoch from now() + e.max_age - head.deadline) * 1000)::int8
+       postrider.ms_until(now() + e.max_age) - postrider.ms_until(head.deadline)
          as head_age_ms,
-       (select (extract(epoch from now() - d.due_at) * 1000)::int8
+       (select -postrider.ms_until(d.due_at)
         from postrider.delivery d
         where d.endpoint + 0 = e.id and d.state = 'retrying'
           and d.due_at > '-infinity'

@@ -17,8 +17,8 @@ constexpr const char* lock_keys_sql =
 constexpr const char* select_key = R"(
 select k.id as key, k.public_id, k.name,
        array_to_string(k.scopes, ' ') as scopes, k.tenant,
-       floor(extract(epoch from k.created_at) * 1000)::int8 as created_at,
-       floor(extract(epoch from k.expires_at) * 1000)::int8 as expires_at
+       postrider.epoch_ms(k.created_at) as created_at,
+       postrider.epoch_ms(k.expires_at) as expires_at
 from postrider.api_key k )";
 
 constexpr const char* add_key_sql = R"(
@@ -29,7 +29,7 @@ values ($1::uuid, $2, $3, string_to_array($4, ' '), $5,
 
 constexpr const char* known_sql = R"(
 select public_id, digest, array_to_string(scopes, ' ') as scopes, tenant,
-       floor(extract(epoch from expires_at - now()) * 1000)::int8 as left_ms
+       postrider.ms_until(expires_at) as left_ms
 from postrider.api_key where expires_at is null or expires_at > now())";
 
 access access_of(const pqxx::row& row) {

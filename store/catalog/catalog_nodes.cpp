@@ -8,8 +8,8 @@ namespace {
 // Silent: past its lease, so that others take over what it held.
 constexpr const char* nodes_sql = R"(
 select n.id, n.name, n.version, n.role, n.clock_ahead_ms, leases,
-       floor(extract(epoch from n.started_at) * 1000)::int8 as started_at,
-       floor(extract(epoch from n.heartbeat_at) * 1000)::int8 as heartbeat_at,
+       postrider.epoch_ms(n.started_at) as started_at,
+       postrider.epoch_ms(n.heartbeat_at) as heartbeat_at,
        silent,
        case when silent > n.lease_ms then 'silent'
             when n.standing = 'leaving' then 'stopping'
@@ -22,8 +22,7 @@ cross join lateral (
   select count(*) as leases from postrider.partition p
   where p.owner = n.id and p.expires_at > now()) as held
 cross join lateral (
-  select greatest(floor(extract(epoch from now() - n.heartbeat_at) * 1000), 0)
-           ::int8 as silent) as since
+  select greatest(-postrider.ms_until(n.heartbeat_at), 0) as silent) as since
 where $1::uuid is null or n.id = $1::uuid
 order by n.name, n.id)";
 

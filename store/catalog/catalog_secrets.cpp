@@ -33,8 +33,8 @@ where id = $1::int8 returning version)";
 
 constexpr const char* live_sql = R"(
 select kind, sealed,
-       floor(extract(epoch from created_at) * 1000)::int8 as created_at,
-       floor(extract(epoch from expires_at) * 1000)::int8 as expires_at
+       postrider.epoch_ms(created_at) as created_at,
+       postrider.epoch_ms(expires_at) as expires_at
 from postrider.endpoint_secret
 where endpoint = $1::int8 and kind = any($2::text[])
   and (expires_at is null or expires_at > now())

@@ -1,6 +1,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/statistics.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <limits>
 
@@ -12,7 +13,7 @@ namespace {
 constexpr int most_rows = 2'400;
 
 constexpr const char* rows_sql = R"(
-select floor(extract(epoch from at) * 1000)::int8 as at,
+select postrider.epoch_ms(at) as at,
        array_to_string(counts, ' ') as counts
 from postrider.tally
 where tenant = $1 and endpoint = $2::int8
@@ -69,7 +70,8 @@ std::vector<std::int64_t> read_counts(std::string_view text) {
   while (at < end) {
     std::int64_t one = 0;
     at = std::from_chars(at, end, one).ptr + 1;
-    out.push_back(one);
+    // As in add_counts, so that sums cannot overflow.
+    out.push_back(std::clamp<std::int64_t>(one, 0, std::int64_t{1} << 40));
   }
   return out;
 }

@@ -1,8 +1,9 @@
 #include "store/pg/pg.hpp"
 
+#include "store/error.hpp"
+
 #include <algorithm>
 #include <bit>
-#include <cassert>
 #include <limits>
 #include <type_traits>
 
@@ -27,7 +28,10 @@ bool rows::good() const noexcept {
 }
 
 const char* rows::fixed(int row, int column, int length) const {
-  assert(PQgetlength(result_.get(), row, column) == length);
+  if (PQgetlength(result_.get(), row, column) != length)
+    throw error{error::kind::defect,
+                "result column " + std::to_string(column + 1)
+                    + " is null or has an unexpected type"};
   return PQgetvalue(result_.get(), row, column);
 }
 
@@ -67,7 +71,12 @@ std::string_view rows::bytes(int row, int column) const {
 std::int64_t rows::micros(int row, int column) const {
   const auto since_2000 = int8(row, column);
   constexpr auto infinity = std::numeric_limits<std::int64_t>::max();
-  return since_2000 == infinity ? infinity : since_2000 + epoch_offset;
+  if (since_2000 == infinity)
+    return infinity;
+  // Clamped to 1970..2200, so that differences fit in nanoseconds. Callers use
+  // 0 for "no time".
+  constexpr std::int64_t year_2200 = 6'311'433'600'000'000;
+  return std::clamp(since_2000, 1 - epoch_offset, year_2200) + epoch_offset;
 }
 
 std::vector<std::int64_t> rows::int8s(int row, int column) const {
@@ -80,8 +89,12 @@ std::vector<std::int64_t> rows::int8s(int row, int column) const {
   auto at =
       12 + 8 * static_cast<std::size_t>(decoded<std::int32_t>(all.data()));
   out.reserve(all.size() / 12);
-  for (; at + 12 <= all.size(); at += 12)
-    out.push_back(decoded<std::int64_t>(all.data() + at + 4));
+  while (at + 12 <= all.size()) {
+    const bool is_null = decoded<std::int32_t>(all.data() + at) < 0;
+    if (!is_null)
+      out.push_back(decoded<std::int64_t>(all.data() + at + 4));
+    at += is_null ? 4 : 12;
+  }
   return out;
 }
 

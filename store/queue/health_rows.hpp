@@ -7,11 +7,11 @@
 /// count from the moment of reading.
 #define POSTRIDER_HEALTH_COLUMNS                                               \
   "h.revision, h.state, h.cause, h.rung::int4, "                               \
-  "(extract(epoch from h.trial_at - now()) * 1000)::int8, "                    \
-  "(extract(epoch from now() - h.suspended_since) * 1000)::int8, "             \
-  "(extract(epoch from h.not_before - now()) * 1000)::int8, "                  \
+  "postrider.ms_until(h.trial_at), "                                           \
+  "-postrider.ms_until(h.suspended_since), "                                   \
+  "postrider.ms_until(h.not_before), "                                         \
   "h.paused, h.shedding, h.releasing, h.resuming, "                            \
-  "(extract(epoch from now() - h.since) * 1000)::int8"
+  "-postrider.ms_until(h.since)"
 
 namespace postrider::store {
 

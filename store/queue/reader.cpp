@@ -62,7 +62,9 @@ delivery read_delivery(const pg::rows& from, int row) {
     out.max_attempts = from.int2(row, 6);
   out.size = from.int4(row, 7);
   const auto now = from.micros(row, 10);
-  out.remaining = std::chrono::milliseconds{(from.micros(row, 8) - now) / 1000};
+  out.remaining = std::min<std::chrono::milliseconds>(
+      std::chrono::milliseconds{(from.micros(row, 8) - now) / 1000},
+      std::chrono::years{100}); // the deadline may be 'infinity'
   if (from.null(row, 9))
     return out;
   const auto due = from.micros(row, 9);

@@ -94,7 +94,7 @@ RC_GTEST_PROP(PublicId, GivesDeliveriesBack,
 
 RC_GTEST_PROP(PublicId, GivesAttemptsBack, (std::uint64_t salt)) {
   auto id = *rc::gen::inRange<std::int64_t>(1, std::int64_t{1} << 48);
-  auto number = *rc::gen::inRange(0, 0x10000);
+  auto number = *rc::gen::inRange(-0x8000, 0x8000);
   auto ref = parse_attempt_id(attempt_public_id({id, 7, salt}, number));
   RC_ASSERT(ref && ref->delivery == id && ref->number == number
             && ref->salt == salt);

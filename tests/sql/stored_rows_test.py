@@ -1,0 +1,124 @@
+"""An extreme value in a stored row is rejected by a constraint, or harmless."""
+import unittest
+import uuid
+from contextlib import suppress
+
+import psycopg
+from psycopg2 import errors
+
+from harness import RELEASE, database, node, poll, postrider, receiver, sql
+
+# For each column type: the lowest, the highest and an unusual value.
+VALUES = {
+    "int2": ("-32768", "32767", "-1"),
+    "int4": (str(-2 ** 31), str(2 ** 31 - 1), "0"),
+    "int8": (str(-2 ** 63), str(2 ** 63 - 1), "0"),
+    "float8": ("1e-300", "infinity", "nan"),
+    "timestamptz": ("-infinity", "infinity", "294276-01-01"),
+    "interval": ("1 us", "100000000 years", "199 years"),
+    "text": ("", "x" * 1000, "é\r\n{}"),
+    "jsonb": ("null", "[1, null]", '{"a": []}'),
+    "_int8": ("{null,1,null}", f"{{{2 ** 63 - 1},1}}", "{{1},{2}}"),
+    "_text": ("{null}", "{x}", "{{a},{b}}"),
+}
+# Changing these would only disconnect or hide rows, and so test less.
+COLUMNS = """
+    select table_name, column_name, udt_name from information_schema.columns
+    join information_schema.tables using (table_schema, table_name)
+    where table_schema = 'postrider' and table_type = 'BASE TABLE'
+      and table_name !~ '[0-9]$|^migration$' and is_generated = 'NEVER'
+      and column_name not in ('id', 'tenant', 'endpoint', 'deleted_at',
+                              'erased_at')"""
+LISTS = ("tenants", "endpoints", "events", "deliveries", "attempts", "series",
+         "dead-letters", "dead-letters/summary", "event-types", "operations",
+         "api-keys", "audit-log", "nodes")
+DETAILS = {"endpoints": ("", "/health", "/stats", "/secret"),
+           "deliveries": ("", "/attempts"), "attempts": ("",), "events": ("",)}
+
+
+class StoredRows(unittest.TestCase):
+    def setUp(self):
+        self.db = self.enterContext(database())
+        with suppress(errors.DuplicateObject, errors.UniqueViolation):
+            sql(self.db, "create role postrider_producer nologin")
+        sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))
+        self.origin, self.received = self.enterContext(receiver({}))
+        sql(self.db, "update postrider.endpoint set url = %s", self.origin)
+
+    def check_node(self):
+        with node(self.db) as (api, admin):
+            for name in LISTS:
+                with self.subTest(name):
+                    for row in api.call("GET", f"/v1/{name}").get("data", ()):
+                        for part in DETAILS.get(name, ()):
+                            path = f"/v1/{name}/{row['id']}{part}"
+                            self.assertIn(api.request("GET", path).status,
+                                          (200, 404), path)
+            for row in api.call("GET", "/v1/endpoints")["data"]:
+                api.call("POST", f"/v1/endpoints/{row['id']}/resume", {})
+            count = api.call("GET", "/v1/dead-letters/summary")["count"]
+            api.call("POST", "/v1/dead-letters/retry", {"expect_count": count})
+            bystander = uuid.uuid4().hex
+            api.call("PUT", f"/v1/tenants/{bystander}", {})
+            api.call("POST", "/v1/endpoints", {
+                "tenant": bystander, "url": f"{self.origin}/{bystander}",
+                "types": ["*"]})
+            sql(self.db, "select postrider.publish(id, 'fresh', '1') "
+                "from postrider.tenant")
+            self.assertTrue(poll(lambda: any(
+                each.path == f"/{bystander}" for each in self.received)))
+            self.assertNotRegex(
+                admin.request("GET", "/metrics").body.decode(),
+                r'(restarts_total|class="(other|constraint)"}) [1-9]')
+
+    def damage(self, index, *types):
+        changed = 0
+        with psycopg.connect(self.db, autocommit=True) as connection:
+            connection.execute("""insert into postrider.node (id, name)
+                                  values (gen_random_uuid(), 'other')""")
+            connection.execute("update postrider.node set role = 'api'")
+            for table, column, kind in connection.execute(COLUMNS).fetchall():
+                if kind in types:
+                    with suppress(psycopg.IntegrityError, psycopg.DataError):
+                        changed += connection.execute(
+                            f'update postrider.{table} set "{column}" = %s',
+                            [VALUES[kind][index]]).rowcount
+        self.assertGreater(changed, 100)
+
+    def check_values(self, index):
+        postrider("migrate", "up", db=self.db)
+        for types in ["timestamptz", "interval"], VALUES:
+            self.damage(index, *types)
+            self.check_node()
+
+    def test_lowest_values(self):
+        self.check_values(0)
+
+    def test_highest_values(self):
+        self.check_values(1)
+
+    def test_unusual_values(self):
+        self.check_values(2)
+
+    def test_upgrade_repairs_what_the_constraints_reject(self):
+        changes = ["update postrider." + change for change in (
+            "delivery set attempts = -1", "delivery set max_attempts = -1",
+            "delivery set size = -1", "delivery set id = -id",
+            "delivery set partition = partition + 256",
+            "endpoint set partition = partition + 256",
+            "endpoint set max_age = '1000000 years'",
+            f"partition set epoch = {2 ** 63 - 1}")]
+        count = "select count(*) from postrider.delivery where attempts >= 0"
+        before = sql(self.db, count)
+        sql(self.db, ";".join(changes))
+        sql(self.db, "update postrider.attempt set number = -1")
+        postrider("migrate", "up", db=self.db)
+        self.assertEqual(sql(self.db, count), before)
+        for change in changes:
+            with self.assertRaises(errors.CheckViolation, msg=change):
+                sql(self.db, change)
+        self.check_node()
+
+
+if __name__ == "__main__":
+    unittest.main()
