@@ -173,7 +173,8 @@ struct endpoint_changes {
 /// What became of a batch of settlements.
 struct settle_report {
   std::vector<std::int64_t> deliveries;
-  std::uint64_t fenced = 0;
+  /// Deliveries whose outcome was not recorded.
+  std::vector<std::int64_t> fenced;
 };
 
 /// An ingest call on its way to its answer. The answer is given exactly once:

@@ -50,7 +50,8 @@ struct settle_store_state {
     for (std::size_t i = 0; i < batch.size(); ++i) {
       out.deliveries.push_back(batch[i].delivery);
       // One that was to be held and has ended since is no loss.
-      out.fenced += done.hit[i] || holds(batch[i]) ? 0 : 1;
+      if (!done.hit[i] && !holds(batch[i]))
+        out.fenced.push_back(batch[i].delivery);
       counters->meters.settle.record(batch[i], done.hit[i], now);
     }
     return out;

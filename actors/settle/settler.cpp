@@ -70,8 +70,8 @@ struct settler_state {
     watch.done();
     pause = options.first_pause;
     batch_limit = options.most;
-    count(*batch, done.fenced);
-    options.tallies->add(*batch);
+    count(*batch, done.fenced.size());
+    options.tallies->add(*batch, done.fenced);
     if (options.watch->wanted())
       tell_of(*batch);
     // The reader hears of it before anybody can take it for not pending.

@@ -1,5 +1,6 @@
 #include "actors/settle/tally_board.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace postrider::actors {
@@ -26,11 +27,13 @@ bool is_ended(const store::settlement& one) {
 
 } // namespace
 
-void tally_board::add(const settlement_list& written) {
+void tally_board::add(const settlement_list& written, const id_list& fenced) {
   const std::lock_guard lock{mutex_};
   for (const auto& one : written) {
     if (!one.sent && !is_ended(one))
       continue; // a deferral
+    if (std::ranges::find(fenced, one.delivery) != fenced.end())
+      continue;
     auto& of = fresh_[one.endpoint];
     of.add(kind_of(one));
     if (one.sent)

@@ -15,7 +15,8 @@ class tally_board {
 public:
   using tallies = std::unordered_map<std::int64_t, tally>;
 
-  void add(const settlement_list& written);
+  /// Skips the `fenced` deliveries: whoever records an outcome counts it.
+  void add(const settlement_list& written, const id_list& fenced);
   tallies take();
   /// Back, since they could not be stored.
   void put_back(const tallies& what);

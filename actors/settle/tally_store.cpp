@@ -25,6 +25,8 @@ struct tally_store_state {
   static constexpr milliseconds shortest_pause{5'000};
   static constexpr milliseconds longest_pause{300'000};
   static constexpr int rest = 100;
+  static constexpr milliseconds uncounted_pause{2'000};
+  static constexpr int uncounted_chunk = 5'000;
   static constexpr minutes between_upkeeps{60};
 
   explicit tally_store_state(tally_store_ptr owner) : self{owner} {}
@@ -52,6 +54,20 @@ struct tally_store_state {
       board->put_back(fresh);
   }
 
+  void count_uncounted() {
+    bool more = false;
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      const auto ended = rows->add_uncounted(uncounted_chunk);
+      const auto now = counters->database_now();
+      for (const auto& one : ended)
+        counters->meters.settle.record(one, true, now);
+      more = std::ssize(ended) == uncounted_chunk;
+      return true;
+    }));
+    self->delayed_send(self, more ? milliseconds{1} : uncounted_pause,
+                       atom::again_v);
+  }
+
   void upkeep(steady_clock::time_point now) {
     const auto left =
         watch.run<bool>(store_query::upkeep, [&] { return rows->forget(); });
@@ -61,6 +77,7 @@ struct tally_store_state {
 
   tally_store_ptr self;
   store_watch watch;
+  counters_ptr counters;
   std::shared_ptr<tally_board> board;
   std::unique_ptr<store::tallies> rows;
   steady_clock::time_point next_upkeep{};
@@ -74,9 +91,16 @@ tally_store(tally_store_ptr self, store_options options,
   st.watch = {tally_store_state::name, std::move(options.log),
               options.counters};
   st.board = std::move(board);
+  st.counters = options.counters;
+  self->delayed_send(self, tally_store_state::uncounted_pause, atom::again_v);
   self->delayed_send(self, tally_store_state::shortest_pause, atom::tick_v);
   return {
       [&st](atom::tick) { st.round(); },
+      [&st](atom::again) { st.count_uncounted(); },
+      [&st](atom::flush) {
+        st.store();
+        return true;
+      },
   };
 }
 

@@ -14,10 +14,14 @@ namespace postrider::actors {
 /// its own.
 using tally_store_actor = caf::typed_actor<
     // Internal: the next round.
-    caf::reacts_to<atom::tick>>;
+    caf::reacts_to<atom::tick>,
+    // Internal: count deliveries that ended outside a settler.
+    caf::reacts_to<atom::again>,
+    // Stores the board now, before a shutdown.
+    caf::replies_to<atom::flush>::with<bool>>;
 
 /// Starts it: every 5 s, or less often when there is much to write. What a node
-/// has not stored when it ends is missing from the statistics, and nowhere
+/// has not stored when it crashes is missing from the statistics, and nowhere
 /// else.
 tally_store_actor spawn_tally_store(caf::actor_system& system,
                                     store_options options,

@@ -51,8 +51,9 @@ std::string delivery_query::of_open(const delivery_filter& filter) {
   if (was_tried(filter))
     out += " and d.attempts > 0";
   if (filter.attempts)
-    out += " and d.attempts >= " + bind(std::to_string(*filter.attempts))
-           + "::int4";
+    out += fmt::format(" and d.attempts >= {0}::int4 and {1} >= {0}::int4",
+                       bind(std::to_string(*filter.attempts)),
+                       requests_made("d.id", "d.attempts"));
   if (filter.status)
     out += fmt::format(fmt::runtime(last), "a.status")
            + fmt::format("between {}::int4 and {}::int4",
@@ -68,8 +69,10 @@ std::string delivery_query::of_open(const delivery_filter& filter) {
 std::string delivery_query::of_ended(const delivery_filter& filter) {
   std::string out = filter.replayed ? "" : not_replayed("d");
   if (filter.attempts)
-    out += fmt::format(" and d.number + d.sent::int >= {}::int4",
-                       bind(std::to_string(*filter.attempts)));
+    out += fmt::format(
+        " and d.number + d.sent::int >= {0}::int4 and {1} >= {0}::int4",
+        bind(std::to_string(*filter.attempts)),
+        requests_made("d.delivery", "d.number + d.sent::int"));
   if (filter.status)
     out += fmt::format(" and d.status between {}::int4 and {}::int4",
                        bind(std::to_string(filter.status->first)),

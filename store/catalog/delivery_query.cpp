@@ -43,6 +43,15 @@ std::string open_key(const std::string& scope) {
 
 } // namespace
 
+std::string requests_made(std::string_view delivery,
+                          std::string_view numbered) {
+  return fmt::format("case when {1} <= 0 then 0 else {1} - ("
+                     "select count(*)::int from postrider.attempt n "
+                     "where n.delivery = {0} and n.number < {1} and not n.sent "
+                     "and n.final and n.outcome <> 'succeeded') end",
+                     delivery, numbered);
+}
+
 std::string delivery_query::bind(std::string value) {
   values_.push_back(std::move(value));
   return fmt::format("${}", values_.size());
@@ -94,17 +103,17 @@ void delivery_query::finish(const std::string& source, const std::string& also,
                             const std::string& rows) {
   sql_ = fmt::format(
       "select x.id, x.partition, x.event, e.public_id as endpoint, e.tenant, "
-      "x.state, x.reason, x.attempts, l.status, l.error, "
+      "x.state, x.reason, {} as attempts, l.status, l.error, "
       "postrider.failure(l.status, l.error, x.reason) as failure, "
-      "floor(extract(epoch from x.due_at) * 1000)::int8 as due_at, "
-      "floor(extract(epoch from x.ended_at) * 1000)::int8 as ended_at "
+      "postrider.epoch_ms(x.due_at) as due_at, "
+      "postrider.epoch_ms(x.ended_at) as ended_at "
       "from (select u.* from ({}) u join postrider.endpoint t "
       "on t.id = u.endpoint {} order by u.id desc limit {}) x "
       "join postrider.endpoint e on e.id = x.endpoint "
       "left join lateral (select a.status, a.error from postrider.attempt a "
       "where a.delivery = x.id order by a.number desc limit 1) l on true "
       "order by x.id desc",
-      source, also, rows);
+      requests_made("x.id", "x.attempts"), source, also, rows);
 }
 
 delivery_query::delivery_query(const delivery_filter& filter, const page& where,

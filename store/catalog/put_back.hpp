@@ -10,22 +10,42 @@ namespace postrider::store {
 /// go on counting, so that each keeps a number of its own, with three more to
 /// make; the delivery competes as a retry that is due, since the readers'
 /// cursors have passed its id. Those of a disabled endpoint stay as they are.
+///
+/// A cancellation that was left to a node is revoked. That delivery is due
+/// after the node has reread the endpoint, or it would be cancelled again.
 inline std::string put_back(std::string_view which) {
   return R"(
+with restored as (
 insert into postrider.delivery (
   id, endpoint, stream, deadline, due_at, event, size, partition, attempts,
   max_attempts, state)
 select a.delivery, a.endpoint,
        case when e.ordering_key = 'event' and v.ordering_key is not null
             then hashtextextended(v.ordering_key, 0) else 0 end,
-       now() + e.max_age, now(), a.event, octet_length(v.payload),
-       a.partition, a.number + 1, a.number + 1 + 3, 'retrying'
+       now() + e.max_age,
+       case when a.delivery = any(e.withdrawn) then now() + interval '2 s'
+            else now() end,
+       a.event, octet_length(v.payload), a.partition,
+       greatest(a.number + 1, 1), greatest(a.number + 1, 1) + 3, 'retrying'
 from postrider.attempt a
 join postrider.endpoint e on e.id = a.endpoint and e.deleted_at is null
   and not exists (select from postrider.endpoint_health h
                   where h.endpoint = e.id and h.state = 'disabled')
 join postrider.event v on v.id = a.event and v.erased_at is null
-)" + std::string{which};
+  -- What a delivery row cannot hold is skipped, so that it fails no batch.
+  and a.number < 32764 and a.partition between 0 and 255
+  and a.delivery between 1 and 281474976710655
+)" + std::string{which}
+         + R"(
+returning id, endpoint
+), revoked as (
+  update postrider.endpoint e
+  set withdrawn = array(select unnest(e.withdrawn)
+                        except select id from restored)
+  where e.id = any(array(select endpoint from restored))
+    and e.withdrawn && array(select id from restored)
+)
+select id from restored)";
 }
 
 } // namespace postrider::store

@@ -28,6 +28,27 @@ order by 1, 2
 on conflict (tenant, endpoint, at) do update
   set counts = postrider.add_counts(t.counts, excluded.counts))";
 
+static_assert(tally::failed == 2 && tally::cancelled == 3);
+constexpr const char* add_uncounted_sql = R"(
+with taken as (
+  delete from postrider.uncounted_outcome
+  where id = any(array(select id from postrider.uncounted_outcome
+                       order by id limit $1::int4 for update skip locked))
+  returning *, date_bin('5 min', least(greatest(at, 'epoch'), now()),
+                        timestamptz 'epoch') as bin
+), added as (
+  insert into postrider.tally as t (tenant, endpoint, at, counts)
+  select coalesce(e.tenant, ''), coalesce(o.endpoint, 0), o.bin,
+         array[0, 0, count(*) filter (where o.outcome <> 'cancelled'),
+               count(*) filter (where o.outcome = 'cancelled')]
+  from taken o join postrider.endpoint e on e.id = o.endpoint
+  group by o.bin, rollup (e.tenant, o.endpoint)
+  order by 1, 2, 3
+  on conflict (tenant, endpoint, at) do update
+    set counts = postrider.add_counts(t.counts, excluded.counts)
+)
+select event, number, outcome = 'cancelled' as cancelled, reason from taken)";
+
 constexpr const char* forget_sql = R"(
 delete from postrider.tally
 where ctid = any(array(
@@ -65,6 +86,25 @@ void tallies::add(const std::unordered_map<std::int64_t, tally>& fresh) {
     work.exec0("set local jit = off");
     work.exec_params0(add_sql, number_array(endpoints), text_array(counts));
   });
+}
+
+std::vector<settlement> tallies::add_uncounted(int limit) {
+  const auto rows = impl_->link.run([&](pqxx::work& work) {
+    work.exec0("set local jit = off");
+    return work.exec_params(add_uncounted_sql, limit);
+  });
+  std::vector<settlement> out;
+  for (const auto& row : rows) {
+    auto& one = out.emplace_back();
+    one.event = parse_uuid(row["event"].c_str()).value_or(uuid{});
+    one.attempts = row["number"].as<int>();
+    one.state = row["cancelled"].as<bool>() ? delivery_state::cancelled
+                                            : delivery_state::failed;
+    one.reason =
+        parse_end_reason(row["reason"].c_str()).value_or(end_reason::none);
+    one.sent = false;
+  }
+  return out;
 }
 
 bool tallies::forget() {

@@ -2,10 +2,12 @@
 
 #include "core/tally.hpp"
 #include "store/database.hpp"
+#include "store/queue/settler.hpp"
 
 #include <cstdint>
 #include <memory>
 #include <unordered_map>
+#include <vector>
 
 namespace postrider::store {
 
@@ -19,6 +21,9 @@ public:
   /// Adds them, by endpoint, to the present five minutes, and to the sums of
   /// their tenants and of all.
   void add(const std::unordered_map<std::int64_t, tally>& fresh);
+  /// Adds up to `limit` deliveries that ended outside a node's settler, and
+  /// returns them. No other call, on any node, gets the same ones.
+  std::vector<settlement> add_uncounted(int limit);
   /// Deletes some that are older than eight days; false when none are left.
   bool forget();
 

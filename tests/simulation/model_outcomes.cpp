@@ -44,7 +44,7 @@ model_database::settle(const asker& by, const actors::settlement_list& given) {
                   one.attempts, static_cast<int>(one.state));
     if (hit || holds_unsent(one))
       continue;
-    ++out.fenced;
+    out.fenced.push_back(one.delivery);
     in_.rare("fence hit nothing");
   }
   return out;

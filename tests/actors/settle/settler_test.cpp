@@ -43,14 +43,14 @@ fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
           ids.push_back(one.delivery);
         script->written.push_back(ids);
         if (!script->hold)
-          return actors::settle_report{ids, 0};
+          return actors::settle_report{ids, {}};
         auto promise = self->make_response_promise<actors::settle_report>();
         self->state.held.emplace_back(promise, ids);
         return promise;
       },
       [=](atom::free) {
         for (auto& [promise, ids] : std::exchange(self->state.held, {}))
-          promise.deliver(actors::settle_report{ids, 0});
+          promise.deliver(actors::settle_report{ids, {}});
       },
   };
 }
@@ -305,3 +305,11 @@ TEST_F(Settler, SaysWhatIsBeingWrittenOrWasAMomentAgo) {
 
 } // namespace
 } // namespace postrider
+
+TEST(TallyBoard, SkipsFencedOutcomes) {
+  postrider::actors::settlement_list batch(2);
+  batch[1].delivery = 7;
+  postrider::actors::tally_board board;
+  board.add(batch, {7});
+  EXPECT_EQ(board.take().at(0)[postrider::tally::succeeded], 1);
+}
