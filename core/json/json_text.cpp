@@ -2,6 +2,7 @@
 
 #include "core/json/json_place.hpp"
 #include "core/json/json_tame.hpp"
+#include "core/text_encoding.hpp"
 #include "core/utf8.hpp"
 
 #include <simdjson.h>
@@ -50,7 +51,29 @@ std::string_view describe(error_code error) {
   }
 }
 
+/// Recognizes JavaScript or Python syntax at the position of an error.
+std::string_view dialect_error(std::string_view text, std::size_t place) {
+  const auto rest = text.substr(place);
+  const auto last = text.substr(0, place).find_last_not_of(space);
+  if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#'))
+    return "JSON does not allow comments";
+  if (rest.starts_with('\'') || rest.starts_with("“"))
+    return "JSON strings need straight double quotes";
+  if ((rest.starts_with('}') || rest.starts_with(']')) && last != text.npos
+      && text[last] == ',')
+    return "JSON does not allow a trailing comma";
+  for (const auto* word : {"NaN", "Infinity", "-Infinity"})
+    if (rest.starts_with(word))
+      return "JSON does not allow NaN or Infinity";
+  for (const auto* word : {"True", "False", "None"})
+    if (rest.starts_with(word))
+      return describe(error_code::T_ATOM_ERROR);
+  return {};
+}
+
 json_fault explain(error_code error, std::string_view text) {
+  if (const auto what = encoding_error(text); !what.empty())
+    return {0, what};
   switch (error) {
   case error_code::UTF8_ERROR:
     return {std::min(find_invalid_utf8(text), text.size()), describe(error)};
@@ -64,10 +87,28 @@ json_fault explain(error_code error, std::string_view text) {
   auto place = find_json_fault(text);
   if (place == text.size() && error == error_code::TAPE_ERROR)
     return {place, "unexpected end of JSON input"};
+  // The parser stops either at the offending token or just after it.
+  const auto before = text.substr(0, place).find_last_not_of(space);
+  for (const auto at : {std::min(before, place), place})
+    if (const auto what = dialect_error(text, at); !what.empty())
+      return {at, what};
   return {place, describe(error)};
 }
 
 } // namespace
+
+std::string_view encoding_error(std::string_view text) {
+  using namespace std::string_view_literals;
+  if (without_bom(text).size() != text.size())
+    return "the text starts with a byte order mark";
+  if (is_wide_text(text))
+    return "the text is not UTF-8: it starts like UTF-16 or UTF-32";
+  for (const auto magic :
+       {"\x1f\x8b"sv, "\x78\x9c"sv, "\x28\xb5\x2f\xfd"sv, "PK\x03\x04"sv})
+    if (text.starts_with(magic))
+      return "the data is compressed; decompress it first";
+  return {};
+}
 
 std::variant<json_value, json_fault> read_json(std::string_view text,
                                                std::size_t slack) {

@@ -52,6 +52,9 @@ struct json_fault {
 std::variant<json_value, json_fault> read_json(std::string_view text,
                                                std::size_t slack = 0);
 
+/// Names the encoding if the first bytes show that it is not plain UTF-8.
+std::string_view encoding_error(std::string_view text);
+
 /// The parts of a value that came out of `read_json`, in their order.
 std::vector<json_member> members_of(const json_value& object);
 std::vector<json_value> elements_of(const json_value& array);

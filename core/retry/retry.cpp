@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
-#include <cstdint>
 #include <utility>
 
 namespace postrider {
@@ -13,8 +11,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using std::chrono::milliseconds;
-
-constexpr milliseconds longest_wait = 30 * 24h;
 
 using named_policy = std::pair<std::string_view, retry_policy>;
 
@@ -28,20 +24,6 @@ const std::array<named_policy, 4>& policies() {
       {"railhook-in", {{1min, 5min, 15min, 1h, 6h}, 5, 0.5, 1.5, 24h}},
   }};
   return all;
-}
-
-std::optional<milliseconds> unit_of(std::string_view text) {
-  if (text == "ms")
-    return 1ms;
-  if (text == "s")
-    return 1s;
-  if (text == "m")
-    return 1min;
-  if (text == "h")
-    return 1h;
-  if (text == "d")
-    return 24h;
-  return std::nullopt;
 }
 
 } // namespace
@@ -65,24 +47,6 @@ milliseconds slowest(const retry_policy& policy) {
   for (int made = 1; auto wait = next_wait(policy, made, 1.0); ++made)
     sum += *wait;
   return sum;
-}
-
-std::optional<milliseconds> parse_duration(std::string_view text) {
-  return parse_duration(text, longest_wait);
-}
-
-std::optional<milliseconds> parse_duration(std::string_view text,
-                                           milliseconds longest) {
-  const auto* end = text.data() + text.size();
-  std::uint64_t count = 0; // unsigned: refuses a sign
-  auto [rest, error] = std::from_chars(text.data(), end, count);
-  if (error != std::errc{})
-    return std::nullopt;
-  auto unit = unit_of({rest, static_cast<std::size_t>(end - rest)});
-  if (!unit || count == 0
-      || count > static_cast<std::uint64_t>(longest / *unit))
-    return std::nullopt;
-  return *unit * static_cast<std::int64_t>(count);
 }
 
 std::optional<milliseconds> next_wait(const retry_policy& policy, int made,

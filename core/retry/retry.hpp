@@ -38,9 +38,9 @@ struct retry_fault {
   std::string what;  ///< what is wrong and what would be right
 };
 
-/// Reads what an endpoint may hold: a name, or waits such as `5s 30s 5m`
-/// (units ms, s, m, h, d; up to 50 waits, each 1 ms to 30 d) and options, each
-/// once and anywhere among them:
+/// Reads a policy name or up to 50 waits such as `5s 30s 1h30m`, separated by
+/// whitespace or commas. Options may appear once each, in any position, and
+/// override those of a named policy:
 ///
 /// - `attempts=7`: 1 to 100 in all, one more than waits without it. The last
 ///   wait repeats for those above.
@@ -55,12 +55,19 @@ read_retry_policy(std::string_view text);
 /// The same for those who don't ask why.
 std::optional<retry_policy> parse_retry_policy(std::string_view text);
 
+/// Rewrites a valid policy for storage. Older nodes fall back to `default`
+/// unless it is a bare name, or has lowercase words separated by spaces and one
+/// unit per duration.
+std::string canonical_retry_text(std::string_view text);
+
 /// How long after the first attempt the last one begins, if every wait is the
 /// longest that the jitter allows.
 std::chrono::milliseconds slowest(const retry_policy& policy);
 
-/// Reads one duration such as `250ms`, `5s`, `2h`, of 1 ms to 30 d. Nothing if
-/// malformed or out of range.
+/// Reads a duration such as `250ms`, `1h30m`, `1.5h` or `5 minutes`: whole
+/// milliseconds, from 1 ms to 30 d. Units descend and may be in any case,
+/// except that a leading `M` could mean months. Nothing if malformed or out of
+/// range.
 std::optional<std::chrono::milliseconds> parse_duration(std::string_view text);
 
 /// The same up to `longest`.

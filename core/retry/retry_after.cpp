@@ -2,6 +2,8 @@
 #include "core/http/http_date.hpp"
 #include "core/retry/outcome.hpp"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 
 namespace postrider {
@@ -18,16 +20,23 @@ constexpr std::int64_t most_seconds = 10'000'000'000;
 
 std::optional<seconds> parse_retry_after(std::string_view value,
                                          sys_seconds now) {
-  auto text = trim(value);
-  if (text.empty())
-    return std::nullopt;
-  if (std::ranges::all_of(text, is_digit)) {
+  // A proxy may have joined repeated headers with commas; the first counts.
+  static const RE2 delay{R"((\d+)(?:\.(\d+))?(?: ?s| seconds?)?(?:, +\d+)*)"};
+  const auto text = trim(value);
+  const auto time = parse_http_date(text, now);
+  // A number this close to the present is a Unix time, not a delay of decades.
+  const bool is_near =
+      time && std::chrono::abs(*time - now) < std::chrono::years{1};
+  std::string digits;
+  std::string fraction;
+  if (!is_near && RE2::FullMatch(text, delay, &digits, &fraction)) {
     std::int64_t count = 0;
-    for (char c : text)
+    for (const char c : digits)
       count = std::min(count * 10 + (c - '0'), most_seconds);
+    if (fraction.find_first_not_of('0') != std::string::npos)
+      ++count;
     return seconds{count};
   }
-  auto time = parse_http_date(text, now);
   if (!time)
     return std::nullopt;
   return std::max(seconds{0}, *time - now);

@@ -1,7 +1,10 @@
 #include "core/retry/retry.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 #include <charconv>
+#include <cmath>
 #include <cstdint>
 
 // Retry policies as endpoints hold them.
@@ -22,6 +25,7 @@ constexpr std::size_t longest_shown = 40;
 
 /// What a text says, each part as it was given.
 struct parts {
+  const retry_policy* named = nullptr;
   std::vector<milliseconds> waits;
   std::optional<int> attempts;
   std::optional<std::pair<int, int>> factors;
@@ -39,6 +43,23 @@ std::string quoted(std::string_view text) {
   out.append(text.substr(0, longest_shown));
   out += text.size() > longest_shown ? "…`" : "`";
   return out;
+}
+
+std::string folded_word(std::string_view word) {
+  std::string out{word};
+  std::ranges::transform(out, out.begin(), ascii_lower);
+  return out;
+}
+
+std::vector<std::string_view> retry_words(std::string_view text) {
+  constexpr std::string_view separators = " ,\t\r\n";
+  std::vector<std::string_view> words;
+  for (auto at = text.find_first_not_of(separators); at != text.npos;) {
+    const auto end = text.find_first_of(separators, at);
+    words.push_back(text.substr(at, end - at));
+    at = text.find_first_not_of(separators, end);
+  }
+  return words;
 }
 
 std::optional<int> whole(std::string_view text, int low, int high) {
@@ -149,6 +170,16 @@ std::string policy_names() {
 }
 
 result read_wait(std::string_view text, parts& into) {
+  const auto* named = find_retry_policy(folded_word(text));
+  if (into.named || (named && !into.waits.empty()))
+    return fault("waits",
+                 "a named policy can only be combined with attempts=, "
+                 "jitter= and max_age=, not with delays or another name");
+  if (named) {
+    into.named = named;
+    into.waits = named->waits;
+    return std::nullopt;
+  }
   const auto wait = parse_duration(text);
   if (!wait && (text[0] < '0' || text[0] > '9'))
     return fault("waits", quoted(text) + " is not a retry policy ("
@@ -157,7 +188,7 @@ result read_wait(std::string_view text, parts& into) {
   if (!wait)
     return fault("waits", quoted(text)
                               + " is not a valid delay: 1ms to 30d, such as "
-                                "30s, 5m or 2h, separated by spaces");
+                                "30s, 5m or 1h30m, separated by spaces");
   if (into.waits.size() == most_waits)
     return fault(
         "waits",
@@ -167,38 +198,32 @@ result read_wait(std::string_view text, parts& into) {
 }
 
 result read_parts(std::string_view text, parts& into) {
-  for (std::size_t at = 0; at < text.size();) {
-    if (text[at] == ' ') {
-      ++at;
-      continue;
-    }
-    const auto end = std::min(text.find(' ', at), text.size());
-    const auto word = text.substr(at, end - at);
+  for (const auto word : retry_words(text)) {
     const auto equals = word.find('=');
     auto wrong = equals == word.npos
                      ? read_wait(word, into)
-                     : read_option(word.substr(0, equals),
+                     : read_option(folded_word(word.substr(0, equals)),
                                    word.substr(equals + 1), into);
     if (wrong)
       return wrong;
-    at = end;
   }
   return std::nullopt;
 }
 
 retry_policy assemble(parts from) {
-  retry_policy out;
   milliseconds sum{0};
   for (const auto wait : from.waits)
     sum += wait;
-  out.max_attempts =
-      from.attempts.value_or(static_cast<int>(from.waits.size()) + 1);
+  const auto attempts = static_cast<int>(from.waits.size()) + 1;
+  auto out = from.named ? *from.named
+                        : retry_policy{std::move(from.waits), attempts, 1.0,
+                                       1.0, std::max(least_max_age, 2 * sum)};
+  out.max_attempts = from.attempts.value_or(out.max_attempts);
   if (from.factors) {
     out.jitter_low = from.factors->first / 100.0;
     out.jitter_high = from.factors->second / 100.0;
   }
-  out.max_age = from.max_age.value_or(std::max(least_max_age, 2 * sum));
-  out.waits = std::move(from.waits);
+  out.max_age = from.max_age.value_or(out.max_age);
   return out;
 }
 
@@ -212,6 +237,41 @@ retry_fault too_slow(const retry_policy& policy) {
                                      ? "max_age=" + age_above(worst) + ", or "
                                      : "")
                               + "fewer or shorter delays");
+}
+
+std::string in_one_unit(milliseconds span) {
+  using unit = std::pair<milliseconds, const char*>;
+  for (const auto& [length, name] :
+       {unit{1h, "h"}, unit{1min, "m"}, unit{1s, "s"}})
+    if (span % length == 0ms)
+      return std::to_string(span / length) + name;
+  return std::to_string(span.count()) + "ms";
+}
+
+std::string expanded_text(const retry_policy& policy) {
+  std::string out;
+  for (const auto wait : policy.waits)
+    out += in_one_unit(wait) + ' ';
+  out += "attempts=" + std::to_string(policy.max_attempts);
+  const auto low = std::lround(policy.jitter_low * 100);
+  const auto high = std::lround(policy.jitter_high * 100);
+  if (low != 100 || high != 100)
+    out += " jitter=" + std::to_string(low) + '-' + std::to_string(high) + '%';
+  return out + " max_age=" + in_one_unit(policy.max_age);
+}
+
+/// Keeps a duration's unit if it is already canonical.
+std::string canonical_word(std::string_view word) {
+  auto out = folded_word(word);
+  const auto start = out.starts_with("max_age=") ? out.find('=') + 1 : 0;
+  const auto span = parse_duration(word.substr(start), longest_max_age);
+  if (!span)
+    return out;
+  const auto unit = out.substr(out.find_first_not_of("0123456789", start));
+  for (const auto* canonical : {"ms", "s", "m", "h", "d"})
+    if (unit == canonical)
+      return out;
+  return out.substr(0, start) + in_one_unit(*span);
 }
 
 } // namespace
@@ -230,6 +290,17 @@ read_retry_policy(std::string_view text) {
   if (slowest(policy) > policy.max_age)
     return too_slow(policy);
   return policy;
+}
+
+std::string canonical_retry_text(std::string_view text) {
+  const auto words = retry_words(text);
+  std::string out;
+  for (const auto word : words) {
+    if (words.size() > 1 && find_retry_policy(folded_word(word)))
+      return expanded_text(parse_retry_policy(text).value());
+    out.append(out.empty() ? "" : " ").append(canonical_word(word));
+  }
+  return out;
 }
 
 std::optional<retry_policy> parse_retry_policy(std::string_view text) {

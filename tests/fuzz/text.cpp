@@ -5,6 +5,7 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/http/address.hpp"
+#include "core/http/percent_encoding.hpp"
 #include "core/retry/outcome.hpp"
 #include "core/retry/retry.hpp"
 #include "core/retry/retry_statuses.hpp"
@@ -34,11 +35,17 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
   if (const auto policy = parse_retry_policy(text)) {
     always(policy->max_attempts >= 1 && policy->max_attempts <= 100,
            "attempts in bounds");
+    always(parse_retry_policy(canonical_retry_text(text)) == policy,
+           "the canonical text is the same policy");
     for (int made = 1; made <= policy->max_attempts; ++made)
       if (const auto wait = next_wait(*policy, made, 0.999))
         always(*wait >= 0ms && *wait <= 60 * 24h, "a wait in bounds");
   }
   parse_retry_statuses(text);
+  if (const auto span = parse_duration(text))
+    always(*span >= 1ms && *span <= 30 * 24h, "a duration in bounds");
+  if (const auto decoded = percent_decode(text))
+    always(decoded->size() <= text.size(), "decoding never grows a text");
 
   if (const auto bytes = decode_base64(text))
     always(decode_base64(encode_base64(*bytes)) == bytes, "the same bytes");

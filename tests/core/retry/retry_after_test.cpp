@@ -35,24 +35,28 @@ TEST(RetryAfter, TakesADateInThePastAsNoWait) {
   EXPECT_EQ(read("Thu, 01 Jan 1970 00:00:00 GMT"), 0s);
 }
 
+TEST(RetryAfter, ReadsCommonNonstandardForms) {
+  for (auto value :
+       {"120, 120", "120 s", "Thu, 1 Jan 2026 00:02:00 GMT",
+        "Thu, 01 Jan 2026 00:02:00 UTC", "Thu, 01 jan 2026 00:02:00 GMT",
+        "2026-01-01T00:02:00Z", "119.2", "120.0", "1767225720", "1767225720000",
+        "Thu, 01 Jan 2026 01:02:00 +0100"})
+    EXPECT_EQ(read(value), 120s) << value;
+}
+
 // RESP-07, RESP-08
 TEST(RetryAfter, RefusesTheMalformed) {
   for (auto value : {
            "soon",
            "",
            " ",
-           "120, 120",
            "-1",
            "+1",
            "1e3",
            "0x10",
-           "1.5",
-           "120 s",
-           "Thu, 1 Jan 2026 00:02:00 GMT",
+           "1,500",
            "Thu, 01 Jan 2026 00:02:00",
-           "Thu, 01 Jan 2026 00:02:00 UTC",
            "Thu, 01 Jan 2026 00:02:00 GMT+1",
-           "Thu, 01 jan 2026 00:02:00 GMT",
            "Thu, 32 Jan 2026 00:02:00 GMT",
            "Sun, 29 Feb 2026 00:02:00 GMT",
            "Thu, 00 Jan 2026 00:02:00 GMT",
@@ -65,7 +69,6 @@ TEST(RetryAfter, RefusesTheMalformed) {
            "Thursday, 01-Jan-2026 00:02:00 GMT",
            "Thu Jan 1 00:02:00 2026",
            "Thu Jan  1 00:02:00 2026 GMT",
-           "2026-01-01T00:02:00Z",
        })
     EXPECT_EQ(read(value), std::nullopt) << value;
 }
@@ -103,7 +106,8 @@ RC_GTEST_PROP(RetryAfter, IsNeverNegativeForDatesWithFlaws, ()) {
   if (auto pause = read(text))
     RC_ASSERT(*pause >= 0s);
   text.resize(at);
-  RC_ASSERT(!read(text));
+  // A bare date is valid; a time without its zone is not.
+  RC_ASSERT(!read(text) || text.size() <= 17);
 }
 
 } // namespace

@@ -104,8 +104,8 @@ TEST(RetryPolicy, RefusesWhatIsNeitherNameNorList) {
     fifty += "1s ";
   EXPECT_TRUE(parse_retry_policy(fifty));
   for (const auto& text :
-       {std::string{}, std::string{" "}, fifty + "1s", std::string{"5s,30s"},
-        std::string{"5s\t30s"}, std::string{"fast"}, std::string{"default 5s"}})
+       {std::string{}, std::string{" "}, fifty + "1s", std::string{"1,5s"},
+        std::string{"5s;30s"}, std::string{"fast"}, std::string{"default 5s"}})
     EXPECT_FALSE(parse_retry_policy(text)) << text;
 }
 
@@ -117,19 +117,38 @@ TEST(Duration, ReadsEachUnit) {
   EXPECT_EQ(parse_duration("30d"), 720h);
 }
 
+TEST(Duration, ReadsCompoundsFractionsAndWords) {
+  for (auto text : {"1h30m", "1h 30m", "1H30M", "1h30m0s", "1.5h", "90min",
+                    " 90 Minutes\n", "1 hour 30 mins", "0.0625d"})
+    EXPECT_EQ(parse_duration(text), 90min) << text;
+  EXPECT_EQ(parse_duration("2w"), 14 * 24h);
+}
+
+RC_GTEST_PROP(Duration, IsTheSumOfItsTerms, ()) {
+  const auto total = *rc::gen::inRange(1, 2'000'000'000);
+  const auto text = std::to_string(total / 3'600'000) + "h"
+                    + std::to_string(total / 1000 % 3600) + "s"
+                    + std::to_string(total % 1000) + "ms";
+  RC_ASSERT(parse_duration(text).value().count() == total);
+}
+
 TEST(Duration, RefusesTheMalformedAndTheOutOfRange) {
   for (auto text : {"",
                     "5",
                     "s",
                     "-5s",
                     "+5s",
-                    " 5s",
-                    "5s ",
-                    "5 s",
-                    "1.5s",
-                    "5S",
+                    "1M",
+                    "1M2s",
+                    "1h30",
+                    "30m1h",
+                    "1h1h",
+                    "1,5s",
+                    "1.5ms",
                     "5us",
-                    "5min",
+                    "30d1ms",
+                    "30.5d",
+                    "1 month",
                     "0s",
                     "0ms",
                     "31d",

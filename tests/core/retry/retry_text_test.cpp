@@ -38,6 +38,25 @@ TEST(RetryText, KeepsWhatIsNotSaidAsItIsWithoutOptions) {
   EXPECT_EQ(policy_of("5s 30s max_age=4d"), plain);
 }
 
+TEST(RetryText, OptionsOverrideANamedPolicy) {
+  for (const auto name : retry_policy_names()) {
+    auto expected = *find_retry_policy(name);
+    expected.max_attempts = 3;
+    const auto text = std::string{name} + " attempts=3";
+    EXPECT_EQ(policy_of(text), expected);
+    EXPECT_EQ(policy_of(canonical_retry_text(text)), expected);
+  }
+}
+
+TEST(RetryText, CanonicalTextChangesOnlyWhatOlderNodesCannotRead) {
+  for (const auto* text : {"shop", "60s 1d jitter=20% max_age=48h"})
+    EXPECT_EQ(canonical_retry_text(text), text);
+  EXPECT_EQ(canonical_retry_text("5S,\t1h30m Max_Age=1w\n"),
+            "5s 90m max_age=168h");
+  EXPECT_EQ(canonical_retry_text("max_age=1d SHOP"),
+            "5s 30s 5m 30m 4h attempts=6 max_age=24h");
+}
+
 TEST(RetryText, ReadsTheRangeOfTheFactor) {
   const auto policy = policy_of("1m jitter=50-150%");
   EXPECT_EQ(policy.jitter_low, 0.5);
@@ -102,7 +121,9 @@ TEST(RetryText, TellsWhatIsWrongWithEachPart) {
       {"shopp", "waits", "`shopp` is not a retry policy (default, shop, "},
       {"5s 5x", "waits", "`5x` is not a valid delay"},
       {"5s 31d", "waits", "1ms to 30d"},
-      {"default attempts=3", "waits", "`default` is not a retry policy"},
+      {"default 5s", "waits", "not with delays"},
+      {"5s shop", "waits", "not with delays"},
+      {"default attempts=20", "max_age", "max_age is 96h"},
       {"5s attempts=0", "attempts", "1 to 100"},
       {"5s attempts=101", "attempts", "`101`"},
       {"5s attempts=", "attempts", "``"},
