@@ -158,7 +158,9 @@ void partition_state::settle(const open_attempt& open,
                      : duration_cast<milliseconds>(now() - open.started);
   log_attempt(options.log, open.what, plan, &result, out.duration);
   if (plan.state != delivery_state::succeeded) {
-    out.response = std::move(result.body_excerpt);
+    // Without a response, the column holds the explanation of the error.
+    out.response =
+        std::move(result.status ? result.body_excerpt : result.detail);
     for (const auto& secret : open.what.to->hidden)
       redact(out.response, secret);
   }

@@ -202,6 +202,8 @@ void write_attempt(json_writer& out, const store::attempt_row& row) {
   out.key("status_code");
   row.status ? out.number(*row.status) : out.null();
   out.text_if("error", row.error);
+  if (!row.status)
+    out.text_if("detail", row.response);
   out.key("final").boolean(row.final);
   if (row.reason != end_reason::none)
     out.key("reason").string(to_string(row.reason));
@@ -211,7 +213,7 @@ void write_attempt(json_writer& out, const store::attempt_row& row) {
   out.text_if("node", row.node);
   out.text_if("origin", origin_of(row.url));
   out.key("response").begin_object();
-  out.key("body_excerpt").string(row.response);
+  out.key("body_excerpt").string(row.status ? row.response : "");
   out.end_object().end_object();
 }
 

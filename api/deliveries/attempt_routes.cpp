@@ -63,6 +63,7 @@ const shape attempt_shown{
      {"outcome", one_of({"succeeded", "failed", "cancelled"}), "", always},
      {"status_code", or_null(whole_number(0, 999)), "", always},
      {"error", a_text, "Error code, if no HTTP status was received."},
+     {"detail", a_text, "Human-readable explanation of `error`."},
      {"final", a_flag, "Whether this attempt ended the delivery.", always},
      {"reason", a_text, "Why the delivery was dead-lettered or cancelled."},
      {"started_at", a_time, "", always},
@@ -88,7 +89,7 @@ std::vector<route> attempt_routes() {
                {{"tenant", an_own_id, ""},
                 {"endpoint", id_of_kind("ep"), ""},
                 {"event", id_of_kind("evt"), ""},
-                {"type", a_text, "Event type (exact match)."},
+                {"type", a_text, "Event type or pattern, such as `order.*`."},
                 {"reason", one_of(end_reasons()),
                  "Only final attempts of deliveries that ended for this "
                  "reason."},

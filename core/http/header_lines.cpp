@@ -67,4 +67,15 @@ void header_lines::add(std::string_view prefix, std::string_view rest,
       {digits.data(), static_cast<std::size_t>(end - digits.data())});
 }
 
+std::string_view header_lines::find(std::string_view name) const {
+  for (auto rest = text(); !rest.empty();) {
+    const auto line = rest.substr(0, rest.find('\r'));
+    const auto colon = line.find(':');
+    if (same_header_name(line.substr(0, colon), name))
+      return line.substr(colon + 2);
+    rest.remove_prefix(line.size() + 2);
+  }
+  return {};
+}
+
 } // namespace postrider

@@ -29,6 +29,12 @@ public:
            std::string_view value);
   void add(std::string_view prefix, std::string_view rest, std::int64_t value);
 
+  /// Adds `accept: */*`, which needs no validation.
+  void accept_anything() { text_ += "accept: */*\r\n"; }
+
+  /// The value of the first field with this name; empty if there is none.
+  std::string_view find(std::string_view name) const;
+
   /// `name: value` and CR LF for each, in the order they were added.
   std::string_view text() const noexcept { return text_; }
   /// Why this can't be sent; empty when it can. Shows no value.

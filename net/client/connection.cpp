@@ -3,6 +3,7 @@
 #include "core/failpoint.hpp"
 #include "net/client/pool.hpp"
 #include "net/client/request_head.hpp"
+#include "net/client/response_text.hpp"
 #include "net/client/settings.hpp"
 
 #include <algorithm>
@@ -136,6 +137,8 @@ void connection::complete() {
   const auto self = shared_from_this();
   attempt_result result;
   reader_->move_into(result);
+  if (work_->request.text_response)
+    decode_response_text(result, reader_->excerpt_limit());
   result.connection_reused = reused_;
   const bool keep =
       reader_->reusable() && written() && !write_broken_ && !ended_;

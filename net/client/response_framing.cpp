@@ -42,8 +42,10 @@ struct framing_fields {
     // By length first: nearly every field is ruled out by one comparison.
     const auto& name = field.name;
     if (name.size() == 14 && same_header_name(name, "content-length")) {
+      const auto earlier = length;
+      bad_length = bad_length || !parse_length(field.value, length)
+                   || (lengths > 0 && length != earlier);
       ++lengths;
-      bad_length = bad_length || !parse_length(field.value, length);
     } else if (name.size() == 17
                && same_header_name(name, "transfer-encoding")) {
       ++codings;
@@ -72,9 +74,10 @@ response_framing judge_framing(const response_head& head) {
   for (const auto& each : head.fields())
     seen.take(each);
   response_framing result;
-  result.reusable =
-      !seen.close && !head.loose() && (!head.http_1_0() || seen.keep_alive);
-  const bool ambiguous = seen.lengths > 1 || seen.bad_length || seen.codings > 1
+  result.reusable = !seen.close && !head.loose() && !head.skipped_a_field()
+                    && seen.lengths <= 1
+                    && (!head.http_1_0() || seen.keep_alive);
+  const bool ambiguous = seen.bad_length || seen.codings > 1
                          || (seen.codings > 0 && seen.lengths > 0)
                          || (seen.codings > 0 && head.http_1_0());
   if (ambiguous)

@@ -69,7 +69,8 @@ std::size_t response_head::feed(std::string_view bytes) {
       partial_ += line;
       line = partial_;
     }
-    if (state_ == state::status_line && !plausible(line))
+    if (state_ == state::status_line && !plausible(line) && line != "\r"
+        && line != "\n" && line != "\r\n")
       state_ = state::malformed;
     else if (end != std::string_view::npos) {
       take_line(line);
@@ -94,6 +95,10 @@ void response_head::take_line(std::string_view line) {
 }
 
 void response_head::take_status_line(std::string_view line) {
+  if (line.empty()) {
+    loose_ = true;
+    return;
+  }
   assert(line.size() >= 12); // else it was not plausible
   minor_ = line[version.size()];
   status_ = (line[9] - '0') * 100 + (line[10] - '0') * 10 + (line[11] - '0');
@@ -102,12 +107,12 @@ void response_head::take_status_line(std::string_view line) {
 
 void response_head::take_field(std::string_view line) {
   if (!control_free(line)) {
-    state_ = state::malformed;
+    skipped_ = true;
     return;
   }
   if (line.front() == ' ' || line.front() == '\t') {
-    if (fields_.empty()) {
-      state_ = state::malformed;
+    if (fields_.empty() || skipped_) {
+      skipped_ = true;
       return;
     }
     fields_.back().value += ' ';
@@ -116,7 +121,7 @@ void response_head::take_field(std::string_view line) {
   }
   const auto colon = line.find(':');
   if (colon == std::string_view::npos || !token(line.substr(0, colon))) {
-    state_ = state::malformed;
+    skipped_ = true;
     return;
   }
   if (fields_.size() == most_fields) {

@@ -10,8 +10,8 @@
 namespace postrider::net::client {
 
 /// Reads the status line and the header fields of one response, in whatever
-/// pieces they come. Strict: what RFC 9112 does not allow is `malformed`, but a
-/// status once read stands.
+/// pieces they come. An invalid field is skipped, so that it hides neither
+/// Retry-After nor the body. A status once read stands.
 class response_head {
 public:
   enum class state { status_line, fields, done, malformed, too_large };
@@ -26,8 +26,9 @@ public:
   bool over() const { return state_ > state::fields; }
   int status() const { return status_; } ///< 0 until the line is complete
   bool http_1_0() const { return minor_ == '0'; }
-  /// A line ended in LF alone: two readers could disagree about such a stream.
+  /// A bare LF or a leading blank line, about which two readers could disagree.
   bool loose() const { return loose_; }
+  bool skipped_a_field() const { return skipped_; }
   std::vector<header>& fields() { return fields_; }
   const std::vector<header>& fields() const { return fields_; }
 
@@ -44,6 +45,7 @@ private:
   int status_ = 0;
   char minor_ = '1';
   bool loose_ = false;
+  bool skipped_ = false;
 };
 
 } // namespace postrider::net::client

@@ -36,7 +36,7 @@ void response_reader::end_head() {
     return finish(false, attempt_error::headers_too_large);
   const bool final = head_.status() >= 200;
   if (head_.at() == response_head::state::malformed || head_.status() == 101
-      || (!final && interim_ == most_interim))
+      || (!final && (interim_ == most_interim || head_.skipped_a_field())))
     return finish(false, attempt_error::malformed_response);
   if (final)
     return begin_body();
@@ -49,10 +49,12 @@ void response_reader::begin_body() {
   using kind = response_framing::kind;
   const bool empty = framing_.body == kind::none
                      || (framing_.body == kind::length && framing_.length == 0);
-  if (framing_.malformed)
+  if (framing_.malformed || head_.skipped_a_field())
     note_ = attempt_error::malformed_response;
-  // Two lengths: waiting for the right one would be waiting for a guess.
-  const bool guess = framing_.malformed && framing_.body == kind::length;
+  // With two lengths, or one that may have been skipped, the end is unknown.
+  const bool guess =
+      (framing_.malformed && framing_.body == kind::length)
+      || (head_.skipped_a_field() && framing_.body == kind::until_close);
   body_ended_ = empty && !guess;
   if (empty || guess)
     return finish(framing_.reusable, note_);

@@ -36,6 +36,8 @@ public:
   /// Nothing stands between this response and the next one on the connection.
   bool reusable() const { return finished() && reusable_; }
 
+  std::size_t excerpt_limit() const { return limits_.excerpt; }
+
   /// Puts what was read so far, finished or not, into `result`.
   void move_into(attempt_result& result);
 

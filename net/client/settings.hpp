@@ -3,6 +3,7 @@
 #include "net/client/response_reader.hpp"
 #include "net/client/tls.hpp"
 #include "net/http_client.hpp"
+#include "net/known_server.hpp"
 
 #include <memory>
 #include <utility>
@@ -19,7 +20,10 @@ struct settings {
       : options{std::move(given)},
         limits{options.header_limit, options.body_limit, options.excerpt_limit},
         whole{options.header_limit, whole_answer, whole_answer},
-        tls{options.ca_file} {}
+        tls{options.ca_file} {
+    if (!options.known_server.empty())
+      accept_known_server(tls.native_handle(), options.known_server);
+  }
 
   http_client_options options;
   response_limits limits;

@@ -30,6 +30,8 @@ public:
   /// of memory.
   ssl_ptr connect(const url& where, int socket) const;
 
+  ssl_ctx_st* native_handle() { return context_.get(); }
+
 private:
   std::unique_ptr<ssl_ctx_st, ssl_release> context_;
 };

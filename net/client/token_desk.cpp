@@ -40,25 +40,25 @@ void token_desk::submit(exchange_ptr work) {
   if (from.waiting.size() == most_awaiting)
     return fail(std::move(work),
                 "too many requests are waiting for an OAuth token");
-  const auto extras = work->request.extras; // outlives the work
   from.waiting.push_back(std::move(work));
   if (!std::exchange(from.asking, true))
-    ask(*extras->token);
+    ask(from.waiting.back()->request);
 }
 
-void token_desk::ask(const token_source& of) {
+void token_desk::ask(const http_request& waiting) {
+  const auto of = waiting.extras->token;
   requests_.submit(std::make_unique<exchange>(
-      token_question(of), [this, id = of.id](const attempt_result& result) {
-        answered(id, result);
-      }));
+      token_question(*of, waiting.headers.find("user-agent")),
+      [this, of](const attempt_result& result) { answered(*of, result); }));
 }
 
 /// Called by the pool in the midst of its own work: nothing is begun here.
-void token_desk::answered(const std::string& id, const attempt_result& result) {
-  auto& from = sources_[id];
+void token_desk::answered(const token_source& of,
+                          const attempt_result& result) {
+  auto& from = sources_[of.id];
   const auto now = steady::now();
   from.asking = false;
-  auto read = read_token(result);
+  auto read = read_token(result, of);
   if (auto* why = std::get_if<std::string>(&read)) {
     from.token.clear();
     from.fault = std::move(*why);
@@ -68,7 +68,7 @@ void token_desk::answered(const std::string& id, const attempt_result& result) {
     from.until = now + token.lasts - std::min(before_expiry, token.lasts / 2);
     from.token = std::move(token.text);
   }
-  boost::asio::post(io_, [this, id] { serve(id); });
+  boost::asio::post(io_, [this, id = of.id] { serve(id); });
 }
 
 void token_desk::serve(const std::string& id) {

@@ -40,8 +40,8 @@ private:
     std::vector<exchange_ptr> waiting;
   };
 
-  void ask(const token_source& of);
-  void answered(const std::string& id, const attempt_result& result);
+  void ask(const http_request& waiting);
+  void answered(const token_source& of, const attempt_result& result);
   void serve(const std::string& id);
   void send(exchange_ptr work, const std::string& token);
   void send_kept(exchange_ptr work, const std::string& token);

@@ -19,13 +19,15 @@ public:
   void send(std::vector<attempt_job> jobs) override {
     std::vector<std::pair<net::http_request, net::http_client::callback>> out;
     out.reserve(jobs.size());
-    for (auto& job : jobs)
+    for (auto& job : jobs) {
       out.emplace_back(
           net::http_request{*job.to->target, std::move(job.headers),
                             std::move(job.body), job.connect_timeout,
                             job.timeout, "POST", std::move(job.begin_before),
                             job.to->extras, job.abort_after},
           std::move(job.done));
+      out.back().first.text_response = true;
+    }
     loop_->send(std::move(out));
   }
 

@@ -80,12 +80,19 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
   if (!event.traceparent.empty())
     out.add("traceparent", event.traceparent);
   out.add("user-agent", options.user_agent);
+  bool has_accept = is_taken(to.extras.get(), "accept");
   // Written under another prefix, or by SQL, which does not know the one that
   // is configured: what is ours is said once.
   for (const auto* theirs : {&event.headers, &to.headers})
     for (const auto& [name, value] : *theirs)
-      if (!has_header_prefix(name, prefix) && !is_taken(to.extras.get(), name))
+      if (!has_header_prefix(name, prefix)
+          && !is_taken(to.extras.get(), name)) {
         out.add(name, value);
+        has_accept = has_accept || same_header_name(name, "accept");
+      }
+  // Web application firewalls reject requests without it.
+  if (!has_accept)
+    out.accept_anything();
   return out;
 }
 

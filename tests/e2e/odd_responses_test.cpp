@@ -107,7 +107,7 @@ std::string bomb() {
 }
 
 // D-06, RESP-14: whatever they say that they are.
-TEST(OddResponses, ThatAreCompressedStayAsTheyAre) {
+TEST(OddResponses, ThatAreCompressedUseBoundedMemory) {
   const auto body = bomb();
   ASSERT_GT(body.size(), 200'000u);
   const std::vector<std::string> codings{"gzip", "br", "deflate", "gzip, gzip"};

@@ -15,10 +15,13 @@ set(sources
   core/attempt.cpp
   core/crypto/base64.cpp
   core/crypto/hmac.cpp
+  core/crypto/pem.cpp
   core/crypto/signature.cpp
   core/http/address.cpp
   core/http/address_guard.cpp
+  core/http/client_address.cpp
   core/http/header.cpp
+  core/http/header_lines.cpp
   core/http/header_names.cpp
   core/http/http_date.cpp
   core/http/url.cpp
@@ -28,7 +31,11 @@ set(sources
   core/json/json_tame.cpp
   core/json/json_text.cpp
   core/json/json_writer.cpp
+  core/text/text_decoder.cpp
+  core/text_encoding.cpp
+  core/timestamp.cpp
   core/utf8.cpp
+  core/retry/duration.cpp
   core/retry/retry.cpp
   core/retry/retry_after.cpp
   core/retry/retry_statuses.cpp
@@ -37,17 +44,21 @@ set(sources
   net/client/response_framing.cpp
   net/client/response_head.cpp
   net/client/response_reader.cpp
+  net/client/response_text.cpp
+  net/client/token_answer.cpp
   net/client/tunnel.cpp
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
   net/server/request_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
+find_package(ZLIB REQUIRED)
 add_library(fuzzed STATIC ${sources})
 target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
   -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all)
 target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
-  PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY})
+  PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY}
+  ZLIB::ZLIB)
 postrider_unite(fuzzed)
 
 file(GLOB targets CONFIGURE_DEPENDS *.cpp)

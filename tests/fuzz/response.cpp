@@ -2,6 +2,8 @@
 // status once read, and leaves nothing unread on a connection that is used
 // again (M-02).
 #include "net/client/response_reader.hpp"
+#include "net/client/response_text.hpp"
+#include "net/client/token_answer.hpp"
 #include "net/client/tunnel.hpp"
 #include "tests/fuzz/pieces.hpp"
 
@@ -63,6 +65,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
            "a status of HTTP");
   else
     always(whole.result.error != attempt_error::none, "a reason without one");
+  auto decoded = whole.result;
+  decode_response_text(decoded, limits.excerpt);
+  always(decoded.body_excerpt.size() <= limits.excerpt, "bounded decoding");
+  const auto granted = read_token(decoded, {});
+  if (const auto* token = std::get_if<access_token>(&granted))
+    always(header_lines{{"authorization", token->text}}.fault().empty()
+               && token->lasts.count() >= 0,
+           "a usable token");
   tunnel way{*parse_ip("1.2.3.4"), 443, ""};
   if (way.feed(text) == tunnel::state::refused)
     always(!way.detail().empty() && way.error() != attempt_error::none,

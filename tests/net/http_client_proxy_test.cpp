@@ -1,5 +1,6 @@
 // Through a forward proxy: Debian's tinyproxy, and receivers that answer as no
 // proxy should.
+#include "net/client/tunnel.hpp"
 #include "tests/net/http_client_fixture.hpp"
 #include "tests/support/certificates.hpp"
 #include "tests/support/dns_server.hpp"
@@ -126,6 +127,18 @@ TEST(HttpClientTunnel, AsksForEachJudgedAddress) {
   EXPECT_EQ(result.status, 201) << result.detail;
   EXPECT_EQ(proxy.arrivals().back().target, "/x");
   EXPECT_EQ(proxy.arrivals().back().find("host"), "two.bench.example");
+}
+
+TEST(HttpClientTunnel, OpensOnAnyComplete2xxHead) {
+  for (const auto* response :
+       {"HTTP/1.0 200 Connection established\r\nProxy-agent: x\r\n\r\n",
+        "HTTP/1.1 200\n\n",
+        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n",
+        "HTTP/1.1 200 OK\r\nContent-Length: 9\r\nConnection: close\r\n\r\n",
+        "HTTP/1.1 200 OK\r\nProxy Agent: x\r\n\r\n"}) {
+    client::tunnel tunnel{parse_ip("127.0.0.1").value(), 443, ""};
+    EXPECT_EQ(tunnel.feed(response), client::tunnel::state::open) << response;
+  }
 }
 
 TEST(HttpClientTunnel, TakesNothingElseForATunnel) {
