@@ -1,6 +1,12 @@
 #include "api/routes.hpp"
 
+#include "api/common/query.hpp"
 #include "api/common/repeats.hpp"
+#include "api/receive_body.hpp"
+#include "api/svix/routes.hpp"
+#include "api/svix/unsupported.hpp"
+#include "core/text/text_decoder.hpp"
+#include "core/text_encoding.hpp"
 
 #include <algorithm>
 #include <array>
@@ -14,23 +20,16 @@ resource publish_routes, batch_routes, event_routes, event_type_routes,
     endpoint_routes, secret_routes, health_routes, stats_routes, sample_routes,
     delivery_routes, attempt_routes, dead_letter_routes, operation_routes,
     node_routes, key_routes, audit_routes, config_routes, tenant_routes;
-namespace svix {
-resource message_routes, app_routes, endpoint_routes, secret_routes,
-    recovery_routes, attempt_routes;
-} // namespace svix
 
 namespace {
 
 // Publishing comes first, since routes are matched in order, and Svix last.
 constexpr resource* resources[] = {
-    publish_routes,       batch_routes,          event_routes,
-    event_type_routes,    endpoint_routes,       secret_routes,
-    health_routes,        stats_routes,          sample_routes,
-    delivery_routes,      attempt_routes,        dead_letter_routes,
-    operation_routes,     node_routes,           key_routes,
-    audit_routes,         config_routes,         tenant_routes,
-    svix::message_routes, svix::app_routes,      svix::endpoint_routes,
-    svix::secret_routes,  svix::recovery_routes, svix::attempt_routes};
+    publish_routes,   batch_routes,    event_routes,   event_type_routes,
+    endpoint_routes,  secret_routes,   health_routes,  stats_routes,
+    sample_routes,    delivery_routes, attempt_routes, dead_letter_routes,
+    operation_routes, node_routes,     key_routes,     audit_routes,
+    config_routes,    tenant_routes,   svix::routes};
 
 bool is_native(std::string_view path) {
   return !path.starts_with("/api/");
@@ -71,7 +70,40 @@ bool serves(const route& entry, std::string_view method) {
   return entry.method == (method == "HEAD" ? "GET" : method);
 }
 
+/// Leaves malformed input unchanged, for the JSON parser to explain.
+void convert_to_utf8(std::string& body) {
+  if (is_wide_text(body)) {
+    text_decoder decoder;
+    std::string text;
+    if (decoder.decode(body, text) && decoder.decode({}, text))
+      body = std::move(text);
+  }
+  if (const auto size = without_bom(body).size(); size < body.size())
+    body.erase(0, body.size() - size);
+}
+
+/// Ignoring `?dry_run=true` or `?tenant=` would change more than was intended.
+std::optional<problem> refuse_unused_query(const call& request) {
+  const auto& chosen = *request.chosen;
+  if (request.query.empty() || chosen.method == "GET"
+      || !chosen.spec.query.empty() || !is_native(chosen.path))
+    return std::nullopt;
+  return bad_query(chosen.spec.body
+                       ? "this operation takes no query parameters; its "
+                         "options go in the request body"
+                       : "this operation takes no query parameters");
+}
+
+problem unknown_path(std::string_view path) {
+  if (path.find("//") != path.npos)
+    return not_found("path not found: it contains a double slash");
+  return svix::unsupported_feature(path).value_or(not_found("path not found"));
+}
+
 void enter(call_ptr request) {
+  if (auto refused = refuse_unused_query(*request))
+    return answer(*request, *std::move(refused));
+  convert_to_utf8(request->request.body);
   const auto* chosen = request->chosen;
   return request->who.tenant ? enter_as_tenant(std::move(request))
                              : chosen->handle(std::move(request));
@@ -102,6 +134,8 @@ std::span<const route> routes() {
 }
 
 void dispatch(call_ptr request) {
+  if (request->path.size() > 1 && request->path.ends_with('/'))
+    request->path.remove_suffix(1);
   std::string allowed;
   const route* chosen = nullptr;
   for (const auto& entry : routes_near(request->path)) {
@@ -122,9 +156,11 @@ void dispatch(call_ptr request) {
   if (chosen && !request->who.may.allow(chosen->needs))
     return answer(*request, without_scope(chosen->needs));
   if (chosen)
-    return make_once(std::move(request), enter);
+    return receive_body(std::move(request), [](call_ptr complete) {
+      make_once(std::move(complete), enter);
+    });
   if (allowed.empty())
-    return answer(*request, not_found("path not found"));
+    return answer(*request, unknown_path(request->path));
   answer(*request, problem{405,
                            "method_not_allowed",
                            "only " + allowed + " can be used with this path",

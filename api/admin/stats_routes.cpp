@@ -36,7 +36,11 @@ void write_number(json_writer& out, const std::optional<milliseconds>& value) {
 }
 
 std::int64_t attempt_count(const tally& of) {
-  return of[tally::succeeded] + of[tally::retried] + of[tally::failed];
+  // Every request has a duration; a delivery can fail without a request.
+  std::int64_t requests = 0;
+  for (const auto bucket : of.counts().subspan(tally::kinds))
+    requests += bucket;
+  return requests;
 }
 
 void write_rate(json_writer& out, const tally& of) {
@@ -50,14 +54,12 @@ void write_rate(json_writer& out, const tally& of) {
                 / 1e4);
 }
 
-std::optional<milliseconds> window_of(std::string_view text) {
-  if (text == "1h")
-    return 1h;
-  if (text == "24h")
-    return 24h;
-  if (text == "7d")
-    return 24h * 7;
-  return std::nullopt;
+/// The name of the window with this duration; empty if there is none.
+std::string_view window_name(std::string_view duration) {
+  for (const std::string_view name : {"1h", "24h", "7d"})
+    if (parse_duration(name) == parse_duration(duration))
+      return name;
+  return {};
 }
 
 void write_stats(json_writer& out, std::string_view window, time_ms since,
@@ -228,8 +230,8 @@ void get_endpoint_stats(call_ptr request) {
   if (auto* refused = std::get_if<problem>(&query))
     return answer(*request, std::move(*refused));
   const auto window =
-      std::get<query_values>(query).find("window").value_or("24h");
-  const auto span = window_of(window);
+      window_name(std::get<query_values>(query).find("window").value_or("24h"));
+  const auto span = parse_duration(window);
   if (!span)
     return answer(*request, bad_query("window must be 1h, 24h or 7d"));
   ask_store(std::move(request),

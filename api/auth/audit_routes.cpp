@@ -1,4 +1,5 @@
 #include "api/common/list.hpp"
+#include "api/common/names.hpp"
 #include "api/routes.hpp"
 
 namespace postrider::api {
@@ -8,8 +9,10 @@ namespace {
 std::variant<store::audit_filter, problem>
 read_filter(const query_values& query) {
   store::audit_filter filter;
-  filter.actor = query.find("actor");
-  filter.action = query.find("action");
+  if (const auto actor = query.find("actor"))
+    filter.actor = ascii_lower(*actor);
+  if (const auto action = query.find("action"))
+    filter.action = ascii_lower(*action);
   filter.object = query.find("object");
   filter.tenant = query.find("tenant");
   if (auto refused = read_span(query, filter.since, filter.until))

@@ -6,6 +6,7 @@
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/text_encoding.hpp"
 #include "store/catalog/api_keys.hpp"
 
 namespace postrider::api {
@@ -22,7 +23,7 @@ std::string scope_list() {
 const shape new_key_body{
     "NewApiKey",
     "",
-    {{"name", text_up_to(255), "A label for the key's owner or purpose."},
+    {{"name", free_text_up_to(255), "A label for the key's owner or purpose."},
      {"scopes", scope_list(),
       "`manage` includes `read`; `admin` includes all scopes.", always},
      {"tenant", an_own_id, "Restricts the key to this tenant."},
@@ -71,7 +72,7 @@ scopes read_scopes(object_reader& body, faults& found) {
     const auto text = plain_text(element, 255, pointer, found);
     if (!text)
       continue;
-    if (const auto one = parse_scope(*text))
+    if (const auto one = parse_scope(ascii_lower(trim_pasted(*text))))
       out.add(*one);
     else
       found.add(pointer, "unknown_scope",
@@ -84,14 +85,10 @@ scopes read_scopes(object_reader& body, faults& found) {
 }
 
 std::optional<time_ms> read_expiry(object_reader& body) {
-  const auto text = body.text("expires_at");
-  if (!text)
-    return std::nullopt;
-  const auto at = parse_rfc3339(*text);
-  if (!at)
-    body.fail("expires_at", "bad_time",
-              "must be a timestamp such as 2026-11-29T20:11:04Z");
-  else if (*at <= std::chrono::system_clock::now())
+  const auto at = body.time("expires_at");
+  if (at
+      && *at <= std::chrono::floor<std::chrono::milliseconds>(
+             std::chrono::system_clock::now()))
     body.fail("expires_at", "out_of_range", "must be in the future");
   return at;
 }
@@ -100,9 +97,9 @@ std::variant<store::new_api_key, problem> read_key(const call& request) {
   return read_object(
       request, new_key_body.names(), [](object_reader& body, faults& found) {
         store::new_api_key out;
-        out.name = body.text("name").value_or("");
+        out.name = body.free_text("name").value_or("");
         out.what.may = read_scopes(body, found);
-        out.what.tenant = body.text("tenant");
+        out.what.tenant = body.id("tenant");
         out.expires_at = read_expiry(body);
         body.check_id("tenant", out.what.tenant.value_or(""));
         if (out.what.tenant && out.what.may.allow(scope::admin))
@@ -121,7 +118,7 @@ void create(call& request, store::catalog& db, store::new_api_key wanted) {
   } catch (const store::quota_reached&) {
     throw;
   } catch (const store::error& error) {
-    if (error.what_kind() != store::error::kind::conflict)
+    if (!error.is_expected_conflict())
       throw;
     return answer(request,
                   problem{409, "too_many_keys",

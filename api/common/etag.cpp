@@ -16,14 +16,18 @@ read_if_match(const call& request) {
   auto tag = request.request.find("if-match");
   if (!tag || *tag == "*")
     return std::optional<std::int64_t>{};
-  if (tag->size() < 3 || tag->front() != '"' || tag->back() != '"')
-    return precondition_failed();
-  auto digits = tag->substr(1, tag->size() - 2);
+  auto digits = *tag;
+  // A compressing proxy weakens the tag, and a shell may remove its quotes.
+  if (digits.starts_with("W/"))
+    digits.remove_prefix(2);
+  if (digits.size() > 2 && digits.front() == '"' && digits.back() == '"')
+    digits = digits.substr(1, digits.size() - 2);
   std::int64_t version = 0;
   auto* end = digits.data() + digits.size();
   auto [stop, error] = std::from_chars(digits.data(), end, version);
   if (error != std::errc{} || stop != end)
-    return precondition_failed();
+    return problem{412, "precondition_failed",
+                   R"(If-Match must be * or a single ETag, such as "3")"};
   return std::optional{version};
 }
 
@@ -40,7 +44,7 @@ bool is_known(const call& request, std::int64_t version) {
     one = trim(one);
     if (one.starts_with("W/")) // a proxy has packed the answer on the way
       one.remove_prefix(2);
-    if (one == "*" || one == tag)
+    if (one == "*" || one == tag || one == std::to_string(version))
       return true;
   }
   return false;

@@ -39,7 +39,7 @@ void change_guarded(call_ptr request, Change change) {
               try {
                 change(of, db, version);
               } catch (const store::error& error) {
-                if (error.what_kind() != store::error::kind::conflict)
+                if (!error.is_expected_conflict())
                   throw;
                 answer(of, precondition_failed());
               }

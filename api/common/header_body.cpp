@@ -17,6 +17,9 @@ std::vector<header> read_headers(const json_value& object,
                                  const std::string& at, faults& found,
                                  null_member nulls) {
   std::vector<header> result;
+  // PHP encodes an empty map as an array.
+  if (object.kind == json_kind::array && elements_of(object).empty())
+    return result;
   if (object.kind != json_kind::object) {
     found.add(at, "wrong_type",
               "must be an object with string values, not "
@@ -39,7 +42,9 @@ std::vector<header> read_headers(const json_value& object,
     }
     if (value.kind == json_kind::null && nulls == null_member::skipped)
       continue;
-    auto text = plain_text(value, longest_value, pointer, found);
+    auto text = is_integer_literal(value)
+                    ? std::string{value.text}
+                    : plain_text(value, longest_value, pointer, found);
     if (!text)
       continue;
     header field{name, std::move(*text)};

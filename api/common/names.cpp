@@ -1,5 +1,7 @@
 #include "api/common/names.hpp"
 
+#include "core/ascii.hpp"
+
 #include <algorithm>
 
 namespace postrider::api {
@@ -51,7 +53,7 @@ bool is_type_pattern(std::string_view text) {
 }
 
 bool is_media_type(std::string_view text) {
-  auto type = text.substr(0, text.find(';'));
+  auto type = trim(text.substr(0, text.find(';')));
   auto slash = type.find('/');
   if (text.size() > 255 || slash == 0 || slash == type.npos
       || slash + 1 == type.size())
@@ -67,6 +69,15 @@ bool is_traceparent(std::string_view text) {
          && is_lower_hex(text.substr(36, 16)) && is_lower_hex(text.substr(53))
          && text.substr(3, 32).find_first_not_of('0') != text.npos
          && text.substr(36, 16).find_first_not_of('0') != text.npos;
+}
+
+std::optional<bool> parse_boolean(std::string_view text) {
+  const auto word = ascii_lower(text);
+  if (word == "true" || word == "1")
+    return true;
+  if (word == "false" || word == "0")
+    return false;
+  return std::nullopt;
 }
 
 std::string ascii_lower(std::string_view text) {

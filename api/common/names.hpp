@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -25,6 +26,9 @@ bool is_media_type(std::string_view text);
 
 /// A W3C `traceparent` of version 00.
 bool is_traceparent(std::string_view text);
+
+/// Reads `true`, `false`, `1` or `0`, in any letter case.
+std::optional<bool> parse_boolean(std::string_view text);
 
 /// Lowercases A-Z, regardless of the locale.
 std::string ascii_lower(std::string_view text);

@@ -2,6 +2,9 @@
 
 #include "api/common/names.hpp"
 #include "config/nearest.hpp"
+#include "core/retry/retry.hpp"
+#include "core/text_encoding.hpp"
+#include "core/timestamp.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -19,6 +22,23 @@ std::string unknown_detail(const std::string& name,
   if (name.size() <= longest_name)
     detail += config::did_you_mean(name, known);
   return detail;
+}
+
+/// The trimmed contents of a string, or any other value as written.
+std::string unquoted_text(const json_value& value) {
+  if (value.kind != json_kind::string)
+    return std::string{value.text};
+  return std::string{trim_pasted(unescape(value).value_or(""))};
+}
+
+/// Infinite if a `double` cannot hold the number.
+std::optional<double> numeric_value(const json_value& value) {
+  const auto text = unquoted_text(value);
+  const auto* end = text.data() + text.size();
+  double number = HUGE_VAL;
+  if (text.empty() || std::from_chars(text.data(), end, number).ptr != end)
+    return {};
+  return number;
 }
 
 } // namespace
@@ -55,7 +75,8 @@ bool object_reader::is_null(std::string_view name) const {
 }
 
 const json_value* object_reader::present(std::string_view name) const {
-  return is_null(name) ? nullptr : find(name);
+  const auto* value = find(name);
+  return value && value->kind != json_kind::null ? value : nullptr;
 }
 
 std::string object_reader::at(std::string_view name) const {
@@ -102,12 +123,20 @@ std::optional<std::string> plain_text(const json_value& value,
   return text;
 }
 
+bool is_integer_literal(const json_value& value) {
+  return value.kind == json_kind::number
+         && value.text.find_first_of(".eE") == std::string_view::npos;
+}
+
+std::optional<std::string> object_reader::free_text(std::string_view name,
+                                                    std::size_t longest) {
+  const auto* value = present(name);
+  return value ? plain_text(*value, longest, at(name), faults_) : std::nullopt;
+}
+
 std::optional<std::string> object_reader::text(std::string_view name,
                                                std::size_t longest) {
-  auto* value = present(name);
-  if (!value)
-    return {};
-  auto text = plain_text(*value, longest, at(name), faults_);
+  auto text = free_text(name, longest);
   if (text && text->empty()) {
     fail(name, "too_short", "must not be empty; omit it instead");
     return {};
@@ -117,19 +146,87 @@ std::optional<std::string> object_reader::text(std::string_view name,
 
 std::string object_reader::required_text(std::string_view name,
                                          std::size_t longest) {
-  if (!present(name)) {
-    fail(name, "required", "is missing");
-    return {};
-  }
+  require(name);
   return text(name, longest).value_or("");
+}
+
+std::optional<std::string> object_reader::token(std::string_view name,
+                                                std::size_t longest) {
+  auto out = text(name, longest);
+  if (!out)
+    return out;
+  const auto trimmed = trim_pasted(*out);
+  if (trimmed.empty()) {
+    fail(name, "too_short", "must not be blank");
+    out.reset();
+  } else if (trimmed.size() != out->size()) {
+    out = std::string{trimmed};
+  }
+  return out;
+}
+
+std::optional<std::string> object_reader::keyword(std::string_view name) {
+  const auto word = token(name);
+  return word ? std::optional{ascii_lower(*word)} : std::nullopt;
+}
+
+std::optional<std::string> object_reader::id(std::string_view name,
+                                             std::size_t longest) {
+  const auto* value = present(name);
+  if (!value)
+    return {};
+  if (value->kind != json_kind::number)
+    return token(name, longest);
+  if (!is_integer_literal(*value))
+    fail(name, "wrong_type",
+         "must be a string, or an integer without a fraction or exponent");
+  else if (value->text.size() > longest)
+    fail(name, "too_long",
+         "must be at most " + std::to_string(longest) + " digits");
+  else
+    return std::string{value->text};
+  return {};
+}
+
+std::string object_reader::label(std::string_view name) {
+  const auto* value = present(name);
+  if (!value)
+    return {};
+  return (value->kind == json_kind::number ? id(name) : free_text(name))
+      .value_or("");
+}
+
+std::optional<time_ms> object_reader::time(std::string_view name) {
+  const auto* value = present(name);
+  if (!value)
+    return {};
+  const auto given =
+      value->kind == json_kind::number ? std::string{value->text} : text(name);
+  if (!given)
+    return {};
+  const auto parsed = parse_time(*given);
+  if (!parsed)
+    fail(name, "bad_time", std::string{timestamp_error(*given)});
+  return parsed;
+}
+
+void object_reader::require(std::string_view name) {
+  if (!present(name))
+    fail(name, "required", "is missing");
+}
+
+void object_reader::require_unchanged(std::string_view name,
+                                      std::string_view current) {
+  if (const auto given = id(name); given && *given != current)
+    fail(name, "immutable", "can't be changed");
 }
 
 std::optional<bool> object_reader::flag(std::string_view name) {
   auto* value = present(name);
   if (!value)
     return {};
-  if (value->kind == json_kind::boolean)
-    return value->text == "true";
+  if (const auto parsed = parse_boolean(unquoted_text(*value)))
+    return parsed;
   wrong_type(name, "true or false");
   return {};
 }
@@ -140,13 +237,18 @@ std::optional<Int> object_reader::whole_from(std::string_view name, Int lowest,
   auto* value = present(name);
   if (!value)
     return {};
+  const auto text = unquoted_text(*value);
+  std::string_view digits = text;
+  // Not "1.000", whose dot may separate thousands.
+  if (digits.ends_with(".0"))
+    digits.remove_suffix(2);
   Int number = 0;
-  auto* end = value->text.data() + value->text.size();
-  auto [stop, error] = std::from_chars(value->text.data(), end, number);
-  if (value->kind == json_kind::number && error == std::errc{} && stop == end
-      && number >= lowest && number <= highest)
+  const auto* end = digits.data() + digits.size();
+  auto [stop, error] = std::from_chars(digits.data(), end, number);
+  if (error == std::errc{} && stop == end && number >= lowest
+      && number <= highest)
     return number;
-  if (value->kind != json_kind::number)
+  if (!numeric_value(*value))
     wrong_type(name, "an integer");
   else
     fail(name, "out_of_range",
@@ -184,16 +286,17 @@ std::optional<double> object_reader::number(std::string_view name,
   auto* value = present(name);
   if (!value)
     return {};
-  if (value->kind != json_kind::number) {
+  auto number = numeric_value(*value);
+  if (!number && unit == "seconds")
+    if (const auto span = parse_duration(unquoted_text(*value),
+                                         std::chrono::milliseconds::max()))
+      number = std::chrono::duration<double>{*span}.count();
+  if (!number) {
     wrong_type(name,
                unit.empty() ? "a number" : "a number of " + std::string{unit});
     return {};
   }
-  double number = 0;
-  auto* end = value->text.data() + value->text.size();
-  auto [stop, error] = std::from_chars(value->text.data(), end, number);
-  if (error == std::errc{} && stop == end && number >= lowest
-      && number <= highest)
+  if (*number >= lowest && *number <= highest)
     return number;
   auto shown = [](double bound) {
     auto text = std::to_string(bound);
@@ -205,6 +308,17 @@ std::optional<double> object_reader::number(std::string_view name,
   fail(name, "out_of_range",
        "must be from " + shown(lowest) + " to " + shown(highest)
            + (unit.empty() ? "" : " " + std::string{unit}));
+  return {};
+}
+
+std::optional<int> object_reader::whole_seconds(std::string_view name,
+                                                int highest) {
+  const auto millis = seconds(name, 0, highest);
+  if (!millis)
+    return {};
+  if (*millis % 1000 == 0)
+    return static_cast<int>(*millis / 1000);
+  fail(name, "out_of_range", "must be a whole number of seconds");
   return {};
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/common/rfc3339.hpp"
 #include "core/http/header.hpp"
 #include "core/json/faults.hpp"
 #include "core/json/json_text.hpp"
@@ -33,6 +34,27 @@ public:
                                   std::size_t longest = 255);
   /// The same, where absence is a fault.
   std::string required_text(std::string_view name, std::size_t longest = 255);
+  /// Like `text`, but may be empty: for names, descriptions and notes.
+  std::optional<std::string> free_text(std::string_view name,
+                                       std::size_t longest = 255);
+  /// Like `text`, without surrounding whitespace: for URLs, types and secrets.
+  std::optional<std::string> token(std::string_view name,
+                                   std::size_t longest = 255);
+  /// A `token` in lowercase: for enumerated values.
+  std::optional<std::string> keyword(std::string_view name);
+  /// A `token`, or an integer as its decimal text.
+  std::optional<std::string> id(std::string_view name,
+                                std::size_t longest = 255);
+  /// A `free_text`, or an integer as its decimal text. Empty if absent.
+  std::string label(std::string_view name);
+  /// Any form of core/timestamp.hpp.
+  std::optional<time_ms> time(std::string_view name);
+  /// Records an error if the member is absent.
+  void require(std::string_view name);
+  /// Records an error if the member is present with another value.
+  void require_unchanged(std::string_view name, std::string_view current);
+
+  // Booleans and numbers may also be quoted.
   std::optional<bool> flag(std::string_view name);
   std::optional<int> whole(std::string_view name, int lowest, int highest);
   /// So many bytes, 1 at least.
@@ -41,9 +63,12 @@ public:
   /// Whole or not.
   std::optional<double> number(std::string_view name, double lowest,
                                double highest);
-  /// Seconds, whole or not, as milliseconds.
+  /// Seconds or a duration such as "1m30s", as milliseconds.
   std::optional<std::int64_t> seconds(std::string_view name, double lowest,
                                       double highest);
+
+  /// The same in whole seconds, from 0.
+  std::optional<int> whole_seconds(std::string_view name, int highest);
 
   /// The pointer to a member.
   std::string at(std::string_view name) const;
@@ -68,6 +93,9 @@ private:
 std::optional<std::string> plain_text(const json_value& value,
                                       std::size_t longest,
                                       const std::string& pointer, faults& out);
+
+/// Whether the value is a number without a fraction or exponent.
+bool is_integer_literal(const json_value& value);
 
 /// Records an error and returns false unless the body is a JSON object.
 bool require_object(const json_value& body, faults& found);

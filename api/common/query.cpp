@@ -6,35 +6,28 @@
 #include "api/common/rfc3339.hpp"
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
-#include "core/utf8.hpp"
+#include "core/http/percent_encoding.hpp"
+#include "core/text_encoding.hpp"
+#include "core/timestamp.hpp"
+
+#include <re2/re2.h>
 
 #include <algorithm>
-#include <charconv>
 
 namespace postrider::api {
 
 namespace {
 
-std::optional<std::string> decoded(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '+') {
-      out += ' ';
-    } else if (text[i] == '%') {
-      unsigned byte = 0;
-      auto* first = text.data() + i + 1;
-      if (text.size() - i < 3
-          || std::from_chars(first, first + 2, byte, 16).ptr != first + 2)
-        return {};
-      out += static_cast<char>(byte);
-      i += 2;
-    } else {
-      out += text[i];
-    }
-  }
-  if (find_invalid_utf8(out) != out.npos || out.find('\0') != out.npos)
-    return {};
-  return out;
+bool is_enumerated(const route& what, const std::string& name) {
+  const auto found = std::ranges::find(what.spec.query, name, &member::name);
+  return found != what.spec.query.end() && is_one_of(found->schema);
+}
+
+/// An unescaped `+` before a UTC offset has been decoded as a space.
+std::string with_offset_sign(std::string text) {
+  static const RE2 lost_sign{R"((:[\d.,]+(?: | GMT)?) (\d\d))"};
+  RE2::Replace(&text, lost_sign, R"(\1+\2)");
+  return text;
 }
 
 std::vector<std::string> known_parameters(const route& what) {
@@ -67,31 +60,45 @@ std::optional<std::string> query_values::find(std::string_view name) const {
 }
 
 std::variant<query_values, problem> read_query(const call& of) {
-  return read_parameters(of, known_parameters(*of.chosen));
+  return read_parameters(of, known_parameters(*of.chosen), {"include"});
 }
 
 std::variant<query_values, problem>
-read_parameters(const call& of, const std::vector<std::string>& names) {
+read_parameters(const call& of, const std::vector<std::string>& names,
+                const std::vector<std::string>& lists) {
   query_values result;
   auto rest = of.query;
   while (!rest.empty()) {
     auto end = std::min(rest.find('&'), rest.size());
     auto pair = rest.substr(0, end);
     rest.remove_prefix(std::min(end + 1, rest.size()));
+    if (pair.empty())
+      continue;
     auto equals = std::min(pair.find('='), pair.size());
-    auto name = decoded(pair.substr(0, equals));
-    auto value = decoded(pair.substr(std::min(equals + 1, pair.size())));
+    auto name = percent_decode(pair.substr(0, equals), ' ');
+    auto value =
+        percent_decode(pair.substr(std::min(equals + 1, pair.size())), ' ');
     if (!name || !value)
       return bad_query("a parameter is not percent-encoded UTF-8");
     if (std::find(names.begin(), names.end(), *name) == names.end())
       return unknown_parameter(*name, names);
+    const auto trimmed = trim_pasted(*value);
+    value = is_enumerated(*of.chosen, *name) ? ascii_lower(trimmed)
+                                             : std::string{trimmed};
     if (value->empty())
       return bad_query("the parameter `" + *name + "` is empty");
-    if (result.find(*name))
+    const auto earlier = std::ranges::find_if(
+        result.pairs_, [&](const auto& one) { return one.first == *name; });
+    if (earlier == result.pairs_.end())
+      result.pairs_.emplace_back(std::move(*name), std::move(*value));
+    else if (std::ranges::count(lists, *name) > 0)
+      earlier->second.append(",").append(*value);
+    else if (earlier->second != *value)
       return bad_query("the parameter `" + *name
-                       + "` is specified more than once");
-    result.pairs_.emplace_back(std::move(*name), std::move(*value));
+                       + "` is specified more than once, but takes one value");
   }
+  if (result.find("tenant").value_or("").find(',') != std::string::npos)
+    return bad_query("the parameter `tenant` takes one value, not a list");
   if (of.who.tenant
       && std::find(names.begin(), names.end(), "tenant") != names.end()) {
     auto tenant = result.find("tenant");
@@ -114,10 +121,11 @@ std::optional<problem> read_span(const query_values& query,
     const auto text = query.find(name);
     if (!text)
       continue;
-    *into = parse_rfc3339(*text);
+    const auto time = with_offset_sign(*text);
+    *into = parse_time(time);
     if (!*into)
-      return bad_query(std::string{name}
-                       + " must be a timestamp such as 2026-11-29T20:11:04Z");
+      return bad_query(
+          std::string{name}.append(" ").append(timestamp_error(time)));
   }
   if (since && until && *since >= *until)
     return bad_query(std::string{until_name} + " must be later than "

@@ -19,19 +19,22 @@ public:
 
 private:
   friend std::variant<query_values, problem>
-  read_parameters(const call& of, const std::vector<std::string>& names);
+  read_parameters(const call& of, const std::vector<std::string>& names,
+                  const std::vector<std::string>& lists);
 
   std::vector<std::pair<std::string, std::string>> pairs_;
 };
 
-/// Reads the parameters that the route's `operation` has. A problem (400
-/// `bad_query`) when one is unknown, given twice, empty or badly encoded. Where
-/// `tenant` is among them, a key of one tenant sets it, and 403 is the problem
-/// with another.
+/// Reads the parameters of the route's `operation`, trimmed, and in lowercase
+/// if enumerated. A problem (400 `bad_query`) when one is unknown, empty, badly
+/// encoded or has two values. Where `tenant` is among them, a key of one tenant
+/// sets it, and 403 is the problem with another.
 std::variant<query_values, problem> read_query(const call& of);
-/// The same for a call whose parameters are these.
+/// The same for a call whose parameters are `names`. Those also in `lists` may
+/// be repeated; their values are joined with commas.
 std::variant<query_values, problem>
-read_parameters(const call& of, const std::vector<std::string>& names);
+read_parameters(const call& of, const std::vector<std::string>& names,
+                const std::vector<std::string>& lists = {});
 
 /// Reads `since` and `until`, each a time in RFC 3339 where it is given; or
 /// what is called so in this query.

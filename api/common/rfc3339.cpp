@@ -1,8 +1,6 @@
 #include "api/common/rfc3339.hpp"
 
-#include "core/calendar.hpp"
-
-#include <re2/re2.h>
+#include "core/timestamp.hpp"
 
 namespace postrider::api {
 
@@ -28,26 +26,7 @@ std::string to_rfc3339(time_ms time) {
 }
 
 std::optional<time_ms> parse_rfc3339(std::string_view text) {
-  static const RE2 form{R"((\d{4})-(\d\d)-(\d\d)[Tt ](\d\d):(\d\d):(\d\d))"
-                        R"((?:\.(\d{1,12}))?)"
-                        R"((?:[Zz]|([+-](?:[01]\d|2[0-3]):[0-5]\d)))"};
-  calendar_time at;
-  std::string fraction;
-  std::string offset;
-  if (!RE2::FullMatch(text, form, &at.year, &at.month, &at.day, &at.hour,
-                      &at.minute, &at.second, &fraction, &offset))
-    return {};
-  const auto local = at.to_time();
-  if (!local)
-    return {};
-  fraction.resize(3, '0');
-  auto time = *local + milliseconds{std::stoi(fraction)};
-  if (!offset.empty())
-    time -= hours{std::stoi(offset)}
-            + minutes{std::stoi(offset.front() + offset.substr(4))};
-  if (time < time_ms{})
-    return {};
-  return time;
+  return parse_time(text);
 }
 
 } // namespace postrider::api

@@ -26,7 +26,7 @@ std::optional<store::operation_row> begin_operation(
   try {
     made = make();
   } catch (const store::error& error) {
-    if (error.what_kind() != store::error::kind::conflict)
+    if (!error.is_expected_conflict())
       throw;
     answer(to, too_many_operations());
     return std::nullopt;

@@ -28,22 +28,22 @@ read_dead_letter_filter(const query_values& query) {
 
 store::dead_letter_filter read_dead_letter_filter(object_reader& body) {
   store::dead_letter_filter filter;
-  filter.tenant = body.text("tenant");
-  filter.error = body.text("error");
+  filter.tenant = body.id("tenant");
+  filter.error = body.keyword("error");
   if (filter.error)
     if (auto fault = failure_fault(*filter.error); !fault.empty())
       body.fail("error", "unknown_error", std::move(fault));
-  filter.reason = body.text("reason");
+  filter.reason = body.keyword("reason");
   if (filter.reason)
     if (auto fault = end_reason_fault(*filter.reason); !fault.empty())
       body.fail("reason", "unknown_reason", std::move(fault));
-  filter.type = body.text("type");
+  filter.type = body.token("type");
   if (filter.type && !is_type_pattern(*filter.type))
     body.fail("type", "bad_type",
               "must be an event type or a pattern ending in .*");
   if (const auto code = body.whole("code", 100, 599))
     filter.status = {*code, *code};
-  if (const auto text = body.text("code_class")) {
+  if (const auto text = body.keyword("code_class")) {
     if (filter.status)
       body.fail("code_class", "one_too_many",
                 "code and code_class are mutually exclusive");
@@ -51,7 +51,7 @@ store::dead_letter_filter read_dead_letter_filter(object_reader& body) {
     if (!filter.status)
       body.fail("code_class", "bad_class", "must be 1xx, 2xx, 3xx, 4xx or 5xx");
   }
-  if (auto text = body.text("endpoint")) {
+  if (auto text = body.token("endpoint")) {
     filter.endpoint = parse_endpoint_id(*text);
     if (!filter.endpoint)
       body.fail("endpoint", "bad_id", "must be an id such as ep_…");

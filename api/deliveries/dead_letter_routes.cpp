@@ -14,7 +14,7 @@ std::vector<member> filter_members() {
   return {
       {"tenant", an_own_id, ""},
       {"endpoint", id_of_kind("ep"), ""},
-      {"type", text_up_to(255), "Event type (exact match)."},
+      {"type", text_up_to(255), "Event type or pattern, such as `order.*`."},
       {"code", whole_number(100, 599),
        "HTTP status code of the last response."},
       {"code_class", one_of({"1xx", "2xx", "3xx", "4xx", "5xx"}), ""},
@@ -58,13 +58,13 @@ std::variant<order, problem> read_order(const call& request) {
         wanted.filter = read_dead_letter_filter(body);
         const auto expected =
             body.whole("expect_count", 0, std::numeric_limits<int>::max());
-        if (const auto cursor = body.text("cursor")) {
+        if (const auto cursor = body.token("cursor")) {
           const auto key = read_cursor(walk_name, *cursor);
           if (const auto numbers = key ? numbers_of(*key, 2) : std::nullopt)
             wanted.from = {(*numbers)[0], (*numbers)[1]};
           else
             body.fail("cursor", "bad_cursor", "must be a next_cursor value");
-        } else if (!body.find("expect_count")) {
+        } else if (!body.present("expect_count")) {
           body.fail("expect_count", "required",
                     "is missing: use the count from GET "
                     "/v1/dead-letters/summary with the same filter");

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/common/list.hpp"
+#include "core/ascii.hpp"
 
 namespace postrider::api {
 
@@ -12,13 +13,14 @@ inline std::optional<problem> read_include(const query_values& query,
     return std::nullopt;
   std::string_view rest = *text;
   while (true) {
-    const auto word = rest.substr(0, rest.find(','));
+    const auto comma = rest.find(',');
+    const auto word = trim(rest.substr(0, comma));
     if (word != "event" && word != "attempts")
       return bad_query("include must be event, attempts or event,attempts");
     (word == "event" ? into.with_event : into.with_attempts) = true;
-    if (word.size() == rest.size())
+    if (comma == rest.npos)
       return std::nullopt;
-    rest.remove_prefix(word.size() + 1);
+    rest.remove_prefix(comma + 1);
   }
 }
 

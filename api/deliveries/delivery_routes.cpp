@@ -71,7 +71,7 @@ std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
       break;
     }
   } catch (const store::error& error) {
-    if (error.what_kind() != store::error::kind::conflict)
+    if (!error.is_expected_conflict())
       throw;
     return problem{409, "too_many_cancelled",
                    "too many cancellations are pending for this endpoint: "
@@ -169,7 +169,7 @@ std::vector<route> delivery_routes() {
                 {"endpoint", id_of_kind("ep"), ""},
                 {"event", id_of_kind("evt"), ""},
                 included_details(),
-                {"type", a_text, "Event type (exact match)."},
+                {"type", a_text, "Event type or pattern, such as `order.*`."},
                 {"state", one_of(delivery_states()), ""},
                 {"reason", one_of(end_reasons()),
                  "Why the delivery was dead-lettered or cancelled."},

@@ -8,6 +8,7 @@
 #include "api/openapi/bodies.hpp"
 #include "config/nearest.hpp"
 #include "core/public_id.hpp"
+#include "core/text_encoding.hpp"
 
 #include <algorithm>
 
@@ -21,7 +22,7 @@ constexpr double highest_rate = 10'000;
 
 void read_endpoint(const std::string& text, const std::string& pointer,
                    std::vector<uuid>& into, faults& found) {
-  const auto id = parse_endpoint_id(text);
+  const auto id = parse_endpoint_id(trim_pasted(text));
   if (!id)
     found.add(pointer, "bad_id", "must be an id such as ep_…");
   else if (std::find(into.begin(), into.end(), *id) == into.end())
@@ -29,7 +30,7 @@ void read_endpoint(const std::string& text, const std::string& pointer,
 }
 
 void read_status(object_reader& body, store::replay_filter& into) {
-  const auto text = body.text("status");
+  const auto text = body.keyword("status");
   if (!text)
     return;
   const std::vector<std::string> names{store::replay_choices.begin(),
@@ -47,15 +48,15 @@ store::replay_filter read_replay_filter(const json_value& value,
                                         faults& found) {
   object_reader body{value, replay_filter_body.names(), found, "/filter"};
   store::replay_filter out;
-  out.tenant = body.text("tenant");
-  if (const auto endpoint = body.text("endpoint"))
+  out.tenant = body.id("tenant");
+  if (const auto endpoint = body.token("endpoint"))
     read_endpoint(*endpoint, body.at("endpoint"), out.endpoints, found);
-  out.type = body.text("type");
+  out.type = body.token("type");
   if (out.type && !is_type_pattern(*out.type))
     body.fail("type", "bad_type",
               "must be an event type or a pattern ending in .*");
   read_status(body, out);
-  out.error = body.text("error");
+  out.error = body.keyword("error");
   if (out.error)
     if (auto fault = failure_fault(*out.error); !fault.empty())
       body.fail("error", "unknown_error", std::move(fault));

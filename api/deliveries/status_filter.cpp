@@ -1,5 +1,6 @@
 #include "api/deliveries/status_filter.hpp"
 
+#include "api/common/names.hpp"
 #include "api/deliveries/delivery_schemas.hpp"
 #include "config/nearest.hpp"
 #include "core/attempt.hpp"
@@ -55,7 +56,8 @@ std::string failure_fault(const std::string& error) {
 
 std::optional<problem> read_failure(const query_values& query,
                                     std::optional<std::string>& into) {
-  into = query.find("error");
+  if (const auto text = query.find("error"))
+    into = ascii_lower(*text);
   if (into)
     if (const auto fault = failure_fault(*into); !fault.empty())
       return bad_query("error " + fault);

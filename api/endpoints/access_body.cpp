@@ -24,6 +24,26 @@ bool is_object(object_reader& body, std::string_view name,
   return false;
 }
 
+std::optional<std::string> read_auth_field(object_reader& auth,
+                                           const std::string& name) {
+  constexpr std::size_t longest = 4096;
+  if (name == "type" || name == "client_auth")
+    return auth.keyword(name);
+  if (name == "token" || name == "token_url")
+    return auth.token(name, longest);
+  const auto* value = auth.present(name);
+  if (!value
+      || ((name == "scope" || name == "audience") && value->text == R"("")"))
+    return std::nullopt;
+  if (value->kind == json_kind::number && !hides_value(name))
+    return auth.id(name);
+  // Spaces may be part of a credential, and Basic allows line breaks as well.
+  auto text = auth.text(name, longest);
+  if (text && name != "username" && name != "password")
+    text->erase(text->find_last_not_of("\r\n") + 1);
+  return text;
+}
+
 void read_auth(object_reader& body, const address_guard& guard,
                endpoint_fields& fields, faults& found) {
   const auto* value = body.find("auth");
@@ -39,7 +59,7 @@ void read_auth(object_reader& body, const address_guard& guard,
   object_reader inner{*value, auth_names, found, body.at("auth")};
   auth_members members;
   for (const auto& name : auth_names)
-    if (auto text = inner.text(name, 4096))
+    if (auto text = read_auth_field(inner, name))
       members.emplace(name, std::move(*text));
   if (found.count() > before)
     return;

@@ -25,7 +25,7 @@ make_endpoint(store::catalog& db, const std::string& tenant,
   } catch (const store::quota_reached&) {
     throw;
   } catch (const store::error& error) {
-    if (error.what_kind() != store::error::kind::conflict)
+    if (!error.is_expected_conflict())
       throw;
     return problem{409,
                    "uid_taken",

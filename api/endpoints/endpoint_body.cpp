@@ -6,6 +6,7 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/public_id.hpp"
 
 #include <algorithm>
 
@@ -13,7 +14,24 @@ namespace postrider::api {
 
 namespace {
 
-constexpr std::string_view fixed[] = {"tenant", "uid", "secret"};
+/// Includes `secret`, to reject it as immutable instead of unknown.
+std::vector<std::string> patch_fields() {
+  auto names = endpoint_change_body.names();
+  names.emplace_back("secret");
+  return names;
+}
+
+bool same_health(const json_value& given, const store::health_view& current) {
+  if (given.kind != json_kind::object)
+    return false;
+  return std::ranges::all_of(members_of(given), [&](const json_member& field) {
+    if (field.key == "paused")
+      return parse_boolean(field.value.text) == current.paused;
+    return field.key != "state"
+           || (field.value.kind == json_kind::string
+               && unescape(field.value) == to_string(current.state));
+  });
+}
 
 /// `null` in a patch means the value of a new endpoint.
 void reset(object_reader& body, endpoint_fields& fields) {
@@ -56,8 +74,9 @@ endpoint_draft read_endpoint(const json_value& value,
   if (!require_object(value, found))
     return draft;
   object_reader body{value, endpoint_body.names(), found};
-  draft.tenant = body.required_text("tenant");
-  draft.uid = body.text("uid").value_or("");
+  body.require("tenant");
+  draft.tenant = body.id("tenant").value_or("");
+  draft.uid = body.id("uid").value_or("");
   body.check_id("tenant", draft.tenant);
   body.check_id("uid", draft.uid);
   for_each_endpoint_field([&](const endpoint_field& field) {
@@ -78,15 +97,36 @@ endpoint_patch read_endpoint_patch(const json_value& value,
   endpoint_patch patch;
   if (!require_object(value, found))
     return patch;
-  object_reader body{value, endpoint_body.names(), found};
-  for (auto name : fixed)
+  object_reader body{value, patch_fields(), found};
+  if (body.find("secret"))
+    body.fail("secret", "immutable", "can only be changed by rotation");
+  for (const auto* name : {"id", "tenant", "uid", "health"})
     if (body.find(name))
-      body.fail(name, "immutable", "can't be changed");
+      patch.echo = value.text;
   patch.fields = read_fields(body, guard, found);
   reset(body, patch.fields);
   if (auto* headers = body.present("headers"))
     patch_headers(body, *headers, patch, found);
   return patch;
+}
+
+void check_read_only(const endpoint_patch& patch,
+                     const store::endpoint_row& current, faults& found) {
+  if (patch.echo.empty())
+    return;
+  object_reader body{{json_kind::object, patch.echo}, patch_fields(), found};
+  body.require_unchanged("id", endpoint_public_id(current.id));
+  body.require_unchanged("tenant", current.tenant);
+  if (body.find("uid") && body.label("uid") != current.uid)
+    body.fail("uid", "immutable", "can't be changed");
+  // In a copy of an older version, health may differ without an edit.
+  const auto* version = body.present("version");
+  if (version && version->text != std::to_string(current.version))
+    return;
+  const auto* health = body.present("health");
+  if (health && !same_health(*health, current.health))
+    body.fail("health", "immutable",
+              "can only be changed by pause, resume, disable and enable");
 }
 
 std::vector<header> merged(std::vector<header> headers,

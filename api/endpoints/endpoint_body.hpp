@@ -26,12 +26,18 @@ struct endpoint_patch {
   endpoint_fields fields;
   /// Headers to set, or to take away where nothing stands.
   std::vector<std::pair<std::string, std::optional<std::string>>> headers;
+  /// The request body, if it has read-only fields for `check_read_only`.
+  std::string echo;
 };
 
 endpoint_draft read_endpoint(const json_value& body, const address_guard& guard,
                              faults& found);
 endpoint_patch read_endpoint_patch(const json_value& body,
                                    const address_guard& guard, faults& found);
+
+/// Records an error for each read-only field that the patch tries to change.
+void check_read_only(const endpoint_patch& patch,
+                     const store::endpoint_row& current, faults& found);
 
 /// The headers of an endpoint after a patch.
 std::vector<header> merged(std::vector<header> headers,

@@ -5,9 +5,11 @@
 #include "api/endpoints/retry_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "config/nearest.hpp"
+#include "core/ascii.hpp"
 #include "core/crypto/signature_scheme.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/retry/retry_statuses.hpp"
+#include "core/text_encoding.hpp"
 
 #include <algorithm>
 
@@ -30,6 +32,8 @@ void read_types(object_reader& body, endpoint_fields& fields, faults& found) {
   for (std::size_t i = 0; i < elements.size(); ++i) {
     auto pointer = pointer_to(body.at("types"), std::to_string(i));
     auto text = plain_text(elements[i], 255, pointer, found);
+    if (text)
+      text = std::string{trim_pasted(*text)};
     if (text && !is_type_pattern(*text))
       found.add(pointer, "bad_pattern",
                 "must be an event type, a pattern ending in .*, or *");
@@ -55,6 +59,18 @@ void check_choice(object_reader& body, const endpoint_field& field,
                 : "must be " + list);
 }
 
+/// Lowercases all but the values of `header=` and `prefix=`, which are sent.
+void lowercase_signature(std::string& text) {
+  std::size_t start = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const auto word = std::string_view{text}.substr(start, at - start);
+    if (text[at] == ' ')
+      start = at + 1;
+    else if (!word.starts_with("header=") && !word.starts_with("prefix="))
+      text[at] = postrider::ascii_lower(text[at]);
+  }
+}
+
 std::optional<std::string> read_text_field(object_reader& body,
                                            const endpoint_field& field,
                                            const address_guard& guard,
@@ -62,9 +78,17 @@ std::optional<std::string> read_text_field(object_reader& body,
   const auto max_length = static_cast<std::size_t>(field.max);
   if (field.kind == text_kind::retry)
     return read_retry(body, max_length, found);
-  auto text = body.text(field.name, max_length);
+  if (field.kind == text_kind::plain)
+    return body.free_text(field.name, max_length);
+  auto text = field.kind == text_kind::statuses
+                  ? body.id(field.name, max_length)
+                  : body.token(field.name, max_length);
   if (!text)
     return {};
+  if (!field.choices.empty())
+    text = ascii_lower(*text);
+  if (field.kind == text_kind::signature)
+    lowercase_signature(*text);
   const auto errors_before = found.count();
   const auto check = [&](std::string_view code, const auto& parsed) {
     if (const auto* error = std::get_if<std::string>(&parsed))

@@ -116,13 +116,17 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
                                    std::optional<std::int64_t> wanted) {
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
-  if (patch.headers.empty() && !masks)
+  if (patch.headers.empty() && !masks && patch.echo.empty())
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)
     return no_endpoint();
   if (wanted && row->version != *wanted)
     return precondition_failed();
+  faults found;
+  check_read_only(patch, *row, found);
+  if (!found.empty())
+    return invalid_body(found);
   if (masks)
     if (auto refused = drop_masked(result.fields, *row))
       return *std::move(refused);
@@ -145,7 +149,7 @@ void apply(call& request, store::catalog& db, const uuid& id,
     try {
       row = store::change_endpoint(db, id, fields, expected);
     } catch (const store::error& error) {
-      if (error.what_kind() != store::error::kind::conflict)
+      if (!error.is_expected_conflict())
         throw;
       // Without If-Match, only our own merge has met another writer.
       if (wanted || !expected)

@@ -54,6 +54,8 @@ member request_field(const endpoint_field& field) {
     out.schema = number_from(field.min, field.max);
   else if (!field.choices.empty())
     out.schema = one_of(field.choices);
+  else if (field.kind == text_kind::plain)
+    out.schema = free_text_up_to(max);
   else if (field.kind == text_kind::url)
     out.schema = R"({"type":"string","format":"uri","maxLength":)"
                  + std::to_string(max) + "}";
@@ -124,7 +126,12 @@ const shape endpoint_change_body =
     patch_of(endpoint_body, "EndpointChange",
              "A JSON merge patch (RFC 7396): omitted fields are unchanged and "
              "`null` restores the default.",
-             {"tenant", "uid", "secret"});
+             {"tenant", "uid", "secret"},
+             {read_only("id", id_of_kind("ep")), read_only("tenant", an_own_id),
+              read_only("uid", an_own_id),
+              read_only("health", object_of(health_members())),
+              read_only("version", a_count), read_only("created_at", a_time),
+              read_only("updated_at", a_time)});
 
 const shape secret_change_body{
     "SecretChange",
@@ -135,10 +142,10 @@ const shape secret_change_body{
      {"grace_seconds", whole_number(0, 30 * 24 * 3600),
       "How long previous secrets remain active. Defaults to one day."}}};
 
-const shape reason_body{
-    "Reason",
-    "",
-    {{"reason", text_up_to(500), "Stored and returned with the endpoint."}}};
+const shape reason_body{"Reason",
+                        "",
+                        {{"reason", free_text_up_to(500),
+                          "Stored and returned with the endpoint."}}};
 
 std::vector<member> health_members() {
   return {{"state", one_of({"healthy", "degraded", "suspended", "disabled"}),

@@ -43,8 +43,9 @@ std::variant<std::string, problem> read_reason(const call& request) {
     return std::string{};
   return read_object(
       request, reason_body.names(), [](object_reader& body, faults&) {
-        auto reason = body.text("reason", most_characters * longest_character)
-                          .value_or("");
+        auto reason =
+            body.free_text("reason", most_characters * longest_character)
+                .value_or("");
         if (characters(reason) > most_characters)
           body.fail("reason", "too_long", "must be at most 500 characters");
         else if (has_control(reason))

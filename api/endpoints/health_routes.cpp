@@ -40,8 +40,7 @@ void operate(call_ptr request, store::health_action what) {
               try {
                 row = store::operate_endpoint(db, id, what, reason, version);
               } catch (const store::error& error) {
-                if (error.what_kind() != store::error::kind::conflict
-                    || !version)
+                if (!error.is_expected_conflict() || !version)
                   throw;
                 return answer(of, precondition_failed());
               }

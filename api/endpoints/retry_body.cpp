@@ -1,6 +1,7 @@
 #include "api/endpoints/retry_body.hpp"
 
 #include "core/retry/retry.hpp"
+#include "core/text_encoding.hpp"
 
 namespace postrider::api {
 
@@ -10,6 +11,13 @@ constexpr std::size_t longest_part = 32;
 
 const std::vector<std::string> members{"waits", "max_attempts", "jitter",
                                        "max_age"};
+
+/// In the text form, "1h 30m" would be two delays.
+std::string as_one_word(std::string_view duration) {
+  std::string out{trim_pasted(duration)};
+  std::erase(out, ' ');
+  return out;
+}
 
 std::optional<std::string> join_waits(const json_value& list,
                                       const std::string& at, faults& found) {
@@ -25,7 +33,7 @@ std::optional<std::string> join_waits(const json_value& list,
       return {};
     }
     joined += joined.empty() ? "" : " ";
-    joined += *wait;
+    joined += as_one_word(*wait);
   }
   return joined;
 }
@@ -33,10 +41,12 @@ std::optional<std::string> join_waits(const json_value& list,
 /// Adds ` option=…`; a text that would be more than one word is refused.
 void add_option(object_reader& from, const std::string& name,
                 std::string& into) {
-  const auto text = from.text(name, longest_part);
+  auto text = from.token(name, longest_part);
   if (!text)
     return;
-  if (text->find_first_of(" =") != text->npos)
+  if (parse_duration(*text, std::chrono::milliseconds::max()))
+    text = as_one_word(*text);
+  if (text->find_first_of(" =,\t\r\n") != text->npos)
     return from.fail(
         name, "bad_retry",
         name == "jitter"
@@ -69,7 +79,7 @@ std::optional<std::string> read_object(const json_value& value,
               "bad_retry", fault->what);
     return {};
   }
-  return text;
+  return canonical_retry_text(text);
 }
 
 } // namespace
@@ -81,7 +91,7 @@ std::optional<std::string> read_retry(object_reader& body,
     return read_object(*value, body.at("retry"), found);
   auto text = value && value->kind == json_kind::array
                   ? join_waits(*value, body.at("retry"), found)
-                  : body.text("retry", max_length);
+                  : body.token("retry", max_length);
   if (!text)
     return {};
   const auto read = read_retry_policy(*text);
@@ -89,7 +99,7 @@ std::optional<std::string> read_retry(object_reader& body,
     body.fail("retry", "bad_retry", fault->what);
     return {};
   }
-  return text;
+  return canonical_retry_text(*text);
 }
 
 } // namespace postrider::api

@@ -12,7 +12,7 @@ constexpr int longest_grace = 30 * 24 * 3600;
 
 /// A fresh key of the scheme that is named, or the caller's.
 std::optional<store::any_signing_key> read_fresh(object_reader& body) {
-  const auto scheme = body.text("scheme").value_or("v1");
+  const auto scheme = body.keyword("scheme").value_or("v1");
   const bool pair = scheme == "v1a";
   if (!pair && scheme != "v1")
     body.fail("scheme", "unknown_value", "must be v1 or v1a");
@@ -20,7 +20,7 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
     return pair ? store::any_signing_key{ed25519_key::make()} : make_secret();
   if (!pair)
     return read_secret(body);
-  const auto text = body.text("secret");
+  const auto text = body.token("secret");
   if (!text)
     return std::nullopt;
   auto key = ed25519_key::parse(*text);
@@ -35,7 +35,7 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
 } // namespace
 
 std::optional<signing_key> read_secret(object_reader& body) {
-  const auto text = body.text("secret", 256);
+  const auto text = body.token("secret", 256);
   if (!text)
     return std::nullopt;
   auto key = signing_key::parse(*text);
@@ -68,7 +68,8 @@ std::variant<rotation, problem> read_rotation(const call& request) {
   return read_object(
       request, secret_change_body.names(), [](object_reader& body, faults&) {
         rotation out{read_fresh(body).value_or(make_secret())};
-        if (const auto grace = body.whole("grace_seconds", 0, longest_grace))
+        if (const auto grace =
+                body.whole_seconds("grace_seconds", longest_grace))
           out.grace = std::chrono::seconds{*grace};
         return out;
       });

@@ -7,6 +7,7 @@
 #include "api/openapi/bodies.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/text_encoding.hpp"
 
 #include <algorithm>
 
@@ -21,6 +22,9 @@ void read_base64(object_reader& body, const json_value& value, new_event& event,
   if (!text)
     return;
   auto bytes = decode_base64(*text);
+  // PostgreSQL and the base64 command wrap their output.
+  if (!bytes && std::erase(*text, '\n') + std::erase(*text, '\r') > 0)
+    bytes = decode_base64(*text);
   if (!bytes)
     return body.fail("payload_base64", "bad_base64",
                      "must be standard base64 (RFC 4648, section 4)");
@@ -30,8 +34,9 @@ void read_base64(object_reader& body, const json_value& value, new_event& event,
 
 void read_payload(object_reader& body, std::size_t max_payload,
                   new_event& event, faults& found) {
-  auto* json = body.find("payload");
-  auto* base64 = body.find("payload_base64");
+  // Serializers write null for whichever of the two is unset.
+  const auto* base64 = body.present("payload_base64");
+  const auto* json = base64 ? body.present("payload") : body.find("payload");
   if ((json == nullptr) == (base64 == nullptr))
     return body.fail("payload", json ? "ambiguous" : "required",
                      "exactly one of payload and payload_base64 is required");
@@ -46,6 +51,9 @@ void read_payload(object_reader& body, std::size_t max_payload,
 
 void read_content_type(object_reader& body, new_event& event) {
   if (auto type = body.text("content_type")) {
+    // A value that is already valid keeps its fingerprint.
+    if (!is_media_type(*type))
+      type = std::string{trim_pasted(*type)};
     if (is_media_type(*type))
       event.content_type = std::move(*type);
     else
@@ -55,7 +63,7 @@ void read_content_type(object_reader& body, new_event& event) {
 }
 
 void read_kind(object_reader& body, new_event& event) {
-  auto kind = body.text("kind");
+  auto kind = body.keyword("kind");
   if (!kind || *kind == "event")
     return;
   if (*kind == "command")
@@ -65,24 +73,15 @@ void read_kind(object_reader& body, new_event& event) {
 }
 
 void read_traceparent(object_reader& body, new_event& event) {
-  auto text = body.text("traceparent");
-  if (!text)
+  auto text = body.free_text("traceparent");
+  if (!text || text->empty())
     return;
+  text = ascii_lower(trim_pasted(*text));
   if (is_traceparent(*text))
     event.traceparent = std::move(*text);
   else
     body.fail("traceparent", "bad_traceparent",
               "must be a W3C traceparent of version 00");
-}
-
-void read_occurred_at(object_reader& body, new_event& event) {
-  auto text = body.text("occurred_at");
-  if (!text)
-    return;
-  event.occurred_at = parse_rfc3339(*text);
-  if (!event.occurred_at)
-    body.fail("occurred_at", "bad_time",
-              "must be RFC 3339, such as 2026-11-29T20:11:04.120Z");
 }
 
 /// The length in front keeps `a`,`bc` apart from `ab`,`c`.
@@ -107,13 +106,13 @@ new_event read_sample(const json_value& value, std::size_t max_payload,
   if (!require_object(value, found))
     return event;
   object_reader body{value, sample_body.names(), found};
-  if (auto type = body.text("type")) {
+  if (auto type = body.token("type")) {
     event.type = std::move(*type);
     if (!is_event_type(event.type))
       body.fail("type", "bad_type",
                 "must be dot-separated segments of A-Z a-z 0-9 _");
   }
-  if (body.find("payload") || body.find("payload_base64"))
+  if (body.find("payload") || body.present("payload_base64"))
     read_payload(body, max_payload, event, found);
   read_content_type(body, event);
   if (auto* headers = body.present("headers"))
@@ -131,25 +130,27 @@ new_event read_event(const json_value& value, std::size_t max_payload,
     return event;
   }
   object_reader body{value, new_event_body.names(), found};
-  event.tenant = body.required_text("tenant");
+  body.require("tenant");
+  event.tenant = body.id("tenant").value_or("");
   body.check_id("tenant", event.tenant);
-  event.type = body.required_text("type");
+  body.require("type");
+  event.type = body.token("type").value_or("");
   if (!event.type.empty() && !is_event_type(event.type))
     body.fail("type", "bad_type",
               "must be dot-separated segments of A-Z a-z 0-9 _");
-  event.key = body.text("id").value_or("");
+  event.key = body.id("id").value_or("");
   body.check_id("id", event.key);
   read_payload(body, max_payload, event, found);
   read_content_type(body, event);
   read_kind(body, event);
-  read_occurred_at(body, event);
+  event.occurred_at = body.time("occurred_at");
   if (auto* headers = body.present("headers"))
     event.headers = read_headers(*headers, body.at("headers"), found);
   read_traceparent(body, event);
-  event.ordering_key = body.text("ordering_key").value_or("");
-  event.correlation_id = body.text("correlation_id").value_or("");
-  event.producer = body.text("producer").value_or("");
-  event.schema_version = body.text("schema_version").value_or("");
+  event.ordering_key = body.label("ordering_key");
+  event.correlation_id = body.label("correlation_id");
+  event.producer = body.label("producer");
+  event.schema_version = body.label("schema_version");
   return event;
 }
 
@@ -178,12 +179,12 @@ const shape new_event_body{
      {"kind", one_of({"event", "command"}),
       "An event may have any number of receivers; a command is rejected unless "
       "it has exactly one."},
-     {"ordering_key", text_up_to(255),
+     {"ordering_key", free_text_up_to(255),
       "Endpoints that order by key receive events with the same key in order."},
      {"headers", some_headers, "Custom headers sent with each delivery."},
-     {"correlation_id", text_up_to(255), ""},
-     {"producer", text_up_to(255), ""},
-     {"schema_version", text_up_to(255), ""},
+     {"correlation_id", free_text_up_to(255), ""},
+     {"producer", free_text_up_to(255), ""},
+     {"schema_version", free_text_up_to(255), ""},
      {"occurred_at", a_time, "When the event occurred, if not at publication."},
      {"traceparent", a_text,
       "W3C trace context sent with each delivery. Defaults to the request's "

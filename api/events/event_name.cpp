@@ -2,6 +2,7 @@
 
 #include "api/common/query.hpp"
 #include "api/common/rfc3339.hpp"
+#include "core/http/percent_encoding.hpp"
 
 namespace postrider::api {
 
@@ -24,9 +25,15 @@ std::variant<event_name, problem> read_event_name(const call& request) {
 
 std::optional<store::event_row> find_event(store::catalog& db,
                                            const event_name& name) {
-  if (!name.tenant.empty())
-    if (auto row = store::find_event_by_key(db, name.tenant, name.key))
+  if (!name.tenant.empty()) {
+    // An Idempotency-Key may contain any visible character, even a literal %.
+    auto row = store::find_event_by_key(db, name.tenant, name.key);
+    const auto decoded = percent_decode(name.key).value_or(name.key);
+    if (!row && decoded != name.key)
+      row = store::find_event_by_key(db, name.tenant, decoded);
+    if (row)
       return row;
+  }
   if (!name.id)
     return {};
   auto row = store::find_event(db, *name.id);

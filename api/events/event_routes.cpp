@@ -125,7 +125,8 @@ std::vector<route> event_routes() {
                "Scans a limited number of events, so a page may be short or "
                "empty even though more pages follow.",
            .query = {{"tenant", an_own_id, ""},
-                     {"type", a_text, "Event type (exact match)."},
+                     {"type", a_text,
+                      "Event type or pattern, such as `order.*`."},
                      {"since", a_time, "Accepted at or after this time."},
                      {"until", a_time, "Accepted before this time."}},
            .answer = &event_shown,

@@ -53,7 +53,7 @@ std::optional<problem> refusal_of(const ingest_result& result,
   case status::schema_mismatch:
     return problem{422,
                    "schema_mismatch",
-                   "the payload does not match the event type's schema",
+                   "the event was not stored",
                    {fault_of(*result.mismatch)}};
   case status::over_quota:
     return problem{
@@ -84,6 +84,10 @@ std::optional<problem> refusal_of(const ingest_answer& answer) {
   case status::unavailable:
     return try_again("storage_unavailable",
                      "retry with the same id or Idempotency-Key");
+  case status::failed:
+    return problem{500, "internal",
+                   "a database statement failed and nothing was stored; the "
+                   "node's log has the cause"};
   case status::draining:
     return try_again("draining",
                      "this node is shutting down; nothing was stored");

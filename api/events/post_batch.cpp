@@ -5,6 +5,7 @@
 #include "api/openapi/components.hpp"
 #include "api/routes.hpp"
 #include "core/public_id.hpp"
+#include "core/text_encoding.hpp"
 
 #include <algorithm>
 
@@ -20,11 +21,18 @@ struct batch {
   std::vector<new_event> events;               ///< the others, in order
 };
 
+bool is_one_value(std::string_view text) {
+  return std::holds_alternative<json_value>(read_json(text));
+}
+
 std::vector<item_text> read_lines(std::string_view body, std::size_t slack) {
   std::vector<item_text> items;
+  const char line_end =
+      body.find('\n') == body.npos && !is_one_value(body) ? '\r' : '\n';
   while (!body.empty()) {
-    auto end = std::min(body.find('\n'), body.size());
-    auto line = body.substr(0, end);
+    auto end = std::min(body.find(line_end), body.size());
+    // Concatenated files have a byte order mark each.
+    auto line = without_bom(body.substr(0, end));
     body.remove_prefix(std::min(end + 1, body.size()));
     if (line.find_first_not_of(" \t\r") != line.npos)
       items.push_back(read_json(line, body.size() + slack));
@@ -37,11 +45,20 @@ std::vector<item_text> read_lines(std::string_view body, std::size_t slack) {
 std::variant<std::vector<item_text>, problem> read_items(const call& request) {
   const auto& body = request.request.body;
   auto slack = body.capacity() - body.size();
-  if (media_type_of(request) == "application/x-ndjson")
+  if (const auto what = encoding_error(body); !what.empty())
+    return malformed_json({0, what});
+  const auto content = trim_pasted(body);
+  if (media_type_of(request) == "application/x-ndjson"
+      && !(content.starts_with('[') && is_one_value(body)))
     return read_lines(body, slack);
   auto text = read_json(body, slack);
-  if (auto* fault = std::get_if<json_fault>(&text))
+  if (auto* fault = std::get_if<json_fault>(&text)) {
+    if (content.starts_with('{')
+        && is_one_value(content.substr(0, content.find('\n'))))
+      fault->what =
+          "one event per line needs Content-Type: application/x-ndjson";
     return malformed_json(*fault);
+  }
   const auto& value = std::get<json_value>(text);
   if (value.kind != json_kind::array) {
     return invalid_field("", "wrong_type",

@@ -96,6 +96,7 @@ std::variant<std::optional<patience>, problem> take_seat(const call& request) {
 
 void wait_for_outcome(const call_ptr& request, stored_event event,
                       patience until) {
+  request->body_reservation.reset(); // the body was freed before the commit
   const auto one = std::make_shared<waiting_call>(
       waiting_call{request, std::move(event), until});
   if (one->event.deliveries == 0)

@@ -13,6 +13,9 @@ constexpr std::string_view introduction =
     "response includes `X-Request-Id`. Errors are problem documents (RFC 9457) "
     "with a machine-readable `code`. 429 and 503 responses include "
     "`Retry-After`. HEAD is supported wherever GET is.\n\n"
+    "Schemas give the canonical form of each value. Requests may also use any "
+    "letter case in enumerated values, integers as client-assigned ids, quoted "
+    "numbers and booleans, and dates or other timestamps with a UTC offset.\n\n"
     "Timestamps are RFC 3339 in UTC; ids are opaque. Responses may gain new "
     "fields and values: ignore unknown ones.";
 

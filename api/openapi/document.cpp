@@ -237,7 +237,8 @@ std::vector<refusal> refusals_of(const route& what) {
       out.insert(out.end(), more);
   };
   const bool reads = what.method == "GET";
-  add(true, {{401, "unauthenticated"},
+  add(true, {{400, "bad_query"},
+             {401, "unauthenticated"},
              {403, "forbidden"},
              {406, "not_acceptable"},
              {429, "rate_limited"},
@@ -245,7 +246,6 @@ std::vector<refusal> refusals_of(const route& what) {
              {503, "storage_unavailable"}});
   add(what.whose == belongs::to_filter, {{403, "tenant_mismatch"}});
   add(what.path.find('{') != what.path.npos, {{404, "not_found"}});
-  add(reads || !said.query.empty(), {{400, "bad_query"}});
   add(said.page, {{400, "bad_cursor"}});
   add(!reads && what.method != "DELETE", {{415, "unsupported_media_type"}});
   add(said.body != nullptr, {{400, "malformed_json"},

@@ -44,8 +44,14 @@ shape::shape(std::string name, std::string about, std::vector<member> members)
 shape::shape(std::string name, std::string schema)
     : name_{std::move(name)}, schema_{std::move(schema)} {}
 
+member read_only(std::string name, std::string schema) {
+  return {std::move(name), std::move(schema),
+          "Read-only. Accepted so that a fetched object can be sent back."};
+}
+
 shape patch_of(const shape& whole, std::string name, std::string about,
-               std::initializer_list<std::string_view> fixed) {
+               std::initializer_list<std::string_view> fixed,
+               const std::vector<member>& echoed) {
   std::vector<member> members;
   for (auto one : whole.members()) {
     if (std::find(fixed.begin(), fixed.end(), one.name) != fixed.end())
@@ -55,6 +61,7 @@ shape patch_of(const shape& whole, std::string name, std::string about,
     one.always = false;
     members.push_back(std::move(one));
   }
+  members.insert(members.end(), echoed.begin(), echoed.end());
   return {std::move(name), std::move(about), std::move(members)};
 }
 
@@ -68,6 +75,10 @@ std::string with_description(std::string schema, std::string_view about) {
 std::string text_up_to(int characters) {
   return R"({"type":"string","minLength":1,"maxLength":)"
          + std::to_string(characters) + "}";
+}
+
+std::string free_text_up_to(int characters) {
+  return R"({"type":"string","maxLength":)" + std::to_string(characters) + "}";
 }
 
 std::string id_of_kind(std::string_view prefix) {
@@ -88,6 +99,10 @@ std::string one_of(const std::vector<std::string_view>& words) {
   for (const auto word : words)
     out.append(out.back() == '[' ? "" : ",").append(quoted(word));
   return out + "]}";
+}
+
+bool is_one_of(std::string_view schema) {
+  return schema.starts_with(R"({"type":"string","enum":)");
 }
 
 std::string list_of(std::string_view schema) {

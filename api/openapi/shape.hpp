@@ -42,10 +42,15 @@ private:
   std::string schema_;
 };
 
+/// A response field that an update accepts, so that a fetched object can be
+/// edited and sent back.
+member read_only(std::string name, std::string schema);
+
 /// The merge patch of an object: nothing is required, `null` is the default
-/// again, and `fixed` members can't be changed.
+/// again, and `fixed` members are replaced by the `read_only` ones in `echoed`.
 shape patch_of(const shape& whole, std::string name, std::string about,
-               std::initializer_list<std::string_view> fixed);
+               std::initializer_list<std::string_view> fixed,
+               const std::vector<member>& echoed = {});
 
 // JSON Schemas for what occurs often.
 inline constexpr const char* a_text = R"({"type":"string"})";
@@ -64,11 +69,15 @@ inline constexpr const char* some_headers =
 /// The schema and what it is about.
 std::string with_description(std::string schema, std::string_view about);
 std::string text_up_to(int characters);
+/// Unlike `text_up_to`, may be empty.
+std::string free_text_up_to(int characters);
 /// An id of ours: its prefix without `_`.
 std::string id_of_kind(std::string_view prefix);
 std::string whole_number(std::int64_t lowest, std::int64_t highest);
 std::string number_from(double lowest, double highest);
 std::string one_of(const std::vector<std::string_view>& words);
+/// Whether `one_of` produced this schema.
+bool is_one_of(std::string_view schema);
 std::string list_of(std::string_view schema);
 std::string or_null(std::string_view schema);
 std::string object_of(const std::vector<member>& members);

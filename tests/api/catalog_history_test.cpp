@@ -57,7 +57,7 @@ TEST_F(api_catalog_history, IncludesWhatIsAskedForInAList) {
                 .at("event_details")
                 .at("id"),
             event);
-  for (const auto* wrong : {"payload", "event,", ",", "event%20"})
+  for (const auto* wrong : {"payload", "event,", ",", "event%20attempts"})
     EXPECT_EQ(get("/v1/deliveries?include=" + std::string{wrong}).status, 400)
         << wrong;
 }

@@ -70,7 +70,7 @@ TEST_F(api_catalog_limits, LimitsATenantUntilItIsTakenBack) {
 TEST_F(api_catalog_limits, RefusesLimitsThatAreNone) {
   for (const auto* body :
        {R"({"max_in_flight":0})", R"({"max_in_flight":100001})",
-        R"({"max_in_flight":"8"})", R"({"rate":0})", R"({"rate":-1})",
+        R"({"max_in_flight":"x"})", R"({"rate":0})", R"({"rate":-1})",
         R"({"rate":1000001})", R"({"rates":1})", "[]"}) {
     EXPECT_EQ(put("/v1/tenants/big", body).status, 422) << body;
     EXPECT_EQ(patch("/v1/tenants/acme", body).status, 422) << body;

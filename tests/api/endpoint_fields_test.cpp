@@ -21,7 +21,9 @@ struct field_case {
 field_case text_case(const endpoint_field& field, const std::string& initial) {
   const auto max = static_cast<std::size_t>(field.max);
   field_case out{field, std::string(max, 'x')};
-  out.invalid = {{"", "too_short"}, {std::string(max + 1, 'x'), "too_long"}};
+  out.invalid = {{std::string(max + 1, 'x'), "too_long"}};
+  if (field.kind != text_kind::plain)
+    out.invalid.emplace_back("", "too_short");
   const auto syntax = [&](std::string_view valid, const char* error) {
     out.valid = valid;
     out.invalid.emplace_back("nonsense", error);
@@ -64,7 +66,7 @@ field_case case_for(const endpoint_field& field, const T& initial) {
     for (const auto outside : {field.min - step, field.max + step})
       out.invalid.emplace_back(static_cast<number>(outside), "out_of_range");
   }
-  out.invalid.emplace_back(out.valid.is_number() ? json("1") : json(1),
+  out.invalid.emplace_back(out.valid.is_number() ? json("one") : json(1.5),
                            "wrong_type");
   return out;
 }

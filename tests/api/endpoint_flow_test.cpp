@@ -30,10 +30,10 @@ TEST_F(api_endpoint_flow, JudgesRateStatusesAndPolicy) {
       {R"("rate":0)", "/rate", "out_of_range"},
       {R"("rate":-1)", "/rate", "out_of_range"},
       {R"("rate":100000.5)", "/rate", "out_of_range"},
-      {R"("rate":"5")", "/rate", "wrong_type"},
+      {R"("rate":"1,5")", "/rate", "wrong_type"},
       {R"("retry_statuses":"200")", "/retry_statuses", "bad_statuses"},
       {R"("retry_statuses":"")", "/retry_statuses", "too_short"},
-      {R"("retry_statuses":500)", "/retry_statuses", "wrong_type"},
+      {R"("retry_statuses":true)", "/retry_statuses", "wrong_type"},
       {R"("health_policy":"shopp")", "/health_policy", "unknown_value"},
       {R"("health":{"paused":true})", "/health", "unknown_member"},
   };

@@ -130,7 +130,7 @@ TEST_F(api_endpoints, JudgesEveryMember) {
       {R"("max_in_flight":1.5)", "/max_in_flight", "out_of_range"},
       {R"("max_in_flight":99999999999999999999)", "/max_in_flight",
        "out_of_range"},
-      {R"("max_in_flight":"8")", "/max_in_flight", "wrong_type"},
+      {R"("max_in_flight":"many")", "/max_in_flight", "wrong_type"},
       {R"("timeout_seconds":0.5)", "/timeout_seconds", "out_of_range"},
       {R"("timeout_seconds":61)", "/timeout_seconds", "out_of_range"},
       {R"("connect_timeout_seconds":1e400)", "/connect_timeout_seconds",
@@ -198,7 +198,7 @@ TEST(endpoint_patch, LeavesAloneWhatMakesTheEndpoint) {
   for (auto text : {R"({"tenant":"b"})", R"({"uid":"b"})", R"({"secret":null})",
                     R"({"url":null})", R"({"types":null})", "[]"}) {
     api::faults found;
-    patch_of(text, found);
+    api::check_read_only(patch_of(text, found), {}, found);
     EXPECT_FALSE(found.empty()) << text;
   }
 }

@@ -74,7 +74,7 @@ TEST_F(api_protocol, NamesTheRequest) {
 // K-09
 TEST_F(api_protocol, KnowsItsPathsExactly) {
   for (auto path :
-       {"/", "/v1", "/v1/events/", "/v1//events", "/v1/../v1/events",
+       {"/", "/v1", "/v1/events//", "/v1//events", "/v1/../v1/events",
         "/V1/events", "/v1/events%2f", "/v1/events/a/b", "/v1/%65vents",
         "/v1/deliveries/a/b/retry", "/v1/events/%00"})
     EXPECT_EQ(call("GET", path).status, 404) << path;
@@ -94,7 +94,7 @@ TEST_F(api_protocol, SaysWhichMethodsAreThere) {
 TEST_F(api_protocol, WantsJsonAndAnswersJson) {
   for (auto type : {"text/plain", "application/x-www-form-urlencoded",
                     "application/json; charset=latin1", "multipart/form-data"})
-    EXPECT_EQ(code_of(call("POST", "/v1/events", event_with("1"),
+    EXPECT_EQ(code_of(call("POST", "/v1/events", event_with(R"("é")"),
                            "Content-Type: "s + type + "\r\n")),
               "unsupported_media_type");
   EXPECT_EQ(call("POST", "/v1/events", event_with("1"),
