@@ -11,4 +11,6 @@ exception
        or character_not_in_repertoire or numeric_value_out_of_range then
     return array['', '', 'must not contain \u0000, unpaired surrogates or '
                          'out-of-range numbers'];
+  when program_limit_exceeded then
+    return array['', '', sqlerrm];
 end $$;
