@@ -17,5 +17,5 @@ postrider_test(egress_test LABEL unit SOURCES egress_test.cpp
 
 postrider_test(net_server_test UNITE LABEL unit SHARDS 2
   SOURCES http_server_framing_test.cpp http_server_hostile_test.cpp
-    http_server_test.cpp sink_test.cpp
+    body_budget_test.cpp http_server_test.cpp sink_test.cpp
   LIBRARIES postrider_net postrider_test_support)
