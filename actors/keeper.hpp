@@ -19,6 +19,8 @@ inline caf::error to_message(const store::error& fault) {
     code = caf::sec::invalid_argument;
   else if (fault.what_kind() != kind::transient)
     code = caf::sec::bad_function_call; // hopeless as it stands
+  else if (!fault.is_outage())
+    code = caf::sec::unexpected_response; // try again; the server is up
   return caf::make_error(code, std::string{fault.what()});
 }
 
@@ -30,6 +32,12 @@ inline bool is_hopeless(const caf::error& fault) {
 /// The database is not what this binary needs.
 inline bool is_broken(const caf::error& fault) {
   return fault == caf::sec::invalid_argument;
+}
+
+/// False if the server is up and only this statement failed.
+inline bool is_outage(const caf::error& fault) {
+  return !is_hopeless(fault) && !is_broken(fault)
+         && fault != caf::sec::unexpected_response;
 }
 
 /// The text of an error that crossed between actors.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/statement_failures.hpp"
 #include "core/metering.hpp"
 #include "core/model.hpp"
 #include "core/retry/outcome.hpp"
@@ -136,6 +137,8 @@ struct alignas(64) store_meters {
   quick_times wait; ///< of calls for their turn on a connection
   /// Connections of which the last use failed.
   std::atomic<std::int64_t> broken{0};
+  count rejected; ///< statements that a retry will not fix
+  statement_failures failing;
   count rings; ///< wake-ups from other nodes and from producers
 };
 
@@ -156,6 +159,7 @@ struct alignas(64) backlog_gauges {
   std::atomic<std::int64_t> oldest_queued_ms{0};
   std::atomic<std::int64_t> oldest_retrying_ms{0};
   std::atomic<std::int64_t> oldest_held_ms{0};
+  std::atomic<std::int64_t> oldest_snapshot_ms{0};
   std::atomic<std::int64_t> event_days{0};
   std::atomic<std::int64_t> attempt_days{0};
 };
@@ -167,6 +171,7 @@ struct alignas(64) upkeep_meters {
   count dropped_keys;
   count replayed; ///< deliveries that replays have made
   count failed;
+  count blocked; ///< drops postponed by another session's lock
   /// Days that are past their time and still there.
   std::atomic<std::int64_t> overdue_event_days{0};
   std::atomic<std::int64_t> overdue_attempt_days{0};

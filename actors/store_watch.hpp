@@ -56,12 +56,36 @@ public:
         return out;
       }
     } catch (const store::error& fault) {
-      meters().errors[static_cast<std::size_t>(fault.what_class())].add();
+      record(what, fault);
+      throw;
+    }
+  }
+
+  /// Counts an error, and logs its cause unless it is an outage, which the
+  /// reader and the heartbeat report for the whole node.
+  void record(store_query what, const store::error& fault) {
+    meters().errors[static_cast<std::size_t>(fault.what_class())].add();
+    if (fault.is_outage()) {
       if (fault.what_class() == store::error_class::connection
           && !std::exchange(broken_, true))
         ++meters().broken;
-      throw;
+      return;
     }
+    if (std::exchange(broken_, false))
+      --meters().broken;
+    if (fault.is_expected_conflict() && fault.sqlstate().empty())
+      return;
+    std::string cause = fault.what();
+    if (!fault.sqlstate().empty())
+      cause += " (SQLSTATE " + std::string{fault.sqlstate()} + ")";
+    const bool rejected = fault.what_kind() != store::error::kind::transient;
+    if (rejected)
+      meters().rejected.add();
+    if (is_queue_read(what) || (rejected && what == store_query::lease)) {
+      meters().failing.set(who_, cause);
+      failing_ = true;
+    }
+    log_cause(rejected ? level::error : level::warn, std::move(cause));
   }
 
 private:
@@ -78,15 +102,35 @@ private:
 
   store_meters& meters() { return counters_->meters.store; }
 
+  static bool is_queue_read(store_query what) {
+    return what == store_query::claim || what == store_query::peek
+           || what == store_query::content;
+  }
+
+  /// Repeats the same cause at most once a minute.
+  void log_cause(level how, std::string cause) {
+    const auto now = std::chrono::steady_clock::now();
+    if (cause == logged_ && now < logged_at_ + std::chrono::minutes{1})
+      return;
+    log_(how, who_, "database operation failed: " + cause);
+    logged_ = std::move(cause);
+    logged_at_ = now;
+  }
+
   void mend() {
     if (std::exchange(broken_, false))
       --meters().broken;
+    if (std::exchange(failing_, false))
+      meters().failing.clear(who_);
   }
 
   std::string_view who_;
   log_sink log_;
   counters_ptr counters_;
   bool broken_ = false;
+  bool failing_ = false;
+  std::string logged_;
+  std::chrono::steady_clock::time_point logged_at_;
 };
 
 } // namespace postrider::actors

@@ -113,10 +113,11 @@ private:
     const auto waiting =
         std::make_shared<std::pair<std::vector<new_event>, ingest_callback>>(
             std::move(events), std::move(done));
-    const auto go_on = [self = shared_from_this(), waiting] {
+    const auto go_on = [self = shared_from_this(),
+                        waiting](ingest_status if_unknown) {
       auto& [held, answer] = *waiting;
       if (self->types_.knows_nothing())
-        return answer({ingest_status::unavailable, {}});
+        return answer({if_unknown, {}});
       const auto known = self->types_.find(type_directory::clock::now());
       self->pass_on(known.types.get(), std::move(held), std::move(answer));
     };
@@ -126,21 +127,24 @@ private:
 
   void read_beside() {
     if (types_.begin_reading())
-      ask([] {});
+      ask([](ingest_status) {});
   }
 
-  void ask(const std::function<void()>& then) {
+  /// `then` gets the status to report if the types are still unknown.
+  void ask(const std::function<void(ingest_status)>& then) {
     query_(
         {.tenant = "", .first = true},
         [self = shared_from_this(), then](store::catalog& db) {
           self->read(db);
           self->types_.done_reading();
-          then();
+          then(ingest_status::unavailable);
         },
-        [self = shared_from_this(), then](const store::error&) {
+        [self = shared_from_this(), then](const store::error& fault) {
           self->types_.missed();
           self->types_.done_reading();
-          then();
+          then(fault.what_kind() == store::error::kind::transient
+                   ? ingest_status::unavailable
+                   : ingest_status::failed);
         });
   }
 
@@ -148,13 +152,11 @@ private:
     if (!types_.find(type_directory::clock::now()).read_again)
       return; // somebody before this call has
     // That the server has cut a connection shows only when it is used.
-    for (int tries = 0; tries < 2; ++tries)
-      try {
-        return types_.read(db);
-      } catch (const store::error&) {
-        continue;
-      }
-    types_.missed();
+    try {
+      types_.read(db);
+    } catch (const store::error&) {
+      types_.read(db);
+    }
   }
 
   ingest_fn ingest_;

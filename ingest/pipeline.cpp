@@ -37,15 +37,13 @@ void ingest_pipeline::refresh_limits(intake_limits::time_point now) {
   query_(
       {.tenant = "", .first = true},
       [self](store::catalog& db) {
-        try {
-          auto own = store::read_intake_limits(db);
-          self->rates_.override(std::move(own.ingest_rates));
-          self->days_.override(std::move(own.daily_bytes));
-        } catch (const store::error&) {
-          // The previous limits stay in effect.
-        }
+        auto own = store::read_intake_limits(db);
+        self->rates_.override(std::move(own.ingest_rates));
+        self->days_.override(std::move(own.daily_bytes));
+        self->days_.correct(own.recreated);
         self->refreshing_ = false;
       },
+      // The previous limits stay in effect.
       [self](const store::error&) { self->refreshing_ = false; });
 }
 

@@ -42,6 +42,7 @@ api::health_check check_secrets(std::uint64_t locked) {
 
 std::vector<api::health_check> readiness(const node_facts& of) {
   const auto& state = of.state;
+  const auto sql_error = state.meters.store.failing.cause();
   return {
       {"role", true, of.role},
       {"engine", of.gave_up.empty(), of.gave_up},
@@ -49,6 +50,7 @@ std::vector<api::health_check> readiness(const node_facts& of) {
        state.migrated ? "" : "the schema has not been verified yet"},
       {"storage", state.storage_up,
        state.storage_up ? "" : "database unavailable"},
+      {"statements", sql_error.empty(), sql_error},
       {"progress", of.stalled.empty(), of.stalled},
       {"leases", state.leased,
        state.leased ? "" : "waiting for a share of the partitions"},

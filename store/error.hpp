@@ -45,12 +45,33 @@ public:
   error(kind what, const std::string& message,
         error_class why = error_class::other)
       : error{what, message, why, usual(what)} {}
-  error(kind what, const std::string& message, error_class why, remedy cure)
-      : std::runtime_error{message}, kind_{what}, class_{why}, remedy_{cure} {}
+  error(kind what, const std::string& message, error_class why, remedy cure,
+        std::string_view state = {})
+      : std::runtime_error{message}, kind_{what}, class_{why}, remedy_{cure} {
+    state.copy(state_.data(), state_.size() - 1);
+  }
 
   kind what_kind() const noexcept { return kind_; }
   error_class what_class() const noexcept { return class_; }
   remedy what_remedy() const noexcept { return remedy_; }
+  /// Empty unless the server reported the error.
+  std::string_view sqlstate() const noexcept { return state_.data(); }
+
+  /// The server is unreachable or cannot serve anyone, as opposed to having
+  /// rejected, cancelled or rolled back one statement.
+  bool is_outage() const noexcept {
+    const auto state = sqlstate();
+    return kind_ == kind::transient && remedy_ != remedy::again
+           && state != "55P03" && state != "57014" && state != "0A000"
+           && state != "26000";
+  }
+
+  /// A conflict that a request can cause: one of our own conditions or a
+  /// duplicate key. Any other constraint or trigger is the operator's concern.
+  bool is_expected_conflict() const noexcept {
+    return kind_ == kind::conflict
+           && (sqlstate().empty() || sqlstate() == "23505");
+  }
 
 private:
   static remedy usual(kind what) noexcept {
@@ -62,6 +83,7 @@ private:
   kind kind_;
   error_class class_;
   remedy remedy_;
+  std::array<char, 6> state_{};
 };
 
 } // namespace postrider::store

@@ -60,8 +60,7 @@ struct ingest_store_state {
       answer(calls, got.results);
       hand_over(std::move(got), std::move(all), *fresh);
     } catch (const store::error& fault) {
-      if (calls.size() <= 1
-          || fault.what_kind() == store::error::kind::transient)
+      if (fault.what_kind() == store::error::kind::transient)
         throw;
       // Some event is refused by the statement itself: it must not take the
       // others with it.
@@ -124,14 +123,16 @@ struct ingest_store_state {
       try {
         answer({call}, write({from, to}).results);
       } catch (const store::error& fault) {
-        log(level::error, name, fault.what());
-        call->finish(ingest_status::unavailable, {});
+        watch.record(store_query::insert, fault);
+        call->finish(fault.what_kind() == store::error::kind::transient
+                         ? ingest_status::unavailable
+                         : ingest_status::failed,
+                     {});
       }
       from = to;
     }
   }
 
-  log_sink log;
   counters_ptr counters;
   store_watch watch;
   std::unique_ptr<store::ingester> ingester;
@@ -142,7 +143,6 @@ ingest_store(metered_pointer<ingest_store_actor, ingest_store_state> self,
              store_options options) {
   auto& st = self->state;
   st.ingester = std::make_unique<store::ingester>(options.database);
-  st.log = options.log;
   st.counters = options.counters;
   st.watch = {ingest_store_state::name, options.log, options.counters};
   return {

@@ -57,7 +57,9 @@ struct reader_state {
     return [this](const caf::error& fault) {
       busy = false;
       watch.done();
-      if (options.counters->storage_up.exchange(false))
+      // The store actor has logged any other error.
+      const bool outage = is_outage(fault);
+      if (options.counters->storage_up.exchange(!outage) && outage)
         options.log(level::warn, name,
                     "cannot read from the database, retrying: "
                         + text_of(fault));

@@ -43,6 +43,8 @@ void add_retention(page& to, const sources& from) {
              "Idempotency keys that this node has dropped.", of.dropped_keys);
   to.counter("postrider_retention_failures_total", "Failed retention runs.",
              of.failed);
+  to.counter("postrider_retention_blocked_total",
+             "Drops postponed by another session's lock.", of.blocked);
   constexpr double day = 86'400;
   constexpr auto overdue = "postrider_retention_overdue_seconds";
   to.gauge(overdue,
@@ -80,6 +82,10 @@ void add_store(page& to, const sources& from) {
   add_connections(to, from);
   to.gauge("postrider_storage_up", "1 while the database is reachable.",
            from.engine.state().storage_up ? 1 : 0);
+  to.counter(
+      "postrider_storage_rejected_statements_total",
+      "SQL errors that a retry will not fix, such as a missing privilege.",
+      of.rejected);
   to.counter("postrider_storage_rings_total",
              "NOTIFY messages received from other nodes and producers.",
              of.rings);

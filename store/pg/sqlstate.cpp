@@ -73,6 +73,8 @@ constexpr std::array rules{
                   "no such function"},
     sqlstate_rule{"42501", remedy::give_up, kind::broken, counted::other,
                   "insufficient privilege"},
+    sqlstate_rule{"55000", remedy::give_up, kind::broken, counted::other,
+                  "missing prerequisite, such as a replica identity"},
     sqlstate_rule{"XX001", remedy::give_up, kind::broken, counted::other,
                   "data corrupted"},
     sqlstate_rule{"XX002", remedy::give_up, kind::broken, counted::other,
@@ -101,7 +103,7 @@ const sqlstate_rule& rule_of_sqlstate(std::string_view state) {
 
 error error_of_sqlstate(std::string_view state, const std::string& message) {
   const auto& rule = rule_of_sqlstate(state);
-  return {rule.kind, message, rule.counts_as, rule.cure};
+  return {rule.kind, message, rule.counts_as, rule.cure, state};
 }
 
 } // namespace postrider::store
