@@ -80,7 +80,11 @@ struct root_state {
     }
     // The same words are said once, not with every try.
     if (auto why = text_of(fault); why != last_said) {
-      options.store.log(level::warn, name, "waiting for the database: " + why);
+      options.store.log(level::warn, name,
+                        (is_outage(fault)
+                             ? "waiting for the database: "
+                             : "a startup check failed, retrying: ")
+                            + why);
       last_said = std::move(why);
     }
     self->delayed_send(self, pause, atom::start_v);
@@ -153,8 +157,8 @@ struct root_state {
           spawn_query_store(system, store, options.questions), part::service));
     options.questions->open(std::move(queries));
     watch(spawn_sampler(system, store, options.sample_every), part::service);
-    watch(spawn_tally_store(system, store, options.settler.tallies),
-          part::service);
+    tallies = watch(spawn_tally_store(system, store, options.settler.tallies),
+                    part::service);
     const root_supervisor_actor here = self;
     replays = watch(spawn_replay_store(system, store,
                                        [here, ring = options.ingester.ring] {
@@ -217,6 +221,7 @@ struct root_state {
         bell->interrupt();
       options.questions->close();
       replays.reset();
+      tallies.reset();
     } else if (of == part::outcomes) {
       settler.reset();
     } else {
@@ -291,15 +296,24 @@ struct root_state {
       return;
     }
     self->request(*settler, seconds{10}, atom::flush_v)
-        .then(
-            [this, promise](bool) mutable {
-              end_all();
-              promise.deliver(true);
-            },
-            [this, promise](const caf::error&) mutable {
-              end_all();
-              promise.deliver(false);
-            });
+        .then([this, promise](bool) { flush_statistics(promise); },
+              [this, promise](const caf::error&) mutable {
+                end_all();
+                promise.deliver(false);
+              });
+  }
+
+  /// Best effort: losing statistics does not make a shutdown unclean.
+  void flush_statistics(caf::typed_response_promise<bool> promise) {
+    auto finish = [this, promise]() mutable {
+      end_all();
+      promise.deliver(true);
+    };
+    if (!tallies)
+      return finish();
+    self->request(*tallies, seconds{5}, atom::flush_v)
+        .then([finish](bool) mutable { finish(); },
+              [finish](const caf::error&) mutable { finish(); });
   }
 
   root_ptr self;
@@ -312,6 +326,7 @@ struct root_state {
   std::optional<node_supervisor_actor> node;
   std::shared_ptr<store::listener> bell;
   std::optional<replay_store_actor> replays;
+  std::optional<tally_store_actor> tallies;
   restarts failures;
   milliseconds pause{100};
   std::string last_said;
