@@ -3,11 +3,13 @@
 #include "store/error.hpp"
 #include "store/pg/exchange.hpp"
 #include "store/pg/hosts.hpp"
+#include "store/pg/pooler.hpp"
 #include "store/pg/sqlstate.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <optional>
 #include <utility>
 
@@ -23,6 +25,33 @@ constexpr std::chrono::milliseconds greeting_time{5'000};
 // What the cancelled wait for a synchronous standby is known by: its SQLSTATE
 // is that of any warning, and its text is translated.
 constexpr std::string_view standby_wait = "SyncRepWaitForLSN";
+
+// Everything our statements rely on that the server, database, role or URL can
+// change. default_transaction_read_only and synchronous_commit are the
+// operator's decisions, which we report instead. client_encoding is set at
+// login.
+constexpr std::string_view pinned_settings = R"(
+set search_path = pg_catalog, pg_temp;
+set default_transaction_isolation = 'read committed';
+set default_transaction_deferrable = off;
+set datestyle = 'ISO, MDY';
+set intervalstyle = postgres;
+set timezone = 'UTC';
+set bytea_output = hex;
+set extra_float_digits = 1;
+set standard_conforming_strings = on;
+set backslash_quote = safe_encoding;
+set array_nulls = on;
+set transform_null_equals = off;
+set quote_all_identifiers = off;
+set client_min_messages = warning;
+set exit_on_error = off;
+set enable_indexscan = on;
+set enable_indexonlyscan = on;
+set enable_nestloop = on;
+set enable_tidscan = on;
+set enable_partition_pruning = on;
+set plan_cache_mode = auto)";
 
 void take_notice(void* in_doubt, const PGresult* notice) {
   const char* from = PQresultErrorField(notice, PG_DIAG_SOURCE_FUNCTION);
@@ -46,8 +75,7 @@ struct other_server : error {
                           one_line(PQerrorMessage(link)));
 }
 
-std::unique_ptr<PGconn, void (*)(PGconn*)>
-connect(const settings_map& settings) {
+connection_ptr connect(const settings_map& settings) {
   std::vector<const char*> keywords;
   std::vector<const char*> values;
   for (const auto& [keyword, value] : settings) {
@@ -56,18 +84,36 @@ connect(const settings_map& settings) {
   }
   keywords.push_back(nullptr);
   values.push_back(nullptr);
-  std::unique_ptr<PGconn, void (*)(PGconn*)> out{
-      PQconnectdbParams(keywords.data(), values.data(), 0), &PQfinish};
+  connection_ptr out{PQconnectdbParams(keywords.data(), values.data(), 0),
+                     &PQfinish};
   if (PQstatus(out.get()) != CONNECTION_OK)
     refuse(one_line(PQerrorMessage(out.get())));
+  PQsetnonblocking(out.get(), 1);
   return out;
+}
+
+/// `to`, restricted to the host that `known` is connected to.
+settings_map same_host(settings_map to, const link& known) {
+  to["host"] = known.host;
+  to["port"] = known.port;
+  to["hostaddr"] = known.address;
+  to.erase("target_session_attrs");
+  return to;
 }
 
 void set(PGconn* link, const database& where,
          const std::vector<std::string>& settings) {
+  // A frozen node must not hold its locks longer than a live one would.
+  const auto idle = where.statement_timeout + where.silence;
   auto sql =
-      fmt::format("set statement_timeout = {}; set lock_timeout = {}",
-                  where.statement_timeout.count(), where.lock_timeout.count());
+      fmt::format("set statement_timeout = {}; set lock_timeout = {}; "
+                  "set idle_in_transaction_session_timeout = {}; {}",
+                  where.statement_timeout.count(), where.lock_timeout.count(),
+                  idle.count(), pinned_settings);
+  if (PQserverVersion(link) >= 140'000)
+    sql += "; set idle_session_timeout = 0";
+  if (PQserverVersion(link) >= 170'000)
+    sql += "; set transaction_timeout = 0";
   for (const auto& one : settings)
     sql += "; " + one;
   const auto done = exchange{link, greeting_time}.ask(sql.c_str());
@@ -94,25 +140,51 @@ bool is_standby(PGconn* link) {
   return said != nullptr && std::string_view{said} == "on";
 }
 
-link greet(const database& where, const settings_map& to,
-           const std::vector<std::string>& settings) {
+// A name given at login would be set by a pooler on a shared backend, and stay
+// there. It is removed from `to` and set once the backend is known to be ours.
+std::string take_application_name(settings_map& to) {
+  std::string name;
+  if (const auto fallback = to.extract("fallback_application_name"))
+    name = fallback.mapped();
+  if (const char* from_environment = std::getenv("PGAPPNAME"))
+    name = from_environment;
+  if (const auto given = to.extract("application_name"))
+    name = given.mapped();
+  return name;
+}
+
+std::string set_application_name_sql(PGconn* link, const std::string& name) {
+  const std::unique_ptr<char, void (*)(void*)> quoted{
+      PQescapeLiteral(link, name.data(), name.size()), &PQfreemem};
+  if (!quoted)
+    throw error{error::kind::broken, "application_name is not valid UTF-8"};
+  return fmt::format("set application_name = {}", quoted.get());
+}
+
+link greet(const database& where, settings_map to,
+           std::vector<std::string> settings) {
   link out;
+  out.application_name = take_application_name(to);
   out.handle = connect(to);
   auto* handle = out.handle.get();
   out.host = PQhost(handle);
   out.port = PQport(handle);
-  out.backend = PQbackendPID(handle);
-  PQsetnonblocking(handle, 1);
+  out.address = PQhostaddr(handle);
   PQsetNoticeReceiver(handle, take_notice, out.in_doubt.get());
-  if (is_standby(handle)) {
-    if (!where.standby_too)
-      throw other_server{"the server is a standby; waiting for the primary"};
-  } else if (const auto found = identity_of(handle)) {
+  if (is_standby(handle) && !where.standby_too)
+    throw other_server{"the server is a standby; waiting for the primary"};
+  out.backend =
+      require_own_backend(handle, [&] { return connect(same_host(to, out)); });
+  settings.insert(settings.begin(),
+                  set_application_name_sql(handle, out.application_name));
+  set(handle, where, settings);
+  if (is_standby(handle))
+    return out;
+  if (const auto found = identity_of(handle)) {
     if (const auto why = where.known->judge(*found); !why.empty())
       throw other_server{why};
     out.timeline = found->timeline;
   }
-  set(handle, where, settings);
   return out;
 }
 
@@ -137,17 +209,16 @@ link open_link(const database& where, const std::string& name,
 
 void cancel(const database& where, const link& given_up) noexcept {
   try {
-    auto to = connection_settings(where.url, "postrider cancel");
+    auto to = same_host(
+        connection_settings(where.url, given_up.application_name), given_up);
     to["connect_timeout"] = "2";
-    to["host"] = given_up.host;
-    to["port"] = given_up.port;
-    to.erase("hostaddr");
-    to.erase("target_session_attrs");
     const auto other = connect(to);
-    PQsetnonblocking(other.get(), 1);
-    // Ours still: its number is not given to another before it has ended.
-    exchange{other.get(), 2s}.ask(
-        fmt::format("select pg_cancel_backend({})", given_up.backend).c_str());
+    // A pooler may have given the backend to another application by now.
+    const auto sql = fmt::format(
+        "select pg_cancel_backend(pid) from pg_stat_activity where pid = {} "
+        "and application_name = current_setting('application_name')",
+        given_up.backend);
+    exchange{other.get(), 2s}.ask(sql.c_str());
   } catch (const std::exception&) {
     // Then the server is gone, and whatever ran there with it.
   }

@@ -16,7 +16,9 @@ struct link {
   std::uint32_t timeline = 0; ///< 0: the server does not tell
   // Where it leads.
   std::string host;
+  std::string address; ///< empty for a Unix socket
   std::string port;
+  std::string application_name;
   int backend = 0;
   /// Set when a commit was told as done without the standby that it has to
   /// wait for: the wait was cancelled, and nobody knows.
@@ -24,8 +26,9 @@ struct link {
 };
 
 /// Connects to the primary, within the times that `where` gives, and runs
-/// `settings`. The connection is non-blocking. A standby, another cluster and
-/// an old primary are refused. Throws `error`, with no part of the URL in it.
+/// `settings`. The connection is non-blocking. A standby, another cluster, an
+/// old primary and a transaction pooler are refused.
+/// Throws `error`, with no part of the URL in it.
 link open_link(const database& where, const std::string& name,
                const std::vector<std::string>& settings = {});
 

@@ -158,7 +158,8 @@ TEST_F(Pg, LeavesAServerThatTakesNoWritesOnly) {
   pg::connection reading{
       url, {.settings = {"set default_transaction_read_only = on"}}};
   const auto mine = reading.run(who, {}).int4(0, 0);
-  EXPECT_THROW(reading.run({"write", "create table t (i int)"}, {}), error);
+  EXPECT_THROW(reading.run({"write", "create table public.t (i int)"}, {}),
+               error);
   EXPECT_NE(reading.run(who, {}).int4(0, 0), mine);
 }
 

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <functional>
+#include <libpq-fe.h>
+#include <memory>
+
+namespace postrider::store {
+
+using connection_ptr = std::unique_ptr<PGconn, void (*)(PGconn*)>;
+
+/// Returns the process id of the backend behind a new non-blocking connection.
+/// Throws `error` of kind `broken` if a pooler shares that backend with other
+/// clients. Changes no session state. Behind a pooler it calls `connect` a few
+/// times for one more connection to the same address.
+int require_own_backend(PGconn* link,
+                        const std::function<connection_ptr()>& connect);
+
+} // namespace postrider::store
