@@ -4,12 +4,17 @@
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
 #include "store/pg/sqlstate.hpp"
+#include "store/schema/ddl_runner.hpp"
+#include "store/schema/grants.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <fmt/core.h>
 #include <map>
+#include <optional>
 #include <pqxx/pqxx>
+#include <sstream>
+#include <thread>
 
 namespace postrider::store {
 
@@ -18,6 +23,10 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int default_ahead = 7;
+// Earlier migrations precede the first release, and may scan whole tables.
+constexpr int first_online_migration = 37;
+// Up to this size, a plain index build is quick and waits for no snapshot.
+constexpr std::int64_t small_table_bytes = 1 << 20;
 
 struct applied {
   std::string name;
@@ -26,13 +35,21 @@ struct applied {
   int least; ///< a program has to know so many migrations
 };
 
-// What every transaction here starts with. The lock is one per database and
-// ends with the transaction, so a pooler between us does no harm.
-void enter(pqxx::work& tx) {
-  tx.exec0("set local lock_timeout = '120s'");
-  tx.exec0("set local statement_timeout = 0");
-  tx.exec0("set local client_min_messages = warning");
-  tx.exec1("select pg_advisory_xact_lock(7305452002)");
+// Held until the connection closes. Polled, because a statement that waited for
+// it would hold a snapshot, which a concurrent index build waits for in turn.
+void exclude_other_migrators(session& link, std::chrono::seconds timeout,
+                             const migrator::reporter& report) {
+  const auto deadline = std::chrono::steady_clock::now() + timeout;
+  for (int tries = 1;
+       !link.execute("select pg_try_advisory_lock(7305452020)")[0][0]
+            .as<bool>();
+       ++tries) {
+    if (tries == 20)
+      report("waiting for another migration run to finish");
+    if (std::chrono::steady_clock::now() > deadline)
+      throw error_of_sqlstate("55P03", "another migration run is in progress");
+    std::this_thread::sleep_for(100ms);
+  }
 }
 
 // Not by to_regclass: it may remember the answer from before the lock.
@@ -107,57 +124,144 @@ void refuse_strangers(const std::map<int, applied>& done) {
   }
 }
 
-// Whether it was applied now. What another node has done meanwhile is seen
-// after the lock and left alone.
-bool apply(pqxx::work& tx, const migration& next) {
-  enter(tx);
-  make_table(tx);
-  const auto done = read(tx);
-  refuse_strangers(done);
-  if (done.contains(next.number))
+struct index_build {
+  std::string name;
+  std::string table;
+  std::string definition; ///< what follows the table
+};
+
+/// Recognizes a migration that is a single `create index NAME on TABLE ...;`.
+std::optional<index_build> as_index_build(std::string_view sql) {
+  std::istringstream in{std::string{sql}};
+  std::string create;
+  while (in >> create && create.starts_with("--"))
+    std::getline(in, create);
+  std::string index;
+  std::string on;
+  std::string more;
+  index_build out;
+  in >> index >> out.name >> on >> out.table;
+  std::getline(in, out.definition, ';');
+  if (create != "create" || index != "index" || on != "on" || in >> more)
+    return std::nullopt;
+  return out;
+}
+
+/// False if the table is small enough for the migration to run as written.
+bool build_concurrently(ddl_runner& ddl, const std::string& what,
+                        const index_build& index) {
+  const auto size = ddl.connection().execute(
+      fmt::format("select pg_relation_size('{}')", index.table));
+  // An interrupted build leaves an invalid index.
+  ddl.run(what, "drop index concurrently if exists postrider." + index.name,
+          ddl_runner::limit::none);
+  if (size[0][0].as<std::int64_t>() <= small_table_bytes)
     return false;
-  try {
-    tx.exec(std::string{next.sql});
-  } catch (const pqxx::sql_error& failure) {
-    throw error_of_sqlstate(
-        failure.sqlstate(),
-        fmt::format("migration {}: {}", next.name, failure.what()));
-  }
-  tx.exec_params0("insert into postrider.migration (number, name, checksum) "
-                  "values ($1, $2, $3)",
-                  next.number, std::string{next.name},
-                  std::string{next.checksum});
+  ddl.run(what,
+          fmt::format("create index concurrently {} on {} {}", index.name,
+                      index.table, index.definition),
+          ddl_runner::limit::none);
   return true;
 }
 
-// `within` is for all that is done there: statements have no limit of their
-// own, and may wait for a lock first.
-session connect(const std::string& url, std::chrono::minutes within) {
-  database where{url};
-  where.silence = within;
-  return {std::move(where), "postrider migrate"};
+// One statement, so that statement_timeout bounds the whole migration. The
+// advisory lock is the one that earlier versions migrate under.
+constexpr const char* apply_sql = R"(
+do $apply$ begin
+  perform pg_advisory_xact_lock(7305452002);
+  if not exists (select from postrider.migration where number = {0}) then
+    execute $migration${3}$migration$;
+    insert into postrider.migration (number, name, checksum)
+    values ({0}, '{1}', '{2}');
+  end if;
+end $apply$)";
+
+void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
+  const auto what = fmt::format("migration {}", next.name);
+  auto bound = ddl_runner::limit::total_time;
+  if (offline)
+    bound = ddl_runner::limit::none;
+  // A backfill holds only row locks, so it may scan for as long as it needs.
+  else if (next.number < first_online_migration
+           || next.name.ends_with("_backfill"))
+    bound = ddl_runner::limit::lock_waits;
+  const auto index = as_index_build(next.sql);
+  const bool built = index && build_concurrently(ddl, what, *index);
+  ddl.run(what,
+          fmt::format(fmt::runtime(apply_sql), next.number, next.name,
+                      next.checksum, built ? "select" : next.sql),
+          bound);
+}
+
+constexpr const char* missing_partitions_sql = R"(
+select name, format('select postrider.make_partition(%L, %L)', parent, today + n)
+from cast(now() at time zone 'UTC' as date) as today,
+     generate_series(-1, {}) as n, unnest(array['event', 'attempt']) as parent,
+     postrider.partition_name(parent, today + n) as name
+where to_regclass('postrider.' || name) is null order by n)";
+
+// One transaction each: a producer that finds no partition waits for it.
+void create_partitions(ddl_runner& ddl, int ahead) {
+  for (const auto& row : ddl.connection().execute(
+           fmt::format(fmt::runtime(missing_partitions_sql), ahead)))
+    ddl.run(fmt::format("creating partition {}", row[0].c_str()),
+            row[1].c_str(), ddl_runner::limit::lock_waits);
+}
+
+// Casts belong to no schema, so `pg_dump --schema` omits them.
+void repair_casts(session& link, const migrator::reporter& report) {
+  try {
+    link.execute("select pg_advisory_xact_lock(7305452021); "
+                 "select postrider.create_casts()");
+  } catch (const error& fault) {
+    if (fault.what_kind() == error::kind::transient)
+      throw;
+    report(fmt::format("cannot check the casts of publish_batch: {}",
+                       fault.what()));
+  }
+}
+
+session connect(const std::string& url) {
+  return {url, "postrider migrate"};
+}
+
+void print_report(const std::string& message) {
+  fmt::print(stderr, "postrider: {}\n", message);
 }
 
 } // namespace
 
-migrator::migrator(std::string url) : url_{std::move(url)} {}
+migrator::migrator(std::string url, reporter report)
+    : url_{std::move(url)},
+      report_{report ? std::move(report) : reporter{print_report}} {}
 
-std::vector<std::string> migrator::up() {
-  auto link = connect(url_, 60min);
-  link.run([](pqxx::work& tx) {
+std::vector<std::string> migrator::up(const migration_options& options) {
+  ddl_runner ddl{url_, options.wait, report_};
+  auto& link = ddl.connection();
+  exclude_other_migrators(link, options.wait, report_);
+  const auto done = link.run([](pqxx::work& tx) {
     refuse_other_encoding(tx);
-    refuse_strangers(read(tx));
+    make_table(tx);
+    return read(tx);
   });
+  refuse_strangers(done);
+  // Migrations refer to postrider_producer, which a restore does not create.
+  repair_grants(link, report_);
   std::vector<std::string> names;
   for (const auto& next : migrations())
-    if (link.run([&](pqxx::work& tx) { return apply(tx, next); }))
+    if (!done.contains(next.number)) {
+      apply_migration(ddl, next, options.offline);
       names.emplace_back(next.name);
-  make_partitions(default_ahead);
+    }
+  create_partitions(ddl, default_ahead);
+  if (!names.empty())
+    repair_grants(link, report_);
+  repair_casts(link, report_);
   return names;
 }
 
 std::vector<migration_status> migrator::status() {
-  return connect(url_, 3min).run([](pqxx::work& tx) {
+  return connect(url_).run([](pqxx::work& tx) {
     auto done = read(tx);
     std::vector<migration_status> out;
     for (const auto& mine : migrations()) {
@@ -172,7 +276,7 @@ std::vector<migration_status> migrator::status() {
 }
 
 void migrator::check() {
-  connect(url_, 3min).run([](pqxx::work& tx) {
+  connect(url_).run([](pqxx::work& tx) {
     const auto done = read(tx);
     refuse_strangers(done);
     const auto known = migrations();
@@ -189,10 +293,14 @@ void migrator::check() {
 }
 
 void migrator::make_partitions(int ahead) {
-  connect(url_, 3min).run([&](pqxx::work& tx) {
-    enter(tx);
-    tx.exec_params("select postrider.make_partitions($1::int)", ahead);
-  });
+  ddl_runner ddl{url_, 10s, report_};
+  create_partitions(ddl, ahead);
+}
+
+void migrator::repair() {
+  auto link = connect(url_);
+  repair_grants(link, report_);
+  repair_casts(link, report_);
 }
 
 } // namespace postrider::store

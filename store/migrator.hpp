@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -13,16 +14,27 @@ struct migration_status {
   std::string applied_at; ///< RFC 3339, empty when not applied
 };
 
+struct migration_options {
+  /// How long one migration waits for other sessions.
+  std::chrono::seconds wait{900};
+  /// Lifts the limit on how long a migration may block producers.
+  bool offline = false;
+};
+
 /// Schema of the database against the migrations compiled into this binary.
 class migrator {
 public:
-  explicit migrator(std::string url);
+  using reporter = std::function<void(const std::string&)>;
+
+  /// `report` is told about blocking sessions and repaired grants. By default
+  /// that goes to standard error.
+  explicit migrator(std::string url, reporter report = {});
 
   /// Applies what is missing, each in a transaction of its own, under an
   /// advisory lock: safe when several nodes start at once. Returns the names
   /// of what was applied. Throws `broken` when the database is newer than this
-  /// binary.
-  std::vector<std::string> up();
+  /// binary. Delays no producer by more than a second. Includes `repair`.
+  std::vector<std::string> up(const migration_options& options = {});
 
   std::vector<migration_status> status();
 
@@ -32,11 +44,15 @@ public:
 
   /// Makes the time partitions of `event` and `attempt` for the days from
   /// yesterday to `ahead` days from now, where they are missing. Safe at any
-  /// time from any number of nodes.
+  /// time from any number of nodes. Gives up if one is blocked for 10 s.
   void make_partitions(int ahead);
+
+  /// Restores the grants and casts that a dump and restore can lose.
+  void repair();
 
 private:
   std::string url_;
+  reporter report_;
 };
 
 } // namespace postrider::store

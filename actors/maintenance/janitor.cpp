@@ -37,11 +37,32 @@ struct janitor_state {
   explicit janitor_state(metered_pointer<janitor_actor, janitor_state> owner)
       : self{owner} {}
 
+  store::migrator schema() const {
+    return store::migrator{options.database.url,
+                           [this](const std::string& message) {
+                             options.log(level::warn, name, message);
+                           }};
+  }
+
+  /// Returns the time until the next run. Partitions exist days in advance, so
+  /// a lock that postpones one must not keep the node from starting.
+  milliseconds maintain_schema() {
+    schema().repair();
+    try {
+      schema().make_partitions(days_ahead);
+      return between_upkeeps;
+    } catch (const store::error& fault) {
+      if (fault.is_outage()
+          || fault.what_class() != store::error_class::timeout)
+        throw;
+      watch.record(store_query::upkeep, fault);
+      return after_failure;
+    }
+  }
+
   bool check() {
-    store::migrator schema{options.database.url};
-    schema.check();
-    schema.make_partitions(days_ahead);
-    next_upkeep = now() + between_upkeeps;
+    schema().check();
+    next_upkeep = now() + maintain_schema();
     check_secrets();
     check_settings();
     begin_rounds();
@@ -90,16 +111,16 @@ struct janitor_state {
 
   /// When it should be done again.
   milliseconds upkeep() {
-    const auto done = watch.run<bool>(store_query::upkeep, [this] {
+    milliseconds next = after_failure;
+    const auto done = watch.run<bool>(store_query::upkeep, [&] {
       check_settings();
-      store::migrator{options.database.url}.make_partitions(days_ahead);
+      next = maintain_schema();
       return true;
     });
-    const bool failed = done.flag == caf::rt_error;
-    if (failed)
+    if (done.flag == caf::rt_error)
       options.log(level::error, name,
                   "maintenance failed: " + text_of(done.err));
-    return failed ? after_failure : between_upkeeps;
+    return next;
   }
 
   milliseconds clean() {

@@ -22,11 +22,14 @@ struct migrate_options {
   std::string config_file;
   std::string admin_key_file;
   bool json = false;
+  bool offline = false;
+  std::int64_t wait_seconds = store::migration_options{}.wait.count();
 };
 
 int up(store::migrator& schema, const std::string& url,
        const migrate_options& options) {
-  const auto applied = schema.up();
+  const auto applied =
+      schema.up({std::chrono::seconds{options.wait_seconds}, options.offline});
   for (const auto& name : applied)
     fmt::print("applied {}\n", name);
   if (applied.empty())
@@ -128,6 +131,14 @@ void add_migrate(CLI::App& root, action& chosen) {
                    "If no API key exists, create one with full access and "
                    "write it to this file")
       ->type_name("FILE");
+  upward
+      ->add_option("--wait-seconds", given->wait_seconds,
+                   "Give up when other sessions block a migration this long")
+      ->check(CLI::Range(1, 86'400))
+      ->capture_default_str()
+      ->type_name("N");
+  upward->add_flag("--offline", given->offline,
+                   "Let migrations block producers for more than a second");
   const auto [listing, listed] =
       add("status", "List migrations; exit code 1 if any are pending", status);
   listing->add_flag("--json", listed->json, "Print JSON");

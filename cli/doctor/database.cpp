@@ -75,6 +75,15 @@ check_result check_rights(const store::database_facts& found) {
           "connect as the role that ran postrider migrate up"};
 }
 
+check_result check_grants(const store::database_facts& found) {
+  if (found.grant_repairs.empty())
+    return {"grants", verdict::ok, "only granted roles can publish"};
+  return {"grants", verdict::fail,
+          fmt::format("{} to repair, starting with: {}",
+                      found.grant_repairs.size(), found.grant_repairs.front()),
+          "postrider migrate up"};
+}
+
 check_result check_migrations(const std::string& url) {
   const auto all = store::migrator{url}.status();
   const auto missing = std::count_if(
@@ -146,11 +155,14 @@ check_results check_database(const std::string& url,
     if (!found.has_schema)
       return out;
     out.push_back(check_rights(found));
+    out.push_back(check_grants(found));
     out.push_back(check_partitions(found));
     out.push_back(check_retention(found, kept));
   } catch (const store::error& fault) {
     out.push_back({"database", verdict::fail, fault.what(),
-                   "check storage.url and that the server is running"});
+                   fault.is_outage()
+                       ? "check storage.url and that the server is running"
+                       : "check storage.url and the privileges of its role"});
   }
   return out;
 }

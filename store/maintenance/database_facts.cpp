@@ -1,6 +1,7 @@
 #include "store/maintenance/database_facts.hpp"
 
 #include "store/pg/session.hpp"
+#include "store/schema/grants.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -119,8 +120,10 @@ database_facts facts_of(const std::string& url) {
   database where{url};
   where.standby_too = true; // it is to be told from a primary
   session link{std::move(where), "postrider doctor"};
-  return link.run([](pqxx::work& work) {
+  const auto repairs = pending_grant_repairs(link);
+  return link.run([&](pqxx::work& work) {
     database_facts out;
+    out.grant_repairs = repairs;
     const auto facts = work.exec1(facts_sql);
     out.name = facts["name"].as<std::string>();
     out.user = facts["role"].as<std::string>();

@@ -24,6 +24,8 @@ struct database_facts {
   bool has_schema = false;
   /// Rights that are missing, each `insert on postrider.delivery`.
   std::vector<std::string> missing_rights;
+  /// See `pending_grant_repairs`.
+  std::vector<std::string> grant_repairs;
   /// Until when there are time partitions of both tables, in days from today;
   /// nothing without any.
   std::optional<int> days_ahead;

@@ -112,6 +112,16 @@ pqxx::connection_base& session::begin() {
   return impl_->begin();
 }
 
+pqxx::result session::execute(const std::string& sql) {
+  try {
+    auto out = pqxx::nontransaction{begin()}.exec(sql);
+    end();
+    return out;
+  } catch (...) {
+    rethrow();
+  }
+}
+
 void session::end() {
   // Its time may have run out with the last byte: it is done all the same.
   impl_->end();

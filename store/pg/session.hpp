@@ -43,6 +43,10 @@ public:
     }
   }
 
+  /// Runs statements outside a transaction block. Several form one implicit
+  /// transaction, which commits without another round trip.
+  pqxx::result execute(const std::string& sql);
+
 private:
   class impl;
 
