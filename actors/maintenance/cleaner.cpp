@@ -15,6 +15,8 @@ constexpr const char* name = "janitor";
 constexpr int keys_at_once = 1'000;
 // Others wait for the database too.
 constexpr milliseconds breath{20};
+// Producers queued behind the lock request; let them run before the next.
+constexpr milliseconds after_blocked{1'000};
 constexpr std::chrono::seconds longest_retry{60};
 
 std::string text_of(day which) {
@@ -63,10 +65,13 @@ milliseconds cleaner::step() {
 
 milliseconds cleaner::look() {
   const auto found = store_.look();
-  const auto events =
-      past_days(found.events, first_kept(found.now, rules_.events));
-  const auto attempts =
+  auto events = past_days(found.events, first_kept(found.now, rules_.events));
+  auto attempts =
       past_days(found.attempts, first_kept(found.now, attempts_kept(rules_)));
+  events.insert(events.begin(), found.detached_events.begin(),
+                found.detached_events.end());
+  attempts.insert(attempts.begin(), found.detached_attempts.begin(),
+                  found.detached_attempts.end());
   tell(found);
   meters().overdue_event_days = std::ssize(events);
   meters().overdue_attempt_days = std::ssize(attempts);
@@ -107,7 +112,12 @@ milliseconds cleaner::drop(const task& what) {
     // Of two outcomes of one delivery the later must not go before the earlier.
     if (!what.events)
       tasks_.clear();
-    break;
+    if (store_.blockers().empty())
+      break;
+    meters().blocked.add();
+    log_(level::warn, name,
+         "dropping the " + which + " is blocked by " + store_.blockers());
+    return after_blocked;
   }
   return tasks_.empty() && !keys_left_ ? (busy_ ? soon() : rules_.every)
                                        : breath;

@@ -3,11 +3,14 @@
 #include "core/failpoint.hpp"
 #include "store/catalog/kept_answer.hpp"
 #include "store/error.hpp"
+#include "store/maintenance/partition_detacher.hpp"
 #include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
+#include "store/pg/session_description.hpp"
 
 #include <fmt/core.h>
 
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -25,14 +28,28 @@ const char* clocked(const char* sql) {
   return sql;
 }
 
+// Tells the tables that we detached from those an operator detached to keep.
+constexpr const char* expired_comment =
+    "expired: postrider will drop this table";
+
 constexpr const char* look_sql = R"(
-select i.inhparent = 'postrider.event'::regclass as event,
+select c.relname like 'event%' as event,
        to_date(right(c.relname, 8), 'YYYYMMDD') - date '1970-01-01' as day,
-       floor(extract(epoch from now()) * 1000)::int8 as now
-from pg_inherits i
-join pg_class c on c.oid = i.inhrelid
-where i.inhparent in ('postrider.event'::regclass,
-                      'postrider.attempt'::regclass))";
+       floor(extract(epoch from now()) * 1000)::int8 as now,
+       i.inhdetachpending is not false as detached
+from pg_class c
+left join pg_inherits i on i.inhrelid = c.oid
+where c.relnamespace = 'postrider'::regnamespace and c.relkind = 'r'
+  and c.relname ~ '^(event|attempt)_[0-9]{8}$'
+  and (not i.inhdetachpending or obj_description(c.oid, 'pg_class') = $1))";
+
+constexpr const char* lock_holders_sql = R"(
+select coalesce(string_agg(holder, ', '), 'other transactions') from (
+  select {} as holder from pg_stat_activity
+  where datname = current_database()
+    and pid in (select pid from pg_locks
+                where granted and relation in (to_regclass($1), to_regclass($2)))
+  order by xact_start, age(backend_xmin) desc nulls last limit 3) as oldest)";
 
 // Reads the queue once: its rows are narrow, and it has no index that would
 // cost each publish something for the sake of this.
@@ -90,6 +107,21 @@ bool is_there(pqxx::work& work, const std::string& table) {
       .as<bool>();
 }
 
+bool is_attached(pqxx::work& work, const std::string& table) {
+  return !work.exec_params("select from pg_inherits where inhrelid = "
+                           "to_regclass($1) and not inhdetachpending",
+                           table)
+              .empty();
+}
+
+/// A table can have only one pending detach.
+bool is_detaching(pqxx::work& work, const std::string& parent) {
+  return !work.exec_params("select from pg_inherits where inhparent = "
+                           "$1::regclass and inhdetachpending",
+                           parent)
+              .empty();
+}
+
 std::string table_of(const char* parent, day which) {
   auto date = date_text(which);
   std::erase(date, '-');
@@ -101,7 +133,45 @@ std::string table_of(const char* parent, day which) {
 class retention::impl {
 public:
   explicit impl(database where)
-      : link_{std::move(where), "postrider retention"} {}
+      : where_{std::move(where)},
+        link_{where_, "postrider retention"},
+        detacher_{where_} {}
+
+  /// Whether an attached day must stay; called under the retention lock.
+  using need_check = std::function<bool(pqxx::work&)>;
+
+  answer drop(const char* name, day which, const need_check& needed) {
+    const auto parent = fmt::format("postrider.{}", name);
+    const auto table = table_of(name, which);
+    const bool detacher_busy = detacher_.running();
+    blockers.clear();
+    bool our_turn = false;
+    const auto result = alone([&](pqxx::work& work) {
+      our_turn = true;
+      if (!is_there(work, table))
+        return answer::gone; // by another node
+      if (is_attached(work, table) && needed(work))
+        return answer::needed;
+      POSTRIDER_FAILPOINT("retention.before_drop");
+      // Producers wait for this. Committing in the same message releases them
+      // even if this node stalls.
+      work.exec0(fmt::format(
+          "set local statement_timeout = 700; drop table {}; commit; begin",
+          table));
+      return answer::gone;
+    });
+    if (result != answer::busy || !our_turn)
+      return result;
+    blockers = link_.run([&](pqxx::work& work) {
+      const auto sql =
+          fmt::format(fmt::runtime(lock_holders_sql), session_description);
+      return work.exec_params1(sql, parent, table)[0].as<std::string>();
+    });
+    begin_detach(parent, table, needed);
+    if (!detacher_busy)
+      detacher_.start(link_, parent, table);
+    return answer::busy;
+  }
 
   session& link() { return link_; }
 
@@ -149,9 +219,41 @@ public:
   }
 
   day_need need = day_need::none;
+  std::string blockers;
 
 private:
+  /// A drop needs a moment when nobody uses the parent, which overlapping
+  /// readers never leave. A concurrent detach does not: it marks the partition,
+  /// commits and waits for them. Timing out there leaves the detach pending.
+  void begin_detach(const std::string& parent, const std::string& table,
+                    const need_check& needed) {
+    auto impatient = where_;
+    impatient.lock_timeout = milliseconds{100};
+    // A failure closes this connection, which releases its lock.
+    session own{std::move(impatient), "postrider retention"};
+    try {
+      const bool marked = own.run([&](pqxx::work& work) {
+        if (!work.exec1(try_retention_session_lock)[0].as<bool>()
+            || !is_attached(work, table) || is_detaching(work, parent)
+            || needed(work))
+          return false;
+        work.exec0(
+            fmt::format("comment on table {} is '{}'", table, expired_comment));
+        return true;
+      });
+      if (marked)
+        own.execute(fmt::format(
+            "alter table {} detach partition {} concurrently", parent, table));
+    } catch (const error& fault) {
+      if (fault.what_class() != error_class::timeout)
+        throw;
+    }
+    own.execute(release_retention_session_lock);
+  }
+
+  database where_;
   session link_;
+  partition_detacher detacher_;
 };
 
 retention::retention(database where)
@@ -162,11 +264,19 @@ day_need retention::need() const {
   return impl_->need;
 }
 
+const std::string& retention::blockers() const {
+  return impl_->blockers;
+}
+
 retention::stock retention::look() {
   return impl_->link().run([](pqxx::work& work) {
     stock out;
-    for (const auto& row : work.exec(clocked(look_sql))) {
-      (row["event"].as<bool>() ? out.events : out.attempts)
+    for (const auto& row :
+         work.exec_params(clocked(look_sql), std::string{expired_comment})) {
+      const bool detached = row["detached"].as<bool>();
+      auto& events = detached ? out.detached_events : out.events;
+      auto& attempts = detached ? out.detached_attempts : out.attempts;
+      (row["event"].as<bool>() ? events : attempts)
           .push_back(day{std::chrono::days{row["day"].as<int>()}});
       out.now = std::chrono::sys_time<milliseconds>{
           milliseconds{row["now"].as<std::int64_t>()}};
@@ -177,35 +287,26 @@ retention::stock retention::look() {
 
 retention::answer retention::drop_events(day which,
                                          std::optional<day> letters_from) {
+  const auto table = table_of("event", which);
   // A look without any lock first: most days that are kept are kept for long.
   impl_->need = impl_->link().run([&](pqxx::work& work) {
-    return impl_->need_of(work, which, letters_from);
+    return is_attached(work, table) ? impl_->need_of(work, which, letters_from)
+                                    : day_need::none;
   });
   if (impl_->need != day_need::none)
     return answer::needed;
-  return impl_->alone([&](pqxx::work& work) {
-    const auto table = table_of("event", which);
-    if (!is_there(work, table))
-      return answer::gone; // by another node
+  return impl_->drop("event", which, [&](pqxx::work& work) {
     // Whoever has written an event of that day has committed, and with it its
     // deliveries. Nobody puts a dead letter back: that takes the lock that is
     // held here.
     work.exec0(fmt::format("lock table {} in share mode", table));
     impl_->need = impl_->need_of(work, which, letters_from);
-    if (impl_->need != day_need::none)
-      return answer::needed;
-    POSTRIDER_FAILPOINT("retention.before_drop");
-    work.exec0(fmt::format("drop table {}", table));
-    return answer::gone;
+    return impl_->need != day_need::none;
   });
 }
 
 retention::answer retention::drop_attempts(day which) {
-  return impl_->alone([&](pqxx::work& work) {
-    work.exec0(
-        fmt::format("drop table if exists {}", table_of("attempt", which)));
-    return answer::gone;
-  });
+  return impl_->drop("attempt", which, [](pqxx::work&) { return false; });
 }
 
 std::optional<std::int64_t> retention::drop_keys(milliseconds age, int limit) {

@@ -6,12 +6,13 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <string>
 #include <vector>
 
 namespace postrider::store {
 
 /// Drops what is done with: whole days of events and attempts, idempotency
-/// keys in chunks. Each call is one short transaction, so it can be killed
+/// keys in chunks. Each call is short and resumable, so it can be killed
 /// anywhere; of several nodes that call at once one gets to work and the others
 /// find it busy. Throws `error`; not thread-safe.
 class retention {
@@ -24,6 +25,9 @@ public:
     std::chrono::sys_time<std::chrono::milliseconds> now;
     std::vector<day> events;
     std::vector<day> attempts;
+    /// Days that are detached and await their drop, whatever the rules now say.
+    std::vector<day> detached_events;
+    std::vector<day> detached_attempts;
   };
   stock look();
 
@@ -35,12 +39,14 @@ public:
 
   /// Drops a day of events unless an open delivery is for one of them, or a
   /// dead letter that ended on `letters_from` or later (nothing: whenever).
-  /// Waits for no lock longer than a tenth of a second, and so makes nobody
-  /// wait longer for its own.
+  /// Waits 100 ms for each lock. If the table is in use, the day is detached
+  /// instead, which hides it from new queries, and a later call drops it.
   answer drop_events(day which, std::optional<day> letters_from);
   /// What kept the last day that was needed.
   day_need need() const;
   answer drop_attempts(day which);
+  /// The sessions that made the last drop `busy`; empty if another node did.
+  const std::string& blockers() const;
 
   /// Deletes up to `limit` keys that are older than `age`; how many it were,
   /// nothing when another node is at it.

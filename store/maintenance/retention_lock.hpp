@@ -9,6 +9,11 @@ namespace postrider::store {
 /// Whether retention may work now; held until the transaction ends.
 inline constexpr const char* try_retention_lock =
     "select pg_try_advisory_xact_lock(7305452004)";
+/// The same for several transactions; held until released.
+inline constexpr const char* try_retention_session_lock =
+    "select pg_try_advisory_lock(7305452004)";
+inline constexpr const char* release_retention_session_lock =
+    "select pg_advisory_unlock(7305452004)";
 /// Before a statement that puts deliveries back: with any number of others, but
 /// not with retention. A statement after it sees what retention has left.
 inline constexpr const char* share_retention_lock =
