@@ -348,3 +348,73 @@ tests:
             exp_annotations:
               summary: "Replication slots retain 24GiB of WAL"
               runbook: docs/runbook.md#wal-retained
+
+  - name: locks keep an expired day
+    interval: 1m
+    input_series:
+      - series: 'postrider_retention_overdue_seconds{job="postrider",instance="a",table="event"}'
+        values: '86400x480'
+      - series: 'postrider_retention_blocked_total{job="postrider",instance="a"}'
+        values: '0x240 1+1x240'
+    alert_rule_test:
+      - eval_time: 4h
+        alertname: PostriderRetentionOverdue
+        exp_alerts: []
+      - eval_time: 8h
+        alertname: PostriderRetentionOverdue
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning, table: event}
+            exp_annotations:
+              summary: "Expired event data has not been dropped"
+              runbook: docs/runbook.md#retention-overdue
+
+  - name: pending work keeps many expired days
+    interval: 1m
+    input_series:
+      - series: 'postrider_retention_overdue_seconds{job="postrider",instance="a",table="event"}'
+        values: '345600x240 518400x240'
+    alert_rule_test:
+      - eval_time: 4h
+        alertname: PostriderRetentionOverdue
+        exp_alerts: []
+      - eval_time: 8h
+        alertname: PostriderRetentionOverdue
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning, table: event}
+            exp_annotations:
+              summary: "Expired event data has not been dropped"
+              runbook: docs/runbook.md#retention-overdue
+
+  - name: a snapshot stays open
+    interval: 1m
+    input_series:
+      - series: 'postrider_database_oldest_snapshot_age_seconds{job="postrider",instance="a"}'
+        values: '0+60x60'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: PostriderOldSnapshot
+        exp_alerts: []
+      - eval_time: 40m
+        alertname: PostriderOldSnapshot
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning}
+            exp_annotations:
+              summary: "A transaction has held back vacuum for 40m 0s"
+              runbook: docs/runbook.md#old-snapshot
+
+  - name: a privilege was revoked
+    interval: 1m
+    input_series:
+      - series: 'postrider_storage_rejected_statements_total{job="postrider",instance="a"}'
+        values: '0 1x10 2+30x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: PostriderStatementsRejected
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: PostriderStatementsRejected
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: critical, instance: a}
+            exp_annotations:
+              summary: "The database rejects statements of a"
+              runbook: docs/runbook.md#statements-rejected

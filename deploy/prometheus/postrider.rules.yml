@@ -217,6 +217,36 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot drop expired data"
           runbook: docs/runbook.md#retention-failing
+      - alert: PostriderRetentionOverdue
+        expr: |
+            max by (job, table) (
+              postrider_retention_overdue_seconds > 5 * 86400
+                or (postrider_retention_overdue_seconds > 0
+                  and on (job, instance) increase(postrider_retention_blocked_total[15m]) > 0))
+        for: 3h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Expired {{ $labels.table }} data has not been dropped"
+          runbook: docs/runbook.md#retention-overdue
+      - alert: PostriderOldSnapshot
+        expr: |
+            max by (job) (postrider_database_oldest_snapshot_age_seconds) > 1800
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A transaction has held back vacuum for {{ $value | humanizeDuration }}"
+          runbook: docs/runbook.md#old-snapshot
+      - alert: PostriderStatementsRejected
+        expr: |
+            increase(postrider_storage_rejected_statements_total[2m]) > 0
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The database rejects statements of {{ $labels.instance }}"
+          runbook: docs/runbook.md#statements-rejected
       - alert: PostriderFdsNearLimit
         expr: |
             process_open_fds / process_max_fds > 0.8 and on (job, instance) postrider_build_info

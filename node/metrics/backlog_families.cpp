@@ -56,6 +56,10 @@ void add_backlog(page& to, const sources& from) {
   to.gauge("postrider_database_retained_wal_bytes",
            "WAL retained by replication slots; reported by one node.",
            static_cast<double>(sampled.retained_wal));
+  to.gauge("postrider_database_oldest_snapshot_age_seconds",
+           "Age of the oldest snapshot or transaction that holds back vacuum; "
+           "reported by one node.",
+           static_cast<double>(sampled.oldest_snapshot_ms) / 1e3);
   constexpr auto ahead = "postrider_partition_ahead_seconds";
   constexpr double day = 86'400;
   to.gauge(

@@ -42,6 +42,7 @@ public:
 
   backlog_sample take(bool oldest) {
     auto out = look();
+    out.oldest_snapshot = oldest_snapshot();
     if (out.held > 0)
       out.oldest_held = oldest_held();
     if (!oldest)
@@ -90,6 +91,21 @@ private:
     out.retained_wal = rows.int8(0, 13);
     out.attempt_days = rows.null(0, 6) ? 0 : rows.int4(0, 6);
     return out;
+  }
+
+  milliseconds oldest_snapshot() {
+    const auto rows = link_.run(statements::backlog_snapshots, pg::params{});
+    const auto previous = std::exchange(snapshots_, {});
+    auto oldest = now_;
+    for (int row = 0; row < rows.size(); ++row) {
+      std::string holder{rows.bytes(row, 0)};
+      auto since = rows.null(row, 1) ? now_ : rows.micros(row, 1);
+      if (const auto seen = previous.find(holder); seen != previous.end())
+        since = std::min(since, seen->second);
+      oldest = std::min(oldest, since);
+      snapshots_.emplace(std::move(holder), since);
+    }
+    return as_milliseconds(now_ - oldest);
   }
 
   std::optional<milliseconds> oldest_held() {
@@ -143,6 +159,7 @@ private:
 
   pg::connection link_;
   std::map<std::int16_t, std::int64_t> after_;
+  std::map<std::string, std::int64_t> snapshots_; ///< holder to start time
   std::int64_t due_after_ = 0;
   std::int64_t now_ = 0;
   int samples_ = 0;

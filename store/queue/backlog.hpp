@@ -27,6 +27,9 @@ struct backlog_sample {
   /// Since the acceptance of the oldest held delivery of an endpoint that is
   /// not paused.
   std::optional<std::chrono::milliseconds> oldest_held;
+  /// Of the oldest snapshot or transaction that holds back vacuum. Where the
+  /// server hides its start, since the first sample that saw it.
+  std::chrono::milliseconds oldest_snapshot{0};
   /// Days from today on that have a time partition.
   int event_days = 0;
   int attempt_days = 0;

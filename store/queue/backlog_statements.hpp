@@ -52,6 +52,24 @@ cross join lateral (
   order by d.id + 0 limit 1) head
 order by head.event limit 1)"};
 
+/// Everything that holds back vacuum in this database: a key that lasts as long
+/// as the hold, and its start if known. Only members of pg_read_all_stats see
+/// when another role's transaction began. A writing transaction in any database
+/// counts, because it holds back the xmin of every new snapshot.
+inline constexpr pg::statement backlog_snapshots{"backlog_snapshots", R"(
+select concat_ws(' ', pid, coalesce(backend_xid, backend_xmin)), xact_start
+from pg_stat_activity
+where usesysid is not null and pid <> pg_backend_pid()
+  and pid not in (select pid from pg_stat_progress_vacuum)
+  and (backend_xid is not null
+       or backend_xmin is not null
+          and (datname = current_database() or datname is null))
+union all
+select transaction::text, prepared from pg_prepared_xacts
+union all
+select concat_ws(' ', slot_name, xmin), null from pg_replication_slots
+where xmin is not null)"};
+
 /// From each partition its first rows behind an id: the first queued one of
 /// them, the last of them, and whether there may be more. A lateral join from
 /// an array, as `read_lagging`.
