@@ -55,13 +55,3 @@ revoke execute on function postrider.detach_deleted_tenant,
 -- Its lock does not block publishing, which only reads this table.
 create trigger tenant_created after insert on postrider.tenant
 for each row execute function postrider.tenant_created();
-
--- Ids that have been reused already.
-do $$ begin
-  perform postrider.detach_deleted_tenant(t.id, t.created_at)
-  from postrider.tenant as t
-  where t.id in (select tenant from postrider.audit_log
-                 where action = 'tenant.deleted')
-     or exists (select from postrider.endpoint as e
-                where e.tenant = t.id and e.deleted_at < t.created_at);
-end $$;
