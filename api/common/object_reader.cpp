@@ -138,7 +138,7 @@ std::optional<std::string> object_reader::text(std::string_view name,
                                                std::size_t longest) {
   auto text = free_text(name, longest);
   if (text && text->empty()) {
-    fail(name, "too_short", "must not be empty; omit it instead");
+    fail(name, "too_short", "must not be empty");
     return {};
   }
   return text;

@@ -57,6 +57,8 @@ std::string_view dialect_error(std::string_view text, std::size_t place) {
   const auto last = text.substr(0, place).find_last_not_of(space);
   if (rest.starts_with("//") || rest.starts_with("/*") || rest.starts_with('#'))
     return "JSON does not allow comments";
+  if (rest.starts_with("```"))
+    return "remove the Markdown code fence around the JSON";
   if (rest.starts_with('\'') || rest.starts_with("“"))
     return "JSON strings need straight double quotes";
   if ((rest.starts_with('}') || rest.starts_with(']')) && last != text.npos

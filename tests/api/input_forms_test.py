@@ -88,7 +88,7 @@ class InputForms(unittest.TestCase):
                 (b"[{'a':1}]", "double quotes"), (b'[{"a":NaN}]', "NaN"),
                 (b'[{"a":1 // one\n}]', "comments"), (b"// x\n[]", "comments"),
                 (b'[{"a":None}]', "true, false or null"),
-                (b"{}\n{}\n", NDJSON)):
+                (b"```json\n[]\n```", "Markdown"), (b"{}\n{}\n", NDJSON)):
             with self.subTest(body):
                 self.assert_refused(
                     self.raw("/v1/events/batch", body), 400, reason)
