@@ -60,6 +60,9 @@ struct endpoint_fields {
   std::optional<std::string> signature;
   std::optional<auth_members> auth;
   std::optional<certificate_fields> certificate;
+  // Only Svix routes change these two.
+  std::optional<std::string> uid = {};
+  std::optional<std::string> metadata = {}; ///< a JSON object
 };
 
 } // namespace postrider

@@ -85,6 +85,9 @@ void ingest_pipeline::submit(std::vector<new_event> events,
 
 void ingest_pipeline::share_counts() {
   using clock = daily_intake::time_point::clock;
+  // Also while idle: a stale quota would turn a client away until midnight.
+  if (days_.limited())
+    refresh_limits(clock::now());
   auto told = days_.begin_exchange(clock::now());
   if (!told || !query_)
     return;

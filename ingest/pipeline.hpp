@@ -36,6 +36,12 @@ public:
   /// Makes the next `submit` read the schemas again.
   void types_changed() const { validated_.invalidate(); }
 
+  /// Drops a deleted tenant's limits and usage.
+  void forget_tenant(const std::string& tenant) {
+    rates_.forget(tenant);
+    days_.forget(tenant);
+  }
+
   /// Exchanges daily byte counts with the other nodes when that is due. Call it
   /// several times a second.
   void share_counts();

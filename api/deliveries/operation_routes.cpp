@@ -131,8 +131,9 @@ const member rate_member{
 std::vector<member> operation_members() {
   return {
       {"id", id_of_kind("op"), "", always},
-      {"kind", one_of({"replay", "retry"}),
-       "A replay creates new deliveries; a retry requeues failed ones.",
+      {"kind", one_of({"replay", "retry", "bulk_replay", "erase"}),
+       "A replay creates new deliveries; a retry requeues failed ones. "
+       "Svix clients also start bulk replays and payload erasures.",
        always},
       {"state", one_of({"running", "done", "cancelled", "failed"}), "", always},
       {"done", a_count, "Deliveries created or requeued so far.", always},

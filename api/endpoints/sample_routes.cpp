@@ -1,9 +1,11 @@
 #include "api/common/header_body.hpp"
 #include "api/common/list.hpp"
 #include "api/common/rfc3339.hpp"
+#include "api/endpoints/test_send.hpp"
 #include "api/events/event_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
+#include "core/crypto/redaction.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "targets/http/wire.hpp"
 
@@ -58,39 +60,18 @@ void write_result(json_writer& out, const sample_request& sent,
   out.key("first_byte").number(result.timings.first_byte.count());
   out.end_object();
   out.key("response").begin_object();
-  out.key("body_excerpt").string(result.body_excerpt);
+  auto excerpt = result.body_excerpt;
+  for (const auto& secret : sent.to->hidden)
+    redact(excerpt, secret);
+  out.key("body_excerpt").string(excerpt);
   out.end_object().end_object();
 }
 
-void send(const call_ptr& request, store::catalog& db, const uuid& id,
-          const event_ptr& event) {
-  const auto aimed = store::find_sample_target(db, id);
-  if (!aimed || !may_see(*request, *aimed->to))
-    return answer(*request, no_endpoint());
-  sample_request what{aimed->to, event, {}};
-  if (!targets::target_of(*what.to).is_usable(
-          *what.to, std::chrono::floor<std::chrono::seconds>(
-                        std::chrono::system_clock::now())))
-    return answer(
-        *request,
-        problem{
-            409, "unusable",
-            "the endpoint's URL, secret or one of its headers is unusable"});
-  what.row.id = aimed->number;
-  what.row.partition = what.to->partition;
-  what.row.event = event->id;
-  const bool begun = request->on->engine.send_sample(
-      what, [request, what](const attempt_result& result) {
-        if (result.error == attempt_error::cancelled && !result.status)
-          return answer(*request,
-                        try_again("draining", "this node is shutting down"));
-        json_writer out;
-        write_result(out, what, result);
-        answer_json(*request, 200, std::move(out));
-      });
-  if (!begun)
-    answer(*request,
-           try_again("overloaded", "too many test requests are in flight"));
+void answer_result(call& to, const sample_request& sent,
+                   const attempt_result& result) {
+  json_writer out;
+  write_result(out, sent, result);
+  answer_json(to, 200, std::move(out));
 }
 
 void test_endpoint(call_ptr request) {
@@ -102,9 +83,10 @@ void test_endpoint(call_ptr request) {
   auto event = read_sample_event(*request);
   if (auto* refused = std::get_if<problem>(&event))
     return answer(*request, std::move(*refused));
-  ask_store(request,
-            [request, id = *id, event = std::get<event_ptr>(event)](
-                call&, store::catalog& db) { send(request, db, id, event); });
+  ask_store(request, [request, id = *id, event = std::get<event_ptr>(event)](
+                         call&, store::catalog& db) {
+    send_test(request, db, id, event, answer_result);
+  });
 }
 
 const shape sample_result{

@@ -1,43 +1,20 @@
-#include "api/auth/key_directory.hpp"
-#include "api/common/names.hpp"
 #include "api/routes.hpp"
+#include "api/svix/app_draft.hpp"
 #include "api/svix/parts.hpp"
+#include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
+#include "api/tenants/tenant_lifecycle.hpp"
 #include "api/tenants/tenant_list.hpp"
-#include "core/crypto/base64.hpp"
-#include "core/crypto/signature.hpp"
-
-#include <algorithm>
 
 namespace postrider::api::svix {
 
 namespace {
 
-const std::vector<std::string> app_members{"name", "uid", "metadata",
-                                           "rateLimit", "throttleRate"};
-
-struct app_draft {
-  std::string uid;
-  std::string name;
-  store::tenant_limits limits;
-};
-
-std::variant<app_draft, problem> read_app(const call& request) {
-  if (auto refused = refuse_media_type(request, {"application/json"}))
-    return *std::move(refused);
-  return read_object(request, app_members, [](object_reader& body, faults&) {
-    app_draft out;
-    out.name = body.required_text("name");
-    out.uid = body.text("uid").value_or("");
-    body.check_id("uid", out.uid);
-    out.limits.rate = read_rate(body);
-    refuse_unkept(body, {"metadata"});
-    return out;
-  });
-}
-
-std::string fresh_id() {
-  return "app_" + encode_hex(random_bytes(13));
+std::optional<app_draft> read_app_body(call& request, body_use use) {
+  return read_body(request, app_fields,
+                   [&](object_reader& body, faults& found) {
+                     return read_app(body, use, request.parameter, found);
+                   });
 }
 
 void answer_app(call& to, store::catalog& db, const std::string& id,
@@ -54,34 +31,45 @@ problem is_the_operators() {
 }
 
 void post_app(call_ptr request) {
-  auto query = read_parameters(*request, {"get_if_exists"});
-  if (auto* refused = std::get_if<problem>(&query))
-    return answer(*request, std::move(*refused));
-  auto get = read_flag(std::get<query_values>(query), "get_if_exists", false);
-  if (auto* refused = std::get_if<problem>(&get))
-    return answer(*request, std::move(*refused));
-  auto read = read_app(*request);
-  if (auto* refused = std::get_if<problem>(&read))
-    return answer(*request, std::move(*refused));
-  ask_store(std::move(request),
-            [draft = std::get<app_draft>(std::move(read)),
-             get = std::get<bool>(get)](call& of, store::catalog& db) {
-              const auto id = draft.uid.empty() ? fresh_id() : draft.uid;
-              if (store::add_tenant(db, id, draft.name, draft.limits))
-                return answer_app(of, db, id, 201);
-              if (get)
-                return answer_app(of, db, id, 200);
-              answer(of, problem{409,
-                                 "uid_taken",
-                                 "another application has this uid; use "
-                                 "get_if_exists=true to return it",
-                                 {{"/uid", "uid_taken", "is already in use"}}});
-            });
+  query_reader query{*request, {"get_if_exists"}};
+  const bool get = query.flag("get_if_exists", false);
+  if (query.refused())
+    return;
+  const auto draft = read_app_body(*request, body_use::create);
+  if (!draft)
+    return;
+  ask_store(std::move(request), [=](call& of, store::catalog& db) {
+    const auto id = draft->uid.empty() ? generate_app_id() : draft->uid;
+    const auto made = create_app(of, db, id, *draft);
+    if (!made)
+      return;
+    if (*made || get)
+      return answer_app(of, db, id, *made ? 201 : 200);
+    answer(of, problem{409,
+                       "uid_taken",
+                       "another application has this uid; use "
+                       "get_if_exists=true to return it",
+                       {{"/uid", "uid_taken", "is already in use"}}});
+  });
 }
 
 void get_apps(call_ptr request) {
-  answer_pages(request, {"svix-apps", 0, {}}, read_no_filter, tenants_of,
-               show_app);
+  constexpr auto empty = "exclude_apps_with_no_endpoints";
+  constexpr auto disabled = "exclude_apps_with_disabled_endpoints";
+  constexpr auto play = "exclude_apps_with_svix_play_endpoints";
+  query_reader query{*request,
+                     {"limit", "iterator", "order", empty, disabled, play}};
+  const auto page = query.page("svix-apps", 0, false);
+  store::tenant_listing how{page.descending, query.flag(empty, false),
+                            query.flag(disabled, false)};
+  if (query.flag(play, false))
+    how.skip_all_under = "https://play.svix.com/";
+  if (query.refused())
+    return;
+  ask_store(std::move(request), [=](call& of, store::catalog& db) {
+    const auto found = tenants_of(db, how, page);
+    answer_rows(of, page, found.rows, found.next, show_app);
+  });
 }
 
 void get_app(call_ptr request) {
@@ -90,33 +78,29 @@ void get_app(call_ptr request) {
   });
 }
 
-void put_app(call_ptr request) {
-  auto read = read_app(*request);
-  if (auto* refused = std::get_if<problem>(&read))
-    return answer(*request, std::move(*refused));
-  auto& draft = std::get<app_draft>(read);
-  const std::string id{request->parameter};
-  if (!is_id(id) || (!draft.uid.empty() && draft.uid != id)) {
-    return answer(
-        *request,
-        invalid_field("/uid", "immutable",
-                      "is the application's id and cannot be changed"));
-  }
-  if (id == store::operators_tenant)
+template <body_use use>
+void update_app(call_ptr request) {
+  const auto draft = read_app_body(*request, use);
+  if (!draft)
+    return;
+  if (draft->uid == store::operators_tenant)
     return answer(*request, is_the_operators());
-  ask_store(std::move(request),
-            [id, draft = std::move(draft)](call& of, store::catalog& db) {
-              store::tenant_change to;
-              to.name = draft.name;
-              to.rate = draft.limits.rate.value_or(0);
-              if (store::change_tenant(db, id, to)) {
-                of.on->engine.changed();
-                return answer_app(of, db, id, 200);
-              }
-              const bool made =
-                  store::add_tenant(db, id, draft.name, draft.limits);
-              answer_app(of, db, id, made ? 201 : 200);
-            });
+  ask_store(std::move(request), [=](call& of, store::catalog& db) {
+    const auto& id = draft->uid;
+    if (use == body_use::replace) {
+      const auto made = create_app(of, db, id, *draft);
+      if (!made)
+        return;
+      if (*made)
+        return answer_app(of, db, id, 201);
+    }
+    auto fields = draft->fields;
+    if (const auto was = store::find_tenant(db, id))
+      fields.rate = changed_rate(fields.rate, was->limits.rate);
+    store::change_tenant(db, id, fields);
+    of.on->engine.changed();
+    answer_app(of, db, id, 200);
+  });
 }
 
 void delete_app(call_ptr request) {
@@ -130,9 +114,8 @@ void delete_app(call_ptr request) {
     case store::removal::removed:
       break;
     }
-    of.on->keys->forget();
-    of.on->engine.changed();
-    answer(of, net::server_response{204, {}, {}});
+    forget_tenant(of, std::string{of.parameter});
+    answer_no_content(of);
   });
 }
 
@@ -143,8 +126,10 @@ std::vector<route> app_routes() {
       {"POST", "/api/v1/app", post_app, scope::manage, belongs::to_platform},
       {"GET", "/api/v1/app", get_apps, scope::read, belongs::to_platform},
       {"GET", "/api/v1/app/{app}", get_app, scope::read, belongs::to_tenant},
-      {"PUT", "/api/v1/app/{app}", put_app, scope::manage,
+      {"PUT", "/api/v1/app/{app}", update_app<body_use::replace>, scope::manage,
        belongs::to_platform},
+      {"PATCH", "/api/v1/app/{app}", update_app<body_use::change>,
+       scope::manage, belongs::to_platform},
       {"DELETE", "/api/v1/app/{app}", delete_app, scope::manage,
        belongs::to_platform},
   };

@@ -1,92 +1,135 @@
 #include "api/deliveries/attempt_list.hpp"
 #include "api/routes.hpp"
 #include "api/svix/parts.hpp"
+#include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
+
+#include <algorithm>
 
 namespace postrider::api::svix {
 
 namespace {
 
-struct wanted_attempts {
-  store::attempt_filter attempts;
-  bool with_content = true;
+struct attempt_query {
+  page_request page;
+  store::attempt_filter filter;
+  /// Attempts are recorded when they end, so none is pending or sending.
+  bool matches_none = false;
+  std::optional<std::string> endpoint;
+  view_options view;
+  bool with_message = false;
 };
 
-struct shown_attempt : store::attempt_row {
-  bool with_content = true;
-};
-
-/// An attempt is there when it has ended, so none is pending or sending.
-std::optional<problem> read_outcome(const query_values& query,
-                                    std::optional<std::string>& into) {
-  const auto text = query.find("status");
-  if (!text)
-    return std::nullopt;
-  if (*text == "0")
-    into = "succeeded";
-  else if (*text == "2")
-    into = "failed";
-  else if (*text == "4")
-    into = "cancelled";
+/// `extra` is the parameter that only this list has.
+std::optional<attempt_query> read_attempt_query(call& request, const char* list,
+                                                const char* extra) {
+  query_reader query{request,
+                     {"limit", "iterator", "status", "status_code_class",
+                      "event_types", "after", "before", "with_content",
+                      "expanded_statuses", extra}};
+  attempt_query out;
+  out.page = query.page(list, 3);
+  const auto status = query.status();
+  if (status == message_status::success)
+    out.filter.outcome = "succeeded";
+  else if (status == message_status::fail)
+    out.filter.outcome = "failed";
+  else if (status == message_status::canceled)
+    out.filter.outcome = "cancelled";
   else
-    return bad_query("status must be 0 (success), 2 (fail) or 4 (canceled)");
-  return std::nullopt;
-}
-
-std::variant<wanted_attempts, problem>
-read_filter(const query_values& query, const store::attempt_filter& of) {
-  wanted_attempts out{of};
-  if (auto refused = read_outcome(query, out.attempts.outcome))
-    return *std::move(refused);
-  if (auto refused = read_span(query, out.attempts.since, out.attempts.until,
-                               "after", "before"))
-    return *std::move(refused);
-  auto content = read_flag(query, "with_content", true);
-  if (auto* refused = std::get_if<problem>(&content))
-    return std::move(*refused);
-  out.with_content = std::get<bool>(content);
+    out.matches_none = status.has_value();
+  if (const auto digit = query.choice("status_code_class",
+                                      {"0", "100", "200", "300", "400", "500"}))
+    out.filter.status = {*digit * 100, *digit * 100 + 99};
+  out.filter.type = query.event_types();
+  query.span("after", out.filter.since, "before", out.filter.until);
+  out.endpoint = query.text("endpoint_id");
+  out.view = {query.flag("with_content", true),
+              query.flag("expanded_statuses", true)};
+  out.with_message = query.flag("with_msg", false);
+  if (query.refused())
+    return std::nullopt;
   return out;
 }
 
-void answer_attempts(const call_ptr& request, std::string_view list,
-                     const store::attempt_filter& of) {
-  // The client always asks for `expanded_statuses`: those that are there.
-  answer_pages(
-      request,
-      {list,
-       3,
-       {"status", "after", "before", "with_content", "expanded_statuses"}},
-      [&](const query_values& query) { return read_filter(query, of); },
-      [](store::catalog& db, const wanted_attempts& by,
-         const list_place& place) {
-        auto found = attempts_of(db, by.attempts, place);
-        list_page<shown_attempt> page{{}, std::move(found.next)};
-        for (auto& row : found.rows)
-          page.rows.push_back({std::move(row), by.with_content});
-        return page;
-      },
-      [](json_writer& out, const shown_attempt& one) {
-        show_attempt(out, one, one.with_content);
-      });
+void answer_attempts(call& to, store::catalog& db, const attempt_query& query) {
+  list_page<store::attempt_row> found;
+  if (!query.matches_none)
+    found = attempts_of(db, query.filter, query.page);
+  std::vector<store::event_row> events;
+  if (query.with_message) {
+    std::vector<uuid> ids(found.rows.size());
+    std::ranges::transform(found.rows, ids.begin(), &store::attempt_row::event);
+    events = store::list_events(db, ids);
+  }
+  answer_rows(to, query.page, found.rows, found.next,
+              [&](json_writer& out, const store::attempt_row& row) {
+                const auto event =
+                    std::ranges::find(events, row.event, &store::event_row::id);
+                show_attempt(out, row, query.view,
+                             event == events.end() ? nullptr : &*event);
+              });
 }
 
 void get_attempts_of_message(call_ptr request) {
-  with_message(request, request->below[0],
-               [request](call&, store::catalog&, const store::event_row& row) {
-                 store::attempt_filter of;
-                 of.event = row.id;
-                 answer_attempts(request, "svix-attempts-of-message", of);
-               });
+  auto query =
+      read_attempt_query(*request, "svix-attempts-of-message", "endpoint_id");
+  if (!query)
+    return;
+  with_message(
+      std::move(request), [=](call& of, auto& db, const auto& row) mutable {
+        query->filter.event = row.id;
+        if (query->endpoint) {
+          const auto endpoint = endpoint_named(of, db, *query->endpoint);
+          if (!endpoint)
+            return answer(of, no_endpoint());
+          query->filter.endpoint = endpoint->id;
+        }
+        answer_attempts(of, db, *query);
+      });
 }
 
 void get_attempts_of_endpoint(call_ptr request) {
-  with_endpoint(
-      request, request->below[0],
-      [request](call&, store::catalog&, const store::endpoint_row& row) {
-        store::attempt_filter of;
-        of.endpoint = row.id;
-        answer_attempts(request, "svix-attempts-of-endpoint", of);
+  auto query =
+      read_attempt_query(*request, "svix-attempts-of-endpoint", "with_msg");
+  if (!query)
+    return;
+  with_endpoint(std::move(request),
+                [=](call& of, auto& db, const auto& row) mutable {
+                  query->filter.endpoint = row.id;
+                  answer_attempts(of, db, *query);
+                });
+}
+
+void with_attempt(call_ptr request, job_with<store::attempt_row> job) {
+  with_message(
+      std::move(request),
+      [job = std::move(job)](call& of, store::catalog& db, const auto& event) {
+        const auto id = parse_attempt_id(of.below[1]);
+        const auto row = id ? store::find_attempt(db, *id) : std::nullopt;
+        if (!row || row->event != event.id)
+          return answer(of, no_attempt());
+        job(of, db, *row);
       });
+}
+
+void get_attempt(call_ptr request) {
+  query_reader query{*request, {"expanded_statuses"}};
+  const view_options view{true, query.flag("expanded_statuses", true)};
+  if (query.refused())
+    return;
+  with_attempt(std::move(request), [=](call& of, auto&, const auto& row) {
+    json_writer out;
+    show_attempt(out, row, view);
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+void expunge_attempt(call_ptr request) {
+  with_attempt(std::move(request), [](call& of, auto& db, const auto& row) {
+    store::erase_response(db, row);
+    answer_no_content(of);
+  });
 }
 
 } // namespace
@@ -97,6 +140,10 @@ std::vector<route> attempt_routes() {
        scope::read, belongs::to_tenant},
       {"GET", "/api/v1/app/{app}/attempt/endpoint/{endpoint}",
        get_attempts_of_endpoint, scope::read, belongs::to_tenant},
+      {"GET", "/api/v1/app/{app}/msg/{msg}/attempt/{attempt}", get_attempt,
+       scope::read, belongs::to_tenant},
+      {"DELETE", "/api/v1/app/{app}/msg/{msg}/attempt/{attempt}/content",
+       expunge_attempt, scope::manage, belongs::to_tenant},
   };
 }
 

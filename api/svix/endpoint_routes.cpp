@@ -1,18 +1,28 @@
+#include "api/common/names.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
 #include "api/svix/endpoint_body.hpp"
 #include "api/svix/parts.hpp"
+#include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
+#include "store/catalog/secrets.hpp"
 
 namespace postrider::api::svix {
 
 namespace {
 
+problem contradictory_types() {
+  return invalid_field("/eventTypes", "not_together",
+                       "contradicts filterTypes: send only one of them");
+}
+
 void create(call& request, store::catalog& db, const endpoint_draft& draft) {
+  if (draft.other_types)
+    return answer_invalid(request, contradictory_types());
   auto made = make_endpoint(
-      db, std::string{request.parameter}, draft.uid, draft.fields,
-      draft.key ? *draft.key : make_secret(),
+      db, std::string{request.parameter}, draft.fields.uid.value_or(""),
+      draft.fields, draft.key ? *draft.key : make_secret(),
       draft.disabled.value_or(false) ? store::first_state::disabled
                                      : store::first_state::enabled);
   if (auto* refused = std::get_if<problem>(&made))
@@ -24,13 +34,37 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
   answer_json(request, 201, render(show_endpoint, *row));
 }
 
+/// A PUT to an unknown name, which becomes the uid.
+void create_named(call& request, store::catalog& db, endpoint_draft draft) {
+  const std::string name{request.below[0]};
+  if (!is_id(name) || (name.starts_with("ep_") && parse_endpoint_id(name)))
+    return answer(request, no_endpoint());
+  if (draft.fields.uid.value_or(name) != name)
+    return answer_invalid(
+        request,
+        invalid_field("/uid", "not_together",
+                      "must match the path when the endpoint is created"));
+  draft.fields.uid = name;
+  create(request, db, draft);
+}
+
 void change(call& request, store::catalog& db, const store::endpoint_row& was,
-            const endpoint_draft& draft) {
-  if (!draft.uid.empty() && draft.uid != was.uid) {
-    return answer(request,
-                  invalid_field("/uid", "immutable", "can't be changed"));
-  }
+            endpoint_draft draft) {
+  // A program that knows only `filterTypes` sends `eventTypes` back unchanged.
+  if (draft.other_types && *draft.other_types != was.types)
+    return answer_invalid(request, contradictory_types());
+  if (const auto& uid = draft.fields.uid)
+    if (const auto other = store::find_endpoint_by_uid(db, was.tenant, *uid);
+        other && other->id != was.id)
+      return answer(request,
+                    problem{409,
+                            "uid_taken",
+                            "another endpoint of this application has this uid",
+                            {{"/uid", "uid_taken", "is already in use"}}});
+  draft.fields.rate = changed_rate(draft.fields.rate, was.rate);
   auto row = store::change_endpoint(db, was.id, draft.fields, std::nullopt);
+  if (row && draft.key)
+    store::rotate_secret(db, was.id, *draft.key, std::chrono::seconds{0}, {});
   if (row && draft.disabled
       && *draft.disabled != (row->health.state == health_state::disabled))
     row =
@@ -44,68 +78,57 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
   answer_json(request, 200, render(show_endpoint, *row));
 }
 
-void change_by(call_ptr request, body_use use) {
-  auto read = read_endpoint(*request, use);
-  if (auto* refused = std::get_if<problem>(&read))
-    return answer(*request, std::move(*refused));
-  with_endpoint(
-      request, request->below[0],
-      [draft = std::get<endpoint_draft>(std::move(read))](
-          call& of, store::catalog& db, const store::endpoint_row& row) {
-        change(of, db, row, draft);
-      });
+template <body_use use>
+void update_endpoint(call_ptr request) {
+  const auto draft = read_endpoint(*request, use);
+  if (!draft)
+    return;
+  ask_store(std::move(request), [=](call& of, store::catalog& db) {
+    retry_on_conflict([&] {
+      if (const auto row = endpoint_named(of, db, of.below[0]))
+        change(of, db, *row, *draft);
+      else if (use == body_use::replace)
+        create_named(of, db, *draft);
+      else
+        answer(of, no_endpoint());
+    });
+  });
 }
 
 void post_endpoint(call_ptr request) {
-  auto read = read_endpoint(*request, body_use::create);
-  if (auto* refused = std::get_if<problem>(&read))
-    return answer(*request, std::move(*refused));
-  ask_store(std::move(request),
-            [draft = std::get<endpoint_draft>(std::move(read))](
-                call& of, store::catalog& db) { create(of, db, draft); });
+  if (const auto draft = read_endpoint(*request, body_use::create))
+    ask_store(std::move(request),
+              [=](call& of, store::catalog& db) { create(of, db, *draft); });
 }
 
 void get_endpoints(call_ptr request) {
-  with_app(std::move(request), [](const call_ptr& of) {
-    answer_pages(
-        of, {"svix-endpoints", 1, {}},
-        [&](const query_values&) -> std::variant<std::string, problem> {
-          return std::string{of->parameter};
-        },
-        [](store::catalog& db, const std::string& app,
-           const list_place& place) {
-          auto found = store::list_endpoints(db, app, page_at(place));
-          return list_page<store::endpoint_row>{std::move(found.rows),
-                                                key_after(found.next)};
-        },
-        show_endpoint);
+  query_reader query{*request, {"limit", "iterator", "order"}};
+  const auto page = query.page("svix-endpoints", 1);
+  if (query.refused())
+    return;
+  with_app(std::move(request), [=](call& of, auto& db, const auto& app) {
+    const auto at = page_at(page);
+    const auto found =
+        page.descending
+            ? store::list_endpoints(db, app.id, at)
+            : store::list_oldest_endpoints(db, app.id, at.before, at.limit);
+    answer_rows(of, page, found.rows, key_after(found.next), show_endpoint);
   });
 }
 
 void get_endpoint(call_ptr request) {
-  with_endpoint(request, request->below[0],
-                [](call& of, store::catalog&, const store::endpoint_row& row) {
-                  answer_json(of, 200, render(show_endpoint, row));
-                });
-}
-
-void put_endpoint(call_ptr request) {
-  change_by(std::move(request), body_use::replace);
-}
-
-void patch_endpoint(call_ptr request) {
-  change_by(std::move(request), body_use::change);
+  with_endpoint(std::move(request), [](call& of, auto&, const auto& row) {
+    answer_json(of, 200, render(show_endpoint, row));
+  });
 }
 
 void delete_endpoint(call_ptr request) {
-  with_endpoint(
-      request, request->below[0],
-      [](call& of, store::catalog& db, const store::endpoint_row& row) {
-        if (!store::delete_endpoint(db, row.id))
-          return answer(of, no_endpoint());
-        of.on->engine.changed();
-        answer(of, net::server_response{204, {}, {}});
-      });
+  with_endpoint(std::move(request), [](call& of, auto& db, const auto& row) {
+    if (!store::delete_endpoint(db, row.id))
+      return answer(of, no_endpoint());
+    of.on->engine.changed();
+    answer_no_content(of);
+  });
 }
 
 } // namespace
@@ -118,10 +141,10 @@ std::vector<route> endpoint_routes() {
        belongs::to_tenant},
       {"GET", "/api/v1/app/{app}/endpoint/{endpoint}", get_endpoint,
        scope::read, belongs::to_tenant},
-      {"PUT", "/api/v1/app/{app}/endpoint/{endpoint}", put_endpoint,
-       scope::manage, belongs::to_tenant},
-      {"PATCH", "/api/v1/app/{app}/endpoint/{endpoint}", patch_endpoint,
-       scope::manage, belongs::to_tenant},
+      {"PUT", "/api/v1/app/{app}/endpoint/{endpoint}",
+       update_endpoint<body_use::replace>, scope::manage, belongs::to_tenant},
+      {"PATCH", "/api/v1/app/{app}/endpoint/{endpoint}",
+       update_endpoint<body_use::change>, scope::manage, belongs::to_tenant},
       {"DELETE", "/api/v1/app/{app}/endpoint/{endpoint}", delete_endpoint,
        scope::manage, belongs::to_tenant},
   };

@@ -1,120 +1,72 @@
 #include "api/svix/parts.hpp"
 
 #include "core/public_id.hpp"
-
-#include <charconv>
+#include "store/catalog/foreign.hpp"
 
 namespace postrider::api::svix {
 
-namespace {
-
-bool is_empty(const json_value& value) {
-  switch (value.kind) {
-  case json_kind::null:
-    return true;
-  case json_kind::object:
-    return members_of(value).empty();
-  case json_kind::array:
-    return elements_of(value).empty();
-  default:
-    return false;
-  }
+std::optional<store::endpoint_row>
+endpoint_named(const call& request, store::catalog& db, std::string_view name) {
+  const std::string app{request.parameter};
+  const auto id = parse_endpoint_id(name);
+  auto row = id ? store::find_endpoint(db, *id) : std::nullopt;
+  if (row && row->tenant == app)
+    return row;
+  return store::find_endpoint_by_uid(db, app, std::string{name});
 }
 
-} // namespace
-
-void end_pages(json_writer& out, std::string_view list, std::string_view next) {
-  out.end_array().key("iterator");
-  next.empty() ? out.null() : out.string(make_cursor(list, next));
-  out.key("prevIterator").null();
-  out.key("done").boolean(next.empty()).end_object();
+std::optional<store::event_row>
+message_named(const call& request, store::catalog& db, std::string_view name) {
+  const std::string app{request.parameter};
+  auto row = store::find_event_by_key(db, app, std::string{name});
+  if (const auto id = parse_event_id(name); id && !row)
+    row = store::find_event(db, *id);
+  return row && row->tenant == app ? row : std::nullopt;
 }
 
-std::variant<list_place, problem> read_iterator(const query_values& query,
-                                                std::string_view list,
-                                                std::size_t numbers) {
-  constexpr int highest_limit = 250;
-  list_place place;
-  if (const auto limit = query.find("limit")) {
-    const auto* end = limit->data() + limit->size();
-    const auto [stop, error] = std::from_chars(limit->data(), end, place.limit);
-    if (error != std::errc{} || stop != end || place.limit < 1
-        || place.limit > highest_limit)
-      return bad_query("limit must be an integer from 1 to 250");
-  }
-  if (const auto cursor = query.find("iterator")) {
-    auto key = read_cursor(list, *cursor);
-    if (!key || (numbers != 0 && !numbers_of(*key, numbers)))
-      return problem{400, "bad_cursor",
-                     "iterator must be a value returned by this list"};
-    place.key = *std::move(key);
-  }
-  return place;
+void with_app(call_ptr request, job_with<store::tenant_row> job) {
+  ask_store(
+      std::move(request), [job = std::move(job)](call& of, store::catalog& db) {
+        const auto row = store::find_tenant(db, std::string{of.parameter});
+        row ? job(of, db, *row) : answer(of, no_tenant());
+      });
 }
 
-void refuse_unkept(object_reader& body,
-                   std::initializer_list<std::string_view> names) {
-  for (const auto name : names)
-    if (const auto* value = body.find(name); value && !is_empty(*value))
-      body.fail(name, "not_kept", "is not supported by Postrider: omit it");
-}
-
-std::optional<double> read_rate(object_reader& body) {
-  constexpr int highest = 65'535;
-  const auto rate = body.whole("throttleRate", 1, highest);
-  const auto former = body.whole("rateLimit", 1, highest);
-  return rate ? rate : former;
-}
-
-std::variant<bool, problem> read_flag(const query_values& query,
-                                      std::string_view name, bool otherwise) {
-  const auto text = query.find(name);
-  if (!text)
-    return otherwise;
-  if (*text != "true" && *text != "false")
-    return bad_query(std::string{name} + " must be true or false");
-  return *text == "true";
-}
-
-void with_endpoint(
-    call_ptr request, std::string_view name,
-    std::function<void(call&, store::catalog&, const store::endpoint_row&)>
-        job) {
+void with_endpoint(call_ptr request, job_with<store::endpoint_row> job) {
   ask_store(std::move(request),
-            [name, job = std::move(job)](call& of, store::catalog& db) {
-              const std::string app{of.parameter};
-              const auto id = parse_endpoint_id(name);
-              const auto row =
-                  id ? store::find_endpoint(db, *id)
-                     : store::find_endpoint_by_uid(db, app, std::string{name});
-              if (!row || row->tenant != app)
-                return answer(of, no_endpoint());
-              job(of, db, *row);
+            [job = std::move(job)](call& of, store::catalog& db) {
+              const auto row = endpoint_named(of, db, of.below[0]);
+              row ? job(of, db, *row) : answer(of, no_endpoint());
             });
 }
 
-void with_message(
-    call_ptr request, std::string_view name,
-    std::function<void(call&, store::catalog&, const store::event_row&)> job) {
+void with_message(call_ptr request, job_with<store::event_row> job) {
   ask_store(std::move(request),
-            [name, job = std::move(job)](call& of, store::catalog& db) {
-              const std::string app{of.parameter};
-              auto row = store::find_event_by_key(db, app, std::string{name});
-              if (const auto id = parse_event_id(name); id && !row)
-                row = store::find_event(db, *id);
-              if (!row || row->tenant != app)
-                return answer(of, no_event());
-              job(of, db, *row);
+            [job = std::move(job)](call& of, store::catalog& db) {
+              const auto row = message_named(of, db, of.below[0]);
+              row ? job(of, db, *row) : answer(of, no_event());
             });
 }
 
-void with_app(call_ptr request, std::function<void(call_ptr)> then) {
-  ask_store(request,
-            [request, then = std::move(then)](call& of, store::catalog& db) {
-              if (!store::find_tenant(db, std::string{of.parameter}))
-                return answer(of, no_tenant());
-              then(request);
-            });
+void retry_on_conflict(const std::function<void()>& job) {
+  for (int tries = 0; tries < 20; ++tries) {
+    try {
+      return job();
+    } catch (const store::quota_reached&) {
+      throw;
+    } catch (const store::foreign_change&) {
+      throw;
+    } catch (const store::error& error) {
+      if (!error.is_expected_conflict())
+        throw;
+    }
+  }
+  throw store::error{store::error::kind::transient,
+                     "too many concurrent changes"};
+}
+
+void answer_no_content(call& to) {
+  answer(to, net::server_response{204, {}, {}});
 }
 
 } // namespace postrider::api::svix

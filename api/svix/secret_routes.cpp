@@ -1,5 +1,6 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
+#include "api/svix/body_fields.hpp"
 #include "api/svix/parts.hpp"
 #include "store/catalog/secrets.hpp"
 
@@ -14,12 +15,12 @@ struct new_secret {
   std::chrono::seconds grace;
 };
 
-new_secret read_new_secret(object_reader& body) {
+new_secret read_new_secret(object_reader& body, faults&) {
   constexpr int longest_grace = 7 * 24 * 3600;
   constexpr int usual_grace = 24 * 3600;
   auto key = make_secret();
-  if (const auto text = body.text("key")) {
-    if (auto given = signing_key::parse(*text))
+  if (const auto text = body.token("key")) {
+    if (auto given = parse_secret(*text))
       key = *std::move(given);
     else
       body.fail("key", "bad_secret",
@@ -30,50 +31,51 @@ new_secret read_new_secret(object_reader& body) {
                                   .value_or(usual_grace)}};
 }
 
+void answer_secret(call& to, const signing_key& key) {
+  json_writer out;
+  out.begin_object().key("key").string(key.text()).end_object();
+  answer_json(to, 200, std::move(out));
+}
+
+/// Clients from 2.0 on return the new secret. Others expect a 204.
+bool expects_rotated_secret(const call& request) {
+  const auto agent = request.request.find("user-agent").value_or("");
+  return agent.starts_with("svix-libs/") && !agent.starts_with("svix-libs/0.")
+         && !agent.starts_with("svix-libs/1.");
+}
+
 void get_secret(call_ptr request) {
-  with_endpoint(
-      request, request->below[0],
-      [](call& of, store::catalog& db, const store::endpoint_row& row) {
-        const auto live = store::list_secrets(db, row.id, false);
-        if (!live || live->empty())
-          return answer(of, no_endpoint());
-        const auto& newest = live->front().key;
-        if (!newest)
-          return answer(of, locked_secret());
-        json_writer out;
-        out.begin_object()
-            .key("key")
-            .string(std::get<signing_key>(*newest).text())
-            .end_object();
-        answer_json(of, 200, std::move(out));
-      });
+  with_endpoint(std::move(request), [](call& of, store::catalog& db,
+                                       const store::endpoint_row& row) {
+    const auto live = store::list_secrets(db, row.id, false);
+    if (!live || live->empty())
+      return answer(of, no_endpoint());
+    const auto& newest = live->front().key;
+    if (!newest)
+      return answer(of, locked_secret());
+    answer_secret(of, std::get<signing_key>(*newest));
+  });
 }
 
 void rotate_secret(call_ptr request) {
-  if (auto refused = refuse_media_type(*request, {"application/json"}))
-    return answer(*request, std::move(*refused));
-  auto read =
-      read_object(*request, rotation_members, [](object_reader& body, faults&) {
-        return read_new_secret(body);
-      });
-  if (auto* refused = std::get_if<problem>(&read))
-    return answer(*request, std::move(*refused));
-  with_endpoint(
-      request, request->below[0],
-      [to = std::get<new_secret>(std::move(read))](
-          call& of, store::catalog& db, const store::endpoint_row& row) {
-        using verdict = store::secret_rotation::verdict;
-        const auto done =
-            store::rotate_secret(db, row.id, to.key, to.grace, {});
-        if (done.what == verdict::no_endpoint)
-          return answer(of, no_endpoint());
-        if (done.what != verdict::rotated)
-          return answer(of, problem{409, "too_many_secrets",
-                                    "the endpoint has too many active secrets: "
-                                    "wait for the oldest to expire"});
-        of.on->engine.changed();
-        answer(of, net::server_response{204, {}, {}});
-      });
+  const auto read = read_body(*request, rotation_members, read_new_secret);
+  if (!read)
+    return;
+  with_endpoint(std::move(request), [to = *read](
+                                        call& of, store::catalog& db,
+                                        const store::endpoint_row& row) {
+    using verdict = store::secret_rotation::verdict;
+    const auto done = store::rotate_secret(db, row.id, to.key, to.grace, {});
+    if (done.what == verdict::no_endpoint)
+      return answer(of, no_endpoint());
+    if (done.what != verdict::rotated)
+      return answer(of, problem{409, "too_many_secrets",
+                                "the endpoint has too many active secrets: "
+                                "wait for the oldest to expire"});
+    of.on->engine.changed();
+    expects_rotated_secret(of) ? answer_secret(of, to.key)
+                               : answer_no_content(of);
+  });
 }
 
 } // namespace

@@ -2,6 +2,8 @@
 
 #include "api/common/rfc3339.hpp"
 #include "api/common/views.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 #include "core/json/json_text.hpp"
 #include "core/public_id.hpp"
 
@@ -10,9 +12,6 @@
 namespace postrider::api::svix {
 
 namespace {
-
-/// What is made here of an application without an `uid`.
-constexpr std::string_view made_id = "app_";
 
 void write_text(json_writer& out, std::string_view name,
                 std::string_view text) {
@@ -27,47 +26,42 @@ void write_rate(json_writer& out, const std::optional<double>& rate) {
   }
 }
 
-struct status {
-  int number;
-  std::string_view text;
-};
-
-status status_of(const store::attempt_row& row) {
-  if (row.outcome == "succeeded")
-    return {0, "success"};
-  if (row.outcome == "cancelled")
-    return {4, "canceled"};
-  return {2, "fail"};
+/// `state` is an attempt's outcome or a delivery's state.
+void write_status(json_writer& out, std::string_view state,
+                  view_options options) {
+  const auto write = [&](int number, std::string_view text) {
+    out.key("status").number(number).key("statusText").string(text);
+  };
+  if (state == "cancelled" && options.expanded_statuses)
+    write(4, "canceled");
+  else if (state == "succeeded" || state == "cancelled")
+    write(0, "success");
+  else if (state == "failed")
+    write(2, "fail");
+  else
+    write(1, "pending");
 }
 
-} // namespace
-
-void show_app(json_writer& out, const store::tenant_row& row) {
-  out.note_owner(row.id);
-  const auto created_at = to_rfc3339(row.created_at);
-  out.begin_object();
-  out.key("id").string(row.id);
-  write_text(out, "uid", row.id.starts_with(made_id) ? "" : row.id);
-  out.key("name").string(row.name);
-  write_rate(out, row.limits.rate);
-  out.key("metadata").begin_object().end_object();
-  out.key("createdAt").string(created_at);
-  out.key("updatedAt").string(created_at);
-  out.end_object();
+void write_delivery_fields(json_writer& out, const store::delivery_row& row,
+                           view_options options) {
+  write_status(out, to_string(row.state), options);
+  write_text(out, "nextAttempt", row.due_at ? to_rfc3339(*row.due_at) : "");
 }
 
-void show_endpoint(json_writer& out, const store::endpoint_row& row) {
+void write_endpoint_fields(json_writer& out, const store::endpoint_row& row) {
   out.note_owner(row.tenant);
-  out.begin_object();
   out.key("id").string(endpoint_public_id(row.id));
   write_text(out, "uid", row.uid);
   out.key("url").string(row.url);
   out.key("description").string(row.description);
   out.key("disabled").boolean(row.health.state == health_state::disabled);
-  out.key("filterTypes");
-  if (row.types == std::vector<std::string>{"*"}) {
-    out.null();
-  } else {
+  // The names in clients 1.x and 2.x.
+  for (const auto name : {"filterTypes", "eventTypes"}) {
+    out.key(name);
+    if (row.types == std::vector<std::string>{"*"}) {
+      out.null();
+      continue;
+    }
     out.begin_array();
     for (const auto& type : row.types)
       out.string(type);
@@ -75,17 +69,15 @@ void show_endpoint(json_writer& out, const store::endpoint_row& row) {
   }
   out.key("channels").null();
   write_rate(out, row.rate);
-  out.key("metadata").begin_object().end_object();
+  out.key("metadata").raw(row.metadata);
   out.key("version").number(1);
   out.key("createdAt").string(to_rfc3339(row.created_at));
   out.key("updatedAt").string(to_rfc3339(row.updated_at));
-  out.end_object();
 }
 
-void show_message(json_writer& out, const store::event_row& row,
-                  const std::optional<std::string>& payload) {
+void write_message_fields(json_writer& out, const store::event_row& row,
+                          const std::optional<std::string>& payload) {
   out.note_owner(row.tenant);
-  out.begin_object();
   out.key("id").string(event_public_id(row.id));
   write_text(out, "eventId", row.key.starts_with(header_key) ? "" : row.key);
   out.key("eventType").string(row.type);
@@ -99,26 +91,85 @@ void show_message(json_writer& out, const store::event_row& row,
   else
     out.string(*payload);
   out.key("timestamp").string(to_rfc3339(row.accepted_at));
+}
+
+} // namespace
+
+void show_app(json_writer& out, const store::tenant_row& row) {
+  out.note_owner(row.id);
+  out.begin_object();
+  out.key("id").string(row.id);
+  write_text(out, "uid", is_generated_app_id(row.id) ? "" : row.id);
+  out.key("name").string(row.name);
+  write_rate(out, row.limits.rate);
+  out.key("metadata").raw(row.metadata);
+  out.key("createdAt").string(to_rfc3339(row.created_at));
+  out.key("updatedAt").string(to_rfc3339(row.updated_at));
+  out.end_object();
+}
+
+void show_endpoint(json_writer& out, const store::endpoint_row& row) {
+  write_endpoint_fields(out.begin_object(), row);
+  out.end_object();
+}
+
+void show_destination(json_writer& out, const store::endpoint_row& row,
+                      const store::delivery_row& delivery) {
+  write_endpoint_fields(out.begin_object(), row);
+  write_delivery_fields(out, delivery, {});
+  out.end_object();
+}
+
+void show_message(json_writer& out, const store::event_row& row,
+                  const std::optional<std::string>& payload) {
+  write_message_fields(out.begin_object(), row, payload);
+  out.end_object();
+}
+
+void show_attempted_message(json_writer& out,
+                            const store::delivery_row& delivery,
+                            const std::optional<std::string>& payload,
+                            view_options options) {
+  write_message_fields(out.begin_object(), delivery.brings.value(), payload);
+  write_delivery_fields(out, delivery, options);
   out.end_object();
 }
 
 void show_attempt(json_writer& out, const store::attempt_row& row,
-                  bool with_content) {
+                  view_options options, const store::event_row* message) {
   out.note_owner(row.tenant);
-  const auto [number, text] = status_of(row);
   out.begin_object();
   out.key("id").string(attempt_public_id(row.delivery, row.number));
   out.key("endpointId").string(endpoint_public_id(row.endpoint));
   out.key("msgId").string(event_public_id(row.event));
   out.key("url").string(origin_of(row.url));
-  out.key("response").string(with_content ? row.response : "");
+  out.key("response").string(options.with_content ? row.response : "");
   out.key("responseStatusCode").number(row.status.value_or(0));
   out.key("responseDurationMs").number(row.duration.count());
-  out.key("status").number(number);
-  out.key("statusText").string(text);
+  write_status(out, row.outcome, options);
+  if (message)
+    show_message(out.key("msg"), *message, std::nullopt);
   out.key("triggerType").number(0);
   out.key("timestamp").string(to_rfc3339(row.ended_at));
   out.end_object();
+}
+
+std::optional<std::string> payload_to_show(store::catalog& db,
+                                           const store::event_row& row,
+                                           bool with_content) {
+  if (!with_content)
+    return std::nullopt;
+  auto found = row.erased_at ? std::nullopt : store::find_payload(db, row.id);
+  return found ? std::move(found->bytes) : R"({"expired":true})";
+}
+
+std::string generate_app_id() {
+  return "app_" + encode_hex(random_bytes(13));
+}
+
+bool is_generated_app_id(std::string_view id) {
+  return id.size() == 30 && id.starts_with("app_")
+         && id.find_first_not_of("0123456789abcdef", 4) == id.npos;
 }
 
 } // namespace postrider::api::svix

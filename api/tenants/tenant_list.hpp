@@ -5,10 +5,11 @@
 namespace postrider::api {
 
 /// A page of tenants, by id.
-inline list_page<store::tenant_row> tenants_of(store::catalog& db, no_filter,
+inline list_page<store::tenant_row> tenants_of(store::catalog& db,
+                                               const store::tenant_listing& how,
                                                const list_place& place) {
   list_page<store::tenant_row> page;
-  page.rows = store::list_tenants(db, place.key, place.limit);
+  page.rows = store::list_tenants(db, place.key, place.limit, how);
   if (std::ssize(page.rows) > place.limit) {
     page.rows.pop_back();
     page.next = page.rows.back().id;

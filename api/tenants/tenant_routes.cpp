@@ -1,10 +1,10 @@
-#include "api/auth/key_directory.hpp"
 #include "api/common/etag.hpp"
 #include "api/common/list.hpp"
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
 #include "api/common/views.hpp"
 #include "api/routes.hpp"
+#include "api/tenants/tenant_lifecycle.hpp"
 #include "api/tenants/tenant_list.hpp"
 #include "store/catalog/quota.hpp"
 
@@ -16,7 +16,7 @@ const shape tenant_body{
     "TenantSettings",
     "In an update, omitted fields are unchanged and `null` restores the "
     "configured default.",
-    {{"name", text_up_to(255), ""},
+    {{"name", free_text_up_to(255), ""},
      {"max_in_flight", whole_number(1, 100'000),
       "Maximum concurrent delivery requests per node."},
      {"rate", number_from(0.001, 1'000'000),
@@ -25,7 +25,10 @@ const shape tenant_body{
       "Maximum events published per second per node. Excess requests get 429."},
      {"daily_bytes", whole_number(1, store::most_daily_bytes),
       "Payload quota in bytes per UTC day, across all nodes. Excess requests "
-      "get 429."}}};
+      "get 429."},
+     read_only("id", a_text),
+     read_only("version", a_count),
+     read_only("created_at", a_time)}};
 
 /// What the body says; it may be absent as a whole. `null` is the
 /// configuration's limit, or no name.
@@ -33,9 +36,10 @@ std::variant<store::tenant_change, problem> read_tenant(const call& request) {
   if (request.request.body.empty())
     return store::tenant_change{};
   return read_object(
-      request, tenant_body.names(), [](object_reader& body, faults&) {
+      request, tenant_body.names(), [&](object_reader& body, faults&) {
         store::tenant_change out;
-        out.name = body.text("name");
+        body.require_unchanged("id", request.parameter);
+        out.name = body.free_text("name");
         out.max_in_flight = body.whole("max_in_flight", 1, 100'000);
         out.rate = body.number("rate", 0.001, 1'000'000);
         out.ingest_rate = body.number("ingest_rate", 0.001, 1'000'000);
@@ -101,6 +105,8 @@ void put_tenant(call_ptr request) {
       std::move(request),
       [id, body = std::get<store::tenant_change>(body)](
           call& of, store::catalog& db, std::optional<std::int64_t> version) {
+        if (auto refused = prepare_tenant_id(of, db, id))
+          return answer(of, *std::move(refused));
         const bool made = store::put_tenant(db, id, body.name.value_or(""),
                                             limits_of(body), version);
         if (!made)
@@ -144,8 +150,12 @@ void get_tenant(call_ptr request) {
 }
 
 void get_tenants(call_ptr request) {
-  answer_list(std::move(request), {"tenants", 0}, read_no_filter, tenants_of,
-              write_tenant);
+  answer_list(
+      std::move(request), {"tenants", 0}, read_no_filter,
+      [](store::catalog& db, no_filter, const list_place& place) {
+        return tenants_of(db, {}, place);
+      },
+      write_tenant);
 }
 
 void delete_tenant(call_ptr request) {
@@ -175,8 +185,7 @@ void delete_tenant(call_ptr request) {
     case store::removal::removed:
       break;
     }
-    of.on->keys->forget();
-    of.on->engine.changed();
+    forget_tenant(of, id);
     answer(of, net::server_response{204, {}, {}});
   });
 }
@@ -208,15 +217,16 @@ std::vector<route> tenant_routes() {
                  .page = true}},
       {"PUT", "/v1/tenants/{id}", put_tenant, scope::manage,
        belongs::to_platform,
-       operation{.id = "put_tenant",
-                 .summary = "Create a tenant or set its name",
-                 .body = &tenant_body,
-                 .example = R"({"name":"Acme"})",
-                 .may_be_empty = true,
-                 .statuses = {200, 201},
-                 .answer = &tenant_shown,
-                 .versioned = true,
-                 .refusals = {{409, "reserved_tenant"}}}},
+       operation{
+           .id = "put_tenant",
+           .summary = "Create a tenant or set its name",
+           .body = &tenant_body,
+           .example = R"({"name":"Acme"})",
+           .may_be_empty = true,
+           .statuses = {200, 201},
+           .answer = &tenant_shown,
+           .versioned = true,
+           .refusals = {{409, "reserved_tenant"}, {409, "tenant_cleanup"}}}},
       {"PATCH", "/v1/tenants/{id}", patch_tenant, scope::manage,
        belongs::to_platform,
        operation{.id = "change_tenant",

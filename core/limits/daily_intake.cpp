@@ -16,6 +16,19 @@ void daily_intake::override(counts some) {
   limited_ = limit_ > 0 || !own_limits_.empty();
 }
 
+void daily_intake::forget(const std::string& tenant) {
+  const std::lock_guard lock{mutex_};
+  own_limits_.erase(tenant);
+  today_.erase(tenant);
+}
+
+void daily_intake::correct(const counts& sums) {
+  const std::lock_guard lock{mutex_};
+  for (const auto& [tenant, bytes] : sums)
+    if (const auto known = today_.find(tenant); known != today_.end())
+      known->second.all = bytes;
+}
+
 std::int64_t daily_intake::limit_of(const std::string& tenant) const {
   const auto own = own_limits_.find(tenant);
   return own == own_limits_.end() ? limit_ : own->second;

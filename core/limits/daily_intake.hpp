@@ -29,6 +29,10 @@ public:
   void configure(std::int64_t bytes);
   /// A tenant's own.
   void override(counts some);
+  /// Drops a deleted tenant's limit and count.
+  void forget(const std::string& tenant);
+  /// Replaces sums that may still include a deleted tenant's bytes.
+  void correct(const counts& sums);
 
   struct answer {
     bool granted = true;

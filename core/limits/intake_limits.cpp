@@ -34,6 +34,13 @@ void intake_limits::override(rates some) {
   change([&](settings& to) { to.some = std::move(some); });
 }
 
+void intake_limits::forget(const std::string& tenant) {
+  change([&](settings& to) { to.some.erase(tenant); });
+  auto& at = shards_[text_hash{}(tenant) % shards_.size()];
+  const std::lock_guard lock{at.mutex};
+  at.all.erase(tenant);
+}
+
 double intake_limits::rate_of(std::string_view tenant) const {
   std::shared_ptr<const settings> now;
   {

@@ -36,6 +36,8 @@ public:
   void configure(double rate);
   /// A tenant's own.
   void override(rates some);
+  /// Drops a deleted tenant's rate and what it has used.
+  void forget(const std::string& tenant);
 
   /// Asks for one event.
   answer take(std::string_view tenant, time_point now);

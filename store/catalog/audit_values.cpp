@@ -53,8 +53,14 @@ json optional_time(const std::optional<time_ms>& when) {
   return when ? json(when->time_since_epoch().count() / 1000) : json(nullptr);
 }
 
+/// Free-form, so it may hold secrets.
+value metadata_value(const std::string& text) {
+  return {text, text == "{}" ? json::object() : json("…")};
+}
+
 members members_of(const tenant_row& row) {
   return {{"name", plain(row.name)},
+          {"metadata", metadata_value(row.metadata)},
           {"max_in_flight", plain(number_or_null(row.limits.max_in_flight))},
           {"rate", plain(number_or_null(row.limits.rate))},
           {"ingest_rate", plain(number_or_null(row.limits.ingest_rate))},
@@ -77,6 +83,7 @@ value audit_value(const endpoint_field& field, const T& stored) {
 
 members members_of(const endpoint_row& row) {
   members out{{"uid", plain(row.uid)},
+              {"metadata", metadata_value(row.metadata)},
               {"auth", plain(json(row.auth))}, // masked already
               {"client_certificate", plain(row.certificate)},
               {"state", plain(std::string{to_string(row.health.state)})},

@@ -24,8 +24,8 @@ constexpr const char* columns =
     "(select u.url from postrider.endpoint_url u "
     "where u.endpoint = x.endpoint and u.version <= x.endpoint_version "
     "order by u.version desc limit 1) as url, "
-    "floor(extract(epoch from x.started_at) * 1000)::int8 as started_at, "
-    "floor(extract(epoch from x.at) * 1000)::int8 as ended_at, "
+    "postrider.epoch_ms(x.started_at) as started_at, "
+    "postrider.epoch_ms(x.at) as ended_at, "
     "(extract(epoch from x.at) * 1000000)::int8 as at";
 
 attempt_row read_attempt(const pqxx::row& row) {
@@ -147,8 +147,9 @@ private:
     if (filter.tenant)
       out += fmt::format("and e.tenant = {} ", bind(*filter.tenant));
     if (filter.status)
-      out += fmt::format("and x.status between {}::int4 and {}::int4 ",
-                         bind(filter.status->first), bind(filter.status->last));
+      out += fmt::format(
+          "and coalesce(x.status, 0) between {}::int4 and {}::int4 ",
+          bind(filter.status->first), bind(filter.status->last));
     if (filter.error)
       out += fmt::format(
           "and postrider.failure(x.status, x.error, x.reason) = {} ",

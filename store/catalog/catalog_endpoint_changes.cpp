@@ -31,7 +31,9 @@ returning id)";
 constexpr const char* change_sql = R"(
 update postrider.endpoint
 set max_age = coalesce($2::int8 * interval '1 ms', max_age),
-    headers = coalesce($3::jsonb, headers){}
+    headers = coalesce($3::jsonb, headers),
+    uid = nullif(coalesce($4, uid), ''),
+    metadata = coalesce($5::jsonb, metadata){}
 where id = $1::int8)";
 
 // nullptr stands for null, as pqxx takes it.
@@ -72,7 +74,7 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
     return format_headers(seal_headers(at, list));
   });
   std::string assignments;
-  std::vector<std::string> values; // $4 onwards
+  std::vector<std::string> values; // $6 onwards
   const auto assign = [&]<class T>(const endpoint_field& field,
                                    const std::optional<T>& value) {
     if constexpr (scalar_field<T>) {
@@ -80,14 +82,14 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
         assignments += fmt::format(", {} = null", field.column);
       } else if (value) {
         assignments +=
-            fmt::format(", {} = ${}", field.column, values.size() + 4);
+            fmt::format(", {} = ${}", field.column, values.size() + 6);
         values.push_back(column_text(*value));
       }
     }
   };
   for_each_endpoint_field(assign, to);
   work.exec_params0(fmt::format(change_sql, assignments), key, or_null(max_age),
-                    or_null(headers),
+                    or_null(headers), or_null(to.uid), or_null(to.metadata),
                     pqxx::prepare::make_dynamic_params(values));
   if (!to.types)
     return;

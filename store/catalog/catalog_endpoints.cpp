@@ -22,19 +22,20 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
        (select json_agg(s.pattern order by s.pattern)
         from postrider.subscription s where s.endpoint = e.id) as types,
        e.headers, e.version, e.auth, e.certificate,
-       floor(extract(epoch from e.created_at) * 1000)::int8 as created_at,
-       floor(extract(epoch from e.updated_at) * 1000)::int8 as updated_at,
+       coalesce(e.metadata, '{}') as metadata,
+       postrider.epoch_ms(e.created_at) as created_at,
+       postrider.epoch_ms(e.updated_at) as updated_at,
        h.state, h.cause, h.origin, h.note, h.rung, h.paused, h.pause_note,
        h.releasing,
-       floor(extract(epoch from h.since) * 1000)::int8 as since,
-       floor(extract(epoch from h.trial_at) * 1000)::int8 as trial_at,
-       floor(extract(epoch from h.suspended_since) * 1000)::int8
+       postrider.epoch_ms(h.since) as since,
+       postrider.epoch_ms(h.trial_at) as trial_at,
+       postrider.epoch_ms(h.suspended_since)
          as suspended_since,
-       floor(extract(epoch from h.retire_at) * 1000)::int8 as retire_at,
+       postrider.epoch_ms(h.retire_at) as retire_at,
        case when h.not_before > now()
-            then floor(extract(epoch from h.not_before) * 1000)::int8 end
+            then postrider.epoch_ms(h.not_before) end
          as not_before,
-       floor(extract(epoch from h.paused_at) * 1000)::int8 as paused_at
+       postrider.epoch_ms(h.paused_at) as paused_at
 from postrider.endpoint e
 left join postrider.endpoint_health h on h.endpoint = e.id
 where e.deleted_at is null )";
@@ -97,6 +98,18 @@ std::string newest_wanting(bool of_tenant) {
       of_tenant ? "s.tenant = $4 and s.pattern" : "s.pattern || ''");
 }
 
+endpoint_page endpoint_page_of(const pqxx::result& rows, int limit) {
+  endpoint_page out;
+  for (const auto& row : rows) {
+    if (std::ssize(out.rows) == limit)
+      return out;
+    out.rows.push_back(read_endpoint_row(row));
+    out.next = row["key"].as<std::int64_t>();
+  }
+  out.next = 0;
+  return out;
+}
+
 } // namespace
 
 endpoint_row read_endpoint_row(const pqxx::row& row) {
@@ -112,6 +125,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.health = read_health(row);
   out.auth = parse_members(row["auth"].c_str());
   out.certificate = text_of(row["certificate"]);
+  out.metadata = text_of(row["metadata"]);
   out.version = row["version"].as<std::int64_t>();
   out.created_at = time_of(row["created_at"]);
   out.updated_at = time_of(row["updated_at"]);
@@ -191,15 +205,20 @@ endpoint_page list_endpoints(catalog& db,
     walk_only(work);
     return work.exec_params(sql, pqxx::prepare::make_dynamic_params(values));
   });
-  endpoint_page out;
-  for (const auto& row : rows) {
-    if (std::ssize(out.rows) == limit)
-      return out;
-    out.rows.push_back(read_endpoint_row(row));
-    out.next = row["key"].as<std::int64_t>();
-  }
-  out.next = 0;
-  return out;
+  return endpoint_page_of(rows, limit);
+}
+
+endpoint_page list_oldest_endpoints(catalog& db, const std::string& tenant,
+                                    std::int64_t after, int limit) {
+  const auto most = bounded_limit(limit);
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    walk_only(work);
+    return work.exec_params(
+        select_endpoint
+            + "and e.tenant = $1 and e.id > $2 order by e.id limit $3",
+        tenant, after, most + 1);
+  });
+  return endpoint_page_of(rows, most);
 }
 
 } // namespace postrider::store

@@ -14,27 +14,36 @@ constexpr const char* lock_types_sql =
 
 constexpr const char* select_type = R"(
 select name, description, validate, version, schema, sample,
+       archived, svix_fields,
        array_to_string(unchecked, ' ') as unchecked,
-       floor(extract(epoch from created_at) * 1000)::int8 as created_at,
-       floor(extract(epoch from updated_at) * 1000)::int8 as updated_at
+       postrider.epoch_ms(created_at) as created_at,
+       postrider.epoch_ms(updated_at) as updated_at
 from postrider.event_type where name = $1)";
 
 constexpr const char* list_types = R"(
 select name, description, validate, version, null as schema, null as sample,
+       archived, null as svix_fields,
        array_to_string(unchecked, ' ') as unchecked,
-       floor(extract(epoch from created_at) * 1000)::int8 as created_at,
-       floor(extract(epoch from updated_at) * 1000)::int8 as updated_at
-from postrider.event_type where name > $1 order by name limit $2)";
+       postrider.epoch_ms(created_at) as created_at,
+       postrider.epoch_ms(updated_at) as updated_at
+from postrider.event_type
+where name > $1 and not archived order by name limit $2)";
 
 constexpr const char* put_type = R"(
 insert into postrider.event_type
-  (name, description, validate, schema, rules, unchecked, sample, version)
+  (name, description, validate, schema, rules, unchecked, sample, version,
+   archived, svix_fields)
 values ($1, $2, $3, nullif($4, '')::json, nullif($5, '')::jsonb,
-        string_to_array($6, ' '), nullif($7, '')::json, 0)
+        string_to_array($6, ' '), nullif($7, '')::json, 0, $8::bool,
+        nullif($9, '')::json)
 on conflict (name) do update
 set description = excluded.description, validate = excluded.validate,
     schema = excluded.schema, rules = excluded.rules,
-    unchecked = excluded.unchecked, sample = excluded.sample)";
+    unchecked = excluded.unchecked, sample = excluded.sample,
+    archived = excluded.archived,
+    svix_fields = coalesce(
+      excluded.svix_fields,
+      case when not event_type.archived then event_type.svix_fields end))";
 
 constexpr std::string_view validations[] = {"off", "warn", "reject"};
 
@@ -51,6 +60,8 @@ event_type_row read_type(const pqxx::row& row) {
   out.fields.validate = validation_of(row["validate"].c_str());
   out.fields.schema = text_of(row["schema"]);
   out.fields.sample = text_of(row["sample"]);
+  out.fields.archived = row["archived"].as<bool>();
+  out.fields.svix_fields = text_of(row["svix_fields"]);
   std::string_view unchecked = row["unchecked"].c_str();
   while (!unchecked.empty()) {
     const auto end = std::min(unchecked.find(' '), unchecked.size());
@@ -78,7 +89,7 @@ std::optional<event_type_row> hold_type(pqxx::work& work,
                                         std::optional<std::int64_t> expected) {
   work.exec1(lock_types_sql);
   auto found = find_type(work, name);
-  if (expected && (!found || found->version != *expected))
+  if (expected && (found ? found->version : 0) != *expected)
     throw error{error::kind::conflict, "event type version mismatch"};
   return found;
 }
@@ -108,8 +119,9 @@ event_type_change put_event_type(catalog& db, const std::string& name,
                                  std::optional<std::int64_t> expected) {
   return db.state().link.run([&](pqxx::work& work) {
     event_type_change out;
-    out.made = !hold_type(work, name, expected);
-    if (out.made
+    const auto was = hold_type(work, name, expected);
+    out.made = !was || (was->fields.archived && !fields.archived);
+    if (!was
         && work.exec1("select count(*) from postrider.event_type")[0].as<int>()
                >= event_type_row::most)
       return out;
@@ -117,23 +129,42 @@ event_type_change put_event_type(catalog& db, const std::string& name,
       out.older_node = node_unable_to_read(work, fields.rules);
     if (out.older_node)
       return out;
-    work.exec_params0(
-        put_type, name, fields.description,
-        std::string{to_string(fields.validate)}, fields.schema, fields.rules,
-        fmt::format("{}", fmt::join(fields.unchecked, " ")), fields.sample);
+    work.exec_params0(put_type, name, fields.description,
+                      std::string{to_string(fields.validate)}, fields.schema,
+                      fields.rules,
+                      fmt::format("{}", fmt::join(fields.unchecked, " ")),
+                      fields.sample, fields.archived, fields.svix_fields);
     out.row = find_type(work, name);
     note(work, db.state().by,
-         out.made ? "event_type.created" : "event_type.changed", name, "",
+         out.made                                   ? "event_type.created"
+         : fields.archived && !was->fields.archived ? "event_type.archived"
+                                                    : "event_type.changed",
+         name, "",
          {"",
           fmt::format(R"({{"validate":"{}"}})", to_string(fields.validate))});
     return out;
   });
 }
 
-std::optional<event_type_row> find_event_type(catalog& db,
-                                              const std::string& name) {
-  return db.state().link.run(
+std::optional<event_type_row>
+find_event_type(catalog& db, const std::string& name, bool with_archived) {
+  auto row = db.state().link.run(
       [&](pqxx::work& work) { return find_type(work, name); });
+  if (row && row->fields.archived && !with_archived)
+    return std::nullopt;
+  return row;
+}
+
+std::vector<std::string> event_type_names(catalog& db, bool with_archived) {
+  return db.state().link.run([&](pqxx::work& work) {
+    std::vector<std::string> out;
+    for (const auto& row :
+         work.exec_params("select name from postrider.event_type "
+                          "where $1::bool or not archived order by name",
+                          with_archived))
+      out.push_back(text_of(row[0]));
+    return out;
+  });
 }
 
 std::vector<event_type_row>

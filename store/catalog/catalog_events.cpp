@@ -1,6 +1,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/events.hpp"
 #include "store/catalog/operations.hpp"
+#include "store/catalog/tenant_reuse.hpp"
 #include "store/catalog/type_pattern.hpp"
 #include "store/pg/header_json.hpp"
 
@@ -8,13 +9,13 @@ namespace postrider::store {
 
 namespace {
 
-constexpr const char* select_event = R"(
-select id, tenant, key, type, kind, content_type, headers, ordering_key,
+const std::string select_event = std::string{"select "} + event_owner + R"(
+       as tenant, id, key, type, kind, content_type, headers, ordering_key,
        correlation_id, producer, schema_version,
-       floor(extract(epoch from occurred_at) * 1000)::int8 as occurred_at,
+       postrider.epoch_ms(occurred_at) as occurred_at,
        octet_length(payload) as size, deliveries,
-       floor(extract(epoch from erased_at) * 1000)::int8 as erased_at
-from postrider.event )";
+       postrider.epoch_ms(erased_at) as erased_at
+from postrider.event v )";
 
 // There is no index by tenant or type, which each event would pay for: a page
 // is looked for among so many of the latest, and the next one goes on there.
@@ -32,8 +33,9 @@ with looked as materialized (
           'ffffffff-ffff-ffff-ffff-ffffffffffff')
   order by id desc limit $4
 )
-select array(select id from looked
-             where (tenant = $5) is not false and )"
+select array(select id from looked v
+             where ($5::text is null or tenant = split_part($5, '~', 1) and )"
+                             + std::string{event_owner} + " = $5) and "
                              + fits_type("type", "$6") + R"( is not false
              order by id desc limit $7) as ids,
        (select count(*) from looked) as looked,
@@ -73,8 +75,7 @@ event_row read_event(const pqxx::row& row) {
 }
 
 std::optional<event_row> find_event(pqxx::work& work, const std::string& id) {
-  const auto rows =
-      work.exec_params(std::string{select_event} + "where id = $1::uuid", id);
+  const auto rows = work.exec_params(select_event + "where id = $1::uuid", id);
   if (rows.empty())
     return std::nullopt;
   return read_event(rows[0]);
@@ -96,7 +97,8 @@ std::optional<event_row> find_event_by_key(catalog& db,
         tenant, key);
     if (rows.empty())
       return std::nullopt;
-    return find_event(work, text_of(rows[0][0]));
+    auto found = find_event(work, text_of(rows[0][0]));
+    return found && found->tenant == tenant ? found : std::nullopt;
   });
 }
 
@@ -124,10 +126,9 @@ event_page list_events(catalog& db, const event_filter& filter,
         number_of(filter.since), number_of(filter.until), look, filter.tenant,
         filter.type, most + 1);
     event_page out;
-    for (const auto& row :
-         work.exec_params(std::string{select_event}
-                              + "where id = any($1::uuid[]) order by id desc",
-                          text_of(found["ids"]))) {
+    for (const auto& row : work.exec_params(
+             select_event + "where id = any($1::uuid[]) order by id desc",
+             text_of(found["ids"]))) {
       if (std::ssize(out.rows) == most) {
         out.next = out.rows.back().id;
         return out;
@@ -145,8 +146,7 @@ std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids) {
   for (const auto& id : ids)
     wanted.push_back(to_string(id));
   const auto rows = db.state().link.run([&](pqxx::work& work) {
-    return work.exec_params(std::string{select_event}
-                                + "where id = any($1::uuid[])",
+    return work.exec_params(select_event + "where id = any($1::uuid[])",
                             text_array(wanted));
   });
   std::vector<event_row> out;

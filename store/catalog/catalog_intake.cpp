@@ -9,6 +9,13 @@ constexpr const char* own_sql = R"(
 select id, ingest_rate, daily_bytes from postrider.tenant
 where ingest_rate is not null or daily_bytes is not null)";
 
+constexpr const char* recreated_sql = R"(
+select u.tenant, coalesce(d.bytes, 0) from postrider.tenant_reuse u
+left join postrider.daily_bytes d
+  on d.tenant = u.tenant and d.day = (now() at time zone 'UTC')::date
+where u.first_event >= postrider.uuid_at(date_trunc('day', now(), 'UTC'))
+   or u.cached_until > now())";
+
 // In one order for all nodes, so that two which write the same sums never wait
 // in a circle.
 constexpr const char* add_bytes_sql = R"(
@@ -36,6 +43,8 @@ own_limits read_intake_limits(catalog& db) {
       if (!row[2].is_null())
         out.daily_bytes.emplace(text_of(row[0]), row[2].as<std::int64_t>());
     }
+    for (const auto& row : work.exec(recreated_sql))
+      out.recreated.emplace(text_of(row[0]), row[1].as<std::int64_t>());
     return out;
   });
 }

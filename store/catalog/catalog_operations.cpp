@@ -28,11 +28,20 @@ constexpr const char* replay_turn_sql =
 constexpr const char* create_sql = R"(
 insert into postrider.operation (
   public_id, kind, tenant, which, endpoints, event, type, error, since, until,
-  rate, upto_delivery, total)
-values ($1::uuid, 'replay', $2, $3, $4::int8[], $5::uuid, $6, $7,
+  rate, upto_delivery, total, status_class, next_at, due_at)
+values ($1::uuid, case when $13::bool then 'bulk_replay' else 'replay' end,
+        $2, $3, $4::int8[], $5::uuid, $6, $7,
         timestamptz 'epoch' + $8::int8 * interval '1 ms',
         timestamptz 'epoch' + $9::int8 * interval '1 ms', $10::float8,
-        $11::int8, $12::int8))";
+        $11::int8, $12::int8, $14::int2,
+        -- Older nodes must not take a bulk replay; see below.
+        case when $13::bool then 'infinity' else now() end,
+        case when $13::bool then now() end))";
+
+constexpr const char* erasure_sql = R"(
+insert into postrider.operation (
+  public_id, kind, tenant, which, rate, upto_delivery, next_at, due_at)
+values ($1::uuid, 'erase', $2, 'any', 200, 0, 'infinity', now()))";
 
 // As far as a call has come by itself. By `next_at` it is never due: nodes that
 // would take it for a replay look there.
@@ -56,10 +65,10 @@ select o.id as key, o.public_id, o.kind, o.state, o.tenant, o.which, o.event,
        o.type, o.error, o.rate, o.total, o.done, o.skipped,
        (select string_agg(e.public_id::text, ' ' order by e.id)
         from postrider.endpoint e where e.id = any(o.endpoints)) as endpoints,
-       floor(extract(epoch from o.since) * 1000)::int8 as since,
-       floor(extract(epoch from o.until) * 1000)::int8 as until,
-       floor(extract(epoch from o.created_at) * 1000)::int8 as created_at,
-       floor(extract(epoch from o.ended_at) * 1000)::int8 as ended_at
+       postrider.epoch_ms(o.since) as since,
+       postrider.epoch_ms(o.until) as until,
+       postrider.epoch_ms(o.created_at) as created_at,
+       postrider.epoch_ms(o.ended_at) as ended_at
 from postrider.operation o )";
 
 replay_choice choice_of(std::string_view text) {
@@ -184,7 +193,8 @@ start_replay(catalog& db, const replay_filter& filter, double rate) {
         order->endpoints, event, filter.type, filter.error,
         number_of(filter.since), number_of(filter.until), rate,
         order->upto_delivery,
-        found.whole ? std::optional{found.count} : std::nullopt);
+        found.whole ? std::optional{found.count} : std::nullopt, filter.bulk,
+        filter.status_class);
     note(work, db.state().by, "replay.created", operation_public_id(id),
          filter.tenant.value_or(""), {});
     return find_operation(work, id);
@@ -212,6 +222,18 @@ std::optional<operation_row> start_recovery(catalog& db,
   });
 }
 
+std::optional<operation_row> start_erasure(catalog& db,
+                                           const std::string& tenant) {
+  return db.state().link.run([&](pqxx::work& work) {
+    refuse_crowd(work, tenant);
+    const auto id = fresh_id();
+    work.exec_params0(erasure_sql, to_string(id), tenant);
+    note(work, db.state().by, "erasure.created", operation_public_id(id),
+         tenant, {});
+    return find_operation(work, id);
+  });
+}
+
 std::optional<operation_row> find_operation(catalog& db, const uuid& id) {
   return db.state().link.run(
       [&](pqxx::work& work) { return find_operation(work, id); });
@@ -220,15 +242,18 @@ std::optional<operation_row> find_operation(catalog& db, const uuid& id) {
 operation_page list_operations(catalog& db,
                                const std::optional<std::string>& tenant,
                                const page& where,
-                               const std::optional<std::string>& state) {
+                               const std::optional<std::string>& state,
+                               bool oldest_first) {
   const auto most = bounded_limit(where);
   const auto rows = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
         std::string{select_sql}
             + "where ($1::text is null or o.tenant = $1::text) "
               "and ($4::text is null or o.state = $4::text) "
-              "and ($2::int8 = 0 or o.id < $2::int8) "
-              "order by o.id desc limit $3::int4",
+            + (oldest_first ? "and o.id > $2::int8 order by o.id"
+                            : "and ($2::int8 = 0 or o.id < $2::int8) "
+                              "order by o.id desc")
+            + " limit $3::int4",
         tenant, where.before, most + 1, state);
   });
   operation_page out;

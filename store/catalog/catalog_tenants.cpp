@@ -3,14 +3,46 @@
 #include "store/catalog/operations.hpp"
 #include "store/error.hpp"
 
+#include <fmt/core.h>
+
 namespace postrider::store {
 
 namespace {
 
 constexpr const char* select_tenant =
-    "select id, name, floor(extract(epoch from created_at) * 1000)::int8, "
-    "max_in_flight, rate, version, ingest_rate, daily_bytes "
-    "from postrider.tenant ";
+    "select id, name, postrider.epoch_ms(created_at), "
+    "max_in_flight, rate, version, ingest_rate, daily_bytes, "
+    "postrider.epoch_ms(updated_at), "
+    "coalesce(metadata, '{}') from postrider.tenant ";
+
+// Nodes read API keys and limits again within 5 s.
+constexpr const char* note_cached_sql = R"(
+insert into postrider.tenant_reuse (tenant, cached_until)
+select id, now() + interval '6 s' from postrider.tenant t
+where id = $1
+  and (ingest_rate is not null or daily_bytes is not null
+       or exists (select from postrider.api_key where tenant = t.id)
+       or exists (select from postrider.daily_bytes where tenant = t.id))
+on conflict (tenant) do update set cached_until = excluded.cached_until)";
+
+std::string conditions_of(pqxx::work& work, const tenant_listing& how) {
+  const std::string endpoints =
+      "from postrider.endpoint e "
+      "left join postrider.endpoint_health h on h.endpoint = e.id "
+      "where e.tenant = tenant.id and e.deleted_at is null";
+  std::string out;
+  const auto skip_if_all = [&](const std::string& condition) {
+    out += fmt::format(" and (select bool_and({}) {}) is not true", condition,
+                       endpoints);
+  };
+  if (how.skip_without_endpoints)
+    out += " and exists (select " + endpoints + ")";
+  if (how.skip_all_disabled)
+    skip_if_all("h.state is not distinct from 'disabled'");
+  if (how.skip_all_under)
+    skip_if_all("starts_with(e.url, " + work.quote(*how.skip_all_under) + ")");
+  return out;
+}
 
 tenant_row read_tenant(const pqxx::row& row) {
   tenant_row out{text_of(row[0]), text_of(row[1]), time_of(row[2]), {}};
@@ -22,6 +54,8 @@ tenant_row read_tenant(const pqxx::row& row) {
     out.limits.ingest_rate = row[6].as<double>();
   if (!row[7].is_null())
     out.limits.daily_bytes = row[7].as<std::int64_t>();
+  out.updated_at = time_of(row[8]);
+  out.metadata = text_of(row[9]);
   return out;
 }
 
@@ -96,15 +130,15 @@ bool put_tenant(catalog& db, const std::string& id, const std::string& name,
 }
 
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
-                const tenant_limits& limits) {
+                const tenant_limits& limits, const std::string& metadata) {
   return db.state().link.run([&](pqxx::work& work) {
     if (work.exec_params("insert into postrider.tenant "
                          "(id, name, max_in_flight, rate, ingest_rate, "
-                         "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
-                         "$5::float8, $6::int8) "
+                         "daily_bytes, metadata) values ($1, $2, $3::int4, "
+                         "$4::float8, $5::float8, $6::int8, $7::jsonb) "
                          "on conflict (id) do nothing",
                          id, name, limits.max_in_flight, limits.rate,
-                         limits.ingest_rate, limits.daily_bytes)
+                         limits.ingest_rate, limits.daily_bytes, metadata)
             .affected_rows()
         == 0)
       return false;
@@ -131,9 +165,11 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
         "rate = nullif(coalesce($4::float8, rate), 0), "
         "ingest_rate = nullif(coalesce($5::float8, ingest_rate), 0), "
         "daily_bytes = nullif(coalesce($6::int8, daily_bytes), 0), "
+        "metadata = coalesce($7::jsonb, metadata), "
         "version = version + 1, updated_at = now() "
         "where id = $1",
-        id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes);
+        id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes,
+        to.metadata);
     auto is = find_tenant(work, id);
     note_tenant(work, db.state().by, was, is);
     return is;
@@ -141,11 +177,14 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
 }
 
 std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
-                                     int limit) {
+                                     int limit, const tenant_listing& how) {
   return db.state().link.run([&](pqxx::work& work) {
     std::vector<tenant_row> out;
     for (const auto& row : work.exec_params(
-             std::string{select_tenant} + "where id > $1 order by id limit $2",
+             fmt::format("{}where {}{} order by id {} limit $2", select_tenant,
+                         how.descending ? "($1 = '' or id < $1)" : "id > $1",
+                         conditions_of(work, how),
+                         how.descending ? "desc" : "asc"),
              after, bounded_limit(limit) + 1))
       out.push_back(read_tenant(row));
     return out;
@@ -171,6 +210,7 @@ removal delete_tenant(catalog& db, const std::string& id, bool with_endpoints,
     gone = mark_deleted(work, used);
     note_deleted(work, db.state().by, id, gone);
     note_tenant(work, db.state().by, was, {});
+    work.exec_params0(note_cached_sql, id);
     work.exec_params0("delete from postrider.tenant where id = $1", id);
     return removal::removed;
   });

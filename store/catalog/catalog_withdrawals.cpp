@@ -3,6 +3,7 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/deliveries.hpp"
+#include "store/catalog/erase_event.hpp"
 #include "store/catalog/events.hpp"
 #include "store/error.hpp"
 
@@ -55,8 +56,11 @@ union
 select delivery, endpoint from postrider.replayed where event = $1::uuid)";
 
 // Whoever hears of the endpoint forgets the payloads that it has in memory.
+// One negative entry is enough for that.
 constexpr const char* mark_sql = R"(
-update postrider.endpoint set withdrawn = $2::int8 || withdrawn
+update postrider.endpoint
+set withdrawn = case when 0 > any(withdrawn) then withdrawn
+                     else $2::int8 || withdrawn end
 where id = $1::int8)";
 
 } // namespace
@@ -80,36 +84,55 @@ withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
   });
 }
 
+std::optional<std::string> erase_event(pqxx::work& work,
+                                       const std::string& id) {
+  work.exec0("set local enable_seqscan = off");
+  const auto erased = work.exec_params(erase_sql, id);
+  if (erased.empty())
+    return std::nullopt;
+  const auto first = erased[0]["first"].as<std::int64_t>();
+  const auto last = erased[0]["last"].as<std::int64_t>();
+  std::vector<std::int64_t> partitions;
+  std::vector<std::int64_t> open;
+  for (const auto& row : work.exec_params(open_sql, id, first, last)) {
+    partitions.push_back(row["partition"].as<std::int64_t>());
+    open.push_back(row["id"].as<std::int64_t>());
+  }
+  withdraw(work, partitions, open, end_reason::payload_erased);
+  std::vector<std::int64_t> all;
+  const auto had = work.exec_params(all_sql, id, first, last);
+  for (const auto& row : had)
+    all.push_back(row["delivery"].as<std::int64_t>());
+  work.exec_params0(responses_sql, number_array(all));
+  if (!had.empty())
+    work.exec_params0(mark_sql, had[0]["endpoint"].as<std::int64_t>(),
+                      -all.front());
+  return text_of(erased[0]["tenant"]);
+}
+
 bool erase_payload(catalog& db, const uuid& event) {
   const auto id = to_string(event);
   return db.state().link.run([&](pqxx::work& work) {
-    work.exec0("set local enable_seqscan = off");
-    const auto erased = work.exec_params(erase_sql, id);
-    if (erased.empty())
+    const auto tenant = erase_event(work, id);
+    if (!tenant)
       return !work.exec_params("select from postrider.event "
                                "where id = $1::uuid",
                                id)
                   .empty();
     note(work, db.state().by, "event.payload_erased", event_public_id(event),
-         text_of(erased[0]["tenant"]), {});
-    const auto first = erased[0]["first"].as<std::int64_t>();
-    const auto last = erased[0]["last"].as<std::int64_t>();
-    std::vector<std::int64_t> partitions;
-    std::vector<std::int64_t> open;
-    for (const auto& row : work.exec_params(open_sql, id, first, last)) {
-      partitions.push_back(row["partition"].as<std::int64_t>());
-      open.push_back(row["id"].as<std::int64_t>());
-    }
-    withdraw(work, partitions, open, end_reason::payload_erased);
-    std::vector<std::int64_t> all;
-    const auto had = work.exec_params(all_sql, id, first, last);
-    for (const auto& row : had)
-      all.push_back(row["delivery"].as<std::int64_t>());
-    work.exec_params0(responses_sql, number_array(all));
-    if (!had.empty())
-      work.exec_params0(mark_sql, had[0]["endpoint"].as<std::int64_t>(),
-                        -all.front());
+         *tenant, {});
     return true;
+  });
+}
+
+void erase_response(catalog& db, const attempt_row& attempt) {
+  db.state().link.run([&](pqxx::work& work) {
+    work.exec_params0("update postrider.attempt set response = null "
+                      "where delivery = $1::int8 and number = $2::int2",
+                      attempt.delivery.id, attempt.number);
+    note(work, db.state().by, "attempt.response_erased",
+         attempt_public_id(attempt.delivery, attempt.number), attempt.tenant,
+         {});
   });
 }
 

@@ -41,12 +41,17 @@ public:
                                  : std::numeric_limits<std::int64_t>::max()} {}
 
   delivery_page run() {
-    if (filter_.until)
+    // A replay gives an old event a new id. Where it stands in for the original
+    // delivery, no range of ids can be ruled out by time.
+    const bool by_time = filter_.replayed;
+    if (by_time && filter_.until)
       before_ = place_of(*filter_.until + disorder);
     const auto end = clock::now() + patience;
     for (auto range = first_range;; range *= 2) {
       const auto top = newest(before_);
-      if (!top || (filter_.since && time_of(*top) < *filter_.since - disorder))
+      if (!top
+          || (by_time && filter_.since
+              && time_of(*top) < *filter_.since - disorder))
         return std::move(out_);
       before_ = top->id.id + 1;
       if (look(std::max<std::int64_t>(before_ - range, 1)))

@@ -25,6 +25,7 @@ struct endpoint_row : endpoint_values {
   std::int64_t version = 0;
   time_ms created_at;
   time_ms updated_at;
+  std::string metadata = "{}"; ///< a JSON object, for Svix clients
 };
 
 /// Of a new endpoint.
@@ -53,7 +54,11 @@ endpoint_page list_endpoints(catalog& db,
                              const page& where,
                              std::optional<health_filter> health = {},
                              const std::optional<std::string>& type = {});
-/// `expected` is the version of an If-Match. `conflict` when it differs.
+/// Oldest first, those whose key is above `after`.
+endpoint_page list_oldest_endpoints(catalog& db, const std::string& tenant,
+                                    std::int64_t after, int limit);
+/// `expected` is the version of an If-Match. `conflict` when it differs, or
+/// when the new `uid` is taken.
 std::optional<endpoint_row>
 change_endpoint(catalog& db, const uuid& id, const endpoint_fields& fields,
                 std::optional<std::int64_t> expected);

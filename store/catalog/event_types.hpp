@@ -23,6 +23,10 @@ struct event_type_fields {
   std::string rules;  ///< `payload_rules` made of it; empty: none
   std::vector<std::string> unchecked; ///< keywords that are passed by
   std::string sample;                 ///< JSON; empty: none
+  /// Only Svix routes see an archived type. Its `validate` must be off.
+  bool archived = false;
+  /// A JSON object. Empty keeps the stored one, unless the type was archived.
+  std::string svix_fields = {};
 };
 
 struct event_type_row {
@@ -60,12 +64,16 @@ struct judged_types {
   std::vector<judged_type> types;
 };
 
-/// `expected` is the version of an If-Match; `conflict` when it differs.
+/// `expected` is the version of an If-Match; `conflict` when it differs. 0
+/// expects that there is no such type.
 event_type_change put_event_type(catalog& db, const std::string& name,
                                  const event_type_fields& fields,
                                  std::optional<std::int64_t> expected = {});
 std::optional<event_type_row> find_event_type(catalog& db,
-                                              const std::string& name);
+                                              const std::string& name,
+                                              bool with_archived = false);
+/// All names, in order.
+std::vector<std::string> event_type_names(catalog& db, bool with_archived);
 /// By name, those behind `after`; one more than `limit` where there are more.
 std::vector<event_type_row>
 list_event_types(catalog& db, const std::string& after, int limit);

@@ -46,6 +46,8 @@ std::optional<payload_row> find_payload(catalog& db, const uuid& id);
 /// Erases its payload and headers, and what receivers have answered to it;
 /// ends its open deliveries. False when there is no such event. (H-06)
 bool erase_payload(catalog& db, const uuid& event);
+/// Erases the response body of one attempt.
+void erase_response(catalog& db, const attempt_row& attempt);
 /// Newest first, below `before`. Looks at a bounded number of events, so
 /// a page may hold few and still have a next one.
 struct event_page {

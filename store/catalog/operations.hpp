@@ -38,6 +38,11 @@ struct replay_filter {
   std::optional<std::string> error; ///< as `postrider.failure` names it
   std::optional<time_ms> since;     ///< accepted at or after
   std::optional<time_ms> until;     ///< accepted before
+  /// A `bulk_replay`: `any` means every delivery that has ended, `type` may be
+  /// a comma-separated list, and `status_class` applies.
+  bool bulk = false;
+  /// Of the last attempt: 200 for 2xx and so on, 0 for no response.
+  std::optional<int> status_class = {};
 };
 
 /// How many deliveries a replay would make.
@@ -52,7 +57,7 @@ struct operation_row {
   static constexpr int most = 50;
 
   uuid id;
-  std::string kind;  ///< `replay` | `retry`, which makes no new deliveries
+  std::string kind;  ///< `replay` | `bulk_replay` | `retry` | `erase`
   std::string state; ///< `running` | `done` | `cancelled` | `failed`
   replay_filter of;
   double rate = 0; ///< deliveries a second, at most
@@ -80,6 +85,10 @@ start_replay(catalog& db, const replay_filter& filter, double rate);
 /// too many operations are running for the rest.
 std::optional<operation_row> start_recovery(catalog& db,
                                             const dead_letter_filter& filter);
+/// Begins to erase the payloads of all events that the tenant has now.
+/// `conflict` when too many operations are running.
+std::optional<operation_row> start_erasure(catalog& db,
+                                           const std::string& tenant);
 std::optional<operation_row> find_operation(catalog& db, const uuid& id);
 struct operation_page {
   std::vector<operation_row> rows; ///< newest first
@@ -88,7 +97,8 @@ struct operation_page {
 operation_page list_operations(catalog& db,
                                const std::optional<std::string>& tenant,
                                const page& where,
-                               const std::optional<std::string>& state = {});
+                               const std::optional<std::string>& state = {},
+                               bool oldest_first = false);
 /// What it has made stays.
 cancel_operation_answer cancel_operation(catalog& db, const uuid& id);
 

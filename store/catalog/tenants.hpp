@@ -29,6 +29,8 @@ struct tenant_row {
   time_ms created_at;
   tenant_limits limits;
   std::int64_t version = 1; ///< rises with each change
+  time_ms updated_at = {};
+  std::string metadata = "{}"; ///< a JSON object, for Svix clients
 };
 
 /// A change of a tenant: what is absent stays, and 0 is the configuration's.
@@ -38,6 +40,16 @@ struct tenant_change {
   std::optional<double> rate;
   std::optional<double> ingest_rate;
   std::optional<std::int64_t> daily_bytes;
+  std::optional<std::string> metadata = {};
+};
+
+/// The order of a list of tenants, and which ones it leaves out.
+struct tenant_listing {
+  bool descending = false;
+  bool skip_without_endpoints = false;
+  bool skip_all_disabled = false;
+  /// Skips those whose endpoints all have URLs that start with this.
+  std::optional<std::string> skip_all_under = {};
 };
 
 enum class removal { removed, not_found, in_use, reserved };
@@ -50,7 +62,8 @@ bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 std::optional<std::int64_t> expected = {});
 /// False when it was there, and is as it was.
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
-                const tenant_limits& limits = {});
+                const tenant_limits& limits = {},
+                const std::string& metadata = "{}");
 /// Nothing when there is none.
 std::optional<tenant_row>
 change_tenant(catalog& db, const std::string& id, const tenant_change& to,
@@ -59,6 +72,8 @@ std::optional<tenant_row> find_tenant(catalog& db, const std::string& id);
 struct own_limits {
   std::unordered_map<std::string, double> ingest_rates;
   std::unordered_map<std::string, std::int64_t> daily_bytes;
+  /// Today's bytes of the tenants that took over a deleted tenant's id today.
+  daily_intake::counts recreated;
 };
 /// What the tenants may send that have a limit of their own.
 own_limits read_intake_limits(catalog& db);
@@ -68,7 +83,7 @@ daily_intake::totals add_daily_bytes(catalog& db,
                                      const daily_intake::counts& fresh);
 /// By id, those behind `after`; one more than `limit` where there are more.
 std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
-                                     int limit);
+                                     int limit, const tenant_listing& how = {});
 /// `in_use` while it has endpoints, if they are not to go with it as by
 /// `delete_endpoint`. What was sent stays on record. The operators' one is
 /// `reserved`. (H-05)

@@ -8,9 +8,11 @@
 namespace postrider::store {
 
 /// The condition that the type of an event, in SQL, fits a pattern: a whole
-/// type, the beginning of one and `.*`, or `*`.
+/// type, the beginning of one and `.*`, `*`, or a comma-separated list of whole
+/// types.
 inline std::string fits_type(std::string_view type, std::string_view pattern) {
-  return fmt::format("({0} = {1} or (right({1}, 1) = '*' "
+  return fmt::format("({0} = any(string_to_array({1}, ',')) "
+                     "or (right({1}, 1) = '*' "
                      "and starts_with({0}, rtrim({1}, '*'))))",
                      type, pattern);
 }

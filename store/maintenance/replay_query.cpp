@@ -1,5 +1,7 @@
 #include "store/maintenance/replay_query.hpp"
 
+#include "store/catalog/tenant_reuse.hpp"
+
 #include <fmt/core.h>
 
 namespace postrider::store {
@@ -48,7 +50,7 @@ bool names_deliveries(replay_choice which) {
 }
 
 replay_query::replay_query(const replay_order& order, int looks, int takes)
-    : walks_deliveries_{names_deliveries(order.of.which)} {
+    : walks_deliveries_{order.of.bulk || names_deliveries(order.of.which)} {
   if (walks_deliveries_)
     by_delivery(order, looks, takes);
   else
@@ -63,7 +65,9 @@ void replay_query::by_delivery(const replay_order& order, int looks,
   const auto outcome = replay_choices[static_cast<std::size_t>(of.which)];
   std::string looked;
   std::string chosen;
-  if (of.which != replay_choice::succeeded)
+  if (of.which != replay_choice::any)
+    looked += fmt::format(" and a.outcome = '{}'", outcome);
+  if (of.which != replay_choice::succeeded && of.which != replay_choice::any)
     looked += " and a.outcome <> 'succeeded'";
   if (order.endpoints)
     looked += fmt::format(" and a.endpoint = ({}::int8[])[1]",
@@ -71,8 +75,12 @@ void replay_query::by_delivery(const replay_order& order, int looks,
   if (of.tenant)
     chosen += " and e.tenant = " + bind(*of.tenant);
   if (of.type)
-    chosen += fmt::format(" and {} = any(postrider.patterns_of(v.type))",
-                          bind(*of.type));
+    chosen += fmt::format(
+        " and string_to_array({}, ',') && postrider.patterns_of(v.type)",
+        bind(*of.type));
+  if (of.status_class)
+    chosen += fmt::format(" and coalesce(l.status, 0) / 100 = {}",
+                          *of.status_class / 100);
   if (of.error)
     chosen += " and postrider.failure(l.status, l.error, l.reason) = "
               + bind(*of.error);
@@ -91,7 +99,7 @@ with looked as materialized (
   select a.delivery, a.partition, a.endpoint, a.event, a.status, a.error,
          a.reason
   from postrider.attempt a
-  where a.final and a.outcome = '{}' and a.delivery > {}::int8
+  where a.final and a.delivery > {}::int8
     and a.delivery <= {}::int8
     and a.at <= timestamptz 'epoch' + {}::int8 * interval '1 us' {}
     and not exists (select from postrider.attempt n
@@ -122,7 +130,7 @@ with looked as materialized (
        (select count(*) as n, coalesce(max(delivery), 0) as last
         from looked) l
 ))",
-      outcome, bind(std::to_string(order.after_delivery)),
+      bind(std::to_string(order.after_delivery)),
       bind(std::to_string(order.upto_delivery)),
       bind(std::to_string(order.created_at)), looked, looks, made_of, chosen,
       takes, takes, takes, looks);
@@ -187,7 +195,7 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   parts_ = fmt::format(
       R"(
 with looked as materialized (
-  select v.id, v.tenant, v.type, v.kind, v.ordering_key,
+  select v.id, {} as tenant, v.type, v.kind, v.ordering_key,
          octet_length(v.payload) as size, v.first_delivery, v.last_delivery
   from postrider.event v
   where v.id > {}::uuid and v.erased_at is null {}
@@ -221,8 +229,8 @@ with looked as materialized (
                      filter (where upto - n < {}))[1] as id
              from called having max(upto - n) >= {}) cut on true
 ))",
-      bind(order.after_event), looked, looks, wanted, route, made_of, takes,
-      missing, order.after_event, looks, takes, takes);
+      event_owner, bind(order.after_event), looked, looks, wanted, route,
+      made_of, takes, missing, order.after_event, looks, takes, takes);
 }
 
 std::string replay_query::bind(std::string value) {

@@ -3,6 +3,8 @@
 #include "core/failpoint.hpp"
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/dead_letter_chunk.hpp"
+#include "store/catalog/erase_event.hpp"
+#include "store/catalog/tenant_reuse.hpp"
 #include "store/maintenance/replay_query.hpp"
 #include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
@@ -28,13 +30,13 @@ constexpr const char* take_sql = R"(
 select id, public_id, kind, tenant, which, endpoints, event, type, error, rate,
        (select e.public_id from postrider.endpoint e where e.id = endpoints[1])
          as endpoint,
-       floor(extract(epoch from since) * 1000)::int8 as since,
-       floor(extract(epoch from until) * 1000)::int8 as until,
+       postrider.epoch_ms(since) as since,
+       postrider.epoch_ms(until) as until,
        (extract(epoch from created_at) * 1000000)::int8 as created_at,
-       after_event, after_delivery, upto_delivery
+       after_event, after_delivery, upto_delivery, status_class
 from postrider.operation
 where state = 'running' and least(next_at, due_at) <= now()
-  and kind in ('replay', 'retry')
+  and kind in ('replay', 'retry', 'bulk_replay', 'erase')
 order by least(next_at, due_at) limit 1 for update skip locked)";
 
 // A late step is not made up for: the rate is a bound.
@@ -52,10 +54,10 @@ set after_event = $2::uuid, after_delivery = $3::int8, done = done + $4::int8,
 where id = $1::int8)";
 
 constexpr const char* next_sql = R"(
-select greatest(ceil(extract(epoch from min(least(next_at, due_at)) - now())
-                     * 1000), 0)::int8
+select greatest(postrider.ms_until(min(least(next_at, due_at))) + 1, 0)
 from postrider.operation
-where state = 'running' and kind in ('replay', 'retry')
+where state = 'running'
+  and kind in ('replay', 'retry', 'bulk_replay', 'erase')
 having count(*) > 0)";
 
 constexpr const char* forget_operations_sql = R"(
@@ -92,6 +94,8 @@ replay_order read_order(const pqxx::row& row) {
   out.of.error = optional_text_of(row["error"]);
   out.of.since = optional_time_of(row["since"]);
   out.of.until = optional_time_of(row["until"]);
+  out.of.bulk = text_of(row["kind"]) == "bulk_replay";
+  out.of.status_class = optional_int_of(row["status_class"]);
   out.endpoints = optional_text_of(row["endpoints"]);
   out.after_event = text_of(row["after_event"]);
   out.after_delivery = row["after_delivery"].as<std::int64_t>();
@@ -144,6 +148,34 @@ progress put_back(pqxx::work& work, const pqxx::row& of) {
   return out;
 }
 
+progress erase_payloads(pqxx::work& work, const pqxx::row& of) {
+  // Few, because other changes to endpoints wait for this transaction.
+  constexpr int per_step = 20;
+  // The last event looked at is always returned, as the place to go on from.
+  const auto rows =
+      work.exec_params(std::string{R"(
+with looked as materialized (
+  select v.id, v.erased_at is null and v.tenant = $1 and $1 = )"}
+                           + event_owner + R"( as wanted
+  from postrider.event v
+  where v.id > $2::uuid and v.id < postrider.uuid_at(
+          timestamptz 'epoch' + ($3::int8 + 1000) * interval '1 us')
+  order by v.id limit $4::int4)
+select id, wanted from looked
+where wanted or id = (select id from looked order by id desc limit 1)
+order by id limit $5::int4)",
+                       text_of(of["tenant"]), text_of(of["after_event"]),
+                       of["created_at"].as<std::int64_t>(), looks, per_step);
+  progress out;
+  out.more = !rows.empty();
+  for (const auto& row : rows) {
+    out.after_event = text_of(row["id"]);
+    if (row["wanted"].as<bool>() && erase_event(work, out.after_event))
+      ++out.made;
+  }
+  return out;
+}
+
 } // namespace
 
 class replayer::impl {
@@ -162,8 +194,10 @@ public:
     const auto key = row["id"].as<std::int64_t>();
     doing = key;
     work.exec(share_retention_lock);
-    const auto did = text_of(row["kind"]) == "retry" ? put_back(work, row)
-                                                     : make_again(work, row);
+    const auto kind = text_of(row["kind"]);
+    const auto did = kind == "retry"   ? put_back(work, row)
+                     : kind == "erase" ? erase_payloads(work, row)
+                                       : make_again(work, row);
     POSTRIDER_FAILPOINT("replayer.made");
     work.exec_params0(move_sql, key, did.after_event, did.after_delivery,
                       did.made, did.skipped, did.more);

@@ -103,6 +103,9 @@ std::vector<api_audit::change> api_audit::own_changes() {
 std::vector<api_audit::change> api_audit::svix_changes() {
   const std::string app = "/api/v1/app/acme";
   const auto e = app + "/endpoint/" + own_.endpoint;
+  EXPECT_EQ(put("/v1/tenants/spare", "{}").status, 201);
+  const auto spare = make_things("spare");
+  const auto message = "/api/v1/app/spare/msg/" + spare.event;
   return {
       {"POST /api/v1/app", "/api/v1/app", R"({"name":"A","uid":"fourth"})",
        "tenant.created"},
@@ -125,6 +128,38 @@ std::vector<api_audit::change> api_audit::svix_changes() {
       {"POST /api/v1/app/{app}/msg/{msg}/endpoint/{endpoint}/resend",
        app + "/msg/" + own_.event + "/endpoint/" + own_.endpoint + "/resend",
        "", "delivery.retried"},
+      {"PATCH /api/v1/app/{app}", app, R"({"metadata":{"a":"b"}})",
+       "tenant.changed"},
+      {"PUT /api/v1/app/{app}/endpoint/{endpoint}/headers", e + "/headers",
+       R"({"headers":{"A":"1"}})", "endpoint.changed"},
+      {"PATCH /api/v1/app/{app}/endpoint/{endpoint}/headers", e + "/headers",
+       R"({"headers":{"B":"1"}})", "endpoint.changed"},
+      {"POST /api/v1/app/{app}/endpoint/{endpoint}/replay-missing",
+       e + "/replay-missing", R"({"since":"2026-01-01T00:00:00Z"})",
+       "replay.created"},
+      {"POST /api/v1/app/{app}/endpoint/{endpoint}/bulk-replay",
+       e + "/bulk-replay", R"({"since":"2026-01-01T00:00:00Z"})",
+       "replay.created"},
+      {"DELETE /api/v1/app/{app}/msg/{msg}/attempt/{attempt}/content",
+       message + "/attempt/" + spare.attempt + "/content", "",
+       "attempt.response_erased"},
+      {"DELETE /api/v1/app/{app}/msg/{msg}/content", message + "/content", "",
+       "event.payload_erased"},
+      {"POST /api/v1/app/{app}/msg/bulk-expunge", app + "/msg/bulk-expunge",
+       R"({"ids":["own-1"]})", "event.payload_erased"},
+      {"POST /api/v1/app/{app}/msg/expunge-all-contents",
+       app + "/msg/expunge-all-contents", "", "erasure.created"},
+      {"POST /api/v1/event-type", "/api/v1/event-type", R"({"name":"t"})",
+       "event_type.created"},
+      {"PUT /api/v1/event-type/{name}", "/api/v1/event-type/t", "{}",
+       "event_type.changed"},
+      {"PATCH /api/v1/event-type/{name}", "/api/v1/event-type/t", "{}",
+       "event_type.changed"},
+      {"DELETE /api/v1/event-type/{name}", "/api/v1/event-type/t", "",
+       "event_type.archived"},
+      {"POST /api/v1/event-type/import/openapi",
+       "/api/v1/event-type/import/openapi",
+       R"({"spec":{"webhooks":{"u":{"post":{}}}}})", "event_type.created"},
       {"DELETE /api/v1/app/{app}/endpoint/{endpoint}", e, "",
        "endpoint.deleted"},
   };
@@ -136,12 +171,15 @@ TEST_F(api_audit, HoldsEveryChangeWithItsAuthorAndOrigin) {
   const auto key = made.at("key").get<std::string>();
   // No changes: events and what is only looked at. `app/serve_test` has the
   // configuration.
-  std::set<std::string> left{"POST /v1/events",
-                             "POST /v1/events/batch",
-                             "POST /api/v1/app/{app}/msg",
-                             "POST /v1/endpoints/{id}/test",
-                             "POST /v1/config/check",
-                             "POST /v1/config/reload"};
+  std::set<std::string> left{
+      "POST /v1/events",
+      "POST /v1/events/batch",
+      "POST /api/v1/app/{app}/msg",
+      "POST /v1/endpoints/{id}/test",
+      "POST /api/v1/app/{app}/endpoint/{endpoint}/send-example",
+      "POST /api/v1/app/{app}/msg/precheck/active",
+      "POST /v1/config/check",
+      "POST /v1/config/reload"};
   const auto try_all = [&](const std::vector<change>& all) {
     for (const auto& one : all) {
       SCOPED_TRACE(std::string{one.route});

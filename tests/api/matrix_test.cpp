@@ -18,6 +18,14 @@ const std::map<std::string, std::string, std::less<>> bodies{
     {"POST /api/v1/app/{app}/msg", R"({"eventType":"a.b","payload":{}})"},
     {"POST /api/v1/app/{app}/endpoint/{endpoint}/recover",
      R"({"since":"2026-01-01T00:00:00Z"})"},
+    {"POST /api/v1/app/{app}/endpoint/{endpoint}/replay-missing",
+     R"({"since":"2026-01-01T00:00:00Z"})"},
+    {"POST /api/v1/app/{app}/endpoint/{endpoint}/bulk-replay",
+     R"({"since":"2026-01-01T00:00:00Z"})"},
+    {"POST /api/v1/app/{app}/endpoint/{endpoint}/send-example",
+     R"({"eventType":"a.b"})"},
+    {"PUT /api/v1/app/{app}/endpoint/{endpoint}/headers", R"({"headers":{}})"},
+    {"POST /api/v1/app/{app}/msg/precheck/active", R"({"eventType":"a.b"})"},
 };
 
 std::string name_of(const api::route& one) {
@@ -67,6 +75,10 @@ TEST_F(api_matrix, WhatIsAnotherTenantsIsNotThere) {
     const auto own = ids_for(one.path, own_);
     for (int hole = 0; hole < holes; ++hole)
       for (const auto& [foreign, nobody] : strangers_) {
+        // Any name but an endpoint's id becomes the uid of a new endpoint.
+        if (name_of(one) == "PUT /api/v1/app/{app}/endpoint/{endpoint}"
+            && hole == 1 && !foreign.starts_with("ep_"))
+          continue;
         ++cells;
         SCOPED_TRACE(name_of(one) + " with " + foreign);
         auto ids = own;
@@ -98,7 +110,7 @@ scope scope_by_rule(const api::route& one) {
   if (one.method == "GET")
     return path.ends_with("/secret") ? scope::manage : scope::read;
   return path == "/v1/events" || path == "/v1/events/batch"
-                 || path.ends_with("/msg")
+                 || path.ends_with("/msg") || path.ends_with("/precheck/active")
              ? scope::ingest
              : scope::manage;
 }

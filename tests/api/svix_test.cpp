@@ -91,11 +91,11 @@ TEST_F(api_svix, NamesWhatIsWrong) {
   };
   expect_fault(app("{}"), 422, "/name", "required");
   expect_fault(app(R"({"name":"A","uid":"a b"})"), 422, "/uid", "bad_id");
-  expect_fault(app(R"({"name":"A","metadata":{"a":"b"}})"), 422, "/metadata",
-               "not_kept");
+  expect_fault(app(R"({"name":"A","metadata":{"a":[]}})"), 422, "/metadata/a",
+               "wrong_type");
   EXPECT_EQ(app(R"({"name":"A","uid":"a","metadata":{}})").status, 201);
   EXPECT_EQ(app("[]").status, 422);
-  EXPECT_EQ(post("/api/v1/app?get_if_exists=1", R"({"name":"A"})").status, 400);
+  EXPECT_EQ(post("/api/v1/app?get_if_exists=2", R"({"name":"A"})").status, 400);
   const auto endpoint = [&](std::string_view body) {
     return post("/api/v1/app/acme/endpoint", body);
   };
@@ -118,7 +118,7 @@ TEST_F(api_svix, NamesWhatIsWrong) {
   EXPECT_EQ(get("/api/v1/app/acme/attempt/endpoint/nobody").status, 404);
   const auto path =
       "/api/v1/app/acme/attempt/endpoint/" + make_endpoint("acme");
-  EXPECT_EQ(get(path + "?status=1").status, 400);
+  EXPECT_EQ(get(path + "?status=5").status, 400);
   EXPECT_EQ(get(path + "?after=soon").status, 400);
 }
 

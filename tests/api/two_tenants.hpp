@@ -71,7 +71,8 @@ protected:
         {"events", of.event},         {"msg", of.event},
         {"deliveries", of.delivery},  {"attempts", of.attempt},
         {"operations", of.operation}, {"background-task", of.operation},
-        {"event-types", "a.b"}};
+        {"event-types", "a.b"},       {"event-type", "a.b"},
+        {"attempt", of.attempt}};
     std::array<std::string, 3> out;
     std::size_t at = 0;
     std::string_view before;

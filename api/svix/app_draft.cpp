@@ -1,0 +1,49 @@
+#include "api/svix/app_draft.hpp"
+
+#include "api/svix/views.hpp"
+#include "api/tenants/tenant_lifecycle.hpp"
+
+namespace postrider::api::svix {
+
+// The last three are read-only, and ignored so that a response can be sent
+// back.
+const std::vector<std::string> app_fields{
+    "name",         "uid", "metadata",  "rateLimit",
+    "throttleRate", "id",  "createdAt", "updatedAt"};
+
+app_draft read_app(object_reader& body, body_use use, std::string_view id,
+                   faults& found) {
+  app_draft out;
+  if (sets_field(body, "name", use))
+    body.require("name");
+  out.fields.name = body.free_text("name");
+  out.fields.rate = read_rate(body, use, 1'000'000);
+  out.fields.metadata = read_metadata(body, use, found);
+  out.uid = body.id("uid").value_or(std::string{id});
+  body.check_id("uid", out.uid);
+  const bool removes_uid = use == body_use::change && body.is_null("uid")
+                           && !is_generated_app_id(id);
+  if (!id.empty() && (out.uid != id || removes_uid))
+    body.fail("uid", "immutable",
+              "is the application's id and cannot be changed");
+  if (!id.empty())
+    body.require_unchanged("id", id);
+  else if (body.id("id").value_or(out.uid) != out.uid)
+    body.fail("id", "immutable", "is read-only: use uid");
+  return out;
+}
+
+std::optional<bool> create_app(call& request, store::catalog& db,
+                               const std::string& id, const app_draft& draft) {
+  if (auto refused = prepare_tenant_id(request, db, id)) {
+    answer(request, *std::move(refused));
+    return std::nullopt;
+  }
+  store::tenant_limits limits;
+  if (draft.fields.rate.value_or(0) > 0)
+    limits.rate = draft.fields.rate;
+  return store::add_tenant(db, id, draft.fields.name.value_or(""), limits,
+                           draft.fields.metadata.value_or("{}"));
+}
+
+} // namespace postrider::api::svix

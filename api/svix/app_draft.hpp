@@ -1,0 +1,23 @@
+#pragma once
+
+#include "api/svix/body_fields.hpp"
+#include "store/catalog/tenants.hpp"
+
+namespace postrider::api::svix {
+
+struct app_draft {
+  std::string uid;
+  store::tenant_change fields;
+};
+
+extern const std::vector<std::string> app_fields;
+
+/// `id` is the application in the path, if any; a `uid` has to agree with it.
+app_draft read_app(object_reader& body, body_use use, std::string_view id,
+                   faults& found);
+
+/// False if the application exists. Nothing if an error response was sent.
+std::optional<bool> create_app(call& request, store::catalog& db,
+                               const std::string& id, const app_draft& draft);
+
+} // namespace postrider::api::svix

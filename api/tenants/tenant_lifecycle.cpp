@@ -1,0 +1,32 @@
+#include "api/tenants/tenant_lifecycle.hpp"
+
+#include "api/auth/key_directory.hpp"
+#include "store/catalog/tenant_reuse.hpp"
+#include "store/catalog/tenants.hpp"
+
+namespace postrider::api {
+
+std::optional<problem> prepare_tenant_id(const call& request,
+                                         store::catalog& db,
+                                         const std::string& id) {
+  if (store::find_tenant(db, id))
+    return std::nullopt;
+  if (!store::release_tenant_id(db, id))
+    return problem{409,
+                   "tenant_cleanup",
+                   "a deleted tenant with this id has left more data than one "
+                   "request can remove: send a new request to continue",
+                   {},
+                   {{"Retry-After", "1"}}};
+  // Another node may have deleted it.
+  request.on->engine.ingest->forget_tenant(id);
+  return std::nullopt;
+}
+
+void forget_tenant(const call& request, const std::string& id) {
+  request.on->keys->forget();
+  request.on->engine.ingest->forget_tenant(id);
+  request.on->engine.changed();
+}
+
+} // namespace postrider::api
