@@ -1,31 +1,58 @@
 #include "config/advice.hpp"
 
+#include "config/size.hpp"
 #include "core/ascii.hpp"
 #include "core/http/address.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
+#include <charconv>
+#include <cmath>
 #include <optional>
-#include <utility>
+#include <span>
 
 namespace postrider::config {
 
 namespace {
 
-using meaning = std::pair<std::string_view, std::string_view>;
+/// A unit as people write it; any prefix matches, and the first match counts.
+struct unit_name {
+  std::string_view name;
+  double factor; ///< milliseconds or bytes
+};
 
-// What people write, and the unit that it stands for. The first that begins
-// with the word counts.
-constexpr std::array durations{
-    meaning{"ms", "ms"},     meaning{"milliseconds", "ms"},
-    meaning{"seconds", "s"}, meaning{"m", "m"},
-    meaning{"minutes", "m"}, meaning{"hours", "h"},
-    meaning{"days", "d"},    meaning{"hrs", "h"}};
-constexpr std::array sizes{
-    meaning{"bytes", "B"},       meaning{"kib", "KiB"}, meaning{"kb", "KiB"},
-    meaning{"kilobytes", "KiB"}, meaning{"mib", "MiB"}, meaning{"mb", "MiB"},
-    meaning{"megabytes", "MiB"}, meaning{"gib", "GiB"}, meaning{"gb", "GiB"}};
+constexpr double day_ms = 86'400'000;
+constexpr auto duration_names = std::to_array<unit_name>({
+    {"seconds", 1e3},
+    {"secs", 1e3},
+    {"minutes", 60e3},
+    {"mins", 60e3},
+    {"msecs", 1},
+    {"milliseconds", 1},
+    {"hours", 3600e3},
+    {"hrs", 3600e3},
+    {"days", day_ms},
+    {"weeks", 7 * day_ms},
+    {"months", 30 * day_ms},
+    {"years", 365 * day_ms},
+});
+constexpr auto size_names = std::to_array<unit_name>({
+    {"bytes", 1},
+    {"kib", 0x1p10},
+    {"kb", 0x1p10},
+    {"kilobytes", 0x1p10},
+    {"mib", 0x1p20},
+    {"mb", 0x1p20},
+    {"megabytes", 0x1p20},
+    {"gib", 0x1p30},
+    {"gb", 0x1p30},
+    {"gigabytes", 0x1p30},
+    {"tib", 0x1p40},
+    {"tb", 0x1p40},
+});
 
 /// The text of a number or of a text.
 std::string text_of(const value& given) {
@@ -35,49 +62,48 @@ std::string text_of(const value& given) {
   return text ? *text : "";
 }
 
-/// A number and a word behind it, with or without space between; the word in
-/// lower case.
-std::optional<std::pair<std::string, std::string>>
-take_apart(const std::string& text) {
-  std::size_t at = 0;
-  while (at < text.size() && is_digit(text[at]))
-    ++at;
-  if (at == 0 || at > 9)
-    return std::nullopt;
-  std::string word;
-  for (const char c : text.substr(at))
-    if (c >= 'A' && c <= 'Z')
-      word += static_cast<char>(c - 'A' + 'a');
-    else if (c != ' ')
-      word += c;
-  return std::pair{text.substr(0, at), word};
+bool is_whole_number(std::string_view text) {
+  return !text.empty() && std::all_of(text.begin(), text.end(), is_digit);
 }
 
-template <std::size_t N>
-std::string meant(const std::string& text, const std::array<meaning, N>& words,
-                  std::string_view without) {
-  const auto parts = take_apart(text);
-  if (!parts)
-    return {};
-  const auto& [number, word] = *parts;
-  if (word.empty())
-    return fmt::format("\"{}{}\"", number, without);
-  for (const auto& [known, unit] : words)
-    if (known.starts_with(word))
-      return fmt::format("\"{}{}\"", number, unit);
-  return {};
+/// The amount that a text such as "1.5 hours" probably means.
+std::optional<std::int64_t> guess_amount(std::string_view text,
+                                         std::span<const unit_name> units) {
+  double number = 0;
+  const auto* end = text.data() + text.size();
+  const auto [rest, error] = std::from_chars(text.data(), end, number);
+  const auto word = fold_case(trim({rest, end}));
+  for (const auto& [name, factor] : units)
+    if (error == std::errc{} && name.starts_with(word) && number * factor >= 1
+        && number * factor < 1e18)
+      return std::llround(number * factor);
+  return std::nullopt;
 }
 
 } // namespace
 
 std::string advise_duration(const value& given) {
-  auto text = meant(text_of(given), durations, "s");
-  return text.empty() ? "\"250ms\", \"5s\", \"2h\"" : text;
+  const auto text = text_of(given);
+  const auto amount = guess_amount(text, duration_names);
+  if (!amount)
+    return R"("250ms", "5s", "2h")";
+  const auto quoted = [](std::int64_t ms) {
+    return '"' + render_duration(std::chrono::milliseconds{ms}) + '"';
+  };
+  if (text.ends_with('M'))
+    if (const auto months = guess_amount(text + "onths", duration_names))
+      return fmt::format("{} for minutes or {} for months", quoted(*amount),
+                         quoted(*months));
+  return quoted(*amount);
 }
 
 std::string advise_size(const value& given) {
-  auto text = meant(text_of(given), sizes, "B");
-  return text.empty() ? "\"256KiB\", \"64MiB\"" : text;
+  const auto text = text_of(given);
+  if (is_whole_number(text))
+    return fmt::format("\"{}B\"", text);
+  const auto bytes = guess_amount(text, size_names);
+  return bytes ? '"' + render_size(static_cast<std::size_t>(*bytes)) + '"'
+               : R"("256KiB", "64MiB")";
 }
 
 std::string advise_listen(const value& given) {
@@ -85,8 +111,7 @@ std::string advise_listen(const value& given) {
   const auto colon = text.rfind(':');
   const auto host = colon == std::string::npos ? "" : text.substr(0, colon);
   const auto port = colon == std::string::npos ? text : text.substr(colon + 1);
-  const auto parts = take_apart(port);
-  if (parts && parts->second.empty() && port.size() <= 5) {
+  if (is_whole_number(port) && port.size() <= 5) {
     if (host == "localhost" || (host.empty() && colon == std::string::npos))
       return fmt::format("\"127.0.0.1:{}\"", port);
     if (host.empty() || host == "*")

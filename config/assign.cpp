@@ -5,7 +5,7 @@
 #include "config/render.hpp"
 #include "config/size.hpp"
 #include "core/http/address.hpp"
-#include "core/retry/retry.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
@@ -51,9 +51,6 @@ result wrong(std::string what) {
   return complaint{std::move(what)};
 }
 
-/// Up to here, or twice the bound, a duration is told to be out of range.
-constexpr milliseconds usual_longest = std::chrono::hours{30 * 24};
-
 std::optional<std::int64_t> to_number(const std::string& text) {
   std::int64_t number = 0;
   const auto* end = text.data() + text.size();
@@ -92,14 +89,14 @@ result set(const text_field& to, const value& given) {
 
 result set(const choice_field& to, const value& given) {
   const auto* text = std::get_if<std::string>(&given);
-  if (text
-      && std::find(to.words.begin(), to.words.end(), *text) != to.words.end()) {
-    *to.to = *text;
+  const auto word = text ? fold_case(trim_whitespace(*text)) : "";
+  if (std::find(to.words.begin(), to.words.end(), word) != to.words.end()) {
+    *to.to = word;
     return std::nullopt;
   }
   return wrong(fmt::format("{} is not one of {}{}", describe(given),
                            fmt::join(to.words, ", "),
-                           text ? did_you_mean(*text, to.words) : ""));
+                           text ? did_you_mean(word, to.words) : ""));
 }
 
 result set(const count_field& to, const value& given) {
@@ -151,11 +148,7 @@ result set(const size_field& to, const value& given) {
 
 result set(const duration_field& to, const value& given) {
   const auto* text = std::get_if<std::string>(&given);
-  auto wait = text ? parse_duration(
-                  *text, std::max<milliseconds>(2 * to.high, usual_longest))
-                   : std::nullopt;
-  if (text && (*text == "0" || *text == "0s" || *text == "0ms"))
-    wait = milliseconds{0};
+  const auto wait = text ? parse_any_duration(*text) : std::nullopt;
   if (!wait)
     return wrong(fmt::format("{} is not a duration (write {})", describe(given),
                              advise_duration(given)));
@@ -177,7 +170,7 @@ result set(const durations_field& to, const value& given) {
   std::vector<milliseconds> all;
   for (const auto& one : *list) {
     const auto* text = std::get_if<std::string>(&one);
-    const auto wait = text ? parse_duration(*text) : std::nullopt;
+    const auto wait = text ? parse_any_duration(*text) : std::nullopt;
     const auto fault = [&](const std::string& what) {
       return complaint{fmt::format("{} {}", describe(one), what), all.size()};
     };
@@ -261,14 +254,23 @@ result set(const secret_field&, const value&) {
   return wrong("is a secret");
 }
 
-std::vector<std::string> split(const std::string& text) {
+/// Environment files often keep the quotes and line ending around a value.
+std::string unquoted(std::string_view text) {
+  text = trim_whitespace(text);
+  if (text.size() >= 2 && text.find(text.front(), 1) == text.size() - 1
+      && (text.front() == '"' || text.front() == '\''))
+    text = text.substr(1, text.size() - 2);
+  return std::string{text};
+}
+
+/// Splits `a,b` or `["a", "b"]`.
+std::vector<std::string> split(std::string_view text) {
+  if (text.starts_with('[') && text.ends_with(']'))
+    text = trim_whitespace(text.substr(1, text.size() - 2));
   std::vector<std::string> parts;
   for (std::size_t from = 0; from < text.size();) {
     const auto comma = std::min(text.find(',', from), text.size());
-    auto part = text.substr(from, comma - from);
-    part.erase(0, part.find_first_not_of(' '));
-    part.erase(part.find_last_not_of(' ') + 1);
-    parts.push_back(std::move(part));
+    parts.push_back(unquoted(text.substr(from, comma - from)));
     from = comma + 1;
   }
   return parts;
@@ -280,7 +282,10 @@ std::optional<complaint> assign(const field& where, const value& given) {
   return std::visit([&](const auto& to) { return set(to, given); }, where);
 }
 
-value from_text(const field& where, const std::string& text) {
+value from_text(const field& where, const std::string& raw) {
+  if (std::holds_alternative<text_field>(where))
+    return raw;
+  auto text = unquoted(raw);
   if (std::holds_alternative<count_field>(where))
     if (const auto number = to_number(text))
       return *number;

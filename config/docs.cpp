@@ -27,20 +27,23 @@ For each key, later sources override earlier ones:
 3. included files: `include = ["conf.d/*.toml"]`, relative to the
    file, in name order
 4. the environment: `POSTRIDER_<SECTION>__<KEY>`, so `delivery.lease` is
-   `POSTRIDER_DELIVERY__LEASE`. Typed as in the file; lists are split at commas
+   `POSTRIDER_DELIVERY__LEASE`. A list is `a,b` or `["a", "b"]`. Surrounding
+   whitespace is ignored
 5. `--set section.key=value`
 6. flags such as `--embedded`
 
 `postrider config show` prints every effective value and its source. It redacts
 secrets and lists keys that are set in more than one file.
 
-Variables such as `${NAME}` are not expanded in strings.
+Variables such as `${NAME}` are not expanded in strings. Keywords such as `info`
+may have any letter case. For encodings and size limits, see
+[input files](cli.md#input-files).
 
 ## Values
 
 | Example | Type |
 |---|---|
-| `"250ms"`, `"5s"`, `"10m"`, `"2h"`, `"1d"` | a duration |
+| `"250ms"`, `"5s"`, `"10 minutes"`, `"1h30m"`, `"1d"` | a duration; write months and years as days |
 | `"512B"`, `"256KiB"`, `"64MiB"`, `"1GiB"` | a size |
 | `"127.0.0.1:8080"`, `"[::]:8080"` | a listen address |
 | `["10.0.0.0/8", "fd00::/8"]` | networks |
@@ -62,9 +65,9 @@ other local users could read it. A world-readable file causes a warning.
 reports every error with its location and a suggested fix:
 
 ```
-postrider.toml:3:9: error: delivery.lease: "5 minutes" is not a duration (write "5m")
-    3 | lease = "5 minutes"
-      |         ^~~~~~~~~~~
+postrider.toml:3:9: error: delivery.lease: "300" is not a duration (write "5m")
+    3 | lease = "300"
+      |         ^~~~~
 postrider.toml:6:1: error: unknown key http.timout (did you mean timeout?)
 2 errors; nothing was applied
 ```

@@ -1,16 +1,14 @@
 #include "config/document.hpp"
 
 #include "config/excerpt.hpp"
+#include "core/text/input_file.hpp"
+#include "core/utf8.hpp"
 
 #include <fmt/format.h>
 #include <toml++/toml.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
-
-#include <sys/stat.h>
+#include <sstream>
 
 namespace postrider::config {
 
@@ -77,11 +75,6 @@ void walk(const toml::table& table, const std::string& section,
   }
 }
 
-bool is_for_everyone(const std::string& path) {
-  struct stat found {};
-  return ::stat(path.c_str(), &found) == 0 && (found.st_mode & S_IROTH) != 0;
-}
-
 } // namespace
 
 fault document::at(const place& where, std::string what,
@@ -96,23 +89,29 @@ fault document::at(const place& where, std::string what,
 document read_document(const std::string& path) {
   document read;
   read.path = path;
-  errno = 0;
-  std::ifstream file{path, std::ios::binary};
   std::string text;
-  for (std::string line; std::getline(file, line); text += '\n') {
-    text += read.lines.emplace_back(std::move(line));
-    if (text.size() > largest) {
-      read.faults.push_back(
-          {path, "exceeds the 1 MiB limit for a configuration file"});
-      return read;
-    }
-  }
-  if (!file.eof()) {
+  try {
+    input_file file{path};
+    text = file.read_text(largest);
+    read.for_everyone = file.world_readable();
+  } catch (const input_error& error) {
     read.faults.push_back(
-        {path, fmt::format("cannot be read: {}", std::strerror(errno))});
+        {path, fmt::format("cannot be read: {}", error.what())});
     return read;
   }
-  read.for_everyone = is_for_everyone(path);
+  if (text.find('\n') == std::string::npos)
+    std::replace(text.begin(), text.end(), '\r', '\n');
+  if (!text.ends_with('\n'))
+    text += '\n';
+  std::istringstream lines{text};
+  for (std::string line; std::getline(lines, line);)
+    read.lines.push_back(line);
+  if (const auto bad = find_invalid_utf8(text); bad != std::string::npos) {
+    const auto line = std::ranges::count(text.substr(0, bad), '\n') + 1;
+    read.faults.push_back({fmt::format("{}:{}", path, line),
+                           "is not valid UTF-8 (save the file as UTF-8)"});
+    return read;
+  }
   try {
     walk(toml::parse(std::string_view{text}, std::string_view{path}), "",
          read.entries);

@@ -4,8 +4,10 @@
 #include <glob.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <system_error>
 
 namespace postrider::config {
@@ -17,12 +19,28 @@ namespace {
 constexpr std::size_t most_files = 200;
 constexpr std::size_t deepest = 8;
 
-/// The names that fit, sorted by bytes wherever this runs.
-std::vector<std::string> matches(const std::string& pattern) {
+std::string escape_glob(const std::string& path) {
+  std::string escaped;
+  for (const char c : path) {
+    if (c == '*' || c == '?' || c == '[' || c == '\\')
+      escaped += '\\';
+    escaped += c;
+  }
+  return escaped;
+}
+
+/// The matching names in byte order; nothing if a directory is unreadable.
+std::optional<std::vector<std::string>> matches(const std::string& pattern) {
   glob_t found{};
   const std::unique_ptr<glob_t, void (*)(glob_t*)> release{&found, &globfree};
   std::vector<std::string> names;
-  if (::glob(pattern.c_str(), GLOB_NOSORT, nullptr, &found) == 0)
+  const auto is_fatal = [](const char*, int error) -> int {
+    return error != ENOENT && error != ENOTDIR;
+  };
+  const int result = ::glob(pattern.c_str(), GLOB_NOSORT, is_fatal, &found);
+  if (result == GLOB_ABORTED)
+    return std::nullopt;
+  if (result == 0)
     names.assign(found.gl_pathv, found.gl_pathv + found.gl_pathc);
   std::sort(names.begin(), names.end());
   return names;
@@ -69,15 +87,20 @@ private:
 
   void follow(std::size_t from, const place& where,
               const std::string& pattern) {
-    const auto full =
-        (fs::path{all_[from].path}.parent_path() / pattern).string();
-    const auto names = matches(full);
-    if (names.empty() && full.find_first_of("*?[") == std::string::npos)
+    const auto directory = fs::path{all_[from].path}.parent_path();
+    const auto full = (directory / pattern).string();
+    const auto names = matches(fs::path{escape_glob(directory)} / pattern);
+    if (!names)
+      return complain(from, where, "cannot list the directory of " + full);
+    if (names->empty() && pattern.find('\\') != std::string::npos)
+      return complain(from, where,
+                      full + " matches nothing: separate directories with /");
+    if (names->empty() && pattern.find_first_of("*?[") == std::string::npos)
       return complain(from, where,
                       fmt::format("file not found: {} (only a pattern such as "
                                   "\"conf.d/*.toml\" may match nothing)",
                                   full));
-    for (const auto& name : names)
+    for (const auto& name : *names)
       enter(from, where, name);
   }
 

@@ -7,6 +7,7 @@
 #include "config/secret.hpp"
 #include "config/unknown.hpp"
 #include "config/warnings.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
@@ -38,8 +39,10 @@ public:
     std::map<const key*, std::string> here;
     for (const auto& [variable, text] : variables_) {
       const auto meant = key_of_variable(variable);
-      if (!meant)
+      if (!meant) {
+        warn_of_single_underscore(variable);
         continue;
+      }
       const auto known = keys_.find(meant->section, meant->name);
       if (!known)
         blame("", {variable}, unknown_variable(keys_, *meant).what);
@@ -55,7 +58,7 @@ public:
   void take_settings(const std::vector<std::string>& settings) {
     for (const auto& one : settings) {
       const auto equals = std::min(one.find('='), one.size());
-      const auto path = one.substr(0, equals);
+      const auto path = fold_case(trim_whitespace(one.substr(0, equals)));
       const origin from{"--set " + path};
       const auto known = keys_.find(path);
       if (equals == one.size())
@@ -103,6 +106,23 @@ private:
     out_.warnings.push_back(std::move(doubt));
   }
 
+  void warn_of_single_underscore(const std::string& variable) {
+    const auto separator = variable.find('_', variable.find('_') + 1);
+    // Applications commonly keep their own key in POSTRIDER_API_KEY.
+    if (separator == std::string::npos
+        || variable.starts_with("POSTRIDER_API_KEY"))
+      return;
+    const auto corrected =
+        variable.substr(0, separator) + '_' + variable.substr(separator);
+    const auto meant = key_of_variable(corrected);
+    if (!meant || !keys_.find(meant->section, meant->name)
+        || variables_.contains(corrected))
+      return;
+    fault ignored{variable, "is ignored (did you mean " + corrected + "?)"};
+    ignored.warning = true;
+    out_.warnings.push_back(std::move(ignored));
+  }
+
   void take_entry(const document& from, const entry& one,
                   std::map<const key*, const entry*>& here) {
     const auto known = keys_.find(one.section, one.name);
@@ -146,8 +166,8 @@ private:
   }
 
   /// What came as text, from the environment or the command line.
-  void take_text(const named& known, const origin& from,
-                 const std::string& text) {
+  void take_text(const named& known, const origin& from, std::string_view raw) {
+    const std::string text{trim_whitespace(raw)};
     const auto path = known.which->path();
     out_.origins[path] = from;
     if (std::holds_alternative<secret_field>(known.which->where))
@@ -166,7 +186,7 @@ private:
       if (!content.fault.empty())
         return out_.faults.push_back(out_.about(path + "_file", content.fault));
       text = std::move(content.text);
-      if (content.for_everyone)
+      if (content.for_everyone && to.confidential)
         warn(path + "_file",
              fmt::format("{} is world-readable (fix: chmod o-r {})", given.text,
                          given.text));

@@ -7,12 +7,16 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
+#include <cctype>
 
 namespace postrider::config {
 
 namespace {
 
 using json = nlohmann::ordered_json;
+
+// Leaves the spelling of units to the loader.
+constexpr auto duration_pattern = "^( *([0-9.]+ *[A-Za-z]+ *)+|0)$";
 
 json text(const char* pattern = nullptr) {
   json out{{"type", "string"}};
@@ -27,7 +31,16 @@ json describe(const text_field& from) {
   return out;
 }
 json describe(const choice_field& from) {
-  return {{"enum", from.words}, {"default", *from.to}};
+  // The enum is for completion in editors; the pattern allows any case.
+  std::string any_case;
+  for (const auto& word : from.words) {
+    any_case += any_case.empty() ? "^(" : "|";
+    for (const char c : word)
+      any_case += {'[', c, static_cast<char>(std::toupper(c)), ']'};
+  }
+  return {{"anyOf", json::array({json{{"enum", from.words}},
+                                 text((any_case + ")$").c_str())})},
+          {"default", *from.to}};
 }
 json describe(const count_field& from) {
   return {{"type", "integer"},
@@ -36,12 +49,12 @@ json describe(const count_field& from) {
           {"default", *from.to}};
 }
 json describe(const size_field& from) {
-  auto out = text("^[0-9]+(B|KiB|MiB|GiB)$");
+  auto out = text("^[0-9]+ *([KMGkmg][iI])?[Bb]$");
   out["default"] = render_size(*from.to);
   return out;
 }
 json describe(const duration_field& from) {
-  auto out = text("^([0-9]+(ms|s|m|h|d)|0)$");
+  auto out = text(duration_pattern);
   out["default"] = render_duration(*from.to);
   return out;
 }
@@ -56,7 +69,7 @@ json describe(const durations_field& from) {
   for (const auto& one : *from.to)
     waits.push_back(render_duration(one));
   return {{"type", "array"},
-          {"items", text("^[0-9]+(ms|s|m|h|d)$")},
+          {"items", text(duration_pattern)},
           {"minItems", 1},
           {"maxItems", from.most},
           {"default", waits}};

@@ -2,13 +2,9 @@
 
 #include "core/crypto/base64.hpp"
 #include "core/crypto/secret_box.hpp"
+#include "core/text/input_file.hpp"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <fstream>
-
-#include <sys/stat.h>
 
 namespace postrider::config {
 
@@ -16,14 +12,6 @@ namespace {
 
 constexpr std::size_t file_limit = 64 * 1024;
 constexpr std::string_view credential = "credential:";
-
-std::string_view trim(std::string_view text) {
-  constexpr std::string_view space = " \t\r\n";
-  const auto first = text.find_first_not_of(space);
-  if (first == std::string_view::npos)
-    return {};
-  return text.substr(first, text.find_last_not_of(space) - first + 1);
-}
 
 } // namespace
 
@@ -39,27 +27,22 @@ secret_content read_secret_file(const std::string& name,
               false};
     path = *folder + "/" + path.substr(credential.size());
   }
-  std::ifstream file{path, std::ios::binary};
-  if (!file)
-    return {{}, "cannot read " + path + ": " + std::strerror(errno), false};
-  std::string text(file_limit + 1, '\0');
-  file.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(file.gcount()));
-  if (file.bad() || (text.empty() && !file.eof()))
-    return {{}, "cannot read " + path, false};
-  if (text.size() > file_limit)
-    return {{}, path + " exceeds the 64 KiB limit for a secret", false};
-  if (trim(text).empty())
-    return {{}, path + " is empty", false};
-  struct stat found {};
-  const bool for_everyone =
-      ::stat(path.c_str(), &found) == 0 && (found.st_mode & S_IROTH) != 0;
-  return {std::move(text), {}, for_everyone};
+  if (path.empty())
+    return {{}, "is empty: name a file, or remove the setting", false};
+  try {
+    input_file file{path};
+    auto text = normalize_lines(file.read_text(file_limit));
+    if (text.empty())
+      return {{}, path + " is empty", false};
+    return {std::move(text), {}, file.world_readable()};
+  } catch (const input_error& error) {
+    return {{}, "cannot read " + path + ": " + error.what(), false};
+  }
 }
 
 std::optional<std::string> read_line(std::string_view content,
                                      std::string& into) {
-  const auto text = trim(content);
+  const auto text = trim_whitespace(content);
   if (text.find_first_of(std::string_view{"\r\n\0", 3})
       != std::string_view::npos)
     return "must be one line";
@@ -69,7 +52,7 @@ std::optional<std::string> read_line(std::string_view content,
 
 std::optional<std::string> read_api_key(std::string_view content,
                                         std::string& into) {
-  const auto text = trim(content);
+  const auto text = trim_whitespace(content);
   if (text.size() < 16 || text.size() > 256
       || !std::all_of(text.begin(), text.end(),
                       [](char c) { return c > ' ' && c <= '~'; }))
@@ -82,14 +65,14 @@ std::optional<std::string> read_api_key(std::string_view content,
 std::optional<std::string> read_secret_key(std::string_view content,
                                            std::string& into) {
   std::string keys;
-  for (auto rest = trim(content); !rest.empty();) {
+  for (auto rest = trim_whitespace(content); !rest.empty();) {
     const auto end = std::min(rest.find('\n'), rest.size());
-    const auto bytes = decode_base64(trim(rest.substr(0, end)));
+    const auto bytes = decode_base64(trim_whitespace(rest.substr(0, end)));
     if (!bytes || bytes->size() != secret_box::key_size)
       return "must contain exactly 32 bytes in base64 (generate one: openssl "
              "rand -base64 32), or several keys, one per line";
     keys += *bytes;
-    rest = trim(rest.substr(end));
+    rest = trim_whitespace(rest.substr(end));
   }
   if (keys.size() > secret_box::key_size * secret_box::most_keys)
     return "must contain at most 8 keys: remove unused ones (postrider secrets "

@@ -1,4 +1,6 @@
 #include "config/size.hpp"
+#include "core/retry/retry.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
@@ -39,7 +41,7 @@ std::optional<std::size_t> parse_size(std::string_view text) {
     return std::nullopt;
   const std::string_view suffix{stop, static_cast<std::size_t>(end - stop)};
   for (const auto& [name, factor] : sizes) {
-    if (suffix != name)
+    if (fold_case(trim_whitespace(suffix)) != fold_case(name))
       continue;
     const auto wide = static_cast<std::uint64_t>(factor);
     if (number > std::numeric_limits<std::int64_t>::max() / wide)
@@ -47,6 +49,14 @@ std::optional<std::size_t> parse_size(std::string_view text) {
     return number * wide;
   }
   return std::nullopt;
+}
+
+std::optional<std::chrono::milliseconds>
+parse_any_duration(std::string_view text) {
+  for (const auto& [name, factor] : durations)
+    if (text == "0" || (text.starts_with('0') && text.substr(1) == name))
+      return std::chrono::milliseconds{0};
+  return parse_duration(text, std::chrono::hours{24LL * 365 * 1'000'000});
 }
 
 std::string render_size(std::size_t bytes) {

@@ -18,4 +18,8 @@ std::string render_size(std::size_t bytes);
 /// A duration in the largest unit that leaves no rest: `20s`, `2ms`, `1h`.
 std::string render_duration(std::chrono::milliseconds wait);
 
+/// Like `parse_duration`, but accepts zero and leaves the range to the caller.
+std::optional<std::chrono::milliseconds>
+parse_any_duration(std::string_view text);
+
 } // namespace postrider::config

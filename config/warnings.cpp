@@ -1,6 +1,7 @@
 #include "config/warnings.hpp"
 
 #include "config/size.hpp"
+#include "core/crypto/pem.hpp"
 #include "core/http/address.hpp"
 
 #include <fmt/format.h>
@@ -48,6 +49,16 @@ std::vector<std::pair<std::string, std::string>> doubts(const config& whole) {
   found out;
   for (const auto& one : whole.guard.allow)
     judge_allowed(one, out);
+  for (const auto& text : whole.api.trusted_proxies)
+    if (const auto network = parse_network(text);
+        network && network->prefix == 0)
+      out.emplace_back(
+          "api.trusted_proxies",
+          fmt::format("contains {}: any client can forge its address", text));
+  // Not an error, since the node should still start and deliver.
+  if (const auto error = pem::validity_error(whole.api.tls_certificate,
+                                             std::chrono::system_clock::now()))
+    out.emplace_back("api.tls_certificate_file", *error);
   if (whole.shutdown.timeout < whole.http.timeout)
     out.emplace_back("shutdown.timeout",
                      fmt::format("{} is shorter than http.timeout ({}): "

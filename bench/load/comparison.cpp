@@ -1,10 +1,10 @@
 #include "bench/load/comparison.hpp"
+#include "core/text/input_file.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <fstream>
 #include <optional>
 #include <set>
 
@@ -74,15 +74,15 @@ void compare_settings(const bench_base& base, bench_report& report) {
 } // namespace
 
 std::string read_base(const std::string& file, bench_base& into) {
-  std::ifstream from{file};
-  if (!from)
-    return fmt::format("{} cannot be read", file);
+  constexpr std::size_t max_report_size = 16 << 20;
   try {
-    const auto read = json::parse(from);
+    const auto read = json::parse(input_file{file}.read_text(max_report_size));
     into.scenario = read.at("scenario").get<std::string>();
     for (const auto& [name, value] : read.at("settings").items())
       into.settings.emplace_back(name, value.get<std::string>());
     into.figures = figures_of(read);
+  } catch (const input_error& error) {
+    return fmt::format("{} cannot be read: {}", file, error.what());
   } catch (const json::exception&) {
     return fmt::format("{} is not a benchmark report", file);
   }

@@ -1,6 +1,7 @@
 #include "net/client/tls.hpp"
 
 #include "core/http/address.hpp"
+#include "core/text/input_file.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/err.h>
@@ -35,6 +36,27 @@ X509_STORE* system_store() {
   return store.get();
 }
 
+/// Trusts every certificate in a PEM file; throws `input_error`.
+void load_ca_file(X509_STORE* store, const std::string& path) {
+  constexpr std::size_t max_size = 16 << 20;
+  const auto text = normalize_lines(input_file{path}.read_text(max_size));
+  const std::unique_ptr<BIO, decltype(&BIO_free)> input{
+      BIO_new_mem_buf(text.data(), static_cast<int>(text.size())), BIO_free};
+  char no_password[] = "";
+  ERR_clear_error();
+  int added = 0;
+  while (auto* certificate = PEM_read_bio_X509_AUX(input.get(), nullptr,
+                                                   nullptr, no_password)) {
+    added += X509_STORE_add_cert(store, certificate);
+    X509_free(certificate);
+  }
+  const bool at_end =
+      ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
+  ERR_clear_error();
+  if (added == 0 || !at_end)
+    throw input_error{"it must contain one or more in PEM format"};
+}
+
 } // namespace
 
 void ssl_release::operator()(ssl_st* tls) const {
@@ -65,13 +87,12 @@ tls_context::tls_context(const std::string& ca_file)
     SSL_CTX_set1_cert_store(context, system_store());
     return;
   }
-  const bool trusted =
-      SSL_CTX_load_verify_locations(context, ca_file.c_str(), nullptr) == 1;
-  ERR_clear_error();
-  if (!trusted)
+  try {
+    load_ca_file(SSL_CTX_get_cert_store(context), ca_file);
+  } catch (const input_error& error) {
     throw std::runtime_error{"cannot read certificates from the CA file '"
-                             + ca_file
-                             + "'; it must contain one or more in PEM format"};
+                             + ca_file + "'; " + error.what()};
+  }
 }
 
 ssl_ptr tls_context::connect(const url& where, int socket) const {

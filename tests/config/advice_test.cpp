@@ -11,6 +11,9 @@ TEST(ConfigAdvice, GuessesTheDurationThatWasMeant) {
   EXPECT_EQ(advise_duration("2 Hours"), "\"2h\"");
   EXPECT_EQ(advise_duration("30 sec"), "\"30s\"");
   EXPECT_EQ(advise_duration(std::int64_t{15}), "\"15s\"");
+  EXPECT_EQ(advise_duration("1M"), R"("1m" for minutes or "30d" for months)");
+  EXPECT_EQ(advise_duration("6 months"), R"("180d")");
+  EXPECT_EQ(advise_duration("1y"), R"("365d")");
   EXPECT_EQ(advise_duration("soon"), "\"250ms\", \"5s\", \"2h\"");
   EXPECT_EQ(advise_duration(std::int64_t{-1}), "\"250ms\", \"5s\", \"2h\"");
 }
@@ -20,6 +23,7 @@ TEST(ConfigAdvice, GuessesTheSizeThatWasMeant) {
   EXPECT_EQ(advise_size("256k"), "\"256KiB\"");
   EXPECT_EQ(advise_size("64 mib"), "\"64MiB\"");
   EXPECT_EQ(advise_size(std::int64_t{4096}), "\"4096B\"");
+  EXPECT_EQ(advise_size("1.5GB"), R"("1536MiB")");
   EXPECT_EQ(advise_size("big"), "\"256KiB\", \"64MiB\"");
 }
 

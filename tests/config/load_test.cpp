@@ -66,7 +66,7 @@ TEST_F(ConfigLoad, AcceptsAnEmptySection) {
 
 TEST_F(ConfigLoad, TellsAllFaultsAtOnce) {
   const auto all = faults(R"([delivery]
-lease = "5 minutes"
+lease = "300"
 window = -1
 [http]
 timeout = 15
@@ -79,7 +79,7 @@ listen = "localhost"
 max_body = true
 )");
   ASSERT_EQ(all.size(), 7U);
-  EXPECT_EQ(all[0].what, "delivery.lease: \"5 minutes\" is not a duration "
+  EXPECT_EQ(all[0].what, "delivery.lease: \"300\" is not a duration "
                          "(write \"5m\")");
   EXPECT_EQ(all[1].what, "delivery.window: -1 is out of range (1 to 1000000)");
   EXPECT_EQ(all[2].what, "http.timeout: 15 is not a duration (write "

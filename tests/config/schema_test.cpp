@@ -45,7 +45,7 @@ TEST_F(ConfigSchema, RefusesOnlyWhatTheLoaderRefusesToo) {
       "[http]\ntimout = \"5s\"\n",
       "[delivry]\nlease = \"30s\"\n",
       "[http]\ntimeout = 15\n",
-      "[http]\ntimeout = \"5 minutes\"\n",
+      "[http]\ntimeout = \"five minutes\"\n",
       "[api]\nmax_body = \"1MB\"\n",
       "[node]\nthreads = 65\n",
       "[node]\nthreads = \"4\"\n",
@@ -72,7 +72,9 @@ key = "0123456789abcdef"
 [delivery]
 settle_delay = "0"
 poll_min = "7ms"
-lease = "1m"
+lease = "1m30s"
+notify = "OFF"
+window_bytes = "64 mib"
 [shutdown]
 delay = "0s"
 [guard]
