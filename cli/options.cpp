@@ -1,9 +1,9 @@
 #include "cli/options.hpp"
 
+#include "config/advice.hpp"
 #include "config/load.hpp"
 #include "config/nearest.hpp"
 #include "config/size.hpp"
-#include "core/retry/retry.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -32,17 +32,22 @@ void add_set_option(CLI::App& command, std::vector<std::string>& settings) {
 
 CLI::Option* add_duration_option(CLI::App& command, const std::string& name,
                                  std::chrono::milliseconds& into,
-                                 const std::string& description) {
+                                 const std::string& description,
+                                 duration_range range) {
   return command
       .add_option_function<std::string>(
           name,
-          [name, &into](const std::string& text) {
-            const auto wait = parse_duration(text);
-            if (!wait)
+          [name, &into, range](const std::string& text) {
+            const auto wait = config::parse_any_duration(text);
+            if (!wait || *wait < range.min || *wait > range.max)
               throw CLI::ValidationError{
-                  name, fmt::format("\"{}\" is not a duration from 1ms to 30d "
-                                    "(write 250ms, 15s, 5m)",
-                                    text)};
+                  name,
+                  fmt::format("\"{}\" is not a duration from {} to {}{}", text,
+                              config::render_duration(range.min),
+                              config::render_duration(range.max),
+                              wait ? ""
+                                   : " (write " + config::advise_duration(text)
+                                         + ")")};
             into = *wait;
           },
           description)
@@ -62,20 +67,19 @@ CLI::Validator one_of(std::vector<std::string> words) {
 }
 
 CLI::Validator number_or_none() {
-  return {[](const std::string& given) -> std::string {
-            double number = 0;
-            const auto* end = given.data() + given.size();
-            const auto [stop, fault] =
-                std::from_chars(given.data(), end, number);
-            if (given == "none"
-                || (fault == std::errc{} && stop == end && number > 0
-                    && std::isfinite(number)))
-              return {};
-            return fmt::format(
-                "\"{}\" is not a positive number (write 20, 0.5 or none)",
-                given);
-          },
-          ""};
+  return {
+      [](const std::string& given) -> std::string {
+        double number = 0;
+        const auto* end = given.data() + given.size();
+        const auto [stop, fault] = std::from_chars(given.data(), end, number);
+        if (given == "none"
+            || (fault == std::errc{} && stop == end && number > 0
+                && std::isfinite(number)))
+          return {};
+        return fmt::format(
+            "\"{}\" is not a positive number (write 20, 0.5 or none)", given);
+      },
+      ""};
 }
 
 CLI::Validator size_or_none() {
@@ -108,6 +112,10 @@ void print_faults(const config::reading& read, std::string_view what_follows) {
   if (!count.empty())
     fmt::print(stderr, "{}{}{}\n", count, what_follows.empty() ? "" : "; ",
                what_follows);
+}
+
+void print_warning(const std::string& what) {
+  complain("warning: " + what);
 }
 
 void complain(const std::string& what) {

@@ -1,3 +1,5 @@
+#include "cli/arguments/combinations.hpp"
+#include "cli/arguments/values.hpp"
 #include "cli/client/failure.hpp"
 #include "cli/command.hpp"
 #include "cli/help/explain.hpp"
@@ -7,7 +9,10 @@
 
 #include <CLI/CLI.hpp>
 
+#include <cerrno>
 #include <csignal>
+#include <cstdio>
+#include <cstring>
 #include <exception>
 #include <string>
 
@@ -54,12 +59,18 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_man(root, chosen);
   add_version(root, chosen);
   try {
-    root.parse(argc, argv);
+    warn_of_ineffective_options(parse_arguments(root, {argv + 1, argv + argc}));
   } catch (const CLI::ParseError& found) {
     return explain(root, found);
   }
   try {
-    return chosen();
+    const int code = chosen();
+    if (std::fflush(stdout) != 0 && errno != EPIPE && code == exit_done)
+      throw failure{
+          exit_failed,
+          std::string{"the command succeeded, but its output is lost: "}
+              + std::strerror(errno)};
+    return code;
   } catch (const failure& why) {
     complain(why.what());
     return why.code();

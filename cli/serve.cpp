@@ -41,7 +41,9 @@ void migrate_when_there(const std::string& url) {
     } catch (const store::error& fault) {
       if (fault.what_kind() != store::error::kind::transient)
         throw;
-      complain(fmt::format("the database is not reachable, retrying: {}",
+      complain(fmt::format("{}retrying: {}",
+                           fault.is_outage() ? "the database is not reachable, "
+                                             : "",
                            fault.what()));
     }
     std::this_thread::sleep_for(pause);

@@ -2,6 +2,7 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/node_settings.hpp"
+#include "core/json/json_text.hpp"
 
 namespace postrider::app {
 
@@ -19,6 +20,21 @@ std::string address_of(const health_options& options) {
                                          : "http://127.0.0.1:9090";
 }
 
+void print_health(const std::string& body) {
+  fmt::print("status  {}\n", shown_member(body, "status"));
+  const auto report = std::get<api::json_value>(api::read_json(body));
+  for (const auto& [name, checks] : api::members_of(report)) {
+    if (name != "checks" || checks.kind != api::json_kind::array)
+      continue;
+    for (const auto& check : api::elements_of(checks)) {
+      const auto detail = shown_member(check.text, "detail");
+      fmt::print("  {:<10}  {}{}\n", shown_member(check.text, "name"),
+                 shown_member(check.text, "ok") == "true" ? "pass" : "FAIL",
+                 detail == "-" ? "" : ": " + detail);
+    }
+  }
+}
+
 int health(const health_options& options) {
   const auto url = address_of(options);
   api_client node{url, "", options.timeout};
@@ -28,15 +44,17 @@ int health(const health_options& options) {
                   fmt::format("{} is not responding ({})\n"
                               "try: --url with the address of admin.listen",
                               url, answer.fault)};
-  if (answer.status != 200 && answer.status != 503)
-    throw failure{
-        exit_failed,
-        fmt::format("{} returned {}: is it the admin listener of a node?", url,
-                    answer.status)};
+  const auto status = json_member(answer.body, "status");
+  if (!(answer.status == 200 && status == "ok")
+      && !(answer.status == 503 && status == "unavailable"))
+    throw failure{exit_failed,
+                  fmt::format("{} returned {} without a health report: is it "
+                              "the admin listener of a node?",
+                              url, answer.status)};
   if (options.json)
     fmt::print("{}\n", answer.body);
   else if (!options.quiet)
-    print_object(options, answer.body);
+    print_health(answer.body);
   return answer.status == 200 ? exit_done : exit_failed;
 }
 
@@ -65,7 +83,7 @@ void add_health(CLI::App& root, action& chosen) {
                       "Response timeout (default 5s)");
   verb->add_flag("--json", options->json, "Print the raw response");
   verb->add_flag("-q,--quiet", options->quiet,
-                 "Print nothing; only set the exit code");
+                 "Print nothing but --json; set the exit code");
   verb->callback(
       [&chosen, options] { chosen = [options] { return health(*options); }; });
 }

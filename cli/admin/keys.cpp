@@ -1,5 +1,6 @@
 #include "api/common/rfc3339.hpp"
 #include "cli/client/client_command.hpp"
+#include "cli/client/problem_text.hpp"
 
 #include <chrono>
 
@@ -35,7 +36,8 @@ int create_key(const key_options& options) {
             std::chrono::system_clock::now() + options.expires)));
   out.end_object();
   api_session api{options};
-  print_object(options, api.call("POST", "/v1/api-keys", out.take()));
+  print_object(options,
+               having("id", api.call("POST", "/v1/api-keys", out.take())));
   if (!options.quiet)
     fmt::print(stderr, "the key is shown only once: save it now\n");
   return exit_done;
@@ -82,7 +84,8 @@ void add_keys(CLI::App& root, action& chosen) {
   add_tenant_option(*making, given->tenant)
       ->description("Restrict the key to this tenant");
   add_duration_option(*making, "--expires", given->expires,
-                      "Key lifetime (default: never expires)");
+                      "Key lifetime (default: never expires)",
+                      {.max = max_age});
   auto [removing, remove_given] = add_client_command<get_options>(
       *noun, chosen, "delete", "Delete an API key; takes effect within 4 s",
       "  postrider keys delete key_…\n"

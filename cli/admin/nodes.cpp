@@ -1,4 +1,5 @@
 #include "cli/client/client_command.hpp"
+#include "cli/client/problem_text.hpp"
 
 namespace postrider::app {
 
@@ -6,7 +7,7 @@ namespace {
 
 int list_nodes(const client_options& options) {
   api_session api{options};
-  const auto body = api.get("/v1/nodes");
+  const auto body = having("data", api.get("/v1/nodes"));
   if (options.json) {
     fmt::print("{}\n", body);
     return exit_done;

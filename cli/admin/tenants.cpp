@@ -1,4 +1,5 @@
 #include "cli/client/client_command.hpp"
+#include "cli/client/problem_text.hpp"
 
 namespace postrider::app {
 
@@ -30,8 +31,8 @@ std::string body_of(const tenant_options& options) {
 
 int create(const tenant_options& options) {
   api_session api{options};
-  print_object(options,
-               api.call("PUT", path_of_tenant(options.id), body_of(options)));
+  print_object(options, having("id", api.call("PUT", path_of_tenant(options.id),
+                                              body_of(options))));
   return exit_done;
 }
 
@@ -41,7 +42,9 @@ int update(const tenant_options& options) {
     throw failure{exit_usage, "no changes specified\n"
                               "try: postrider tenants update --help"};
   api_session api{options};
-  print_object(options, api.call("PATCH", path_of_tenant(options.id), body));
+  print_object(
+      options,
+      having("id", api.call("PATCH", path_of_tenant(options.id), body)));
   return exit_done;
 }
 

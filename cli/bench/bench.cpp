@@ -42,9 +42,15 @@ void add_ingest(CLI::App& bench, action& chosen) {
       {"sql", producer_way::sql},
       {"sql-batch", producer_way::sql_batch}};
   command
-      ->add_option("--by", own.ways, "Ingest methods to measure (default: all)")
-      ->transform(CLI::CheckedTransformer(names).description(
-          "{http,http-batch,sql,sql-batch}"))
+      ->add_option_function<std::vector<std::string>>(
+          "--by",
+          [&own, names](const std::vector<std::string>& ways) {
+            own.ways.clear();
+            for (const auto& way : ways)
+              own.ways.push_back(names.at(way));
+          },
+          "Ingest methods to measure (default: all)")
+      ->check(one_of({"http", "http-batch", "sql", "sql-batch"}))
       ->type_name("WAY")
       ->delimiter(',');
   add_bounded(*command, "--batch", own.batch, CLI::Range(1, 1000),

@@ -80,7 +80,7 @@ inline void add_way(CLI::App& command, bool& sql) {
       .add_option_function<std::string>(
           "--by", [&sql](const std::string& way) { sql = way == "sql"; },
           "http or sql; one event in each request or transaction")
-      ->check(CLI::IsMember({"http", "sql"}));
+      ->check(one_of({"http", "sql"}));
 }
 
 inline void add_keep_p99(CLI::App& command, isolation_bounds& bounds) {

@@ -1,17 +1,44 @@
 #include "cli/bench/bench_options.hpp"
 
 #include "cli/bench/bench_helpers.hpp"
+#include "cli/client/failure.hpp"
 #include "cli/options.hpp"
 #include "node/process/exit_code.hpp"
 
 #include <CLI/CLI.hpp>
 
+#include <filesystem>
 #include <utility>
+
+#include <unistd.h>
 
 namespace postrider::app {
 
+namespace {
+
+bool can_write(const std::string& file) {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  const auto target = fs::exists(file, ignored)
+                          ? fs::path{file}
+                          : fs::path{file}.parent_path() / ".";
+  return !fs::is_directory(file, ignored)
+         && ::access(target.c_str(), W_OK) == 0;
+}
+
+void warn_of_replaced_settings(const config::reading& read) {
+  for (const std::string key : {"storage.url", "storage.secret_key", "api.key",
+                                "api.listen", "admin.listen"})
+    if (const auto found = read.origins.find(key); found != read.origins.end())
+      print_warning(
+          found->second.where + " has no effect: bench sets " + key
+          + (key == "storage.url" ? " from --database-url-file" : " itself"));
+}
+
+} // namespace
+
 CLI::Validator arrival_fault_name() {
-  return CLI::IsMember({"none", "drop", "repeat", "reorder", "forge"});
+  return one_of({"none", "drop", "repeat", "reorder", "forge"});
 }
 
 void add_bench_options(CLI::App& command, bench_options& into,
@@ -95,6 +122,11 @@ int run_checked_bench(const bench_options& options, const scenario& work) {
     print_faults(read, "nothing was started");
     return exit_config;
   }
+  warn_of_replaced_settings(read);
+  // Fail before the run, unless it creates the report's directory.
+  if (!options.report_file.empty() && options.stage.folder.empty()
+      && !can_write(options.report_file))
+    throw failure{exit_failed, "--report: cannot write " + options.report_file};
   return run_bench(options, work);
 }
 

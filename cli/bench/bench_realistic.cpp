@@ -2,6 +2,7 @@
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 
+#include <algorithm>
 #include <stdexcept>
 
 namespace postrider::app {
@@ -86,9 +87,14 @@ void add_bench_realistic(CLI::App& bench, action& chosen) {
       "EXAMPLES\n"
       "  postrider bench realistic\n"
       "  postrider bench realistic --endpoints 1 --kinds blip --latency 0");
-  command->parse_complete_callback([options] {
+  command->parse_complete_callback([command, options] {
     try {
-      plan_realistic(options->own);
+      const auto plan = plan_realistic(options->own);
+      if (command->count("--outage") > 0
+          && std::ranges::none_of(plan.receivers, has_outage,
+                                  &receiver_profile::kind))
+        print_warning("--outage has no effect: --kinds and --endpoints select "
+                      "no outage kind");
     } catch (const std::invalid_argument& error) {
       throw CLI::ValidationError{error.what()};
     }

@@ -4,6 +4,7 @@
 #include "cli/client/json_text.hpp"
 #include "cli/client/node_settings.hpp"
 #include "cli/client/problem_text.hpp"
+#include "cli/options.hpp"
 #include "config/secret.hpp"
 #include "core/json/json_text.hpp"
 
@@ -19,6 +20,7 @@ namespace postrider::app {
 namespace {
 
 constexpr const char* usual_url = "http://127.0.0.1:8080";
+constexpr std::size_t idle_connections = 32;
 constexpr std::size_t page = 250;
 
 api_session::place find_place(const client_options& options) {
@@ -31,12 +33,25 @@ api_session::place find_place(const client_options& options) {
   if (address || !options.config.empty()) {
     const auto found = node_settings(options.config);
     if (address && found && found->api.listen.port != 0)
-      out.url = callable(found->api.listen);
+      out.url =
+          callable(found->api.listen, !found->api.tls_certificate.empty());
+    if (found)
+      out.certificates = found->api.tls_certificate;
     if (found && out.token.empty() && (address || !options.config.empty()))
       out.token = found->api.key;
   }
   if (out.url.empty())
     out.url = usual_url;
+  if (out.url.find("://") == std::string::npos
+      || out.url.find('?') != std::string::npos)
+    throw failure{exit_failed, "--url (or POSTRIDER_URL) must start with "
+                               "http:// or https:// and have no query"};
+  if (!options.ca_file.empty() && out.url.starts_with("http://"))
+    throw failure{
+        exit_usage,
+        fmt::format(
+            "--ca-file (or POSTRIDER_CA_FILE) requires an https:// URL, not {}",
+            out.url)};
   return out;
 }
 
@@ -68,21 +83,58 @@ api_session::api_session(const client_options& options)
 api_session::api_session(place where, const client_options& options)
     : url_{std::move(where.url)},
       verbose_{options.verbose},
-      client_{std::make_unique<api_client>(url_, std::move(where.token),
-                                           options.timeout)} {}
+      client_{std::make_unique<api_client>(
+          url_, std::move(where.token), options.timeout, idle_connections,
+          api_trust{options.ca_file, std::move(where.certificates)})} {}
 
 api_session::~api_session() = default;
 
-api_answer api_session::ask(std::string_view method, const std::string& path,
-                            std::string json) {
-  auto answer = client_->call(method, path, std::move(json));
+void api_session::log(std::string_view method, const std::string& path,
+                      const api_answer& answer) const {
   if (verbose_)
     fmt::print(stderr, "{} {}{} -> {}\n", method, url_, path,
                answer.status == 0 ? answer.fault
                                   : std::to_string(answer.status));
-  if (answer.status == 0)
-    throw no_answer(url_, answer.fault);
+}
+
+api_answer api_session::exchange(std::string_view method,
+                                 const std::string& path, std::string json) {
+  auto answer = client_->call(method, path, std::move(json));
+  log(method, path, answer);
+  if (answer.status == 404 && (url_.ends_with("/v1") || url_.ends_with("/v1/")))
+    print_warning("--url ends in /v1, which the command adds by itself");
+  if (answer.status == 0 && answer.fault.starts_with("tls_")
+      && !answer.fault.ends_with("timeout"))
+    throw failure{
+        exit_unreachable,
+        fmt::format("TLS connection to {} failed: {}\n"
+                    "try: --ca-file FILE for a private CA, --url with a name "
+                    "in the certificate, or http:// if the node has no TLS",
+                    url_, answer.detail)};
+  if (answer.status != 0)
+    return answer;
+  if (method != "GET"
+      && (answer.fault == "timeout_response"
+          || answer.fault == "connection_reset"))
+    throw no_answer(url_, answer.fault)
+        .with_note("the request was sent and may have taken effect");
+  throw no_answer(url_, answer.fault);
+}
+
+api_answer api_session::ask(std::string_view method, const std::string& path,
+                            std::string json) {
+  auto answer = exchange(method, path, std::move(json));
+
+  if (answer.status < 300 && !is_json_object(answer.body))
+    throw unexpected_response(answer.status, answer.body);
   return answer;
+}
+
+std::string api_session::get_bytes(const std::string& path) {
+  auto answer = exchange("GET", path, {});
+  if (answer.status != 200)
+    throw failure_of(answer.status, answer.body);
+  return std::move(answer.body);
 }
 
 std::string api_session::call(std::string_view method, const std::string& path,
@@ -91,6 +143,12 @@ std::string api_session::call(std::string_view method, const std::string& path,
   if (answer.status < 200 || answer.status > 299)
     throw failure_of(answer.status, answer.body);
   return std::move(answer.body);
+}
+
+void api_session::remove(const std::string& path) {
+  const auto answer = exchange("DELETE", path, {});
+  if (answer.status != 204)
+    throw failure_of(answer.status, answer.body);
 }
 
 bool api_session::each(const std::string& path, std::size_t limit,
@@ -115,12 +173,14 @@ void for_each_row(std::string_view body,
                   const std::function<void(std::string_view row)>& take) {
   const auto read = api::read_json(body);
   const auto* document = std::get_if<api::json_value>(&read);
-  if (!document || document->kind != api::json_kind::object)
-    throw failure{exit_failed, "the server's response is not a paginated list"};
-  for (const auto& member : api::members_of(*document))
-    if (member.key == "data" && member.value.kind == api::json_kind::array)
-      for (const auto& row : api::elements_of(member.value))
-        take(row.text);
+  if (document && document->kind == api::json_kind::object)
+    for (const auto& member : api::members_of(*document))
+      if (member.key == "data" && member.value.kind == api::json_kind::array) {
+        for (const auto& row : api::elements_of(member.value))
+          take(row.text);
+        return;
+      }
+  throw unexpected_response(200, body);
 }
 
 std::string read_token(const std::string& file) {
@@ -131,6 +191,11 @@ std::string read_token(const std::string& file) {
     throw failure{exit_usage, fmt::format("--token-file {}", content.fault)};
   if (const auto wrong = config::read_line(content.text, token))
     throw failure{exit_usage, fmt::format("--token-file: {} {}", file, *wrong)};
+  if (std::ranges::any_of(token, [](char c) { return c <= ' ' || c > '~'; }))
+    throw failure{exit_usage,
+                  fmt::format("--token-file: {} must contain only the key, "
+                              "without spaces or non-ASCII characters",
+                              file)};
   return token;
 }
 

@@ -18,6 +18,7 @@ public:
   struct place {
     std::string url;
     std::string token;
+    std::string certificates = {}; ///< from the node's configuration
   };
 
   /// Finds the address and the key: options, then the configuration's file.
@@ -30,7 +31,11 @@ public:
   std::string call(std::string_view method, const std::string& path,
                    std::string json = {});
   std::string get(const std::string& path) { return call("GET", path); }
-  /// Any answer; `failure` only when none came.
+  /// A DELETE that must return 204.
+  void remove(const std::string& path);
+  /// The body of a successful GET, which need not be JSON.
+  std::string get_bytes(const std::string& path);
+  /// Any error response, or a well-formed success.
   api_answer ask(std::string_view method, const std::string& path,
                  std::string json = {});
 
@@ -40,11 +45,17 @@ public:
   bool each(const std::string& path, std::size_t limit,
             const std::function<void(std::string_view row)>& take);
 
+  /// Logs a request made through `client`, with `--verbose`. Thread-safe.
+  void log(std::string_view method, const std::string& path,
+           const api_answer& answer) const;
+
   api_client& client() { return *client_; }
   const std::string& url() const { return url_; }
 
 private:
   api_session(place where, const client_options& options);
+  api_answer exchange(std::string_view method, const std::string& path,
+                      std::string json);
 
   std::string url_;
   bool verbose_;

@@ -47,6 +47,12 @@ void add_client_options(CLI::App& command, client_options& into) {
       ->envname("POSTRIDER_CONFIG")
       ->type_name("FILE")
       ->group(client_options_group);
+  command
+      .add_option("--ca-file", into.ca_file,
+                  "PEM file with the CA of an https:// API")
+      ->envname("POSTRIDER_CA_FILE")
+      ->type_name("FILE")
+      ->group(client_options_group);
   add_duration_option(command, "--timeout", into.timeout,
                       "Response timeout (default 15s)")
       ->group(client_options_group);
@@ -134,6 +140,15 @@ void add_id(CLI::App& command, std::string& into, const std::string& help) {
   command.add_option("id", into, help)->required()->type_name("ID");
 }
 
+std::vector<std::string> distinct_ids(const std::vector<std::string>& ids) {
+  std::set<std::string_view> seen;
+  std::vector<std::string> distinct;
+  for (const auto& id : ids)
+    if (seen.insert(id).second)
+      distinct.push_back(id);
+  return distinct;
+}
+
 void add_list_command(CLI::App& parent, action& chosen, const std::string& name,
                       const std::string& description,
                       const std::string& examples, const std::string& path,
@@ -176,7 +191,7 @@ int confirm_and_delete(const get_options& options, const std::string& path,
   api_session api{options};
   api.get(path); // do not prompt for an object that does not exist
   confirm(options, what, 1, {});
-  api.call("DELETE", path + query);
+  api.remove(path + query);
   tell_done(options, "deleted", options.id);
   return exit_done;
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "cli/arguments/values.hpp"
 #include "cli/client/api_session.hpp"
 #include "cli/client/client_options.hpp"
 #include "cli/client/failure.hpp"
@@ -50,7 +51,8 @@ add_client_command(CLI::App& parent, action& chosen, const std::string& name,
   auto* command = parent.add_subcommand(name, description);
   command->footer("EXAMPLES\n" + examples);
   add_client_options(*command, *options);
-  command->callback([&chosen, options, work] {
+  command->callback([&chosen, command, options, work] {
+    options->given = explicit_options(*command);
     chosen = [options, work] { return work(*options); };
   });
   return {command, options};
@@ -82,6 +84,9 @@ struct get_options : client_options {
   std::string id;
 };
 void add_id(CLI::App& command, std::string& into, const std::string& help);
+
+/// In their order, without repetitions.
+std::vector<std::string> distinct_ids(const std::vector<std::string>& ids);
 
 /// An option `--name` whose value is sent as the query parameter `name`.
 struct list_filter {

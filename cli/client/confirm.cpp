@@ -1,6 +1,7 @@
 #include "cli/client/confirm.hpp"
 
 #include "cli/client/failure.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
@@ -10,13 +11,17 @@
 
 namespace postrider::app {
 
-void confirm(const client_options& options, const std::string& what,
-             std::int64_t count, std::optional<std::int64_t> expected) {
+void check_expected(std::int64_t count, std::optional<std::int64_t> expected) {
   if (expected && *expected != count)
     throw failure{exit_refused,
                   fmt::format("found {}, expected {}: nothing was done\n"
                               "try: --expect {}, if that is right",
                               count, *expected, count)};
+}
+
+void confirm(const client_options& options, const std::string& what,
+             std::int64_t count, std::optional<std::int64_t> expected) {
+  check_expected(count, expected);
   const bool terminal = ::isatty(STDIN_FILENO) == 1
                         && ::isatty(STDERR_FILENO) == 1 && !options.no_input;
   if (terminal && !options.yes) {
@@ -24,7 +29,8 @@ void confirm(const client_options& options, const std::string& what,
     std::fflush(stderr);
     std::string answer;
     std::getline(std::cin, answer);
-    if (answer != "y" && answer != "Y" && answer != "yes")
+    answer = fold_case(trim_whitespace(answer));
+    if (answer != "y" && answer != "yes")
       throw failure{exit_refused, "not confirmed: nothing was done"};
     return;
   }

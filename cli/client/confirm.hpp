@@ -16,4 +16,7 @@ namespace postrider::app {
 void confirm(const client_options& options, const std::string& what,
              std::int64_t count, std::optional<std::int64_t> expected);
 
+/// Throws `failure` if `--expect` was given and differs from `count`.
+void check_expected(std::int64_t count, std::optional<std::int64_t> expected);
+
 } // namespace postrider::app

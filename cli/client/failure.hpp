@@ -17,6 +17,11 @@ public:
 
   exit_code code() const noexcept { return code_; }
 
+  /// The same failure, followed by a line on what was done before it.
+  failure with_note(const std::string& note) const {
+    return {code_, what() + ('\n' + note)};
+  }
+
 private:
   exit_code code_;
 };

@@ -3,6 +3,7 @@
 #include "cli/client/failure.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/output.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/client/work_progress.hpp"
 #include "node/process/stop_signals.hpp"
 
@@ -21,7 +22,7 @@ std::uint64_t count_in(const std::string& body, const char* name) {
 }
 
 int print_end(const client_options& options, const std::string& body) {
-  const auto state = json_member(body, "state");
+  const auto state = required_member(body, "state");
   const auto skipped = count_in(body, "skipped");
   if (options.json)
     fmt::print("{}\n", body);
@@ -44,7 +45,7 @@ int print_end(const client_options& options, const std::string& body) {
 
 int follow_operation(api_session& api, const client_options& options,
                      const std::string& started) {
-  const auto id = json_member(started, "id");
+  const auto id = required_member(started, "id");
   const auto path = "/v1/operations/" + path_segment(id);
   stop_signals signals;
   auto body = started;
@@ -57,7 +58,14 @@ int follow_operation(api_session& api, const client_options& options,
                                   "try: postrider operations cancel {}",
                                   id, id)};
       }
-      body = api.get(path);
+      try {
+        body = api.get(path);
+      } catch (const failure& error) {
+        throw error.with_note(
+            fmt::format("{0} continues in the background: do not start it "
+                        "again\ntry: postrider operations get {0}",
+                        id));
+      }
       shown.advance_to(count_in(body, "done"));
     }
   }

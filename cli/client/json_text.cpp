@@ -2,6 +2,7 @@
 
 #include "core/json/json_text.hpp"
 #include "core/json/json_writer.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
@@ -16,10 +17,18 @@ std::string json_quote(std::string_view text) {
 }
 
 std::string json_fault(std::string_view text) {
+  if (trim_whitespace(text).empty())
+    return "it is empty";
   const auto read = api::read_json(text);
   const auto* fault = std::get_if<api::json_fault>(&read);
   return fault ? fmt::format("{} at byte {}", fault->what, fault->offset + 1)
                : std::string{};
+}
+
+bool is_json_object(std::string_view text) {
+  const auto read = api::read_json(text);
+  const auto* root = std::get_if<api::json_value>(&read);
+  return root && root->kind == api::json_kind::object;
 }
 
 std::string json_member(std::string_view object, std::string_view name) {

@@ -15,4 +15,6 @@ std::string json_fault(std::string_view text);
 /// as text; empty when there is none.
 std::string json_member(std::string_view object, std::string_view name);
 
+bool is_json_object(std::string_view text);
+
 } // namespace postrider::app

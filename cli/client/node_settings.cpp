@@ -1,6 +1,7 @@
 #include "cli/client/node_settings.hpp"
 
 #include "cli/client/failure.hpp"
+#include "cli/options.hpp"
 #include "config/load.hpp"
 
 #include <fmt/format.h>
@@ -13,23 +14,28 @@ std::optional<config::config> node_settings(const std::string& file) {
   auto read = config::read({file, config::process_environment(), {}});
   if (read.faults.empty())
     return std::move(read.whole);
-  if (file.empty())
+  if (file.empty()) {
+    if (read.origins.contains("api.listen") || read.origins.contains("api.key")
+        || read.origins.contains("admin.listen"))
+      print_warning("ignoring the node's address and key in the environment: "
+                    + config::to_string(read.faults.front()));
     return std::nullopt;
+  }
   std::string text;
   for (const auto& one : read.faults)
     text += (text.empty() ? "" : "\n") + config::to_string(one);
   throw failure{exit_config, text};
 }
 
-std::string callable(const config::listen_config& where) {
+std::string callable(const config::listen_config& where, bool tls) {
   auto host = where.address;
   if (host == "0.0.0.0")
     host = "127.0.0.1";
   if (host == "::")
     host = "::1";
   const bool v6 = host.find(':') != std::string::npos;
-  return fmt::format("http://{}{}{}:{}", v6 ? "[" : "", host, v6 ? "]" : "",
-                     where.port);
+  return fmt::format("{}://{}{}{}:{}", tls ? "https" : "http", v6 ? "[" : "",
+                     host, v6 ? "]" : "", where.port);
 }
 
 } // namespace postrider::app

@@ -13,6 +13,6 @@ namespace postrider::app {
 std::optional<config::config> node_settings(const std::string& file);
 
 /// An address that a node listens on, as a URL to call.
-std::string callable(const config::listen_config& where);
+std::string callable(const config::listen_config& where, bool tls = false);
 
 } // namespace postrider::app

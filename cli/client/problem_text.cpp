@@ -3,6 +3,7 @@
 #include "cli/client/json_text.hpp"
 #include "cli/client/printable.hpp"
 #include "core/json/json_text.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
 
@@ -42,6 +43,27 @@ std::string_view next_step(std::string_view code) {
   return {};
 }
 
+std::string_view describe_body(std::string_view body) {
+  body = trim_whitespace(body);
+  if (body.empty())
+    return "an empty body";
+  if (body.starts_with('<'))
+    return "an HTML page";
+  if (json_fault(body).empty())
+    return "unrecognized JSON";
+  return body.starts_with('{') ? "incomplete JSON" : "a body that is not JSON";
+}
+
+std::string_view likely_cause(int status) {
+  if (status >= 300 && status < 400)
+    return "redirects are not followed, so set --url to the final address";
+  if (status >= 502 && status <= 504)
+    return "a proxy at --url could not get a response from the node";
+  if (status == 413)
+    return "a proxy at --url limits the request size";
+  return "does --url point to the Postrider API?";
+}
+
 std::string pointers(std::string_view body) {
   std::string lines;
   const auto read = api::read_json(body);
@@ -60,13 +82,34 @@ std::string pointers(std::string_view body) {
 
 } // namespace
 
+failure unexpected_response(int status, std::string_view body) {
+  return {code_of(status),
+          fmt::format("unexpected response with status {} and {}: {}", status,
+                      describe_body(body), likely_cause(status))};
+}
+
+std::string required_member(std::string_view body, std::string_view name) {
+  auto value = json_member(body, name);
+  if (value.empty())
+    throw failure{exit_failed,
+                  fmt::format("unexpected response without \"{}\": {}", name,
+                              likely_cause(200))};
+  return value;
+}
+
+std::string having(std::string_view name, std::string body) {
+  if (is_json_object(body))
+    for (const auto& member :
+         api::members_of(std::get<0>(api::read_json(body))))
+      if (member.key == name)
+        return body;
+  throw unexpected_response(200, body);
+}
+
 failure failure_of(int status, std::string_view body) {
   const auto code = json_member(body, "code");
-  if (code.empty())
-    return {code_of(status),
-            fmt::format("unexpected response with status {}: does --url point "
-                        "to the Postrider API?",
-                        status)};
+  if (code.empty() || json_member(body, "title").empty())
+    return unexpected_response(status, body);
   auto text = fmt::format("{}: {} ({})", json_member(body, "title"),
                           json_member(body, "detail"), code);
   text += pointers(body);

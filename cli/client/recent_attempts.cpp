@@ -24,8 +24,11 @@ std::string with(const std::string& query, const std::string& more) {
 } // namespace
 
 recent_attempts::recent_attempts(api_session& api, std::string query,
-                                 std::size_t first)
-    : api_{api}, query_{std::move(query)}, first_{first} {}
+                                 std::string history_query, std::size_t first)
+    : api_{api},
+      query_{std::move(query)},
+      history_query_{std::move(history_query)},
+      first_{first} {}
 
 recent_attempts::look recent_attempts::next() {
   look out;
@@ -36,18 +39,28 @@ recent_attempts::look recent_attempts::next() {
     newest_ = std::max(newest_, *ended);
     out.rows.emplace_back(row);
   };
-  if (!begun_) {
-    begun_ = true;
-    // Also when none are to be shown: where the later ones begin.
-    api_.each("/v1/attempts" + query_, std::max<std::size_t>(first_, 1), take);
-    if (first_ == 0)
-      out.rows.clear();
-  } else if (newest_ == time{}) {
-    out.cut = api_.each("/v1/attempts" + query_, most, take);
+  const auto take_recent = [&] {
+    return api_.each(
+        newest_ == time{}
+            ? "/v1/attempts" + query_
+            : with(query_, "since=" + api::to_rfc3339(newest_ - overlap)),
+        most, take);
+  };
+  if (begun_) {
+    out.cut = take_recent();
   } else {
-    out.cut =
-        api_.each(with(query_, "since=" + api::to_rfc3339(newest_ - overlap)),
-                  most, take);
+    begun_ = true;
+    // What the next look would find again is history, not news.
+    api_.each("/v1/attempts" + query_, 1, take);
+    if (newest_ != time{})
+      take_recent();
+    out.rows.clear();
+    if (first_ > 0)
+      api_.each("/v1/attempts" + history_query_, first_,
+                [&](std::string_view row) {
+                  seen_.erase(json_member(row, "id"));
+                  take(row);
+                });
   }
   std::reverse(out.rows.begin(), out.rows.end());
   std::erase_if(seen_, [&](const auto& one) {

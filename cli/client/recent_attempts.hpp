@@ -14,8 +14,9 @@ namespace postrider::app {
 class recent_attempts {
 public:
   /// `query` filters the list of the API; the first look gives the `first`
-  /// latest ones.
-  recent_attempts(api_session& api, std::string query, std::size_t first);
+  /// latest ones that match `history_query`.
+  recent_attempts(api_session& api, std::string query,
+                  std::string history_query, std::size_t first);
 
   struct look {
     std::vector<std::string> rows; ///< each its JSON, in the order they ended
@@ -28,6 +29,7 @@ private:
 
   api_session& api_;
   std::string query_;
+  std::string history_query_;
   std::size_t first_;
   bool begun_ = false;
   time newest_{};

@@ -2,7 +2,9 @@
 
 #include "api/common/rfc3339.hpp"
 #include "cli/client/failure.hpp"
+#include "cli/options.hpp"
 #include "core/retry/retry.hpp"
+#include "core/timestamp.hpp"
 
 #include <fmt/format.h>
 
@@ -15,12 +17,12 @@ std::string time_argument(const std::string& option, const std::string& text) {
     return {};
   if (const auto time = api::parse_rfc3339(text))
     return api::to_rfc3339(*time);
-  const auto ago = parse_duration(text);
+  const auto ago = parse_duration(text, max_age);
   if (!ago)
     throw failure{exit_usage,
-                  fmt::format("{}: \"{}\" is not a valid time: use an age "
-                              "(15m, 24h) or 2026-11-29T20:11:04Z",
-                              option, text)};
+                  fmt::format("{}: \"{}\" is not a valid time: it {}; or use "
+                              "an age up to 3650d (15m, 24h)",
+                              option, text, timestamp_error(text))};
   return api::to_rfc3339(
       std::chrono::time_point_cast<std::chrono::milliseconds>(
           std::chrono::system_clock::now() - *ago));

@@ -1,3 +1,4 @@
+#include "cli/arguments/values.hpp"
 #include "cli/command.hpp"
 #include "cli/config/connect_check.hpp"
 #include "cli/options.hpp"
@@ -45,8 +46,11 @@ int check(const check_options& options) {
   const config::sources from{options.file, config::process_environment(),
                              options.settings};
   // An embedded database needs no URL and makes its own keys.
-  const auto read =
+  auto read =
       options.embedded ? config::read(from) : read_node_config({from, {}, {}});
+  if (options.embedded && !read.whole.storage.url.empty())
+    read.faults.push_back(
+        read.about("storage.url", "and --embedded are mutually exclusive"));
   print_faults(read, "nothing was applied");
   if (!read.faults.empty())
     return exit_config;
@@ -93,8 +97,13 @@ void add_check_config(CLI::App& root, action& chosen) {
       "  postrider check-config postrider.toml\n"
       "  postrider check-config postrider.toml --effective --strict\n"
       "  postrider check-config postrider.toml --connect");
-  command->callback(
-      [&chosen, options] { chosen = [options] { return check(*options); }; });
+  command->callback([&chosen, command, options] {
+    if (explicit_options(*command).contains("file")
+        && command->get_option("file")->results().front() != options->file)
+      throw CLI::ValidationError{
+          "FILE and --config name different files: check one at a time"};
+    chosen = [options] { return check(*options); };
+  });
 }
 
 } // namespace postrider::app

@@ -18,7 +18,7 @@ std::string text_in(const json& from, const char* name) {
 }
 
 /// What has changed, or would, a line for each key.
-void print_changes(const std::string& report) {
+void print_changes(const std::string& report, bool quiet) {
   const auto body = json::parse(report, nullptr, false);
   for (const auto& one : body.value("warnings", json::array()))
     fmt::print(stderr, "warning: {}\n", text_in(one, "detail"));
@@ -29,7 +29,7 @@ void print_changes(const std::string& report) {
                text_in(one, "in_force_after") == "restart"
                    ? "  (restart required)"
                    : "");
-  if (changes.empty())
+  if (changes.empty() && !quiet)
     fmt::print(stderr, "no changes\n");
 }
 
@@ -40,10 +40,12 @@ int ask_for_changes(const client_options& options, const char* path) {
     const auto why = failure_of(answer.status, answer.body);
     throw failure{answer.status == 422 ? exit_config : why.code(), why.what()};
   }
+  if (!json::parse(answer.body, nullptr, false).contains("changes"))
+    throw unexpected_response(answer.status, answer.body);
   if (options.json)
     fmt::print("{}\n", answer.body);
   else
-    print_changes(answer.body);
+    print_changes(answer.body, options.quiet);
   return exit_done;
 }
 
@@ -57,7 +59,7 @@ int diff(const client_options& options) {
 
 int running(const client_options& options) {
   api_session api{options};
-  const auto body = api.get("/v1/config");
+  const auto body = having("config", api.get("/v1/config"));
   if (options.json) {
     fmt::print("{}\n", body);
     return exit_done;

@@ -35,17 +35,20 @@ int list_attempts(const attempt_list& options) {
   if (!options.delivery.empty())
     path = fmt::format("/v1/deliveries/{}/attempts",
                        path_segment(options.delivery));
+  std::vector<column> columns{{"STARTED", "started_at"},
+                              {"OUTCOME", "outcome"},
+                              {"RESULT", "status_code|error"},
+                              {"MS", "duration_ms"},
+                              {"N", "number"},
+                              {"REASON", "reason"},
+                              {"ENDPOINT", "endpoint"},
+                              {"DELIVERY", "delivery"},
+                              {"ID", "id"}};
+  // Scripts rely on the number of --plain columns.
+  if (!options.plain)
+    columns.push_back({"DETAIL", "detail"});
   if (options.delivery.empty() || query.text().empty())
-    return print_list(options, path,
-                      {{"STARTED", "started_at"},
-                       {"OUTCOME", "outcome"},
-                       {"RESULT", "status_code|error"},
-                       {"MS", "duration_ms"},
-                       {"N", "number"},
-                       {"REASON", "reason"},
-                       {"ENDPOINT", "endpoint"},
-                       {"DELIVERY", "delivery"},
-                       {"ID", "id"}});
+    return print_list(options, path, columns);
   throw failure{exit_usage, "--delivery shows all attempts of one delivery and "
                             "cannot be combined with other filters"};
 }

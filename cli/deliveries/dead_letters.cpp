@@ -1,6 +1,7 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/client/time_argument.hpp"
 #include "cli/client/work_progress.hpp"
 #include "cli/deliveries/result_filter.hpp"
@@ -63,7 +64,8 @@ int list(const dead_letter_options& options) {
 
 int summary(const dead_letter_options& options) {
   api_session api{options};
-  const auto body = api.get("/v1/dead-letters/summary" + query_of(options));
+  const auto body =
+      having("data", api.get("/v1/dead-letters/summary" + query_of(options)));
   if (options.json) {
     fmt::print("{}\n", body);
     return exit_done;
@@ -98,10 +100,17 @@ int treat(const dead_letter_options& options, const std::string& verb) {
     members += fmt::format("\"{}\":{},", name,
                            name == "code" ? value : json_quote(value));
   }
-  const auto count =
-      number_in(api.get("/v1/dead-letters/summary" + query.text()), "count");
+  const std::int64_t count = std::stoll(required_member(
+      api.get("/v1/dead-letters/summary" + query.text()), "count"));
+  const auto past = verb == "purge" ? "purged" : "retried";
+  check_expected(count, options.expected);
   if (options.dry_run || count == 0) {
-    fmt::print("{} dead letters to {}\n", count, verb);
+    if (!options.json)
+      fmt::print("{} dead letters to {}\n", count, verb);
+    else if (options.dry_run)
+      fmt::print("{{\"would_{}\":{}}}\n", verb, count);
+    else
+      fmt::print("{{\"{}\":0,\"skipped\":0}}\n", past);
     return exit_done;
   }
   confirm(options,
@@ -109,22 +118,28 @@ int treat(const dead_letter_options& options, const std::string& verb) {
                       count == 1 ? "" : "s",
                       verb == "purge" ? " permanently" : ""),
           count, options.expected);
-  const auto past = verb == "purge" ? "purged" : "retried";
   std::int64_t done = 0;
   std::int64_t skipped = 0;
-  {
+  try {
     work_progress shown{options, past, static_cast<std::uint64_t>(count)};
     auto next = fmt::format("\"expect_count\":{}", count);
     do {
       const auto body = api.call("POST", "/v1/dead-letters/" + verb,
                                  fmt::format("{{{}{}}}", members, next));
-      done += number_in(body, past);
+      done += std::stoll(required_member(body, past));
       skipped += number_in(body, "skipped");
       const auto cursor = json_member(body, "next_cursor");
       next = cursor.empty() ? ""
                             : fmt::format("\"cursor\":{}", json_quote(cursor));
       shown.advance_to(static_cast<std::uint64_t>(done + skipped));
     } while (!next.empty());
+  } catch (const failure& error) {
+    if (done == 0)
+      throw;
+    throw error.with_note(
+        fmt::format("at least {} of {} were {}\ntry: the same command for the "
+                    "rest; --dry-run counts them",
+                    done, count, past));
   }
   if (options.json)
     fmt::print("{{\"{}\":{},\"skipped\":{}}}\n", past, done, skipped);

@@ -1,5 +1,6 @@
 #include "api/api_client.hpp"
 #include "cli/client/client_command.hpp"
+#include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
 #include "cli/client/time_argument.hpp"
 #include "cli/deliveries/result_filter.hpp"
@@ -53,10 +54,20 @@ int treat(const many_options& options, const char* verb,
           const char* (*told)(int status)) {
   api_session api{options};
   std::size_t failed = 0;
-  for (const auto& id : options.ids) {
-    const auto answer = api.ask(
-        "POST", fmt::format("/v1/deliveries/{}/{}", path_segment(id), verb));
-    if (answer.status == 200 || answer.status == 202) {
+  const auto ids = distinct_ids(options.ids);
+  for (std::size_t done = 0; done < ids.size(); ++done) {
+    const auto& id = ids[done];
+    api_answer answer;
+    try {
+      answer = api.ask(
+          "POST", fmt::format("/v1/deliveries/{}/{}", path_segment(id), verb));
+    } catch (const failure& error) {
+      if (done == 0)
+        throw;
+      throw error.with_note(fmt::format(
+          "{} of {} were processed: continue from {}", done, ids.size(), id));
+    }
+    if (answer.status < 300 && !json_member(answer.body, "id").empty()) {
       if (options.json)
         fmt::print("{}\n", answer.body);
       else if (!options.quiet)
@@ -64,15 +75,15 @@ int treat(const many_options& options, const char* verb,
       continue;
     }
     const auto why = failure_of(answer.status, answer.body);
-    if (options.ids.size() == 1)
+    if (ids.size() == 1)
       throw why;
     complain(fmt::format("{}: {}", id, why.what()));
     ++failed;
   }
   if (failed == 0)
     return exit_done;
-  complain(fmt::format("{} of {} were rejected", failed, options.ids.size()));
-  return failed == options.ids.size() ? exit_refused : exit_partly;
+  complain(fmt::format("{} of {} were rejected", failed, ids.size()));
+  return failed == ids.size() ? exit_refused : exit_partly;
 }
 
 int retry(const many_options& options) {

@@ -2,6 +2,7 @@
 #include "cli/client/confirm.hpp"
 #include "cli/client/follow_operation.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/client/time_argument.hpp"
 
 #include <cstdlib>
@@ -47,7 +48,8 @@ int replay(const replay_options& options) {
                fmt::format(R"({{"filter":{},"dry_run":true}})", filter));
   const auto exact = json_member(counted, "would_replay");
   const auto count =
-      exact.empty() ? json_member(counted, "would_replay_at_least") : exact;
+      exact.empty() ? required_member(counted, "would_replay_at_least") : exact;
+  check_expected(std::strtoll(count.c_str(), nullptr, 10), options.expected);
   if (options.dry_run || exact == "0") {
     if (options.json)
       fmt::print("{}\n", counted);

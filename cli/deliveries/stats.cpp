@@ -1,5 +1,6 @@
 #include "api/common/rfc3339.hpp"
 #include "cli/client/client_command.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/client/time_argument.hpp"
 
 #include <nlohmann/json.hpp>
@@ -49,7 +50,7 @@ int show_series(const series_options& options) {
       .add("step", options.step)
       .add("group_by", options.group_by);
   api_session api{options};
-  const auto body = api.get("/v1/series" + query.text());
+  const auto body = having("since", api.get("/v1/series" + query.text()));
   if (options.json) {
     fmt::print("{}\n", body);
     return exit_done;

@@ -2,6 +2,8 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/recent_attempts.hpp"
+#include "core/ascii.hpp"
+#include "core/attempt.hpp"
 #include "node/process/stop_signals.hpp"
 
 #include <cstdio>
@@ -28,6 +30,24 @@ bool wanted(const tail_options& options, std::string_view row) {
     return status.starts_with(options.status.front());
   return options.status == status
          || options.status == json_member(row, "error");
+}
+
+/// The API parameter for `--status`, which must be able to match.
+std::string_view status_parameter(const std::string& status) {
+  if (status.size() == 3 && is_digit(status[0])) {
+    if (status.ends_with("xx"))
+      return "code_class";
+    if (is_digit(status[1]) && is_digit(status[2]))
+      return "code";
+  }
+  std::vector<std::string_view> errors;
+  for (int i = 1; i <= static_cast<int>(attempt_error::internal); ++i)
+    if (errors.emplace_back(to_string(static_cast<attempt_error>(i))) == status)
+      return "error";
+  throw failure{
+      exit_usage,
+      fmt::format("--status: \"{}\" is not a status (503, 5xx) or one of {}",
+                  status, fmt::join(errors, ", "))};
 }
 
 bool show(const tail_options& options, std::string_view row) {
@@ -57,7 +77,10 @@ int follow(const tail_options& options) {
   api_session api{options};
   query_text query;
   query.add("endpoint", options.endpoint).add("outcome", options.outcome);
-  recent_attempts recent{api, query.text(), options.last};
+  auto history = query;
+  if (!options.status.empty())
+    history.add(status_parameter(options.status), options.status);
+  recent_attempts recent{api, query.text(), history.text(), options.last};
   std::size_t shown = 0;
   do {
     const auto found = recent.next();

@@ -34,7 +34,7 @@ void add_dev(CLI::App& root, action& chosen) {
   command
       ->add_option("--log-level", all->options.log_level,
                    "debug, info, warn or error")
-      ->check(CLI::IsMember({"debug", "info", "warn", "error"}))
+      ->check(one_of({"debug", "info", "warn", "error"}))
       ->capture_default_str();
   command->footer(
       "Ctrl-C stops the traffic, waits up to --drain for pending deliveries "
@@ -49,6 +49,10 @@ void add_dev(CLI::App& root, action& chosen) {
     if (all->options.drain > std::chrono::hours{1})
       throw CLI::ValidationError{"--drain must be at most 1h"};
     chosen = [all] {
+      for (const auto& [name, value] : config::process_environment())
+        if (name == "POSTRIDER_CONFIG" || config::key_of_variable(name))
+          print_warning(name
+                        + " has no effect on dev: use serve --embedded DIR");
       if (all->duration.count() > 0)
         all->options.duration = all->duration;
       return run_dev(all->options);

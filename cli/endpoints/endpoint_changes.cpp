@@ -1,5 +1,6 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/endpoints/field_options.hpp"
 #include "cli/listen/signing_secret.hpp"
 #include "config/secret.hpp"
@@ -34,6 +35,10 @@ void write_certificate(api::json_writer& out, const endpoint_options& options) {
   const auto& [certificate, key] =
       std::tie(options.certificate_file, options.key_file);
   if (certificate == "none") {
+    if (!key.empty() && key != "none")
+      throw failure{
+          exit_usage,
+          "--client-key cannot be used with --client-certificate none"};
     out.key("client_certificate").null();
     return;
   }
@@ -79,7 +84,8 @@ std::string body_of(const endpoint_options& options) {
 
 int create(const endpoint_options& options) {
   api_session api{options};
-  print_object(options, api.call("POST", "/v1/endpoints", body_of(options)));
+  print_object(options, having("id", api.call("POST", "/v1/endpoints",
+                                              body_of(options))));
   if (options.secret_file.empty() && !options.quiet)
     fmt::print(stderr, "give the secret to the receiver\n");
   return exit_done;
@@ -91,9 +97,10 @@ int update(const endpoint_options& options) {
     throw failure{exit_usage, "no changes specified\n"
                               "try: postrider endpoints update --help"};
   api_session api{options};
-  print_object(
-      options,
-      api.call("PATCH", "/v1/endpoints/" + path_segment(options.id), body));
+  print_object(options, having("id", api.call("PATCH",
+                                              "/v1/endpoints/"
+                                                  + path_segment(options.id),
+                                              body)));
   return exit_done;
 }
 

@@ -1,6 +1,7 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/problem_text.hpp"
 
 namespace postrider::app {
 
@@ -31,7 +32,8 @@ int operate(const operate_options& options, const char* verb,
       options.reason.empty()
           ? std::string{"{}"}
           : fmt::format("{{\"reason\":{}}}", json_quote(options.reason));
-  const auto answer = api.call("POST", action_path(options.id, verb), body);
+  const auto answer =
+      having("id", api.call("POST", action_path(options.id, verb), body));
   if (options.json)
     print_object(options, answer);
   else if (!options.quiet)

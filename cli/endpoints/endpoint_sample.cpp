@@ -14,13 +14,7 @@ struct sample_options : get_options {
 };
 
 std::string sample_of(const sample_options& options) {
-  auto data = options.data;
-  if (data == "-")
-    data = whole_input("--data", "-");
-  else if (data.starts_with("@"))
-    data = whole_input("--data", data.substr(1));
-  if (const auto fault = data.empty() ? "" : json_fault(data); !fault.empty())
-    throw failure{exit_usage, "--data is not JSON: " + fault};
+  const auto data = options.data.empty() ? "" : json_data(options.data);
   std::string out;
   if (!options.type.empty())
     out += fmt::format(R"("type":{})", json_quote(options.type));
@@ -32,8 +26,8 @@ std::string sample_of(const sample_options& options) {
 int send_sample(const sample_options& options) {
   // The answer comes with that of the receiver, who may take a minute.
   auto patient = options;
-  patient.timeout = std::max<std::chrono::milliseconds>(
-      options.timeout, std::chrono::seconds{65});
+  if (!options.given.contains("--timeout"))
+    patient.timeout = std::chrono::seconds{65};
   api_session api{patient};
   const auto said = api.call(
       "POST", fmt::format("/v1/endpoints/{}/test", path_segment(options.id)),

@@ -35,8 +35,9 @@ int rotate(const rotate_options& options) {
                                  out.take()));
   if (options.secret_file.empty() && !options.quiet)
     fmt::print(stderr, "give it to the receiver {}\n",
-               options.at_once ? "now: the previous secrets have expired"
-                               : "before the previous secrets expire");
+               options.at_once || options.grace.count() == 0
+                   ? "now: the previous secrets have expired"
+                   : "before the previous secrets expire");
   return exit_done;
 }
 
@@ -60,7 +61,7 @@ void add_endpoint_secret(CLI::App& endpoints, action& chosen) {
   add_id(*rotating, given->id, "Endpoint ID");
   auto* grace = add_duration_option(
       *rotating, "--grace", given->grace,
-      "How long previous secrets keep signing (default 24h)");
+      "How long previous secrets keep signing (default 24h)", {.min = {}});
   rotating
       ->add_flag("--at-once", given->at_once,
                  "Expire previous secrets immediately")

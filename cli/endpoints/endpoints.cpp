@@ -16,16 +16,25 @@ struct delete_options : client_options {
 
 int remove(const delete_options& options) {
   api_session api{options};
-  for (const auto& id : options.ids)
+  const auto ids = distinct_ids(options.ids);
+  for (const auto& id : ids)
     api.get(path_of(id)); // nothing is done when one of them is not there
-  const auto count = std::ssize(options.ids);
+  const auto count = std::ssize(ids);
   confirm(
       options,
       fmt::format("delete {} endpoint{} and cancel pending deliveries to {}",
                   count, count == 1 ? "" : "s", count == 1 ? "it" : "them"),
       count, options.expected);
-  for (const auto& id : options.ids) {
-    api.call("DELETE", path_of(id));
+  for (std::size_t done = 0; done < ids.size(); ++done) {
+    const auto& id = ids[done];
+    try {
+      api.remove(path_of(id));
+    } catch (const failure& error) {
+      if (done == 0)
+        throw;
+      throw error.with_note(fmt::format(
+          "{} of {} were deleted: continue from {}", done, count, id));
+    }
     tell_done(options, "deleted", id);
   }
   return exit_done;

@@ -2,6 +2,7 @@
 
 #include "cli/client/client_command.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/text/text_decoder.hpp"
 
 #include <memory>
 
@@ -13,6 +14,7 @@ void write_headers(api::json_writer& out,
                    const std::vector<std::string>& headers) {
   if (headers.empty())
     return;
+  std::set<std::string> names;
   out.key("headers").begin_object();
   for (const auto& one : headers) {
     const auto colon = one.find(':');
@@ -20,7 +22,13 @@ void write_headers(api::json_writer& out,
       throw failure{exit_usage, fmt::format("--header: \"{}\" is not a valid "
                                             "header: expected \"Name: value\"",
                                             one)};
-    out.key(one.substr(0, colon));
+    const std::string name{trim_whitespace(one.substr(0, colon))};
+    if (!names.insert(fold_case(name)).second)
+      throw failure{exit_refused,
+                    fmt::format("--header {} is given more than once: join the "
+                                "values with commas",
+                                name)};
+    out.key(name);
     const auto value = one.find_first_not_of(" \t", colon + 1);
     if (value == std::string::npos)
       out.null();
@@ -86,8 +94,9 @@ void write_option(api::json_writer& out, const endpoint_field& field,
     out.key(field.name).seconds(given.duration.count());
   } else if (std::is_same_v<T, bool> && !given.text.empty()) {
     out.key(field.name).raw(given.text);
-  } else if (std::is_arithmetic_v<
-                 T> || (field.nullable() && given.text == "none")) {
+  } else if (field.nullable() && fold_case(given.text) == "none") {
+    out.key(field.name).null();
+  } else if (std::is_arithmetic_v<T>) {
     write_number_or_none(out, field.name, given.text);
   } else if (std::is_same_v<T, std::string> && field.kind == text_kind::plain
              && given.option->count() > 0) {

@@ -1,6 +1,8 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/follow_operation.hpp"
+#include "cli/client/problem_text.hpp"
+#include "core/public_id.hpp"
 
 #include <cstdio>
 
@@ -15,7 +17,7 @@ struct one_event : get_options {
 std::string path_of_event(const one_event& options, const char* part) {
   query_text query;
   // An id of ours needs no tenant, and one from the environment may be wrong.
-  if (!options.id.starts_with("evt_"))
+  if (options.given.contains("--tenant") || !parse_event_id(options.id))
     query.add("tenant", options.tenant);
   return fmt::format("/v1/events/{}{}{}", path_segment(options.id), part,
                      query.text());
@@ -29,7 +31,14 @@ int get_event(const one_event& options) {
 
 int payload(const one_event& options) {
   api_session api{options};
-  const auto bytes = api.get(path_of_event(options, "/payload"));
+  const auto bytes = api.get_bytes(path_of_event(options, "/payload"));
+  // Any bytes could be a payload, including a proxy's page or half a body.
+  const auto size =
+      required_member(api.get(path_of_event(options, "")), "size");
+  if (size != std::to_string(bytes.size()))
+    throw failure{exit_failed,
+                  fmt::format("received {} bytes, but the payload has {}",
+                              bytes.size(), size)};
   const bool written =
       std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size()
       && std::fflush(stdout) == 0;
@@ -46,7 +55,7 @@ int erase(const one_event& options) {
                       "pending deliveries",
                       options.id),
           1, {});
-  api.call("DELETE", path_of_event(options, "/payload"));
+  api.remove(path_of_event(options, "/payload"));
   tell_done(options, "erased", options.id);
   return exit_done;
 }

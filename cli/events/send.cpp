@@ -1,17 +1,21 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/client/whole_input.hpp"
 #include "cli/events/send_options.hpp"
 #include "core/crypto/base64.hpp"
 
 namespace postrider::app {
 
+std::string payload_field(const send_options& options) {
+  if (options.content_type.empty())
+    return "\"payload\":"
+           + json_data(options.data, ": fix it, or set --content-type");
+  return fmt::format(R"("payload_base64":"{}")",
+                     encode_base64(binary_data(options.data)));
+}
+
 std::string event_of(const send_options& options) {
-  auto data = options.data;
-  if (data == "-")
-    data = whole_input("--data", "-");
-  else if (data.starts_with("@"))
-    data = whole_input("--data", data.substr(1));
   auto event =
       fmt::format("{{\"tenant\":{},\"type\":{}", json_quote(options.tenant),
                   json_quote(options.type));
@@ -21,17 +25,8 @@ std::string event_of(const send_options& options) {
   };
   add("id", options.id);
   add("ordering_key", options.ordering_key);
-  if (!options.content_type.empty()) {
-    add("content_type", options.content_type);
-    return event
-           + fmt::format(",\"payload_base64\":\"{}\"}}", encode_base64(data));
-  }
-  if (const auto fault = json_fault(data); !fault.empty())
-    throw failure{
-        exit_usage,
-        fmt::format("--data is not JSON ({}): fix it, or set --content-type",
-                    fault)};
-  return event + fmt::format(",\"payload\":{}}}", data);
+  add("content_type", options.content_type);
+  return event + ',' + payload_field(options) + '}';
 }
 
 namespace {
@@ -40,11 +35,16 @@ int send_one(const send_options& options) {
   const auto event = event_of(options);
   api_session api{options};
   const auto answer = api.call("POST", "/v1/events", event);
+  const auto id = required_member(answer, "id");
   if (!options.wait) {
     print_object(options, answer);
     return exit_done;
   }
-  return wait_for_deliveries(api, options, json_member(answer, "id"));
+  try {
+    return wait_for_deliveries(api, options, id);
+  } catch (const failure& error) {
+    throw error.with_note(id + " is stored: do not send it again");
+  }
 }
 
 int send(const send_options& options) {
@@ -89,7 +89,8 @@ void add_send(CLI::App& root, action& chosen) {
   auto* lines =
       verb->add_option("--ndjson", given->lines,
                        "File of events in API format, one per line; - for "
-                       "standard input. TYPE and --tenant are defaults")
+                       "standard input. TYPE, --tenant, --data, --content-type "
+                       "and --ordering-key are defaults")
           ->type_name("FILE");
   verb->add_option("--skip", given->skip, "Number of lines to skip")
       ->needs(lines)

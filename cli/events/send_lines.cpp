@@ -1,19 +1,20 @@
 #include "api/api_client.hpp"
 #include "cli/client/failure.hpp"
 #include "cli/client/json_text.hpp"
-#include "cli/client/printable.hpp"
 #include "cli/client/problem_text.hpp"
+#include "cli/client/whole_input.hpp"
 #include "cli/client/work_progress.hpp"
+#include "cli/events/line_defaults.hpp"
 #include "cli/events/send_options.hpp"
 #include "cli/options.hpp"
 #include "core/json/json_text.hpp"
+#include "node/process/stop_signals.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cstdlib>
-#include <fstream>
-#include <iostream>
+#include <deque>
 #include <thread>
 
 namespace postrider::app {
@@ -26,139 +27,168 @@ constexpr std::size_t most_events = 500;
 // Every node takes a request of 1 MiB.
 constexpr std::size_t most_bytes = 1'000'000;
 constexpr int most_tries = 8;
+constexpr auto max_batch_delay = 1s;
 
-struct numbered_line {
-  std::uint64_t number = 0;
-  std::string text;
-};
-
-/// The line with what the options say of all of them, where it says nothing.
-std::string completed(const numbered_line& line, const send_options& options) {
-  const auto read = api::read_json(line.text);
-  const auto* event = std::get_if<api::json_value>(&read);
-  if (!event || event->kind != api::json_kind::object)
-    throw failure{exit_usage,
-                  fmt::format("--ndjson: line {} is not a JSON object: {}",
-                              line.number,
-                              event ? "expected {\"type\": …, \"payload\": …}"
-                                    : json_fault(line.text))};
-  std::string more;
-  const auto add = [&](std::string_view name, const std::string& value) {
-    for (const auto& member : api::members_of(*event))
-      if (member.key == name)
-        return;
-    if (!value.empty())
-      more += fmt::format("\"{}\":{},", name, json_quote(value));
-  };
-  add("tenant", options.tenant);
-  add("type", options.type);
-  const auto rest = event->text.substr(1);
-  // An empty object has nothing that a comma could stand before.
-  if (!more.empty() && api::members_of(*event).empty())
-    more.pop_back();
-  return fmt::format("{{{}{}", more, rest);
+/// Leaves the signal pending: it ends the process after the report.
+void stop_if_interrupted() {
+  sigset_t pending;
+  ::sigpending(&pending);
+  for (const int number : {SIGINT, SIGTERM}) {
+    struct sigaction handling {};
+    if (::sigismember(&pending, number) == 1
+        && ::sigaction(number, nullptr, &handling) == 0
+        && handling.sa_handler != SIG_IGN)
+      throw failure{exit_interrupted, "interrupted"};
+  }
 }
 
 class batches {
 public:
   explicit batches(const send_options& options)
-      : options_{options}, api_{options} {}
+      : options_{options}, api_{options}, done_through_{options.skip} {}
 
-  void add(const numbered_line& line) {
-    auto text = completed(line, options_);
-    if (numbers_.size() == most_events
-        || (!numbers_.empty() && body_.size() + text.size() > most_bytes))
+  void add(std::uint64_t line, std::string event) {
+    if (queue_.size() >= batch_limit_ || bytes_ + event.size() > most_bytes)
       flush();
-    body_ += numbers_.empty() ? "[" : ",";
-    body_ += text;
-    numbers_.push_back(line.number);
+    if (queue_.empty())
+      due_ = std::chrono::steady_clock::now() + max_batch_delay;
+    bytes_ += event.size();
+    queue_.push_back({line, std::move(event)});
   }
 
   void flush() {
-    if (numbers_.empty())
-      return;
-    const auto answer = deliver(body_ + "]");
-    accepted_ += count_in(answer, "accepted");
-    duplicates_ += count_in(answer, "duplicates");
-    rejected_ += count_in(answer, "rejected");
-    report(answer);
-    sent_ += numbers_.size();
-    numbers_.clear();
-    body_.clear();
+    while (!queue_.empty())
+      send_batch(std::min(queue_.size(), batch_limit_));
+    bytes_ = 0;
   }
 
-  std::uint64_t sent() const { return sent_; }
+  void flush_if_due() {
+    if (std::chrono::steady_clock::now() >= due_)
+      flush();
+  }
+
+  std::uint64_t sent() const { return accepted_ + duplicates_ + rejected_; }
 
   int finish() const {
-    if (options_.json)
-      fmt::print("{{\"accepted\":{},\"duplicates\":{},\"rejected\":{}}}\n",
-                 accepted_, duplicates_, rejected_);
-    else
-      fmt::print("{} accepted, {} duplicates, {} rejected\n", accepted_,
-                 duplicates_, rejected_);
+    print_counts("");
     if (rejected_ == 0)
       return exit_done;
-    return accepted_ + duplicates_ > 0 ? exit_partly : exit_refused;
+    if (rejected_ == sent())
+      return exit_refused;
+    complain("the other lines are stored: send only the rejected ones again");
+    return exit_partly;
+  }
+
+  /// Reports what was stored before `error`, and where to resume.
+  int stop(const failure& error) const {
+    print_counts(fmt::format(",\"resume_skip\":{}", done_through_));
+    std::fflush(stdout);
+    if (done_through_ == 0 && in_doubt_through_ == 0) {
+      complain(error.with_note("nothing was stored").what());
+      return error.code();
+    }
+    const auto next = done_through_ + 1;
+    auto note = fmt::format("{} events are stored; ", accepted_ + duplicates_);
+    note += in_doubt_through_ == 0
+                ? fmt::format("nothing from line {} on is", next)
+                : fmt::format("lines {} to {} may be too, and those without an "
+                              "id would then be stored twice",
+                              next, in_doubt_through_);
+    complain(fmt::format("{}\n{}\ntry: --skip {} resumes at line {}",
+                         error.what(), note, done_through_, next));
+    return error.code();
   }
 
 private:
-  static std::uint64_t count_in(const std::string& answer, const char* name) {
-    return std::strtoull(json_member(answer, name).c_str(), nullptr, 10);
+  struct queued_event {
+    std::uint64_t line;
+    std::string json;
+  };
+
+  static std::uint64_t count_in(std::string_view body, const char* name) {
+    return std::strtoull(required_member(body, name).c_str(), nullptr, 10);
   }
 
-  /// What was certainly not stored is sent again; of anything else the caller
-  /// has to know where to go on.
-  std::string deliver(const std::string& body) {
+  void print_counts(const std::string& more_fields) const {
+    if (options_.json)
+      fmt::print("{{\"accepted\":{},\"duplicates\":{},\"rejected\":{}{}}}\n",
+                 accepted_, duplicates_, rejected_, more_fields);
+    else
+      fmt::print("{} accepted, {} duplicates, {} rejected\n", accepted_,
+                 duplicates_, rejected_);
+  }
+
+  void send_batch(std::size_t count) {
+    const auto answer = post(count);
+    if (answer.status == 413 && count > 1) { // api.max_batch, or a proxy
+      batch_limit_ = count / 2;
+      return;
+    }
+    if (answer.status == 0)
+      throw failure{exit_unreachable, fmt::format("{} is not responding ({})",
+                                                  api_.url(), answer.fault)};
+    if (answer.status != 200 || !is_json_object(answer.body))
+      throw failure_of(answer.status, answer.body);
+    accepted_ += count_in(answer.body, "accepted");
+    duplicates_ += count_in(answer.body, "duplicates");
+    rejected_ += count_in(answer.body, "rejected");
+    done_through_ = std::exchange(in_doubt_through_, 0);
+    report(answer.body);
+    queue_.erase(queue_.begin(),
+                 queue_.begin() + static_cast<std::ptrdiff_t>(count));
+  }
+
+  /// Retries only what was certainly not stored.
+  api_answer post(std::size_t count) {
+    const std::string path = "/v1/events/batch";
+    std::string body = "[";
+    for (std::size_t i = 0; i < count; ++i)
+      body += queue_[i].json + (i + 1 < count ? ',' : ']');
     for (int tries = 1;; ++tries) {
-      auto answer = api_.client().call("POST", "/v1/events/batch", body);
-      if (answer.status == 200)
-        return std::move(answer.body);
+      stop_if_interrupted();
+      auto answer = api_.client().call("POST", path, body);
+      api_.log("POST", path, answer);
       const auto code = json_member(answer.body, "code");
-      if ((code != "overloaded" && code != "draining") || tries == most_tries)
-        throw stopped(answer);
+      const bool busy = code == "overloaded" || code == "draining";
+      const bool not_stored = busy
+                              || (answer.status >= 300 && answer.status < 500)
+                              || answer.fault.starts_with("connect_")
+                              || answer.fault.starts_with("dns_");
+      in_doubt_through_ = not_stored ? 0 : queue_[count - 1].line;
+      if (!busy || tries == most_tries)
+        return answer;
       std::this_thread::sleep_for(std::min(100ms * (1 << tries), 5'000ms));
     }
-  }
-
-  failure stopped(const api_answer& answer) const {
-    const auto first = numbers_.front();
-    const auto why =
-        answer.status == 0
-            ? failure{exit_unreachable, fmt::format("{} is not responding ({})",
-                                                    api_.url(), answer.fault)}
-            : failure_of(answer.status, answer.body);
-    return {why.code(),
-            fmt::format("{}\nlines before {} are stored; events without an id "
-                        "from there on may be stored twice when sent again\n"
-                        "try: --skip {}",
-                        why.what(), first, first - 1)};
   }
 
   void report(const std::string& answer) const {
     const auto read = api::read_json(answer);
     for (const auto& member : api::members_of(std::get<api::json_value>(read)))
-      if (member.key == "results")
+      if (member.key == "results" && member.value.kind == api::json_kind::array)
         for (const auto& one : api::elements_of(member.value))
-          report_one(one);
+          if (one.kind == api::json_kind::object)
+            report_one(one);
   }
 
   void report_one(const api::json_value& result) const {
     for (const auto& member : api::members_of(result))
       if (member.key == "problem") {
-        const auto index = std::strtoull(
-            json_member(result.text, "index").c_str(), nullptr, 10);
+        const auto index = count_in(result.text, "index");
         const auto status = json_member(member.value.text, "status");
         complain(fmt::format(
-            "line {}: {}", index < numbers_.size() ? numbers_[index] : 0,
+            "line {}: {}", index < queue_.size() ? queue_[index].line : 0,
             failure_of(std::atoi(status.c_str()), member.value.text).what()));
       }
   }
 
   const send_options& options_;
   api_session api_;
-  std::string body_;
-  std::vector<std::uint64_t> numbers_;
-  std::uint64_t sent_ = 0;
+  std::deque<queued_event> queue_;
+  std::size_t bytes_ = 0;
+  std::size_t batch_limit_ = most_events;
+  std::chrono::steady_clock::time_point due_;
+  std::uint64_t done_through_;         ///< the last line with a known result
+  std::uint64_t in_doubt_through_ = 0; ///< the last that may be stored, or 0
   std::uint64_t accepted_ = 0;
   std::uint64_t duplicates_ = 0;
   std::uint64_t rejected_ = 0;
@@ -167,29 +197,44 @@ private:
 } // namespace
 
 int send_lines(const send_options& options) {
-  std::ifstream file;
-  if (options.lines != "-") {
-    file.open(options.lines, std::ios::binary);
-    if (!file)
-      throw failure{exit_usage,
-                    fmt::format("--ndjson: cannot read {}", options.lines)};
-  }
-  auto& in = options.lines == "-" ? std::cin : file;
+  auto input = open_input("--ndjson", options.lines);
+  line_defaults defaults{options};
+  const stop_signals blocked; // before the client's thread starts
   batches out{options};
-  {
+  const auto while_waiting = [&out] {
+    stop_if_interrupted();
+    out.flush_if_due();
+  };
+  std::uint64_t lines = 0;
+  try {
     work_progress shown{options, "sent", 0};
-    numbered_line line;
-    while (std::getline(in, line.text)) {
-      ++line.number;
-      if (line.number <= options.skip
-          || line.text.find_first_not_of(" \t\r") == std::string::npos)
-        continue;
-      out.add(line);
+    while (const auto line = input.read_line(max_input_size, while_waiting)) {
+      const auto text = trim_whitespace(*line);
+      if (++lines > options.skip && !text.empty())
+        out.add(lines, defaults.complete(text, lines));
+      if (lines % most_events == 0)
+        stop_if_interrupted();
       shown.advance_to(out.sent());
     }
     out.flush();
+  } catch (const input_error& error) {
+    return out.stop(
+        {exit_usage, fmt::format("--ndjson: cannot read line {} of {}: {}",
+                                 lines + 1, options.lines, error.what())});
+  } catch (const failure& error) {
+    return out.stop(error);
   }
-  return out.finish();
+  if (!options.quiet && out.sent() > 0)
+    defaults.warn_of_unused();
+  else if (!options.quiet)
+    print_warning(fmt::format(
+        "--ndjson has no events{}",
+        options.skip == 0 ? ""
+                          : fmt::format(" after --skip {}: it has {} lines",
+                                        options.skip, lines)));
+  const int code = out.finish();
+  std::fflush(stdout); // a pending signal ends the process on return
+  return code;
 }
 
 } // namespace postrider::app

@@ -24,6 +24,9 @@ struct send_options : client_options {
   std::chrono::milliseconds wait_limit{60'000};
 };
 
+/// `--data` as the JSON field `payload` or `payload_base64`.
+std::string payload_field(const send_options& options);
+
 /// The event that the options describe, as the API takes it.
 std::string event_of(const send_options& options);
 

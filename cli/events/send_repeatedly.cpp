@@ -1,5 +1,6 @@
 #include "api/api_client.hpp"
 #include "cli/client/failure.hpp"
+#include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
 #include "cli/client/work_progress.hpp"
 #include "cli/events/send_options.hpp"
@@ -34,7 +35,8 @@ public:
   void end(const api_answer& answer) {
     const std::lock_guard lock{mutex_};
     --under_way_;
-    if (answer.status >= 200 && answer.status < 300)
+    if (answer.status >= 200 && answer.status < 300
+        && !json_member(answer.body, "id").empty())
       ++accepted_;
     else if (++refused_ == 1)
       first_fault_ = answer;
@@ -73,6 +75,9 @@ int conclude(const send_options& options, tally& all, double seconds) {
   else
     fmt::print("{} accepted in {:.1f} s, {} rejected\n", accepted, seconds,
                refused);
+  if (accepted > 0 && accepted < options.repeat)
+    complain(fmt::format("{} of {} are stored; --repeat {} sends the rest",
+                         accepted, options.repeat, options.repeat - accepted));
   if (refused == 0)
     return exit_done;
   const auto& first = all.first_fault();
@@ -114,7 +119,10 @@ int send_repeatedly(const send_options& options) {
         break;
       all.start();
       api.client().post("/v1/events", event,
-                        [&all](const api_answer& answer) { all.end(answer); });
+                        [&all, &api](const api_answer& answer) {
+                          api.log("POST", "/v1/events", answer);
+                          all.end(answer);
+                        });
       shown.advance_to(i + 1);
     }
     all.wait();

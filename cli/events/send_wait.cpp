@@ -35,7 +35,9 @@ standing look(api_session& api, const std::string& event) {
 
 void print_attempts(api_session& api, const send_options& options,
                     const standing& of) {
-  list_output out{options,
+  client_options output = options;
+  output.quiet = true; // the caller explains an empty list
+  list_output out{output,
                   {{"STARTED", "started_at"},
                    {"OUTCOME", "outcome"},
                    {"RESULT", "status_code|error"},
@@ -64,6 +66,11 @@ int wait_for_deliveries(api_session& api, const send_options& options,
     now = look(api, event);
   }
   print_attempts(api, options, now);
+  if (now.ids.empty() && !options.quiet)
+    fmt::print(stderr,
+               "{0} is stored, but no endpoint of tenant {1} subscribes to "
+               "{2}\ntry: postrider endpoints list --tenant {1}\n",
+               event, options.tenant, options.type);
   if (now.open > 0)
     throw failure{exit_timed_out,
                   fmt::format("{} of {} are still pending\n"

@@ -33,7 +33,7 @@ std::vector<std::string> options_of(const CLI::App& app) {
 
 std::string complaint(const CLI::App& app, const CLI::ParseError& found) {
   const auto left = app.remaining();
-  if (left.empty()) {
+  if (left.empty() || found.get_name() == "ValidationError") {
     if (!app.get_require_subcommand_min() || !app.get_subcommands().empty())
       return found.what();
     return "a command is missing";

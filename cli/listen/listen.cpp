@@ -134,7 +134,7 @@ void add_misbehaviour(CLI::App& verb, receiver_rules& into) {
       ->check(CLI::Range(0.0, 1.0))
       ->type_name("SHARE");
   add_duration_option(verb, "--latency", into.latency,
-                      "Delay before each response");
+                      "Delay before each response", {.min = {}});
 }
 
 } // namespace

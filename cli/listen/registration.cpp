@@ -15,7 +15,7 @@ namespace postrider::app {
 registration::registration(const client_options& options,
                            const std::string& tenant, const std::string& url,
                            const std::vector<std::string>& types)
-    : api_{options} {
+    : api_{options}, quiet_{options.quiet} {
   api::json_writer out;
   out.begin_object();
   out.key("tenant").string(tenant);
@@ -30,13 +30,15 @@ registration::registration(const client_options& options,
   key_ = signing_key::parse(json_member(made, "secret"));
   if (!key_)
     throw failure{exit_failed, "the node returned no signing secret"};
-  fmt::print(stderr, "registered {}\n", id_);
+  if (!quiet_)
+    fmt::print(stderr, "registered {}\n", id_);
 }
 
 registration::~registration() {
   try {
-    api_.call("DELETE", "/v1/endpoints/" + path_segment(id_));
-    fmt::print(stderr, "removed {}\n", id_);
+    api_.remove("/v1/endpoints/" + path_segment(id_));
+    if (!quiet_)
+      fmt::print(stderr, "removed {}\n", id_);
   } catch (const std::exception& why) {
     complain(fmt::format("{} is still registered: {}\n"
                          "try: postrider endpoints delete {}",

@@ -24,6 +24,7 @@ public:
 
 private:
   api_session api_;
+  bool quiet_;
   std::string id_;
   std::optional<signing_key> key_;
 };

@@ -4,6 +4,7 @@
 #include "cli/command.hpp"
 #include "cli/listen/signing_secret.hpp"
 #include "cli/options.hpp"
+#include "core/crypto/base64.hpp"
 #include "core/crypto/ed25519.hpp"
 #include "core/http/header.hpp"
 
@@ -45,7 +46,7 @@ struct sign_options {
 
 int sign(const sign_options& options) {
   const auto key = read_signing_key("--secret-file", options.secret_file);
-  const auto body = whole_input("--body", options.body);
+  const auto body = binary_input("--body", options.body);
   const auto at = options.timestamp
                       ? std::chrono::sys_seconds{seconds{*options.timestamp}}
                       : now();
@@ -68,29 +69,41 @@ struct verify_options {
   std::chrono::milliseconds tolerance{300'000};
 };
 
-/// The value of one header in a text of `Name: value` lines.
+/// One header from `Name: value` lines, or from the output of `sign --json`.
 std::string header_in(std::string_view lines, std::string_view name) {
+  if (auto value = json_member(lines, name); !value.empty())
+    return value;
   while (!lines.empty()) {
-    auto line = lines.substr(0, lines.find('\n'));
+    const auto line = lines.substr(0, lines.find('\n'));
     lines.remove_prefix(std::min(line.size() + 1, lines.size()));
     const auto colon = line.find(':');
-    if (colon == line.npos || !same_header_name(line.substr(0, colon), name))
+    if (colon == line.npos
+        || !same_header_name(trim_whitespace(line.substr(0, colon)), name))
       continue;
-    line.remove_prefix(colon + 1);
-    const auto first = line.find_first_not_of(" \t");
-    const auto last = line.find_last_not_of(" \t\r");
-    if (first != line.npos)
-      return std::string{line.substr(first, last - first + 1)};
+    if (const auto value = trim_whitespace(line.substr(colon + 1));
+        !value.empty())
+      return std::string{value};
   }
   throw failure{exit_not_met,
                 fmt::format("verification failed: missing header {}", name)};
 }
 
+std::string_view checked_public_key(std::string_view argument) {
+  constexpr std::string_view prefix = "whpk_";
+  const auto key = trim_whitespace(argument);
+  if (!key.starts_with(prefix)
+      || decode_base64(key.substr(prefix.size())).value_or("").size() != 32)
+    throw failure{exit_not_met, "verification failed: --public-key is not "
+                                "whpk_ followed by 32 bytes in base64"};
+  return key;
+}
+
 int verify(const verify_options& options) {
   if (options.secret_file.empty() == options.public_key.empty())
     throw failure{exit_usage, "specify either --secret-file or --public-key"};
-  const auto headers = whole_input("--headers", options.headers);
-  const auto body = whole_input("--body", options.body);
+  const auto headers =
+      normalize_lines(whole_input("--headers", options.headers));
+  const auto body = binary_input("--body", options.body);
   const auto id = header_in(headers, "webhook-id");
   const auto timestamp = header_in(headers, "webhook-timestamp");
   const auto signature = header_in(headers, "webhook-signature");
@@ -102,7 +115,8 @@ int verify(const verify_options& options) {
   const auto signed_at = std::chrono::sys_seconds{seconds{*at}};
   bool fits = false;
   if (!options.public_key.empty())
-    fits = verify_ed25519(options.public_key, id, timestamp, signature, body);
+    fits = verify_ed25519(checked_public_key(options.public_key), id, timestamp,
+                          signature, body);
   else // as of its own time, so that a late one is told from a wrong one
     fits =
         verify_signature(read_signing_key("--secret-file", options.secret_file),
@@ -168,7 +182,7 @@ void add_verify(CLI::App& root, action& chosen) {
       ->type_name("FILE")
       ->capture_default_str();
   add_duration_option(*verb, "--tolerance", options->tolerance,
-                      "Timestamp tolerance (default 5m)");
+                      "Timestamp tolerance (default 5m)", {.max = max_age});
   verb->footer("Exit code 8 if verification fails.\n\n"
                "EXAMPLES\n"
                "  postrider verify --secret-file endpoint.secret --headers "

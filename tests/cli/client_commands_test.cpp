@@ -122,7 +122,7 @@ TEST_F(ClientCommands, SetTheFlowOfAnEndpointAndOfATenant) {
   EXPECT_EQ(run({"endpoints", "update", to, "--rate", "fast"}).status,
             app::exit_usage);
   EXPECT_EQ(run({"endpoints", "update", to, "--description", ""}).status,
-            app::exit_refused);
+            app::exit_done);
   auto done = run({"endpoints", "update", to, "--retry", "1h 2h max_age=2h"});
   EXPECT_EQ(done.status, app::exit_refused);
   EXPECT_TRUE(holds(done.output, "total 3h")) << done.output;
