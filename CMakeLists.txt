@@ -28,6 +28,7 @@ pkg_check_modules(SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(IDN2 REQUIRED IMPORTED_TARGET libidn2)
 # Not by pkg-config, whose -pthread no precompiled header here knows.
 find_library(RE2_LIBRARY re2 REQUIRED)
+find_library(ICU_LIBRARY icuuc REQUIRED)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 
 include(cmake/library.cmake)

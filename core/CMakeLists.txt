@@ -1,7 +1,8 @@
 postrider_library(postrider_core)
 target_link_libraries(postrider_core
   PUBLIC postrider_flags PkgConfig::SIMDJSON
-  PRIVATE OpenSSL::Crypto Boost::url PkgConfig::IDN2 ${RE2_LIBRARY})
+  PRIVATE OpenSSL::Crypto Boost::url PkgConfig::IDN2 ${RE2_LIBRARY}
+    ${ICU_LIBRARY})
 set_source_files_properties(version.cpp PROPERTIES
   COMPILE_DEFINITIONS POSTRIDER_VERSION="${PROJECT_VERSION}")
 postrider_precompile(postrider_core)

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "core/json/json_tree.hpp"
-#include "core/json/json_writer.hpp"
-#include "ingest/schema_rules.hpp"
+#include "core/schema/pattern_tree.hpp"
+#include "ingest/schema_graph.hpp"
+#include "ingest/schema_index.hpp"
 
-#include <set>
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
@@ -12,97 +12,103 @@
 
 namespace postrider::api {
 
-/// Writes the rules of one schema; places are JSON Pointers within it.
+/// Turns each reachable subschema into one rule; places are JSON Pointers.
 class schema_compiler {
 public:
-  schema_compiler(const json_node& schema,
-                  std::span<const std::string> unchecked, std::string at,
-                  faults& found)
-      : root_{schema},
-        unchecked_{unchecked},
-        prefix_{std::move(at)},
-        found_{found} {}
+  schema_compiler(schema_index& index, schema_report& report)
+      : index_{index}, report_{report} {}
 
-  std::string run();
+  schema_graph run(const json_node& root);
 
 private:
   using node = const json_node&;
   using place = const std::string&;
 
+  /// More than any payload holds, and still an `int` in SQL.
+  static constexpr std::string_view unlimited_count = "999999999";
+
+  struct keyword;
+  /// One occurrence of a keyword.
+  struct use {
+    const keyword& row;
+    node value;
+    place at;
+  };
   struct keyword {
     std::string_view name;
-    void (schema_compiler::*write)(node schema, node value, place at);
+    void (schema_compiler::*write)(const use&);
+    std::string_view check = {};  ///< for a handler that several rows share
+    std::string_view detail = {}; ///< `#` stands for the value
   };
   static std::span<const keyword> keywords();
 
-  // The walk.
-  void rule(node schema, place at);
-  void checks(node schema, place at);
-  void follow(node reference, place at);
-  void see_to_others(node schema, place at);
-  bool passes_by(std::string_view name) const;
-  void fail(place at, std::string_view code, std::string detail);
+  /// A subschema and the outermost schema in scope for each `$dynamicAnchor`.
+  /// Compiling once per scope resolves `$dynamicRef` ahead of time.
+  using scoped_schema =
+      std::pair<const json_node*, std::map<std::string_view, const json_node*>>;
 
-  /// One check; `argument` writes what belongs between its name and `at`.
-  template <class Argument>
-  void check(std::string_view what, Argument argument, place at,
-             std::string_view detail) {
-    out_.begin_array().string(what);
-    argument();
-    out_.string(at).string(detail).end_array();
-  }
-  void count(std::string_view what, node value, place at, std::string detail);
-  void number(std::string_view what, node value, place at, std::string detail);
-  /// Writes the pattern as both engines read it.
-  void pattern(std::string_view text, place at);
-  /// The members of an object, or a fault.
-  std::span<const json_node> members(node value, place at);
-  /// The items of an array that is not empty, or a fault.
-  std::span<const json_node> some(node value, place at);
+  // schema_compiler.cpp: the walk.
+  /// Queues a subschema, once, and returns the index of its rule.
+  std::size_t rule(node schema);
+  std::size_t empty_rule();
+  void compile();
+  void report_if_unchecked(std::string_view name);
+  /// A keyword of the current subschema; null unless it takes effect.
+  const json_node* sibling(std::string_view name) const;
+  void add(schema_check check);
+  void count_bytes(std::size_t bytes);
+  void reference(const use& given);
+  static std::string to_json(std::string_view text);
 
-  // The keywords.
-  void type(node schema, node value, place at);
-  void one_of_values(node schema, node value, place at);
-  void constant(node schema, node value, place at);
-  void required(node schema, node value, place at);
-  void properties(node schema, node value, place at);
-  void pattern_properties(node schema, node value, place at);
-  void additional_properties(node schema, node value, place at);
-  void property_names(node schema, node value, place at);
-  void dependencies(node schema, node value, place at);
-  void min_properties(node schema, node value, place at);
-  void max_properties(node schema, node value, place at);
-  void items(node schema, node value, place at);
-  void additional_items(node schema, node value, place at);
-  void min_items(node schema, node value, place at);
-  void max_items(node schema, node value, place at);
-  void unique_items(node schema, node value, place at);
-  void contains(node schema, node value, place at);
-  void minimum(node schema, node value, place at);
-  void maximum(node schema, node value, place at);
-  void exclusive_minimum(node schema, node value, place at);
-  void exclusive_maximum(node schema, node value, place at);
-  void multiple_of(node schema, node value, place at);
-  void min_length(node schema, node value, place at);
-  void max_length(node schema, node value, place at);
-  void matched(node schema, node value, place at);
-  void format(node schema, node value, place at);
-  void all_of(node schema, node value, place at);
-  void any_of(node schema, node value, place at);
-  void exactly_one_of(node schema, node value, place at);
-  void negated(node schema, node value, place at);
-  void condition(node schema, node value, place at);
-  void consequence(node schema, node value, place at);
+  // schema_keywords.cpp: assertions.
+  /// The pattern as the argument of a check.
+  std::string pattern(std::string_view text, place at);
+  std::string compile_pattern(std::string_view text);
+  std::string read_count(node value, place at);
+  std::string literal(node value);
+  void type(const use& given);
+  void one_of_values(const use& given);
+  void constant(const use& given);
+  void count(const use& given);
+  void number(const use& given);
+  void multiple_of(const use& given);
+  void unique_items(const use& given);
+  void matched(const use& given);
+  void format(const use& given);
 
-  node root_;
-  std::span<const std::string> unchecked_;
-  std::string prefix_;
-  faults& found_;
-  json_writer out_;
-  std::size_t parts_ = 0;
-  std::set<std::string> patterns_;
-  std::size_t depth_ = 0;
-  std::vector<std::string> following_; ///< references, the outermost first
+  // schema_parts.cpp: keywords with subschemas or property names.
+  /// The members of an object, or an error.
+  std::span<const json_node> members(const use& given);
+  /// The items of an array that is not empty, or an error.
+  std::span<const json_node> some(const use& given);
+  void required(const use& given);
+  void properties(const use& given);
+  void pattern_properties(const use& given);
+  void additional_properties(const use& given);
+  void dependencies(const use& given);
+  void prefix_items(const use& given);
+  void items(const use& given);
+  void additional_items(const use& given);
+  void contains(const use& given);
+  void subschema(const use& given);
+  void all_of(const use& given);
+  void alternatives(const use& given);
+  void condition(const use& given);
+  void companion(const use& given);
+  void unevaluated(const use& given);
+
+  schema_index& index_;
+  schema_report& report_;
+  schema_graph graph_;
+  std::map<scoped_schema, std::size_t> rules_;
+  std::vector<const scoped_schema*> queue_; ///< by rule; null: an empty one
+  std::size_t current_ = 0;
+  const json_node* schema_ = nullptr; ///< of the current rule
+  const schema_location* here_ = nullptr;
+  std::size_t bytes_ = 0;
+  std::map<std::string_view, std::string> patterns_;
+  std::set<std::string> portable_patterns_;
+  pattern_budget pattern_budget_;
 };
 
 } // namespace postrider::api

@@ -15,7 +15,4 @@ struct schema_format {
 /// Null for one that is not checked.
 const schema_format* find_format(std::string_view name);
 
-/// `date, time and …`.
-std::string format_names();
-
 } // namespace postrider::api

@@ -1,4 +1,4 @@
-#include "core/schema/portable_pattern.hpp"
+#include "core/json/json_writer.hpp"
 #include "ingest/schema_compiler.hpp"
 
 // The keywords that hold schemas or speak of members.
@@ -11,7 +11,7 @@ using kind = json_node::type;
 
 constexpr std::size_t longest_name = 120;
 
-std::string quoted(std::string_view name) {
+std::string shown_name(std::string_view name) {
   return '"' + std::string{name.substr(0, longest_name)} + '"';
 }
 
@@ -19,197 +19,189 @@ std::string step(const std::string& at, std::size_t index) {
   return at + '/' + std::to_string(index);
 }
 
+/// A check with the argument [first, rule], which reports that rule's errors.
+schema_check pair_check(std::string_view what, const std::string& first,
+                        std::size_t rule) {
+  return {what, "", "", '[' + first + ',', {rule}, "]"};
+}
+
 } // namespace
 
-std::span<const json_node> schema_compiler::members(node value, place at) {
-  if (value.what != kind::object)
-    fail(at, "wrong_type", "must be an object");
-  return value.what == kind::object ? std::span{value.items}
-                                    : std::span<const json_node>{};
+std::span<const json_node> schema_compiler::members(const use& given) {
+  if (given.value.what == kind::object)
+    return given.value.items;
+  report_.fail(given.at, "wrong_type", "must be an object");
+  return {};
 }
 
-std::span<const json_node> schema_compiler::some(node value, place at) {
-  const bool good = value.what == kind::array && !value.items.empty();
-  if (!good)
-    fail(at, "wrong_type", "must be a non-empty array");
-  return good ? std::span{value.items} : std::span<const json_node>{};
+std::span<const json_node> schema_compiler::some(const use& given) {
+  if (given.value.what == kind::array && !given.value.items.empty())
+    return given.value.items;
+  report_.fail(given.at, "wrong_type", "must be a non-empty array");
+  return {};
 }
 
-void schema_compiler::required(node, node value, place at) {
-  if (value.what != kind::array)
-    return fail(at, "wrong_type", "must be an array of property names");
-  for (std::size_t i = 0; i < value.items.size(); ++i) {
-    const auto& name = value.items[i];
+void schema_compiler::required(const use& given) {
+  if (given.value.what != kind::array)
+    return report_.fail(given.at, "wrong_type",
+                        "must be an array of property names");
+  for (std::size_t i = 0; const auto& name : given.value.items) {
+    const auto at = step(given.at, i++);
     if (name.what != kind::string)
-      return fail(step(at, i), "wrong_type", "must be a property name");
-    check(
-        "required", [&] { out_.string(name.text); }, step(at, i),
-        "must have the field " + quoted(name.text));
+      return report_.fail(at, "wrong_type", "must be a property name");
+    add({"required", at, "must have the field " + shown_name(name.text),
+         to_json(name.text)});
   }
 }
 
-void schema_compiler::properties(node, node value, place at) {
-  for (const auto& member : members(value, at)) {
-    const auto write = [&] {
-      out_.begin_array().string(member.name);
-      rule(member, pointer_to(at, member.name));
-      out_.end_array();
-    };
-    check("property", write, at, "");
-  }
+void schema_compiler::properties(const use& given) {
+  for (const auto& member : members(given))
+    add(pair_check("property", to_json(member.name), rule(member)));
 }
 
-void schema_compiler::pattern_properties(node, node value, place at) {
-  for (const auto& member : members(value, at)) {
-    const auto here = pointer_to(at, member.name);
-    const auto write = [&] {
-      out_.begin_array();
-      pattern(member.name, here);
-      rule(member, here);
-      out_.end_array();
-    };
-    check("like", write, at, "");
-  }
+void schema_compiler::pattern_properties(const use& given) {
+  for (const auto& member : members(given))
+    add(pair_check("like",
+                   pattern(member.name, pointer_to(given.at, member.name)),
+                   rule(member)));
 }
 
-void schema_compiler::additional_properties(node schema, node value, place at) {
-  const auto write_names = [&](std::string_view keyword, auto write) {
-    out_.begin_array();
-    const auto* known = schema.find(keyword);
-    if (known && known->what == kind::object)
-      for (const auto& member : known->items)
-        write(member.name);
-    out_.end_array();
-  };
-  const auto write = [&] {
-    out_.begin_array();
-    write_names("properties", [&](auto name) { out_.string(name); });
-    write_names("patternProperties", [&](auto name) {
-      out_.string(translate_pattern(name).text); // its faults are told above
-    });
-    rule(value, at);
-    out_.end_array();
-  };
-  check("others", write, at, "");
+void schema_compiler::additional_properties(const use& given) {
+  json_writer names;
+  names.begin_array();
+  if (const auto* known = schema_->find("properties"))
+    for (const auto& member : known->items)
+      names.string(member.name);
+  json_writer patterns;
+  patterns.begin_array();
+  if (const auto* known = schema_->find("patternProperties"))
+    for (const auto& member : known->items)
+      patterns.raw(pattern(member.name, here_->pointer + "/patternProperties"));
+  add(pair_check("others",
+                 names.end_array().take() + ',' + patterns.end_array().take(),
+                 rule(given.value)));
 }
 
-void schema_compiler::property_names(node, node value, place at) {
-  check(
-      "names", [&] { rule(value, at); }, at, "");
-}
-
-void schema_compiler::dependencies(node, node value, place at) {
-  for (const auto& member : members(value, at)) {
-    const auto here = pointer_to(at, member.name);
-    if (member.what != kind::array) {
-      const auto write = [&] {
-        out_.begin_array().string(member.name);
-        rule(member, here);
-        out_.end_array();
-      };
-      check("with", write, here, "");
+void schema_compiler::dependencies(const use& given) {
+  for (const auto& member : members(given)) {
+    const auto at = pointer_to(given.at, member.name);
+    const auto first = '[' + to_json(member.name) + ',';
+    const bool is_array = member.what == kind::array;
+    if (given.row.check == "with" || (given.row.check.empty() && !is_array)) {
+      add({"with", at, "", first, {rule(member)}, "]"});
       continue;
     }
+    if (!is_array)
+      return report_.fail(at, "wrong_type",
+                          "must be an array of property names");
     for (const auto& other : member.items) {
+      if (report_.stopped())
+        return;
       if (other.what != kind::string)
-        return fail(here, "wrong_type",
-                    "must be a schema or an array of property names");
-      const auto write = [&] {
-        out_.begin_array().string(member.name).string(other.text).end_array();
-      };
-      check("needs", write, here,
-            "must have the field " + quoted(other.text) + " when it has "
-                + quoted(member.name));
+        return report_.fail(at, "wrong_type",
+                            "must contain only property names");
+      add({"needs", at,
+           "must have the field " + shown_name(other.text) + " when it has "
+               + shown_name(member.name),
+           first + to_json(other.text) + ']'});
     }
   }
 }
 
-void schema_compiler::items(node, node value, place at) {
-  const auto write = [&](std::size_t index, node item, place here) {
-    out_.begin_array().number(static_cast<std::int64_t>(index));
-    rule(item, here);
-    out_.end_array();
+void schema_compiler::prefix_items(const use& given) {
+  if (given.value.what != kind::array)
+    return report_.fail(given.at, "wrong_type", "must be an array of schemas");
+  for (std::size_t i = 0; const auto& item : given.value.items)
+    add(pair_check("item", std::to_string(i++), rule(item)));
+}
+
+void schema_compiler::items(const use& given) {
+  if (given.value.what == kind::array)
+    return prefix_items(given);
+  const auto* prefix =
+      here_->draft == schema_draft::v7 ? nullptr : schema_->find("prefixItems");
+  add(pair_check("items", std::to_string(prefix ? prefix->items.size() : 0),
+                 rule(given.value)));
+}
+
+void schema_compiler::additional_items(const use& given) {
+  const auto* prefix = schema_->find("items");
+  if (!prefix || prefix->what != kind::array)
+    return report_.warn(
+        given.at, "without_effect",
+        "additionalItems has no effect unless `items` is an array");
+  add(pair_check("items", std::to_string(prefix->items.size()),
+                 rule(given.value)));
+}
+
+void schema_compiler::contains(const use& given) {
+  const auto bound = [&](std::string_view name, std::string_view otherwise) {
+    const auto* value = sibling(name);
+    return value ? read_count(*value, pointer_to(here_->pointer, name))
+                 : std::string{otherwise};
   };
-  if (value.what != kind::array)
-    return check(
-        "items", [&] { write(0, value, at); }, at, "");
-  for (std::size_t i = 0; i < value.items.size(); ++i)
-    check(
-        "item", [&] { write(i, value.items[i], step(at, i)); }, at, "");
+  const auto min = bound("minContains", "1");
+  const auto max = bound("maxContains", unlimited_count);
+  if (min == "1" && max == unlimited_count)
+    return add({"contains",
+                given.at,
+                "must contain an item that matches the schema",
+                "",
+                {rule(given.value)}});
+  const auto range =
+      max == unlimited_count ? "at least " + min : min + " to " + max;
+  add({"count",
+       given.at,
+       "must contain " + range + " items that match the schema",
+       '[' + min + ',' + max + ',',
+       {rule(given.value)},
+       "]"});
 }
 
-void schema_compiler::additional_items(node schema, node value, place at) {
-  const auto* first = schema.find("items");
-  if (!first || first->what != kind::array)
-    return fail(at, "without_effect",
-                "has no effect unless `items` is an array");
-  const auto write = [&] {
-    out_.begin_array().number(std::ssize(first->items));
-    rule(value, at);
-    out_.end_array();
+void schema_compiler::subschema(const use& given) {
+  add({given.row.check,
+       given.at,
+       std::string{given.row.detail},
+       "",
+       {rule(given.value)}});
+}
+
+void schema_compiler::all_of(const use& given) {
+  for (const auto& one : some(given))
+    add({"all", given.at, "", "", {rule(one)}});
+}
+
+void schema_compiler::alternatives(const use& given) {
+  std::vector<std::size_t> branches;
+  for (const auto& one : some(given))
+    branches.push_back(rule(one));
+  add({given.row.check, given.at, std::string{given.row.detail}, "[",
+       std::move(branches), "]"});
+}
+
+void schema_compiler::condition(const use& given) {
+  const auto branch = [&](std::string_view name) {
+    const auto* value = sibling(name);
+    return value ? rule(*value) : empty_rule();
   };
-  check("items", write, at, "");
+  add({"if",
+       given.at,
+       "",
+       "[",
+       {rule(given.value), branch("then"), branch("else")},
+       "]"});
 }
 
-void schema_compiler::contains(node, node value, place at) {
-  check(
-      "contains", [&] { rule(value, at); }, at,
-      "must contain an item that matches the schema");
+/// A keyword that is compiled with the one that its row names.
+void schema_compiler::companion(const use& given) {
+  if (!schema_->find(given.row.check))
+    report_.warn(given.at, "without_effect",
+                 std::string{given.row.name} + " has no effect without `"
+                     + std::string{given.row.check} + '`');
 }
 
-void schema_compiler::all_of(node, node value, place at) {
-  const auto all = some(value, at);
-  for (std::size_t i = 0; i < all.size(); ++i)
-    checks(all[i], step(at, i));
-}
-
-void schema_compiler::any_of(node, node value, place at) {
-  const auto write = [&] {
-    out_.begin_array();
-    for (std::size_t i = 0; const auto& one : some(value, at))
-      rule(one, step(at, i++));
-    out_.end_array();
-  };
-  check("any", write, at, "must match at least one of the anyOf schemas");
-}
-
-void schema_compiler::exactly_one_of(node, node value, place at) {
-  const auto write = [&] {
-    out_.begin_array();
-    for (std::size_t i = 0; const auto& one : some(value, at))
-      rule(one, step(at, i++));
-    out_.end_array();
-  };
-  check("one", write, at, "must match exactly one of the oneOf schemas");
-}
-
-void schema_compiler::negated(node, node value, place at) {
-  check(
-      "not", [&] { rule(value, at); }, at,
-      "must not match the excluded schema");
-}
-
-void schema_compiler::condition(node schema, node value, place at) {
-  const auto beside = at.substr(0, at.size() - std::string_view{"if"}.size());
-  const auto write = [&] {
-    out_.begin_array();
-    rule(value, at);
-    for (const auto* branch : {"then", "else"}) {
-      const auto* found = schema.find(branch);
-      if (found && !passes_by(branch))
-        rule(*found, beside + branch);
-      else
-        out_.begin_array().end_array();
-    }
-    out_.end_array();
-  };
-  check("if", write, at, "");
-}
-
-/// `then` and `else` are read with their `if`.
-void schema_compiler::consequence(node schema, node, place at) {
-  if (!schema.find("if"))
-    fail(at, "without_effect", "has no effect without `if`");
+void schema_compiler::unevaluated(const use& given) {
+  add(pair_check("unevaluated", to_json(given.row.check), rule(given.value)));
 }
 
 } // namespace postrider::api

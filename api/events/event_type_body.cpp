@@ -44,7 +44,7 @@ std::vector<std::string> read_unchecked(object_reader& body, faults& found) {
 
 store::validation read_validate(object_reader& body, bool has_schema) {
   using store::validation;
-  const auto word = body.text("validate");
+  const auto word = body.keyword("validate");
   if (!word)
     return has_schema ? validation::warn : validation::off;
   for (const auto one : {validation::off, validation::warn, validation::reject})
@@ -73,13 +73,16 @@ void judge_sample(const store::event_type_fields& type, object_reader& body,
 
 } // namespace
 
-store::event_type_fields read_event_type(const json_value& value,
-                                         faults& found) {
+store::event_type_fields read_event_type(const json_value& value, faults& found,
+                                         std::vector<fault>* warnings,
+                                         std::string_view name) {
   store::event_type_fields out;
   if (!require_object(value, found))
     return out;
   object_reader body{value, event_type_body.names(), found};
-  out.description = body.text("description", longest_description).value_or("");
+  body.require_unchanged("name", name);
+  out.description =
+      body.free_text("description", longest_description).value_or("");
   if (const auto* sample = body.find("sample")) {
     if (sample->text.size() > largest_sample)
       body.fail("sample", "too_long",
@@ -93,7 +96,8 @@ store::event_type_fields read_event_type(const json_value& value,
   if (!has_schema)
     return out;
   out.schema = schema->text;
-  out.rules = rules_of(schema->text, out.unchecked, body.at("schema"), found);
+  out.rules =
+      rules_of(schema->text, out.unchecked, body.at("schema"), found, warnings);
   if (found.empty())
     judge_sample(out, body, found);
   return out;

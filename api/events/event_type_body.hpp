@@ -8,8 +8,11 @@
 namespace postrider::api {
 
 /// Reads what `PUT /v1/event-types/{id}` gives; what is wrong goes to `found`.
-/// Makes the rules of the schema, and holds the sample against them.
-store::event_type_fields read_event_type(const json_value& body, faults& found);
+/// Makes the rules of the schema, and holds the sample against them. The body
+/// may repeat `name`, as a fetched type does.
+store::event_type_fields read_event_type(const json_value& body, faults& found,
+                                         std::vector<fault>* warnings = nullptr,
+                                         std::string_view name = {});
 
 /// Why `store::put_event_type` returned no row.
 problem event_type_refusal(const store::event_type_change& change);

@@ -3,6 +3,7 @@
 #include "api/common/names.hpp"
 #include "api/events/event_type_body.hpp"
 #include "api/openapi/bodies.hpp"
+#include "api/openapi/components.hpp"
 #include "api/routes.hpp"
 #include "store/error.hpp"
 
@@ -10,7 +11,8 @@ namespace postrider::api {
 
 namespace {
 
-void write_event_type(json_writer& out, const store::event_type_row& row) {
+void write_event_type(json_writer& out, const store::event_type_row& row,
+                      const std::vector<fault>& warnings) {
   const auto& fields = row.fields;
   out.begin_object();
   out.key("name").string(row.name);
@@ -29,12 +31,19 @@ void write_event_type(json_writer& out, const store::event_type_row& row) {
     out.key("sample").raw(fields.sample);
   out.key("created_at").string(to_rfc3339(row.created_at));
   out.key("updated_at").string(to_rfc3339(row.updated_at));
+  if (!warnings.empty()) {
+    out.key("warnings").begin_array();
+    for (const auto& one : warnings)
+      write_fault(out, one);
+    out.end_array();
+  }
   out.end_object();
 }
 
-void answer_event_type(call& to, int status, const store::event_type_row& row) {
+void answer_event_type(call& to, int status, const store::event_type_row& row,
+                       const std::vector<fault>& warnings = {}) {
   json_writer out;
-  write_event_type(out, row);
+  write_event_type(out, row, warnings);
   std::vector<header> headers{{"ETag", etag_of(row.version)}};
   if (status == 201)
     headers.push_back({"Location", "/v1/event-types/" + row.name});
@@ -56,19 +65,22 @@ void put_event_type(call_ptr request) {
     found.add(
         "", "bad_type",
         "the name in the path must be dot-separated segments of A-Z a-z 0-9 _");
-  auto fields = read_event_type(std::get<json_value>(text), found);
+  std::vector<fault> warnings;
+  auto fields = read_event_type(std::get<json_value>(text), found, &warnings,
+                                request->parameter);
   if (!found.empty())
     return answer(*request, invalid_body(found));
   std::string name{request->parameter};
   change_guarded(
       std::move(request),
-      [name = std::move(name), fields = std::move(fields)](
-          call& of, store::catalog& db, std::optional<std::int64_t> version) {
+      [name = std::move(name), fields = std::move(fields),
+       warnings = std::move(warnings)](call& of, store::catalog& db,
+                                       std::optional<std::int64_t> version) {
         const auto now = store::put_event_type(db, name, fields, version);
         if (!now.row)
           return answer(of, event_type_refusal(now));
         tell_change(of);
-        answer_event_type(of, now.made ? 201 : 200, *now.row);
+        answer_event_type(of, now.made ? 201 : 200, *now.row, warnings);
       });
 }
 
@@ -109,7 +121,9 @@ void get_event_types(call_ptr request) {
         }
         return page;
       },
-      write_event_type);
+      [](json_writer& out, const store::event_type_row& row) {
+        write_event_type(out, row, {});
+      });
 }
 
 constexpr const char* a_schema = R"({"type":["object","boolean"]})";
@@ -128,6 +142,8 @@ const shape event_type_shown{
      {"schema", a_schema, ""},
      {"unchecked", list_of(a_text), ""},
      {"sample", anything, ""},
+     {"warnings", list_of(one_fault()),
+      "Keywords and formats that are not checked. Returned by PUT only."},
      {"created_at", a_time, "", always},
      {"updated_at", a_time, "", always}}};
 
@@ -136,14 +152,19 @@ const shape event_type_shown{
 const shape event_type_body{
     "NewEventType",
     "An event type definition.",
-    {{"description", text_up_to(2000), ""},
+    {{"description", free_text_up_to(2000), ""},
      {"schema", R"({"type":["object","boolean","null"]})",
-      "JSON Schema, draft 7. See docs/events.md for supported keywords."},
+      "JSON Schema, draft 7 or 2020-12. See docs/schemas.md."},
      {"validate", validate_words(),
       "How to handle payloads that fail validation. Defaults to `warn` if a "
       "schema is set."},
-     {"unchecked", list_of(a_text), "Unsupported schema keywords to ignore."},
-     {"sample", anything, "An example payload that matches the schema."}}};
+     {"unchecked", list_of(a_text), "Schema keywords to ignore."},
+     {"sample", anything, "An example payload that matches the schema."},
+     read_only("name", a_text),
+     read_only("version", a_count),
+     read_only("warnings", list_of(one_fault())),
+     read_only("created_at", a_time),
+     read_only("updated_at", a_time)}};
 
 std::vector<route> event_type_routes() {
   return {

@@ -61,8 +61,16 @@ decimal::decimal(std::string_view text) {
     exponent_ -= static_cast<std::int64_t>(first);
     negative_ = minus;
   }
-  fits_ = exponent_ <= most_whole_digits
-          && fraction - power <= most_fraction_digits;
+  scale_ = fraction - power;
+  fits_ = exponent_ <= most_whole_digits && scale_ <= most_fraction_digits;
+}
+
+std::size_t decimal::stored_bytes() const {
+  // Two bytes hold four digits. The shifts round down.
+  const auto weight = (exponent_ - 1) >> 2;
+  const auto groups = weight - (last_place() >> 2) + 1;
+  const bool short_header = scale_ < 64 && weight < 64;
+  return static_cast<std::size_t>((short_header ? 6 : 8) + 2 * groups);
 }
 
 std::int64_t decimal::last_place() const {

@@ -22,9 +22,15 @@ public:
   /// How many digits count: 3 of 0.0120.
   std::size_t digits() const { return digits_.size(); }
   bool is_positive() const { return !negative_ && !digits_.empty(); }
+  /// The number of digits before the decimal point, if there are any.
+  std::int64_t magnitude() const { return exponent_; }
+  /// Its size as a `numeric`.
+  std::size_t stored_bytes() const;
 
   friend std::strong_ordering operator<=>(const decimal& a, const decimal& b);
-  friend bool operator==(const decimal&, const decimal&) = default;
+  friend bool operator==(const decimal& a, const decimal& b) {
+    return std::is_eq(a <=> b);
+  }
 
 private:
   std::int64_t last_place() const;
@@ -33,6 +39,7 @@ private:
   std::string digits_;
   /// The value is 0.DIGITS times ten to this.
   std::int64_t exponent_ = 0;
+  std::int64_t scale_ = 0; ///< digits written after the decimal point
   bool negative_ = false;
   bool fits_ = true;
 };

@@ -314,7 +314,7 @@ begin
   result := schema_walk(
     rules, case when is_table then '1' else rules end, payload, 1, false,
     case when is_table or rules #>> '{0,3}' = 'metered'
-         then least(100000 + 16 * pg_column_size(payload)::int8, 2000000)
+         then least(250000 + 32 * pg_column_size(payload)::int8, 2000000)
          else 9223372036854775807 end);
   return result.fault;
 end $$;

@@ -39,22 +39,12 @@ TEST(SchemaRules, RefuseWhatWouldNotBeChecked) {
   const refused_schema all[] = {
       {"1", {"/schema wrong_type"}},
       {R"({"requird":["a"]})", {"/schema/requird unknown_keyword"}},
-      {R"({"prefixItems":[true]})", {"/schema/prefixItems unknown_keyword"}},
-      {R"({"properties":{"a":{"$defs":{}}}})",
-       {"/schema/properties/a/$defs unknown_keyword"}},
-      {R"({"$schema":"https://json-schema.org/draft/2020-12/schema"})",
+      {R"({"$schema":"http://json-schema.org/draft-04/schema#"})",
        {"/schema/$schema unknown_draft"}},
       {R"({"$ref":"https://a.example/b"})", {"/schema/$ref remote_reference"}},
       {R"({"$ref":"other.json#/a"})", {"/schema/$ref remote_reference"}},
       {R"({"$ref":"#/definitions/a"})", {"/schema/$ref unknown_reference"}},
-      {R"({"properties":{"a":{"$ref":"#"}}})",
-       {"/schema/properties/a/$ref endless_reference"}},
-      {R"({"definitions":{"a":{"items":{"$ref":"#/definitions/a"}}},
-          "items":{"$ref":"#/definitions/a"}})",
-       {"/schema/definitions/a/items/$ref endless_reference"}},
-      {R"({"definitions":{"a":{}},
-          "items":{"$ref":"#/definitions/a","minimum":1}})",
-       {"/schema/items/minimum beside_a_reference"}},
+      {R"({"$ref":"#"})", {"/schema/$ref endless_reference"}},
       {R"({"type":"text"})", {"/schema/type unknown_type"}},
       {R"({"type":[]})", {"/schema/type wrong_type"}},
       {R"({"minLength":-1,"maxLength":"2"})",
@@ -62,39 +52,35 @@ TEST(SchemaRules, RefuseWhatWouldNotBeChecked) {
       {R"({"minimum":"1"})", {"/schema/minimum wrong_type"}},
       {R"({"multipleOf":0})", {"/schema/multipleOf out_of_range"}},
       {R"({"multipleOf":0.1234567891})", {"/schema/multipleOf out_of_range"}},
-      {R"-({"pattern":"(?=a)"})-", {"/schema/pattern bad_pattern"}},
+      {R"-({"pattern":"(?>a)"})-", {"/schema/pattern bad_pattern"}},
       {R"({"patternProperties":{"(":true}})",
        {"/schema/patternProperties/( bad_pattern"}},
-      {R"({"format":"hostname"})", {"/schema/format unknown_format"}},
+      {R"({"format":1})", {"/schema/format wrong_type"}},
       {R"({"required":"a"})", {"/schema/required wrong_type"}},
       {R"({"properties":[]})", {"/schema/properties wrong_type"}},
       {R"({"anyOf":[]})", {"/schema/anyOf wrong_type"}},
-      {R"({"then":{}})", {"/schema/then without_effect"}},
-      {R"({"additionalItems":false})",
-       {"/schema/additionalItems without_effect"}},
-      {R"({"const":"\u0000"})", {"/schema bad_text"}},
+      {R"({"const":"\u0000"})", {"/schema/const bad_text"}},
   };
   for (const auto& one : all)
     EXPECT_EQ(schema_faults(one.schema), one.faults) << one.schema;
 }
 
 TEST(SchemaRules, PassByWhatTheCallerNames) {
-  EXPECT_TRUE(schema_faults(R"({"format":"hostname","nullable":true})",
-                            {"format", "nullable"})
+  EXPECT_TRUE(schema_faults(R"({"format":1,"types":true})", {"format", "types"})
                   .empty());
   EXPECT_TRUE(schema_faults(R"({"$ref":"#"})", {"$ref"}).empty());
 }
 
 TEST(SchemaRules, AreBounded) {
   std::string deep;
-  for (int i = 0; i < 40; ++i)
+  for (int i = 0; i < 70; ++i)
     deep += R"({"items":)";
-  EXPECT_EQ(schema_faults(deep + "{}" + std::string(40, '}')).size(), 1u);
-  EXPECT_EQ(schema_faults('"' + std::string(70'000, 'a') + '"'),
+  EXPECT_EQ(schema_faults(deep + "{}" + std::string(70, '}')).size(), 1u);
+  EXPECT_EQ(schema_faults('"' + std::string(1 << 20, 'a') + '"'),
             faults_of_schema{"/schema too_long"});
-  // Twelve to the third with each reference written out.
+  // Twelve to the fourth with each reference written out.
   std::string manifold = R"({"definitions":{"a0":{})";
-  for (int i = 1; i <= 3; ++i) {
+  for (int i = 1; i <= 4; ++i) {
     const auto before =
         R"({"$ref":"#/definitions/a)" + std::to_string(i - 1) + R"("})";
     manifold += ",\"a" + std::to_string(i) + R"(":{"allOf":[)" + before;
@@ -102,15 +88,8 @@ TEST(SchemaRules, AreBounded) {
       manifold += ',' + before;
     manifold += "]}";
   }
-  EXPECT_EQ(schema_faults(manifold + R"(},"$ref":"#/definitions/a3"})").size(),
+  EXPECT_EQ(schema_faults(manifold + R"(},"$ref":"#/definitions/a4"})").size(),
             1u);
-  std::string patterns = R"({"allOf":[{"pattern":"a"})";
-  for (int i = 0; i < 70; ++i)
-    patterns += R"(,{"pattern":"a"})";
-  EXPECT_TRUE(schema_faults(patterns + "]}").empty());
-  for (int i = 0; i < 16; ++i)
-    patterns += R"(,{"pattern":"a)" + std::to_string(i) + R"("})";
-  EXPECT_EQ(schema_faults(patterns + "]}").size(), 1u);
 }
 
 // Debian's python3-jsonschema says the same of schemas and payloads by chance.

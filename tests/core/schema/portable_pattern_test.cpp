@@ -1,17 +1,33 @@
 #include "core/schema/portable_pattern.hpp"
 
+#include "core/schema/automaton_builder.hpp"
+
 #include <gtest/gtest.h>
 #include <re2/re2.h>
 
+#include <algorithm>
 #include <string>
 
 namespace postrider {
 namespace {
 
+bool automata_match(const std::string& pattern, const std::string& text) {
+  pattern_budget budget;
+  return std::ranges::all_of(
+      build_automata(parse_pattern(pattern, budget), budget),
+      [&](const auto& one) { return one.matches(text); });
+}
+
+std::optional<std::string> portable_text(const std::string& pattern) {
+  pattern_budget budget;
+  return portable_pattern(parse_pattern(pattern, budget));
+}
+
 bool matches(const std::string& pattern, const std::string& text) {
-  const auto translated = translate_pattern(pattern);
-  EXPECT_TRUE(translated.fault.empty()) << pattern << ": " << translated.fault;
-  return re2::RE2::PartialMatch(text, translated.text);
+  const bool found =
+      re2::RE2::PartialMatch(text, portable_text(pattern).value());
+  EXPECT_EQ(automata_match(pattern, text), found) << pattern;
+  return found;
 }
 
 TEST(PortablePattern, MeansWhatEcmaScriptMeans) {
@@ -31,20 +47,32 @@ TEST(PortablePattern, MeansWhatEcmaScriptMeans) {
   EXPECT_TRUE(matches("", "anything"));
 }
 
-TEST(PortablePattern, RefusesWhatIsNotTheSameEverywhere) {
+TEST(PortablePattern, AcceptsLenientSyntax) {
+  EXPECT_TRUE(matches("^{a}]$", "{a}]"));
+  EXPECT_TRUE(matches("^[\\w-.]+$", "a-b."));
+  EXPECT_TRUE(matches("^\\ud83d\\ude00\\u{1f600}\\cJ$", "😀😀\n"));
+  EXPECT_TRUE(matches("(?is)\\A(?P<n>ä).\\Z", "Ä\n"));
+  EXPECT_FALSE(matches("(?i)[^a]", "A"));
+}
+
+TEST(PortablePattern, LeavesTheRestToAutomata) {
   for (const auto* pattern :
-       {"(?=a)",   "(?!a)",  "(?<n>a)", "(a)\\1",
-        "\\bword", "a**",    "*a",      "a++",
-        "(a",      "a)",     "[a",      "[]",
-        "[b-a]",   "[\\D]",  "[\\d-z]", "a{,3}",
-        "a{3,2}",  "a{256}", "a{",      "}",
-        "]",       "\\",     "\\p{L}",  "\\u12",
-        "\\ud800", "\\x00",  "^*",      "(((a{99}){99}){99})",
-        "\\cA",    "[a\\b]"})
-    EXPECT_FALSE(translate_pattern(pattern).fault.empty()) << pattern;
-  EXPECT_FALSE(translate_pattern(std::string(40, '(') + std::string(40, ')'))
-                   .fault.empty());
-  EXPECT_FALSE(translate_pattern(std::string(1'100, 'a')).fault.empty());
+       {"(?=a)", "\\ba", "a{256}", "\\p{L}", "[]", "(^|a){9}"})
+    EXPECT_FALSE(portable_text(pattern)) << pattern;
+  EXPECT_TRUE(automata_match("(?<!\\.git)$", "a.gif"));
+  EXPECT_FALSE(automata_match("(?<!\\.git)$", "a.git"));
+  EXPECT_TRUE(automata_match("a\\B", "ab"));
+  EXPECT_FALSE(automata_match("a\\B", "a-"));
+}
+
+TEST(PortablePattern, RefusesInvalidAndCostlyPatterns) {
+  for (const auto* pattern :
+       {"(a)\\1", "a**", "*a", "a++", "(a", "a)", "[a", "[b-a]", "a{,3}",
+        "a{3,2}", "\\", "\\p{Nothing}", "\\u12", "^*", "[[:alpha:]]",
+        "(?<=ab)(?=cd)", "(((a{99}){99}){99})"})
+    EXPECT_THROW(automata_match(pattern, ""), pattern_error) << pattern;
+  EXPECT_THROW(portable_text(std::string(40, '(') + std::string(40, ')')),
+               pattern_error);
 }
 
 // A payload of 100 000 bytes against this pattern ends a process that leaves
