@@ -3,10 +3,13 @@
 #include "api/common/problem.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/printable.hpp"
 #include "cli/client/whole_input.hpp"
 #include "core/json/json_text.hpp"
 #include "ingest/judged_ingest.hpp"
 #include "ingest/schema_rules.hpp"
+
+#include <filesystem>
 
 namespace postrider::app {
 
@@ -19,6 +22,18 @@ struct payload_check_options : client_options {
   std::vector<std::string> unchecked;
 };
 
+/// An existing file wins over the other readings of its name.
+std::string document_text(const std::string& option,
+                          const std::string& argument) {
+  std::error_code ignored;
+  if (std::filesystem::exists(argument, ignored))
+    return whole_input(option, argument);
+  if (argument.find_first_of("{[") == 0 || json_fault(argument).empty())
+    return argument;
+  return whole_input(option,
+                     argument.substr(argument.starts_with('@') ? 1 : 0));
+}
+
 /// A schema, and which of its keywords are passed by.
 struct schema_given {
   std::string text;
@@ -28,7 +43,7 @@ struct schema_given {
 schema_given ask_for_schema(const payload_check_options& options) {
   api_session api{options};
   const auto body = api.get("/v1/event-types/" + path_segment(options.type));
-  schema_given out;
+  schema_given out{"", options.unchecked};
   const auto read = api::read_json(body);
   for (const auto& member : api::members_of(std::get<0>(read))) {
     if (member.key == "schema")
@@ -47,33 +62,42 @@ schema_given ask_for_schema(const payload_check_options& options) {
 
 schema_given schema_of(const payload_check_options& options) {
   if (options.schema.empty() == options.type.empty())
-    throw failure{exit_usage, "specify an event type or --schema FILE\n"
+    throw failure{exit_usage, "specify either an event type or --schema FILE\n"
                               "try: postrider event-types check --help"};
   if (options.schema.empty())
     return ask_for_schema(options);
-  schema_given out{whole_input("--schema", options.schema), options.unchecked};
-  if (const auto fault = json_fault(out.text); !fault.empty())
-    throw failure{exit_usage, fmt::format("--schema: {} is not JSON ({})",
-                                          options.schema, fault)};
-  return out;
+  for (const std::string option :
+       {"--url", "--token-file", "--config", "--timeout"})
+    if (options.given.contains(option))
+      print_warning(option + " had no effect: --schema needs no node");
+  return {json_document("--schema", options.schema), options.unchecked};
 }
 
 /// One line, or a member of `errors`, for each thing that is wrong.
 void show_verdict(const payload_check_options& options,
-                  const std::vector<api::fault>& wrong) {
+                  const std::vector<api::fault>& wrong,
+                  const std::vector<api::fault>& warnings) {
   if (options.json) {
     api::json_writer out;
     out.begin_object().key("valid").boolean(wrong.empty());
     out.key("errors").begin_array();
     for (const auto& one : wrong)
       api::write_fault(out, one);
+    out.end_array().key("warnings").begin_array();
+    for (const auto& one : warnings)
+      api::write_fault(out, one);
     out.end_array().end_object();
     fmt::print("{}\n", out.take());
     return;
   }
+  if (!options.quiet)
+    for (const auto& one : warnings)
+      print_warning(printable(one.pointer + ": " + one.detail));
   for (const auto& one : wrong)
-    fmt::print("{}: {}{}\n", one.pointer, one.detail,
-               one.schema.empty() ? "" : " (schema " + one.schema + ")");
+    fmt::print("{}{}{}{}\n", printable(one.pointer),
+               options.plain ? "\t" : ": ", printable(one.detail),
+               one.schema.empty() ? ""
+                                  : " (schema " + printable(one.schema) + ")");
   if (wrong.empty() && !options.quiet)
     fmt::print("good\n");
 }
@@ -81,23 +105,33 @@ void show_verdict(const payload_check_options& options,
 int check_payload(const payload_check_options& options) {
   const auto schema = schema_of(options);
   api::faults found;
+  std::vector<api::fault> warnings;
   const auto rules =
-      api::rules_of(schema.text, schema.unchecked, "/schema", found);
+      api::rules_of(schema.text, schema.unchecked, "/schema", found, &warnings);
   auto wrong = found.listed();
   if (wrong.empty() && !options.data.empty()) {
     const auto ready = payload_rules::read(rules);
     if (!ready)
       throw failure{exit_refused, "the schema is too large to validate"};
     if (auto mismatch = api::judge_payload(
-            *ready, whole_input("--data", options.data), "application/json"))
+            *ready, document_text("--data", options.data), "application/json"))
       wrong.push_back({"/payload" + mismatch->pointer, "schema_mismatch",
                        mismatch->detail, mismatch->schema});
   }
-  show_verdict(options, wrong);
+  show_verdict(options, wrong, warnings);
   return wrong.empty() ? exit_done : exit_not_met;
 }
 
 } // namespace
+
+std::string json_document(const std::string& option,
+                          const std::string& argument) {
+  auto text = document_text(option, argument);
+  if (const auto fault = json_fault(text); !fault.empty())
+    throw failure{exit_usage, fmt::format("{}: {} is not JSON ({})", option,
+                                          argument, fault)};
+  return text;
+}
 
 void add_unchecked_option(CLI::App& command, std::vector<std::string>& into) {
   command.add_option("--unchecked", into, "Schema keywords to ignore")
@@ -121,7 +155,8 @@ void add_event_type_check(CLI::App& noun, action& chosen) {
                    "Local schema file; needs no running node")
       ->type_name("FILE");
   checking
-      ->add_option("--data", given->data, "The payload; - is standard input")
+      ->add_option("--data", given->data,
+                   "Payload: FILE, @FILE, inline JSON, or - for standard input")
       ->type_name("FILE");
   add_unchecked_option(*checking, given->unchecked);
 }

@@ -1,6 +1,4 @@
 #include "cli/client/client_command.hpp"
-#include "cli/client/json_text.hpp"
-#include "cli/client/whole_input.hpp"
 #include "cli/events/event_type_check.hpp"
 
 namespace postrider::app {
@@ -19,25 +17,17 @@ struct type_options : get_options {
   std::vector<std::string> unchecked;
 };
 
-void write_file(api::json_writer& out, std::string_view name,
-                const std::string& file) {
-  if (file.empty())
-    return;
-  const auto option = "--" + std::string{name};
-  const auto text = whole_input(option, file);
-  if (const auto fault = json_fault(text); !fault.empty())
-    throw failure{exit_usage,
-                  fmt::format("{}: {} is not JSON ({})", option, file, fault)};
-  out.key(name).raw(text);
-}
-
 int put_type(const type_options& options) {
   api::json_writer out;
   out.begin_object();
   out.text_if("description", options.description);
   out.text_if("validate", options.validate);
-  write_file(out, "schema", options.schema);
-  write_file(out, "sample", options.sample);
+  if (!options.schema.empty())
+    out.key("schema").raw(json_document("--schema", options.schema));
+  else if (!options.unchecked.empty())
+    print_warning("--unchecked has no effect without --schema");
+  if (!options.sample.empty())
+    out.key("sample").raw(json_document("--sample", options.sample));
   out.key("unchecked").begin_array();
   for (const auto& one : options.unchecked)
     out.string(one);
@@ -68,7 +58,7 @@ void add_put(CLI::App& noun, action& chosen) {
       ->type_name("TEXT");
   making
       ->add_option("--schema", given->schema,
-                   "JSON Schema (draft 7) for payloads; - is standard input")
+                   "JSON Schema (draft 7 or 2020-12); - is standard input")
       ->type_name("FILE");
   making
       ->add_option("--validate", given->validate,
