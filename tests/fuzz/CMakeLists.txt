@@ -30,6 +30,7 @@ set(sources
   core/json/json_place.cpp
   core/json/json_tame.cpp
   core/json/json_text.cpp
+  core/json/json_tree.cpp
   core/json/json_writer.cpp
   core/text/text_decoder.cpp
   core/text_encoding.cpp
@@ -52,13 +53,15 @@ set(sources
   net/server/request_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)
-add_library(fuzzed STATIC ${sources})
+file(GLOB schema_sources CONFIGURE_DEPENDS
+  "${CMAKE_SOURCE_DIR}/core/schema/*.cpp" "${CMAKE_SOURCE_DIR}/ingest/schema_*.cpp")
+add_library(fuzzed STATIC ${sources} ${schema_sources})
 target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
   -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all)
 target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
   PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY}
-  ZLIB::ZLIB)
+  ${ICU_LIBRARY} ZLIB::ZLIB)
 postrider_unite(fuzzed)
 
 file(GLOB targets CONFIGURE_DEPENDS *.cpp)
