@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import pg from "pg";
 import { until } from "../node.js";
 import { idsOf, past as since, refusal, walk } from "./fixture.js";
 
@@ -58,6 +59,31 @@ export default {
       order: "ascending",
     });
     assert.deepEqual(idsOf(listed.slice(-3)), idsOf(tasks.slice(0, 3)));
+  },
+
+  async "a replayed old message hides no others"({ svix, node, start }) {
+    const { app, id, deliver, arrival } = await start();
+    await deliver("recent");
+    const db = new pg.Client(node.database);
+    await db.connect();
+    await db.query(`
+      -- The backdated event must not pass for a deleted tenant's.
+      delete from postrider.tenant_reuse where tenant = '${app}';
+      select postrider.make_partition('event', postrider.utc_day() - 1);
+      insert into postrider.event (id, tenant, kind, type, content_type,
+                                   deliveries, payload)
+      values (postrider.uuid_at(now() - interval '2 hours'), '${app}', 'event',
+              'old', 'application/json', 0, '{}')`);
+    await db.end();
+    await svix.endpoint.replayMissing(app, id, { since: new Date(1000) });
+    await arrival(2);
+    for (const [bound, type] of [["after", "recent"], ["before", "old"]]) {
+      const rows = await walk(
+        (page) => svix.messageAttempt.listAttemptedMessages(app, id, page),
+        { [bound]: since },
+      );
+      assert.deepEqual(rows.map((row) => row.eventType), [type]);
+    }
   },
 
   async "a message is resent to a new recipient"({ svix, start, types }) {
