@@ -156,10 +156,10 @@ class Outcomes(unittest.TestCase):
         self.assertIn(public, postrider(
             "events", "get", event, "--token-file", str(API_KEY),
             "--url", f"http://127.0.0.1:{self.api.port}"))
-        self.assertEqual(sql(self.db, """
+        ids = sql(self.db, """
             select delivery_id, '/v1/endpoints/' || endpoint_id
-            from postrider.delivery_status where event = %s""", event),
-            [(notice["delivery"], endpoint)])
+            from postrider.delivery_status where event = %s""", event)
+        self.assertEqual(ids, [(notice["delivery"], endpoint)])
         self.api.call("PUT", "/v1/tenants/other", {})
         other = self.api.call("POST", "/v1/api-keys", {
             "tenant": "other", "scopes": ["read"],

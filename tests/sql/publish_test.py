@@ -155,9 +155,11 @@ class Publish(unittest.TestCase):
 
     def test_array_bounds_do_not_shift_elements(self):
         for cast in "", "::bytea[]", "::json[]":
-            self.assertEqual(self.publish(self.connect(), f"""{BATCH}(
+            call = f"""{BATCH}(
                 '[5:6]={{t,42}}', '{{a,b}}', '[-1:0]={{1,2}}'{cast},
-                ordering_keys => '[0:1]={{x,y}}')""",
+                ordering_keys => '[0:1]={{x,y}}')"""
+            self.assertEqual(self.publish(
+                self.connect(), call,
                 column="concat_ws(' ', tenant, type, payload, ordering_key)"),
                 [r"t a \x31 x", r"42 b \x32 y"])
 
