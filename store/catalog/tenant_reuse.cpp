@@ -22,11 +22,11 @@ delete from postrider.{0} where ctid = any(array(
 
 // The node that handles the request clears its own caches.
 constexpr const char* cached_for_sql = R"(
-select least(ceil(extract(epoch from cached_until - now()) * 1000), 6000)::int4
+select least(greatest(postrider.ms_until(cached_until) + 1, 0), 6000)::int4
 from postrider.tenant_reuse
 where tenant = $1 and cached_until > now()
   and (select count(*) from postrider.node where role <> 'worker'
-       and heartbeat_at > now() - lease_ms * interval '1 ms') > 1)";
+       and -postrider.ms_until(heartbeat_at) < lease_ms) > 1)";
 
 /// True if more may be left.
 bool delete_leftovers(pqxx::work& work, const std::string& id) {
