@@ -8,20 +8,18 @@
 namespace postrider::testing {
 namespace {
 
-/// Makes the database's clock differ from the machine's, for who connects
-/// from now on and, later, for all.
+/// Makes the database's clock differ from the machine's.
 class skewed_database {
 public:
   explicit skewed_database(const platform& of) : of_{of} {
-    of_.sql("create schema skewed");
+    // Connections pin search_path, so replace the function in this database.
+    of_.sql("alter function pg_catalog.clock_timestamp rename to real_clock");
     behind(0);
-    of_.sql("do $$begin execute format('alter database %I set search_path = "
-            "skewed, pg_catalog, public', current_database()); end$$");
   }
   void behind(int seconds) {
     of_.sql(fmt::format(
-        "create or replace function skewed.clock_timestamp() returns "
-        "timestamptz language sql as $$select pg_catalog.clock_timestamp() "
+        "create or replace function pg_catalog.clock_timestamp() returns "
+        "timestamptz language sql as $$select real_clock() "
         "- interval '{} s'$$",
         seconds));
   }

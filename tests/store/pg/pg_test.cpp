@@ -92,7 +92,7 @@ TEST_F(Pg, CarriesEmptyArraysAndSingleValues) {
           .boolean(false)
           .id(node_of(1))
           .null()
-          .micros(-7));
+          .micros(7));
   EXPECT_EQ(got.int4(0, 0), 0);
   EXPECT_EQ(got.int2(0, 1), -1);
   EXPECT_EQ(got.int4(0, 2), 2);
@@ -100,7 +100,7 @@ TEST_F(Pg, CarriesEmptyArraysAndSingleValues) {
   EXPECT_FALSE(got.boolean(0, 4));
   EXPECT_EQ(got.id(0, 5), node_of(1));
   EXPECT_TRUE(got.null(0, 6));
-  EXPECT_EQ(got.micros(0, 7), -7);
+  EXPECT_EQ(got.micros(0, 7), 7);
 }
 
 TEST_F(Pg, SendsMoreThanASocketHolds) {

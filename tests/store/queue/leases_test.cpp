@@ -73,11 +73,10 @@ TEST_F(Leases, AcquiresEvenlySpacedPartitions) {
 // TIME-03: the database's clock is this machine's here.
 TEST_F(Leases, ComparesTheNodesClockWithTheDatabases) {
   EXPECT_LT(std::chrono::abs(one.beat().clock_ahead), 1s);
-  db("create schema skewed");
-  db("create function skewed.clock_timestamp() returns timestamptz language "
-     "sql as $$select pg_catalog.clock_timestamp() - interval '75 s'$$");
-  db("do $$begin execute format('alter database %I set search_path = "
-     "skewed, pg_catalog', current_database()); end$$");
+  // Connections pin search_path, so replace the function in this database.
+  db("alter function pg_catalog.clock_timestamp rename to real_clock");
+  db("create function pg_catalog.clock_timestamp() returns timestamptz "
+     "language sql as $$select real_clock() - interval '75 s'$$");
   leases fresh{url, node_of(3), "three", 1min};
   const auto ahead = fresh.beat().clock_ahead;
   EXPECT_GT(ahead, 74s);
