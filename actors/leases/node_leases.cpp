@@ -73,7 +73,7 @@ void node_state::ask() {
           [this](const caf::error& fault) {
             beating = false;
             out_of_touch = true;
-            reaches_store(false);
+            reaches_store(!is_outage(fault));
             options.partition.log(level::warn, name,
                                   "heartbeat failed: " + text_of(fault));
             leave_if_done();
