@@ -100,9 +100,9 @@ std::optional<std::string> node_unable_to_read(pqxx::work& work,
                                                std::string_view rules) {
   if (!rules.starts_with("[2,"))
     return std::nullopt;
-  const auto rows = work.exec(
-      "select name from postrider.node where migrations = 0 "
-      "and heartbeat_at > now() - lease_ms * interval '1 ms' limit 1");
+  const auto rows =
+      work.exec("select name from postrider.node where migrations = 0 "
+                "and -postrider.ms_until(heartbeat_at) < lease_ms limit 1");
   if (rows.empty())
     return std::nullopt;
   return text_of(rows[0]["name"]);
