@@ -11,12 +11,13 @@ namespace postrider {
 
 std::optional<std::chrono::sys_seconds>
 parse_http_date(std::string_view text, std::chrono::sys_seconds now) {
-  if (const auto parsed = parse_time(text))
-    return std::chrono::ceil<std::chrono::seconds>(*parsed);
   static const std::string weekday = "(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)";
   static const std::string month =
       "(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)";
   static const std::string time = R"( (\d\d):(\d\d):(\d\d) )";
+  // Thu, 01 Jan 2026 00:02:00 GMT
+  static const RE2 imf{weekday + R"(, (\d\d) )" + month + R"( (\d{4}))" + time
+                       + "GMT"};
   // Thursday, 01-Jan-26 00:02:00 GMT
   static const RE2 rfc850{
       R"((?:Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day, (\d\d)-)" + month
@@ -28,8 +29,11 @@ parse_http_date(std::string_view text, std::chrono::sys_seconds now) {
   calendar_time at;
   std::string name;
   std::string day;
-  if (RE2::FullMatch(text, rfc850, &day, &name, &at.year, &at.hour, &at.minute,
-                     &at.second)) {
+  const auto day_first = [&](const RE2& form) {
+    return RE2::FullMatch(text, form, &day, &name, &at.year, &at.hour,
+                          &at.minute, &at.second);
+  };
+  if (day_first(rfc850)) {
     // RFC 9110, 5.6.7: what looks more than 50 years ahead lies in the past.
     const std::chrono::year_month_day today{
         std::chrono::floor<std::chrono::days>(now)};
@@ -37,8 +41,11 @@ parse_http_date(std::string_view text, std::chrono::sys_seconds now) {
     at.year += this_year - this_year % 100;
     if (at.year > this_year + 50)
       at.year -= 100;
-  } else if (!RE2::FullMatch(text, asctime, &name, &day, &at.hour, &at.minute,
-                             &at.second, &at.year)) {
+  } else if (!day_first(imf)
+             && !RE2::FullMatch(text, asctime, &name, &day, &at.hour,
+                                &at.minute, &at.second, &at.year)) {
+    if (const auto other = parse_time(text))
+      return std::chrono::ceil<std::chrono::seconds>(*other);
     return std::nullopt;
   }
   at.month = static_cast<unsigned>(month.find(name) / 4 + 1);

@@ -20,8 +20,7 @@ constexpr std::int64_t most_seconds = 10'000'000'000;
 
 std::optional<seconds> parse_retry_after(std::string_view value,
                                          sys_seconds now) {
-  // A proxy may have joined repeated headers with commas; the first counts.
-  static const RE2 delay{R"((\d+)(?:\.(\d+))?(?: ?s| seconds?)?(?:, +\d+)*)"};
+  static const RE2 delay{R"((\d+)(?:\.(\d+))?(?: ?s| seconds?)?)"};
   const auto text = trim(value);
   const auto time = parse_http_date(text, now);
   // A number this close to the present is a Unix time, not a delay of decades.

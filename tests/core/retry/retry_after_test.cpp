@@ -37,7 +37,7 @@ TEST(RetryAfter, TakesADateInThePastAsNoWait) {
 
 TEST(RetryAfter, ReadsCommonNonstandardForms) {
   for (auto value :
-       {"120, 120", "120 s", "Thu, 1 Jan 2026 00:02:00 GMT",
+       {"120 s", "Thu, 1 Jan 2026 00:02:00 GMT",
         "Thu, 01 Jan 2026 00:02:00 UTC", "Thu, 01 jan 2026 00:02:00 GMT",
         "2026-01-01T00:02:00Z", "119.2", "120.0", "1767225720", "1767225720000",
         "Thu, 01 Jan 2026 01:02:00 +0100"})
@@ -50,6 +50,7 @@ TEST(RetryAfter, RefusesTheMalformed) {
            "soon",
            "",
            " ",
+           "120, 120",
            "-1",
            "+1",
            "1e3",
