@@ -228,6 +228,8 @@ TEST_F(PlantedRows, ADeliveryOfNoEndpointEndsOnRecord) {
   here_.send("a.b", "{}");
   ASSERT_TRUE(here_.settled());
   ++sent_;
+  // The constraint would refuse the negative size below.
+  here_.sql("alter table postrider.delivery drop constraint delivery_ranges");
   here_.sql("insert into postrider.delivery "
             "(endpoint, stream, deadline, event, size, partition) "
             "select 999999, 0, now() + '1 h', id, 2, 7 from postrider.event "

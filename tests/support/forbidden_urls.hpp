@@ -68,8 +68,8 @@ inline constexpr std::string_view unreadable_urls[]{
     "http://exa\rmple.com/",
     "http://exa\nmple.com/",
     "http://exa mple.com/",
-    " http://example.com/",
-    "http://example.com/ ",
+    " http://127.0.0.1/", // the API trims these two, then checks the address
+    "http://127.0.0.1/ ",
     "http://example.com:0/",
     "http://example.com:65536/", // 13
     "http://example.com:-1/",
