@@ -23,9 +23,6 @@ begin
   perform check_event('' collate "default", tenant, type, payload, key, kind,
                       ordering_key, content_type, correlation_id, producer,
                       schema_version, traceparent);
-  if occurred_at is not null then
-    perform check_time('occurred_at', occurred_at);
-  end if;
   select t.validate, t.rules into validate, rules from event_type as t
   where t.name = type collate "C" and t.validate <> 'off';
   if validate is not null then

@@ -51,9 +51,6 @@ begin
       payloads[i], keys[i], coalesce(kinds[i], 'event'), ordering_keys[i],
       coalesce(content_types[i], 'application/json'), correlation_ids[i],
       producers[i], schema_versions[i], traceparents[i]);
-    if occurred_ats[i] is not null then
-      perform check_time(format('event %s: occurred_at', i), occurred_ats[i]);
-    end if;
     if headers[i] is not null then
       stored[i] := checked_headers(format('event %s: ', i), headers[i]);
     end if;

@@ -22,16 +22,6 @@ begin
   end loop;
 end $$;
 
-create or replace function postrider.check_time(field text, value timestamptz)
-returns void
-language plpgsql immutable as $$
-begin
-  if value < '0001-01-01 00:00+00' or value >= '10000-01-01 00:00+00' then
-    perform refuse(field, 'out of range',
-                   'use a time in the years 1 to 9999, or null');
-  end if;
-end $$;
-
 -- The same elements with subscripts that start at 1.
 create or replace function postrider.one_based(field text, given anyarray)
 returns anyarray
@@ -208,9 +198,6 @@ begin
   perform check_event('' collate "default", tenant, type, payload, key, kind,
                       ordering_key, content_type, correlation_id, producer,
                       schema_version, traceparent);
-  if occurred_at is not null then
-    perform check_time('occurred_at', occurred_at);
-  end if;
   select t.validate, t.rules into validate, rules from event_type as t
   where t.name = type collate "C" and t.validate <> 'off';
   if validate is not null then
@@ -441,9 +428,6 @@ begin
       payloads[i], keys[i], coalesce(kinds[i], 'event'), ordering_keys[i],
       coalesce(content_types[i], 'application/json'), correlation_ids[i],
       producers[i], schema_versions[i], traceparents[i]);
-    if occurred_ats[i] is not null then
-      perform check_time(format('event %s: occurred_at', i), occurred_ats[i]);
-    end if;
     if headers[i] is not null then
       stored[i] := checked_headers(format('event %s: ', i), headers[i]);
     end if;

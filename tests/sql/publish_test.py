@@ -163,6 +163,13 @@ class Publish(unittest.TestCase):
                 column="concat_ws(' ', tenant, type, payload, ordering_key)"),
                 [r"t a \x31 x", r"42 b \x32 y"])
 
+    def test_any_time_is_accepted_as_released(self):
+        for call in (ONE + "('t', 'a', '1', occurred_at => 'infinity')",
+                     BATCH + "('{t}', '{a}', '{1}', occurred_ats => "
+                     "'{infinity}')"):
+            self.assertEqual(self.publish(
+                self.connect(), call, column="occurred_at::text"), ["infinity"])
+
     def test_errors_name_the_cause(self):
         cursor = self.connect()
         cursor.connection.set_client_encoding("LATIN1")
@@ -173,10 +180,6 @@ class Publish(unittest.TestCase):
                 (ONE + "('t', 'a', '1', now())", "key: has type timestamp"),
                 (ONE + "('t', 'a', chr(65279) || '1')", "byte order mark"),
                 (ONE + "('t', 'a', '1', headers => '1')", "not a JSON object"),
-                (ONE + "('t', 'a', '1', occurred_at => 'infinity')",
-                 "occurred_at: out of range"),
-                (BATCH + "('{t}', '{a}', '{1}', occurred_ats => '{-infinity}')",
-                 "event 1: occurred_at"),
                 (BATCH + "('{t}', '{a}', '{null}')", "1: payload: is null"),
                 (BATCH + "('{t}', '{a}', '[1]'::jsonb)", "has type jsonb"),
                 (BATCH + "('{t}', '{a}', '{{1}}')", "payloads: has 2 dim"),
