@@ -40,18 +40,18 @@ public:
         before_{where.before > 0 ? where.before
                                  : std::numeric_limits<std::int64_t>::max()} {}
 
+  // Ids follow event times, except that a replay gives an old event a new id.
   delivery_page run() {
-    // A replay gives an old event a new id. Where it stands in for the original
-    // delivery, no range of ids can be ruled out by time.
-    const bool by_time = filter_.replayed;
-    if (by_time && filter_.until)
-      before_ = place_of(*filter_.until + disorder);
+    const auto too_new =
+        filter_.until ? place_of(*filter_.until + disorder) : before_;
     const auto end = clock::now() + patience;
     for (auto range = first_range;; range *= 2) {
+      if (before_ > too_new)
+        before_ = std::max(too_new, newest_replay_in_span() + 1);
       const auto top = newest(before_);
       if (!top
-          || (by_time && filter_.since
-              && time_of(*top) < *filter_.since - disorder))
+          || (filter_.since && time_of(*top) < *filter_.since - disorder
+              && !is_replay(*top)))
         return std::move(out_);
       before_ = top->id.id + 1;
       if (look(std::max<std::int64_t>(before_ - range, 1)))
@@ -74,7 +74,29 @@ private:
                         : std::optional{read_delivery_row(rows[0])};
   }
 
-  /// An id above which everything is later than that.
+  bool is_replay(const delivery_row& row) {
+    return !work_
+                .exec_params("select from postrider.replayed "
+                             "where event = $1::uuid and delivery = $2::int8",
+                             to_string(row.event), row.id.id)
+                .empty();
+  }
+
+  /// The highest id below `before_` of a replayed event that the time filter
+  /// matches, or 0.
+  std::int64_t newest_replay_in_span() {
+    constexpr const char* sql = R"(
+select coalesce(max(delivery), 0) from postrider.replayed
+where event >= postrider.uuid_at(timestamptz 'epoch' + $1::int8 * interval '1 ms')
+  and event < postrider.uuid_at(timestamptz 'epoch' + $2::int8 * interval '1 ms')
+  and delivery < $3::int8)";
+    return work_
+        .exec_params1(sql, number_of(filter_.since).value_or(0),
+                      number_of(filter_.until), before_)[0]
+        .as<std::int64_t>();
+  }
+
+  /// An id above which everything but replays is later than that.
   std::int64_t place_of(time_ms when) {
     const auto top = newest(before_);
     if (!top || time_of(*top) <= when)
