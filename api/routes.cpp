@@ -82,18 +82,6 @@ void convert_to_utf8(std::string& body) {
     body.erase(0, body.size() - size);
 }
 
-/// Ignoring `?dry_run=true` or `?tenant=` would change more than was intended.
-std::optional<problem> refuse_unused_query(const call& request) {
-  const auto& chosen = *request.chosen;
-  if (request.query.empty() || chosen.method == "GET"
-      || !chosen.spec.query.empty() || !is_native(chosen.path))
-    return std::nullopt;
-  return bad_query(chosen.spec.body
-                       ? "this operation takes no query parameters; its "
-                         "options go in the request body"
-                       : "this operation takes no query parameters");
-}
-
 problem unknown_path(std::string_view path) {
   if (path.find("//") != path.npos)
     return not_found("path not found: it contains a double slash");
@@ -101,9 +89,9 @@ problem unknown_path(std::string_view path) {
 }
 
 void enter(call_ptr request) {
-  if (auto refused = refuse_unused_query(*request))
-    return answer(*request, *std::move(refused));
   convert_to_utf8(request->request.body);
+  if (auto refused = refuse_misplaced_option(*request))
+    return answer(*request, *std::move(refused));
   const auto* chosen = request->chosen;
   return request->who.tenant ? enter_as_tenant(std::move(request))
                              : chosen->handle(std::move(request));

@@ -23,6 +23,11 @@ bool is_enumerated(const route& what, const std::string& name) {
   return found != what.spec.query.end() && is_one_of(found->schema);
 }
 
+/// At any depth, such as in the `filter` of a replay.
+bool has_field(const shape& body, const std::string& name) {
+  return body.schema().find('"' + name + "\":{") != std::string::npos;
+}
+
 /// An unescaped `+` before a UTC offset has been decoded as a space.
 std::string with_offset_sign(std::string text) {
   static const RE2 lost_sign{R"((:[\d.,]+(?: | GMT)?) (\d\d))"};
@@ -109,6 +114,24 @@ read_parameters(const call& of, const std::vector<std::string>& names,
       result.pairs_.emplace_back("tenant", std::move(*tenant));
   }
   return result;
+}
+
+std::optional<problem> refuse_misplaced_option(const call& of) {
+  const auto& chosen = *of.chosen;
+  if (chosen.method == "GET" || !chosen.spec.query.empty())
+    return std::nullopt;
+  for (auto rest = of.query; !rest.empty();) {
+    const std::string name{rest.substr(0, rest.find_first_of("=&"))};
+    rest.remove_prefix(std::min(rest.find('&'), rest.size() - 1) + 1);
+    const auto* body = chosen.spec.body;
+    if (body && has_field(*body, name)) {
+      if (of.request.body.find('"' + name + '"') == std::string::npos)
+        return bad_query("`" + name + "` belongs in the request body");
+    } else if (name == "dry_run") {
+      return bad_query("this operation has no dry run");
+    }
+  }
+  return std::nullopt;
 }
 
 std::optional<problem> read_span(const query_values& query,

@@ -36,6 +36,11 @@ std::variant<query_values, problem>
 read_parameters(const call& of, const std::vector<std::string>& names,
                 const std::vector<std::string>& lists = {});
 
+/// A route without parameters ignores its query, unless that names a body field
+/// which the body lacks, or `dry_run`: ignoring those would change more than
+/// the caller intended.
+std::optional<problem> refuse_misplaced_option(const call& of);
+
 /// Reads `since` and `until`, each a time in RFC 3339 where it is given; or
 /// what is called so in this query.
 std::optional<problem> read_span(const query_values& query,

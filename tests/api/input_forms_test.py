@@ -186,13 +186,20 @@ class InputForms(unittest.TestCase):
             self.assert_refused(self.api.request(
                 "GET", f"/v1/deliveries?{query}"), 400, "takes one value")
 
-    def test_a_change_never_ignores_a_parameter(self):
-        for path, body in (
-                ("/v1/replays?dry_run=true", {"filter": {}}),
-                ("/v1/dead-letters/purge?tenant=42", {"expect_count": 0}),
-                ("/v1/events/batch?wait=1s", [EVENT])):
+    def test_a_change_never_ignores_an_option_in_its_query(self):
+        purge = "/v1/dead-letters/purge"
+        for path, body, reason in (
+                ("/v1/replays?dry_run=true", {"filter": {}}, "request body"),
+                ("/v1/replays?a&tenant=42", {"filter": {}}, "request body"),
+                (purge + "?tenant=42", {"expect_count": 0}, "request body"),
+                (purge + "?dry_run=1", {"expect_count": 0}, "no dry run")):
             self.assert_refused(self.api.request("POST", path, body),
-                                400, "no query parameters")
+                                400, reason)
+
+    def test_a_change_ignores_unrelated_parameters_as_released(self):
+        self.api.call("POST", "/v1/events/batch?trace=1", [EVENT])
+        made = self.api.call("POST", "/v1/endpoints?tenant=42", ENDPOINT)
+        self.api.call("DELETE", f"/v1/endpoints/{made['id']}?_=1")
 
     def test_endpoint_fields_are_stored_in_canonical_form(self):
         for name, given, stored in (
