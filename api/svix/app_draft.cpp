@@ -17,7 +17,8 @@ app_draft read_app(object_reader& body, body_use use, std::string_view id,
   if (sets_field(body, "name", use))
     body.require("name");
   out.fields.name = body.free_text("name");
-  out.fields.rate = read_rate(body, use, 1'000'000);
+  out.rate = read_rate(body, use, 1'000'000);
+  out.fields.rate = out.rate.value;
   out.fields.metadata = read_metadata(body, use, found);
   out.uid = body.id("uid").value_or(std::string{id});
   body.check_id("uid", out.uid);

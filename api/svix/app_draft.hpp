@@ -8,6 +8,7 @@ namespace postrider::api::svix {
 struct app_draft {
   std::string uid;
   store::tenant_change fields;
+  rate_draft rate;
 };
 
 extern const std::vector<std::string> app_fields;

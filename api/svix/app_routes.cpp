@@ -95,8 +95,11 @@ void update_app(call_ptr request) {
         return answer_app(of, db, id, 201);
     }
     auto fields = draft->fields;
-    if (const auto was = store::find_tenant(db, id))
-      fields.rate = changed_rate(fields.rate, was->limits.rate);
+    if (const auto was = store::find_tenant(db, id)) {
+      if (auto refused = draft->rate.contradiction(was->limits.rate))
+        return answer_invalid(of, *std::move(refused));
+      fields.rate = draft->rate.changed_from(was->limits.rate);
+    }
     store::change_tenant(db, id, fields);
     of.on->engine.changed();
     answer_app(of, db, id, 200);

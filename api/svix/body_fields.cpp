@@ -124,18 +124,27 @@ std::optional<std::string> read_metadata(object_reader& body, body_use use,
   return out.end_object().take();
 }
 
-std::optional<double> read_rate(object_reader& body, body_use use,
-                                int highest) {
+rate_draft read_rate(object_reader& body, body_use use, int highest) {
   if (!sets_field(body, "throttleRate", use)
       && !sets_field(body, "rateLimit", use))
-    return std::nullopt;
+    return {};
   const auto former = body.whole("rateLimit", 1, highest);
-  return body.whole("throttleRate", 1, highest).value_or(former.value_or(0));
+  const auto rate =
+      body.whole("throttleRate", 1, highest).value_or(former.value_or(0));
+  return {rate, former.value_or(rate) != rate};
 }
 
-std::optional<double> changed_rate(std::optional<double> rate,
-                                   std::optional<double> stored) {
-  return stored && rate == std::ceil(*stored) ? std::nullopt : rate;
+std::optional<double>
+rate_draft::changed_from(std::optional<double> stored) const {
+  return stored && value == std::ceil(*stored) ? std::nullopt : value;
+}
+
+std::optional<problem>
+rate_draft::contradiction(std::optional<double> stored) const {
+  if (!names_disagree || changed_from(stored))
+    return std::nullopt;
+  return invalid_field("/rateLimit", "not_together",
+                       "contradicts throttleRate: send only one of them");
 }
 
 std::optional<signing_key> parse_secret(const std::string& text) {

@@ -52,11 +52,20 @@ std::string read_type_name(object_reader& body, std::string_view name);
 /// `metadata`: a JSON object of strings, at most 16 KiB.
 std::optional<std::string> read_metadata(object_reader& body, body_use use,
                                          faults& found);
-/// `throttleRate`, or else its former name `rateLimit`; 0 removes the limit.
-std::optional<double> read_rate(object_reader& body, body_use use, int highest);
-/// Nothing if `rate` is how `stored` is shown: Svix has only whole numbers.
-std::optional<double> changed_rate(std::optional<double> rate,
-                                   std::optional<double> stored);
+
+struct rate_draft {
+  /// `throttleRate`, or else its former name `rateLimit`; 0 removes the limit.
+  std::optional<double> value;
+  bool names_disagree = false;
+
+  /// Nothing if `value` is how `stored` is shown: Svix has only whole numbers.
+  std::optional<double> changed_from(std::optional<double> stored) const;
+  /// An error if a fetched object came back with only `rateLimit` edited.
+  /// Applying that edit would undo one of `throttleRate` that is sent twice.
+  std::optional<problem> contradiction(std::optional<double> stored) const;
+};
+rate_draft read_rate(object_reader& body, body_use use, int highest);
+
 /// Base64, with or without `whsec_`.
 std::optional<signing_key> parse_secret(const std::string& text);
 

@@ -44,7 +44,8 @@ endpoint_draft read_members(object_reader& body, body_use use,
   if (use == body_use::change && body.is_null("uid"))
     out.fields.uid = "";
   read_subscriptions(body, use, out, found);
-  out.fields.rate = read_rate(body, use, 100'000);
+  out.rate = read_rate(body, use, 100'000);
+  out.fields.rate = out.rate.value;
   out.fields.metadata = read_metadata(body, use, found);
   if (sets_field(body, "disabled", use))
     out.disabled = body.flag("disabled").value_or(false);

@@ -61,7 +61,9 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
                             "uid_taken",
                             "another endpoint of this application has this uid",
                             {{"/uid", "uid_taken", "is already in use"}}});
-  draft.fields.rate = changed_rate(draft.fields.rate, was.rate);
+  if (auto refused = draft.rate.contradiction(was.rate))
+    return answer_invalid(request, *std::move(refused));
+  draft.fields.rate = draft.rate.changed_from(was.rate);
   auto row = store::change_endpoint(db, was.id, draft.fields, std::nullopt);
   if (row && draft.key)
     store::rotate_secret(db, was.id, *draft.key, std::chrono::seconds{0}, {});

@@ -26,6 +26,20 @@ export default {
     await assert.rejects(node.call("PUT", path, raw), /contradicts/);
   },
 
+  async "an edit of the former rate field is never lost"({ node, start }) {
+    const { app } = await start({ throttleRate: 5 });
+    await node.call("PATCH", `/api/v1/app/${app}`, { throttleRate: 5 });
+    for (const below of ["", "/endpoint/hook"]) {
+      const path = `/api/v1/app/${app}${below}`;
+      const fetched = await node.call("GET", path);
+      const put = (edit) => node.call("PUT", path, { ...fetched, ...edit });
+      await assert.rejects(put({ rateLimit: 9 }), /contradicts throttleRate/);
+      assert.equal((await put({ throttleRate: 7 })).rateLimit, 7);
+      const former = await put({ rateLimit: 9, throttleRate: undefined });
+      assert.equal(former.throttleRate, 9);
+    }
+  },
+
   async "endpoints are patched and upserted"({ svix, start, put, types }) {
     const settings = { uid: null, [types]: ["x.y"], throttleRate: 5 };
     const { app, id, url } = await start(settings);
