@@ -11,6 +11,7 @@ set(sources
   api/common/rfc3339.cpp
   api/events/event_body.cpp
   api/openapi/shape.cpp
+  api/svix/openapi_import.cpp
   config/nearest.cpp
   core/attempt.cpp
   core/crypto/base64.cpp
