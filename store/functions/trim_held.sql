@@ -8,6 +8,9 @@ declare
   surplus bigint;
   ended int := 0;
   many int;
+  expired_ids bigint[];
+  expired_names text[];
+  expired_events uuid[];
 begin
   for one in
     -- A due probe may be in flight: the oldest, or the oldest unattempted.
@@ -56,9 +59,20 @@ begin
              case when expired then 'failed' else 'cancelled' end,
              case when expired then 'expired' else 'evicted' end, now()
       from gone
-      returning 1
+      returning delivery, partition, event, reason
     )
-    select count(*) into many from noted;
+    select count(*), array_agg(delivery) filter (where reason = 'expired'),
+           array_agg(delivery_public_id(delivery, partition, event))
+             filter (where reason = 'expired'),
+           array_agg(event) filter (where reason = 'expired')
+    into many, expired_ids, expired_names, expired_events from noted;
+    if expired_ids is not null then
+      perform tell_exhausted(
+        expired_ids, expired_names,
+        array_fill(one.endpoint, array[cardinality(expired_ids)]),
+        expired_events,
+        array_fill('expired'::text, array[cardinality(expired_ids)]));
+    end if;
     ended := ended + many;
   end loop;
   return ended;

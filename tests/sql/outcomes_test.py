@@ -137,6 +137,20 @@ class Outcomes(unittest.TestCase):
         self.post(delivery + "/retry")
         self.reach("succeeded", delivery)
 
+    def test_a_held_delivery_that_expires_raises_a_notice(self):
+        self.start()
+        self.endpoint("delivery.exhausted", path="/ops", tenant="postrider")
+        self.endpoint("a", "pause")
+        delivery = self.publish("a")
+        self.reach("held", delivery)
+        sql(self.db, "update postrider.delivery set deadline = now()")
+        sql(self.db, "select postrider.trim_held(10)")
+        self.expect(1, lambda: len(self.received))
+        notice = json.loads(self.received[0].body)
+        self.assertEqual(
+            (f"/v1/deliveries/{notice['delivery']}", notice["reason"],
+             notice["type"]), (delivery, "expired", "a"))
+
     def test_ids_from_sql_and_notices(self):
         self.start()
         self.endpoint("delivery.exhausted", path="/ops", tenant="postrider")

@@ -1,0 +1,94 @@
+-- The `dlv_…` id of core/public_id.cpp. The view delivery_status repeats this
+-- expression, because its readers may not execute our functions.
+create or replace function postrider.delivery_public_id(
+  delivery bigint, partition int, event uuid) returns text
+language sql immutable strict parallel safe as $$
+  select 'dlv_' || string_agg(
+           substr('0123456789abcdefghjkmnpqrstvwxyz',
+                  substring(bits, i, 5)::int + 1, 1), '' order by i)
+  from bitcat(b'00' || delivery::bit(48) || partition::bit(16),
+              ('x' || right(replace(event::text, '-', ''), 16))::bit(64)) as bits,
+       generate_series(1, 126, 5) as i
+$$;
+
+create or replace function postrider.trim_held(chunk int) returns int
+language plpgsql
+set search_path = postrider, pg_temp
+set enable_seqscan = off
+set enable_bitmapscan = off as $$
+declare
+  one record;
+  surplus bigint;
+  ended int := 0;
+  many int;
+  expired_ids bigint[];
+  expired_names text[];
+  expired_events uuid[];
+begin
+  for one in
+    -- A due probe may be in flight: the oldest, or the oldest unattempted.
+    select h.endpoint, h.held_max,
+           coalesce(h.trial_at <= now(), false) as spares_oldest
+    from endpoint_health as h
+    where h.intake = 'held' or h.state = 'suspended'
+    order by h.endpoint
+  loop
+    -- Ids that lie close together can't be many rows: nothing is counted then.
+    surplus := null;
+    if (select max(w.id) - min(w.id) >= one.held_max
+        from ((select d.id from delivery as d
+               where d.endpoint = one.endpoint and d.due_at = 'infinity'
+               order by (d.id + 0) limit 1)
+              union all
+              (select d.id from delivery as d
+               where d.endpoint = one.endpoint and d.due_at = 'infinity'
+               order by (d.id + 0) desc limit 1)) as w) then
+      select d.id into surplus from delivery as d
+      where d.endpoint = one.endpoint and d.due_at = 'infinity'
+      order by (d.id + 0) desc offset one.held_max limit 1;
+    end if;
+    with oldest as (
+      select d.partition, d.id, d.attempts, d.deadline <= now() as expired
+      from delivery as d
+      where d.endpoint = one.endpoint and d.due_at = 'infinity'
+      order by (d.id + 0) limit chunk
+    ), chosen as (
+      -- What somebody has locked is being settled.
+      select d.partition, d.id, o.expired
+      from oldest as o
+      join delivery as d on d.partition = o.partition and d.id = o.id
+      where (o.expired or o.id <= surplus) and d.due_at = 'infinity'
+        and (not one.spares_oldest
+             or o.id not in (select min(id) from oldest group by attempts = 0))
+      for update of d skip locked
+    ), gone as (
+      delete from delivery as d using chosen as c
+      where d.partition = c.partition and d.id = c.id
+      returning d.*, c.expired
+    ), noted as (
+      insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                           number, sent, final, outcome, reason, started_at)
+      select id, endpoint, event, 0, partition, attempts, false, true,
+             case when expired then 'failed' else 'cancelled' end,
+             case when expired then 'expired' else 'evicted' end, now()
+      from gone
+      returning delivery, partition, event, reason
+    )
+    select count(*), array_agg(delivery) filter (where reason = 'expired'),
+           array_agg(delivery_public_id(delivery, partition, event))
+             filter (where reason = 'expired'),
+           array_agg(event) filter (where reason = 'expired')
+    into many, expired_ids, expired_names, expired_events from noted;
+    if expired_ids is not null then
+      perform tell_exhausted(
+        expired_ids, expired_names,
+        array_fill(one.endpoint, array[cardinality(expired_ids)]),
+        expired_events,
+        array_fill('expired'::text, array[cardinality(expired_ids)]));
+    end if;
+    ended := ended + many;
+  end loop;
+  return ended;
+end $$;
+
+revoke execute on all functions in schema postrider from public;
