@@ -233,6 +233,8 @@ using settler_actor = caf::typed_actor<
     caf::replies_to<atom::flush>::with<bool>,
     // New options.
     caf::reacts_to<atom::apply, live_options_ptr>,
+    // Internal: retry an outcome that the database rejected.
+    caf::reacts_to<atom::sweep>,
     // Internal: the end of the gathering time; an answer that is due.
     caf::reacts_to<atom::tick>, caf::reacts_to<atom::again>>;
 

@@ -76,10 +76,21 @@ std::vector<partition_actor> outcome_box::done(time_point now) {
 std::vector<partition_actor> outcome_box::given_up(time_point now) {
   {
     const std::lock_guard lock{mutex_};
-    for (const auto& one : *taken_)
-      hopeless_.emplace(one.delivery, one.partition);
+    hopeless_.insert(hopeless_.end(), taken_->begin(), taken_->end());
   }
   return done(now);
+}
+
+std::optional<std::int64_t> outcome_box::requeue_rejected(std::size_t most) {
+  const std::lock_guard lock{mutex_};
+  if (hopeless_.empty())
+    return std::nullopt;
+  const auto first = hopeless_.front().delivery;
+  for (; most > 0 && !hopeless_.empty(); --most, ++came_) {
+    waiting_.push_back(std::move(hopeless_.front()));
+    hopeless_.pop_front();
+  }
+  return first;
 }
 
 void outcome_box::begins(std::uint16_t partition) {
@@ -92,6 +103,7 @@ void outcome_box::begins(std::uint16_t partition) {
   if (taken_)
     add_each(*taken_);
   add_each(waiting_);
+  add_each(hopeless_);
 }
 
 std::vector<std::int64_t>
@@ -120,9 +132,7 @@ outcome_box::unwritten(std::uint16_t partition) const {
   add_each(waiting_);
   if (taken_)
     add_each(*taken_);
-  for (const auto& [id, of] : hopeless_)
-    if (of == partition)
-      out.insert(id);
+  add_each(hopeless_);
   return out;
 }
 

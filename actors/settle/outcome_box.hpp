@@ -31,6 +31,9 @@ public:
   void put_back();
   /// As `done`, but none of it was written.
   std::vector<partition_actor> given_up(time_point now);
+  /// Queues up to `most` of the outcomes that were given up, oldest first.
+  /// Returns the delivery of the first, if there is one.
+  std::optional<std::int64_t> requeue_rejected(std::size_t most);
   /// That batch is written, or given up. Returns whom to send `drain`.
   std::vector<partition_actor> done(time_point now);
   /// A driver that drains wants to know when all that came so far is written;
@@ -50,8 +53,7 @@ public:
   /// Of what was written that which the reader is to be told.
   std::vector<std::int64_t> news_of(const std::vector<std::int64_t>& written);
 
-  /// Deliveries of a partition whose outcomes are not written: still to be, or
-  /// never, as they can't be.
+  /// Deliveries of a partition whose outcomes are waiting or were rejected.
   std::unordered_set<std::int64_t> unwritten(std::uint16_t partition) const;
   /// Whom to send `settle` once more, should that have been lost.
   std::optional<settler_actor> unheard() const;
@@ -84,8 +86,8 @@ private:
     std::vector<settled> what;
   };
   std::deque<written> written_; ///< those of the last seconds
-  /// Those that can't be written, and their partitions.
-  std::unordered_map<std::int64_t, std::uint16_t> hopeless_;
+  /// Those that the database rejected.
+  std::deque<store::settlement> hopeless_;
   std::unordered_multiset<std::int64_t> no_news_;
   std::optional<settler_actor> settler_;
   std::optional<reader_actor> reader_;

@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <deque>
 #include <iterator>
+#include <limits>
+#include <optional>
 #include <utility>
 
 namespace postrider::actors {
@@ -25,6 +27,7 @@ using settler_ptr = metered_pointer<settler_actor, settler_state>;
 
 struct settler_state {
   static constexpr const char* name = "settler";
+  static constexpr seconds probe_interval{5};
 
   explicit settler_state(settler_ptr owner) : self{owner} {}
 
@@ -78,6 +81,11 @@ struct settler_state {
     if (const auto reader = box().reader())
       self->send(*reader, atom::left_v, box().news_of(done.deliveries));
     ended();
+    if (probe && std::ranges::count(done.deliveries, *probe) > 0) {
+      probe.reset();
+      box().requeue_rejected(std::numeric_limits<std::size_t>::max());
+      gauge();
+    }
     if (box().waiting() >= options.most)
       write();
     else
@@ -130,9 +138,18 @@ struct settler_state {
     options.log(level::error, name,
                 "the outcome of delivery "
                     + std::to_string(lost.front().delivery)
-                    + " cannot be recorded: " + text_of(fault));
+                    + " cannot be recorded, will retry: " + text_of(fault));
     tell(box().given_up(self->clock().now()));
     arm(options.delay);
+    if (!std::exchange(probe_scheduled, true))
+      self->delayed_send(self, probe_interval, atom::sweep_v);
+  }
+
+  /// Retries one rejected outcome. The rest follow once it is written.
+  void retry_rejected() {
+    probe_scheduled = false;
+    probe = box().requeue_rejected(1);
+    gather();
   }
 
   void count(const settlement_list& batch, std::uint64_t fenced) {
@@ -192,6 +209,8 @@ struct settler_state {
   std::deque<flush_request> flushes;
   milliseconds pause{50};
   std::size_t batch_limit = 500;
+  std::optional<std::int64_t> probe; ///< the rejected delivery being retried
+  bool probe_scheduled = false;
   bool armed = false;
   bool resting = false; ///< after a failure, until the tick
 };
@@ -204,7 +223,7 @@ settler_actor::behavior_type settler(settler_ptr self, settler_options options,
   st.pause = st.options.first_pause;
   st.batch_limit = st.options.most;
   st.box().written_by(self);
-  st.gather(); // what its predecessor has left
+  st.retry_rejected(); // and all else that its predecessor has left
   return {
       [&st](atom::settle) { st.gather(); },
       [&st](atom::flush) { return st.flush(); },
@@ -212,6 +231,7 @@ settler_actor::behavior_type settler(settler_ptr self, settler_options options,
         apply_live(*fresh, st.options);
         st.batch_limit = st.options.most;
       },
+      [&st](atom::sweep) { st.retry_rejected(); },
       [&st](atom::tick) { st.tick(); },
       [&st](atom::again) { st.watch.look(st.self); },
   };

@@ -89,8 +89,8 @@ class SharedDatabase(unittest.TestCase):
                 "drop function observe cascade"):
             self.api.call("PUT", "/v1/tenants/other", {})
             self.api.call("POST", "/v1/events", EVENT)
-            self.assertTrue(
-                poll(lambda: sql(self.db, "table postrider.attempt")))
+            self.assertTrue(poll(lambda: sql(
+                self.db, "select from seen where source = 'attempt'")))
         self.assertEqual(json.loads(self.received[0].body), EVENT["payload"])
         self.assertCountEqual(
             sql(self.db, "select distinct * from seen where name = any (%s)",
@@ -115,6 +115,22 @@ class SharedDatabase(unittest.TestCase):
                 alter + "drop constraint change_freeze"):
             self.assert_fails("change_freeze",
                               "POST", "/v1/endpoints", self.endpoint)
+
+    def test_rejected_outcomes_are_recorded_after_the_fix(self):
+        origin, received = self.enterContext(receiver({}))
+        self.api.call("PUT", "/v1/tenants/frozen", {})
+        self.api.call("POST", "/v1/endpoints",
+                      endpoint(origin) | {"tenant": "frozen"})
+        alter = "alter table postrider.attempt "
+        with self.changed(
+                alter + "add constraint frozen check (false) not valid",
+                alter + "drop constraint frozen"):
+            self.api.call("POST", "/v1/events/batch",
+                          [EVENT | {"tenant": "frozen"}] * 50)
+            self.assert_reported("cannot be recorded")
+        self.assertTrue(
+            poll(lambda: not sql(self.db, "table postrider.delivery")))
+        self.assertEqual(len(received), 50)
 
     def test_missing_replica_identity(self):
         with self.changed(

@@ -197,6 +197,24 @@ TEST_F(Settler, HalvesAHopelessBatchSoThatNeighboursSurvive) {
   EXPECT_EQ(counters_->unsettled, 0u);
 }
 
+TEST_F(Settler, RetriesOneRejectedOutcomeAtATimeThenAllTheRest) {
+  script_.meets = [](const auto&) { return hopeless(); };
+  for (std::int64_t id = 1; id <= 3; ++id)
+    settled(id);
+  pass(1s);
+  const auto before = script_.asked;
+  pass(10s);
+  EXPECT_EQ(script_.asked, before + 2);
+  EXPECT_TRUE(reader_seen_.left.empty());
+  script_.meets = [](const actors::settlement_list& batch) {
+    const bool bad = std::ranges::count(batch, 3, &store::settlement::delivery);
+    return bad ? std::optional{hopeless()} : std::nullopt;
+  };
+  pass(10s);
+  EXPECT_EQ(all_written(), (id_list{1, 2}));
+  EXPECT_EQ(reader_seen_.left, (id_list{1, 2}));
+}
+
 TEST_F(Settler, AnswersAFlushAtOnceWhenNothingWaits) {
   tell(asker_, atom::flush_v);
   EXPECT_EQ(flushed_, 1);
