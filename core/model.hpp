@@ -92,6 +92,7 @@ struct event_content {
   std::vector<header> headers;
   std::string traceparent;
   bytes_ptr payload;
+  bool erased = false; ///< its deliveries are cancelled, never sent
 };
 using event_ptr = std::shared_ptr<const event_content>;
 

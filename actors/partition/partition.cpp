@@ -155,6 +155,10 @@ std::optional<settlement_plan> partition_state::refuse(const work& what) const {
         delivery_state::cancelled, end_reason::endpoint_deleted, {}};
   if (const auto why = withdrawal_of(*what.to, what.row.id))
     return settlement_plan{delivery_state::cancelled, *why, {}};
+  // The payload can be read before the notice of its erasure arrives.
+  if (what.event && what.event->erased)
+    return settlement_plan{
+        delivery_state::cancelled, end_reason::payload_erased, {}};
   if (!what.event || !what.to->target
       || (!what.to->locked
           && !targets::target_of(*what.to).is_usable(

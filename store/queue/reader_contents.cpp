@@ -39,6 +39,7 @@ event_ptr read_event(const pg::rows& from, int row) {
     out->headers = *std::move(headers);
   }
   out->traceparent = from.bytes(row, 4);
+  out->erased = from.boolean(row, 6);
   std::string payload{from.bytes(row, 5)};
   POSTRIDER_IF_FAILS("defect.reprinted", std::erase(payload, ' '));
   out->payload = std::make_shared<const std::string>(std::move(payload));

@@ -150,10 +150,10 @@ cross join lateral (
 /// The bounds are those of the array: with them alone the server knows which
 /// days to look into before it starts.
 inline constexpr pg::statement events{"events", R"(
-select id, type, content_type, headers::text, traceparent, payload
+select id, type, content_type, headers::text, traceparent, payload,
+       erased_at is not null
 from postrider.event
-where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid
-  and erased_at is null)"};
+where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid)"};
 
 /// Endpoints for which something is to be done now, whether or not they have
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells

@@ -274,6 +274,17 @@ TEST_F(Partition, FailsWhatCannotBeSent) {
     EXPECT_EQ(one.reason, end_reason::unusable);
 }
 
+TEST_F(Partition, CancelsAnErasedEventBeforeTheEndpointSaysSo) {
+  auto event = std::make_shared<event_content>(*sample_event(1));
+  event->erased = true;
+  tell(partition_, atom::claimed_v,
+       actors::work_list{{sample_row(1), event, endpoint_, now()}});
+  EXPECT_TRUE(sent().empty());
+  ASSERT_EQ(settled(), (id_list{1}));
+  EXPECT_EQ(record_.settled[0].state, delivery_state::cancelled);
+  EXPECT_EQ(record_.settled[0].reason, end_reason::payload_erased);
+}
+
 TEST_F(Partition, SendsByTheSettingsThatAreInForce) {
   claim({sample_row(1), sample_row(2)});
   endpoint moved = *endpoint_;

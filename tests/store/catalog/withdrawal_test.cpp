@@ -113,7 +113,9 @@ TEST_F(Withdrawal, OfAPayloadLeavesNothingOfIt) {
   store::reader rows{url};
   EXPECT_EQ(rows.endpoints(std::array{key(to) + 1})[0]->withdrawn,
             std::vector<std::int64_t>{-open().id});
-  EXPECT_TRUE(rows.events(std::array{event()}).empty());
+  const auto erased = rows.events(std::array{event()}).at(event());
+  EXPECT_TRUE(erased->erased);
+  EXPECT_EQ(*erased->payload, "");
   EXPECT_TRUE(store::erase_payload(calm, event())) << "once more";
   EXPECT_FALSE(store::erase_payload(calm, uuid{}));
 }
