@@ -5,6 +5,8 @@
 #include "config/show.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
+#include "store/error.hpp"
+#include "store/pg/hosts.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -51,7 +53,14 @@ int check(const check_options& options) {
   if (options.embedded && !read.whole.storage.url.empty())
     read.faults.push_back(
         read.about("storage.url", "and --embedded are mutually exclusive"));
-  print_faults(read, "nothing was applied");
+  try {
+    store::connection_settings(read.whole.storage.url, "");
+  } catch (const store::error& error) {
+    read.faults.push_back(
+        read.about("storage.url", std::string{"is an "} + error.what()));
+  }
+  print_faults(read, read.faults.empty() ? "the configuration is valid"
+                                         : "nothing was applied");
   if (!read.faults.empty())
     return exit_config;
   if (options.effective)

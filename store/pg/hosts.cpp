@@ -1,6 +1,7 @@
 #include "store/pg/hosts.hpp"
 
 #include "store/error.hpp"
+#include "store/pg/exchange.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -34,18 +35,42 @@ bool is_socket(const std::string& host) {
   return host.empty() || host.front() == '/' || host.front() == '@';
 }
 
+/// Environment files often keep the quotes around a value.
+std::string without_quotes(const std::string& url) {
+  const bool quoted = url.size() > 2 && url.front() == url.back()
+                      && (url.front() == '"' || url.front() == '\'');
+  return quoted ? url.substr(1, url.size() - 2) : url;
+}
+
+/// libpq's own message can quote the password.
+std::string url_error(const std::string& url, std::string_view libpq) {
+  constexpr std::string_view unknown = "invalid URI query parameter: ";
+  // An unescaped `?` in a password would start the query.
+  if (libpq.starts_with(unknown) && url.find('@', url.find('?')) == url.npos)
+    return "libpq has no parameter "
+           + one_line(std::string{libpq.substr(unknown.size())}.c_str());
+  if (libpq.starts_with("invalid percent-encoded"))
+    return "a % must be written as %25";
+  const auto scheme = url.substr(0, url.find("://"));
+  if (scheme != url && scheme != "postgresql" && scheme != "postgres")
+    return "it must start with postgresql://";
+  return "expected postgresql://user@host/database, with special characters "
+         "percent-encoded, or `host=… dbname=…`";
+}
+
 } // namespace
 
 settings_map connection_settings(const std::string& url,
                                  const std::string& name) {
+  const auto text = without_quotes(url);
   char* fault = nullptr;
   const std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)> given{
-      PQconninfoParse(url.c_str(), &fault), &PQconninfoFree};
+      PQconninfoParse(text.c_str(), &fault), &PQconninfoFree};
+  const std::string reason = fault == nullptr ? "" : fault;
   PQfreemem(fault);
   if (!given)
     throw error{error::kind::broken,
-                "invalid database URL: expected "
-                "postgresql://user@host/database or `host=… dbname=…`"};
+                "invalid database URL: " + url_error(text, reason)};
   settings_map out{
       {"connect_timeout", "5"},      {"keepalives_idle", "5"},
       {"keepalives_interval", "2"},  {"keepalives_count", "3"},

@@ -13,7 +13,7 @@ using settings_map = std::map<std::string, std::string>;
 /// The URL with our defaults where it says nothing: a server that has vanished
 /// is noticed within 15 seconds, and of several hosts it is the primary that
 /// counts. `name` is shown in `pg_stat_activity`. Throws `error`; the URL may
-/// hold a password, so no part of it goes into that.
+/// hold a password, so at most the name of a parameter goes into that.
 settings_map connection_settings(const std::string& url,
                                  const std::string& name);
 

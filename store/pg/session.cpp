@@ -55,6 +55,14 @@ std::string first_line(std::string_view text) {
   return std::string{text.substr(0, text.find('\n'))};
 }
 
+std::string with_hint(std::string_view text) {
+  constexpr std::string_view label = "\nHINT:  ";
+  const auto hint = text.find(label);
+  return hint == text.npos ? first_line(text)
+                           : first_line(text) + "; "
+                                 + first_line(text.substr(hint + label.size()));
+}
+
 } // namespace
 
 class session::impl {
@@ -155,7 +163,7 @@ void session::rethrow() {
   } catch (const pqxx::transaction_rollback& again) {
     throw error_of_sqlstate("40001", first_line(again.what()));
   } catch (const pqxx::insufficient_privilege& refused) { // has no state
-    throw error_of_sqlstate("42501", first_line(refused.what()));
+    throw error_of_sqlstate("42501", with_hint(refused.what()));
   } catch (const pqxx::sql_error& refused) {
     const auto fault =
         error_of_sqlstate(refused.sqlstate(), first_line(refused.what()));

@@ -63,6 +63,22 @@ class InputForms(unittest.TestCase):
         self.assertIn("did you mean POSTRIDER_LOG__LEVEL?", self.run_with(
             "check-config --embedded", LOG_LEVEL="debug"))
 
+    def test_a_bad_database_url_is_explained_without_its_password(self):
+        for url, cause in (
+                ("postgresql://a:hunter2@/b?schema=c", 'no parameter "schema"'),
+                ("postgresql://a:x/y?hunter2=z@/b", "percent-encoded"),
+                ("postgresql://a:hunter2%zz@/b", "written as %25"),
+                ("postgresql+psycopg://a:hunter2@/b?c=d", "must start with"),
+                ("jdbc:postgresql:///b?password=hunter2", "must start with")):
+            output = self.run_with("check-config", 3, STORAGE__URL=url)
+            self.assertIn(cause, output)
+            self.assertNotIn("hunter2", output)
+
+    def test_a_database_url_may_keep_its_quotes(self):
+        db = self.enterContext(harness.database())
+        self.run_with("migrate up", STORAGE__URL=f'"{db}"')
+        self.run_with("migrate status", STORAGE__URL=f"'{db}'")
+
     def test_master_keys_are_the_same_in_every_form(self):
         db = self.enterContext(harness.database())
         harness.postrider("migrate", "up", db=db)

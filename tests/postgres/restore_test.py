@@ -51,6 +51,12 @@ class Restore(unittest.TestCase):
         self.assertEqual(sql(db, EXECUTABLE, "postrider_producer"),
                          sql(self.source, EXECUTABLE, "postrider_producer"))
 
+    def test_a_first_migration_names_the_role_to_create(self):
+        db = make_dsn(self.empty_database(), user="keeper")
+        status, output = run("migrate", "up", db=db)
+        self.assertNotEqual(status, 0)
+        self.assertIn("create role postrider_producer nologin", output)
+
     def test_a_node_repairs_grants_and_delivers(self):
         for options in ("-Fp", "-Fc", "-Fp --no-owner --no-acl",
                         "-Fc --no-owner --no-acl --schema=postrider"):
