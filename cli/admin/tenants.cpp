@@ -1,3 +1,4 @@
+#include "api/api_client.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/problem_text.hpp"
 
@@ -31,8 +32,14 @@ std::string body_of(const tenant_options& options) {
 
 int create(const tenant_options& options) {
   api_session api{options};
-  print_object(options, having("id", api.call("PUT", path_of_tenant(options.id),
-                                              body_of(options))));
+  const auto response =
+      api.ask("PUT", path_of_tenant(options.id), body_of(options));
+  if (response.status / 100 != 2)
+    throw failure_of(response.status, response.body);
+  print_object(options, having("id", response.body));
+  if (response.status == 200 && !options.quiet)
+    print_warning("replaced an existing tenant, so its other fields were reset "
+                  "(tenants update keeps them)");
   return exit_done;
 }
 

@@ -13,6 +13,7 @@ namespace postrider::app {
 namespace {
 
 struct tail_options : client_options {
+  std::string tenant;
   std::string endpoint;
   std::string outcome;
   std::string status;
@@ -76,7 +77,9 @@ int follow(const tail_options& options) {
   stop_signals signals; // before the client's thread
   api_session api{options};
   query_text query;
-  query.add("endpoint", options.endpoint).add("outcome", options.outcome);
+  query.add("tenant", options.tenant)
+      .add("endpoint", options.endpoint)
+      .add("outcome", options.outcome);
   auto history = query;
   if (!options.status.empty())
     history.add(status_parameter(options.status), options.status);
@@ -105,6 +108,7 @@ void add_tail(CLI::App& root, action& chosen) {
       "  postrider tail --endpoint ep_… --status 5xx\n"
       "  postrider tail --last 0 --json | jq .status_code",
       follow);
+  add_tenant_option(*verb, given->tenant);
   add_endpoint_option(*verb, given->endpoint);
   verb->add_option("--outcome", given->outcome, "Filter by outcome")
       ->check(one_of({"succeeded", "failed", "cancelled"}))

@@ -1,3 +1,4 @@
+#include "api/api_client.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
@@ -91,11 +92,30 @@ int create(const endpoint_options& options) {
   return exit_done;
 }
 
+/// The API calls the receiver's address `url`, so `--url` is easily mistaken
+/// for `--target`. That would send the API key to the receiver.
+void require_node_at_url(client_options options) {
+  options.token_file.clear();
+  options.config.clear();
+  const auto probe = api_session{options}.client().call("GET", "/v1/nodes");
+  const int status = probe.status;
+  // A gateway may check the key itself, or add one.
+  if (status == 0 || status == 401 || status == 403 || status == 429
+      || !json_member(probe.body, "request_id").empty()
+      || probe.body.starts_with(R"({"data":)"))
+    return;
+  throw failure{exit_usage, "--url is not the address of a Postrider node\n"
+                            "try: --target URL to change the endpoint's URL"};
+}
+
 int update(const endpoint_options& options) {
   const auto body = body_of(options);
   if (body == "{}")
     throw failure{exit_usage, "no changes specified\n"
-                              "try: postrider endpoints update --help"};
+                              "try: --target URL, or postrider endpoints "
+                              "update --help"};
+  if (options.given.contains("--url") && !options.given.contains("--target"))
+    require_node_at_url(options);
   api_session api{options};
   print_object(options, having("id", api.call("PATCH",
                                               "/v1/endpoints/"

@@ -3,16 +3,23 @@
 #include "cli/client/problem_text.hpp"
 #include "cli/client/whole_input.hpp"
 #include "cli/events/send_options.hpp"
+#include "core/ascii.hpp"
 #include "core/crypto/base64.hpp"
+#include "core/text/text_decoder.hpp"
 
 namespace postrider::app {
 
 std::string payload_field(const send_options& options) {
   if (options.content_type.empty())
     return "\"payload\":"
-           + json_data(options.data, ": fix it, or set --content-type");
-  return fmt::format(R"("payload_base64":"{}")",
-                     encode_base64(binary_data(options.data)));
+           + json_data(options.data, ": fix it, or set another --content-type");
+  const auto bytes = binary_data(options.data);
+  const auto type = fold_case(options.content_type);
+  if (!options.quiet
+      && trim(type.substr(0, type.find(';'))) == "application/json")
+    if (const auto why = json_fault(bytes); !why.empty())
+      print_warning("--data is sent unchanged, but is not valid JSON: " + why);
+  return fmt::format(R"("payload_base64":"{}")", encode_base64(bytes));
 }
 
 std::string event_of(const send_options& options) {

@@ -50,11 +50,13 @@ class CommandCase(unittest.TestCase):
         """Sends each (status, body) in turn, then repeats the last."""
         pending = list(responses)
         requests = []
+        keys = self.keys = set()
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
                 self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 requests.append(self.path)
+                keys.update(self.headers.get_all("Authorization", ()))
                 status, body = pending.pop(0) if pending[1:] else pending[0]
                 if status is None:
                     return

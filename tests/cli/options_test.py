@@ -43,6 +43,9 @@ WARNINGS = {
     "attempts list --delivery d --tenant a": "no effect with --delivery",
     "replay --dry-run --rate 5": "--rate has no effect with --dry-run",
     "send a --tenant a --repeat 1 --rate 5": "no effect with --repeat 1",
+    "send a --tenant a --content-type Application/JSON --data {":
+        "is not valid JSON",
+    "tenants create a": "replaced an existing tenant",
     "config show --set log.level=warn --set log.level=info": "is repeated",
 }
 # These commands would run for long, so a later error ends them.
@@ -97,6 +100,14 @@ class Parsing(CommandCase):
         for url in self.url.removeprefix("http://"), self.url + "/?a":
             self.cli(f"nodes --url {url}", 1, "must start with http://")
 
+    def test_url_in_place_of_target_gets_no_key(self):
+        for response in (200, "ok"), (204, ""), (404, {"error": "no"}):
+            requests = self.serve(response)
+            self.cli(f"endpoints update a --url {self.url}/hook --rate 1", 2,
+                     "--target")
+            self.assertEqual(requests, ["/hook/v1/nodes"])
+        self.assertEqual(self.keys, set())
+
     def test_a_test_send_honours_a_short_timeout(self):
         with socket.create_server(("127.0.0.1", 0)) as silent:
             self.url = f"http://127.0.0.1:{silent.getsockname()[1]}"
@@ -142,6 +153,17 @@ class Effects(NodeCase):
         statuses["/"] = 202
         self.cli(self.send)
         self.assertIn('"status_code":202', process.stdout.readline())
+
+    def test_tail_applies_tenant(self):
+        origin, _ = self.enterContext(harness.receiver({}))
+        mine = self.endpoint(origin)
+        tail = f"tail --tenant {self.tenant} --last 1 --count 1"
+        self.cli(f"{self.send} --wait")
+        self.setUp()
+        other = self.endpoint(origin)
+        self.cli(f"endpoints update {other} --url {self.url} --rate 9")
+        self.cli(f"{self.send} --wait")
+        self.assertEqual(self.json(tail)["endpoint"], mine)
 
     def test_health_lists_checks(self):
         self.url = f"http://127.0.0.1:{self.admin.port}"
