@@ -58,6 +58,7 @@ Each secret can be read from a file: `api.key_file = "/etc/postrider/api.key"`,
 `$CREDENTIALS_DIRECTORY` (systemd's `LoadCredential=`). Setting both a secret
 and its file in the same source is an error. So is a secret in `--set`, where
 other local users could read it. A world-readable file causes a warning.
+Except in `include`, a relative path starts at the working directory.
 
 ## Validation
 
