@@ -26,10 +26,10 @@ void receive_body(call_ptr request, void (*then)(call_ptr)) {
     return then(std::move(request));
   auto done = [request, then](std::optional<net::received_body> body) {
     if (!body)
-      return answer(
-          *request,
-          try_again("overloaded", "too many request bytes are buffered "
-                                  "(api.max_buffered_bytes); retry later"));
+      return answer(*request,
+                    try_again("overloaded",
+                              "too many request bytes are buffered "
+                              "(api.max_buffered_bytes); retry later"));
     request->request.body = std::move(body->bytes);
     request->body_reservation = std::move(body->reservation);
     // The latency metric excludes the upload.

@@ -48,7 +48,8 @@ class ReplayedTimeFilter(unittest.TestCase):
         for hour in reversed(range(HOURS)):
             (events[hour],), = sql(db, "select postrider.uuid_at(%s)::text",
                                    hours_ago(hour + 0.5))
-            for age, replayed in (hour, False), (chance.choice([*events]), True):
+            earlier = chance.choice([*events])
+            for age, replayed in (hour, False), (earlier, True):
                 ages.append(age)
                 self.add_delivery(db, len(ages) * 50_000, events[age], replayed)
         for oldest in range(1, HOURS + 1):
