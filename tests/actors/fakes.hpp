@@ -118,6 +118,7 @@ fake_settler(fake_settler_actor::pointer self, settler_record* seen) {
     }
   };
   return {
+      [](atom::sweep) {},
       [=](atom::settle) {
         seen->box->heard();
         write();
