@@ -10,6 +10,10 @@ namespace postrider::store {
 
 namespace {
 
+// Excludes detach_deleted_tenant, which moves endpoints to another tenant.
+constexpr const char* begin_adding_sql =
+    "set local jit = off; select pg_advisory_xact_lock_shared(7305452022)";
+
 // In one order for all nodes, so that two which write the same sums never wait
 // in a circle.
 constexpr const char* add_sql = R"(
@@ -83,14 +87,14 @@ void tallies::add(const std::unordered_map<std::int64_t, tally>& fresh) {
     counts.push_back(number_array(of.counts()));
   }
   impl_->link.run([&](pqxx::work& work) {
-    work.exec0("set local jit = off");
+    work.exec(begin_adding_sql);
     work.exec_params0(add_sql, number_array(endpoints), text_array(counts));
   });
 }
 
 std::vector<settlement> tallies::add_uncounted(int limit) {
   const auto rows = impl_->link.run([&](pqxx::work& work) {
-    work.exec0("set local jit = off");
+    work.exec(begin_adding_sql);
     return work.exec_params(add_uncounted_sql, limit);
   });
   std::vector<settlement> out;

@@ -21,6 +21,10 @@ begin
   on conflict (tenant) do update set first_event = excluded.first_event;
   delete from event_key where tenant = reused and created_at < created;
   delete from kept_answer where caller = reused and began_at < created;
+  -- Waits for nodes that are storing the old endpoints' statistics under this id.
+  if exists (select from endpoint where tenant = reused) then
+    perform pg_advisory_xact_lock(7305452022);
+  end if;
   delete from tally where tenant = reused and at < created
     and not exists (select from endpoint as e
                     where e.id = tally.endpoint and e.created_at >= created);

@@ -1,5 +1,6 @@
 """A new tenant inherits nothing from a deleted tenant with the same id."""
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
 
@@ -127,6 +128,40 @@ class TenantReuse(unittest.TestCase):
         self.create("quiet")
         self.assertEqual(self.events_of("quiet"), [])
         self.assertEqual(len(self.events_of("quiet~deleted")), 1)
+
+    def test_statistics_that_are_being_stored_during_the_reuse(self):
+        def waiting():
+            return len(sql(self.db, """
+                select from pg_stat_activity
+                where datname = current_database()
+                  and wait_event = 'advisory'"""))
+
+        self.create("busy")
+        self.add_endpoint("busy", self.key_of("busy"), "/")
+        with ThreadPoolExecutor() as pool, closing(
+                psycopg2.connect(self.db)) as gate:
+            gate.cursor().execute("select pg_advisory_xact_lock(1)")
+            sql(self.db, """
+                create function gate() returns trigger language plpgsql as $$
+                begin
+                  set local lock_timeout = 0;
+                  perform pg_advisory_xact_lock(1);
+                  return new;
+                end $$;
+                create trigger gate before insert on postrider.tally
+                for each row when (new.tenant = 'busy')
+                execute function gate()""")
+            self.addCleanup(sql, self.db, "drop function gate cascade")
+            self.api.call("POST", "/v1/events", event("busy", 1))
+            self.assertTrue(poll(waiting))
+            self.delete("busy")
+            created = pool.submit(
+                sql, self.db, "insert into postrider.tenant values ('busy')")
+            self.assertTrue(poll(lambda: created.done() or waiting() == 2))
+        created.result()
+        # The lock waits for the node's transaction.
+        self.assertEqual(sql(self.db, """lock postrider.tally;
+            select from postrider.tally where tenant = 'busy'"""), [])
 
     def test_an_event_that_commits_after_the_reuse(self):
         self.create("late")

@@ -90,7 +90,7 @@ class SharedDatabase(unittest.TestCase):
             self.api.call("PUT", "/v1/tenants/other", {})
             self.api.call("POST", "/v1/events", EVENT)
             self.assertTrue(poll(lambda: sql(
-                self.db, "select from seen where source = 'attempt'")))
+                self.db, "select 1 from seen where source = 'attempt'")))
         self.assertEqual(json.loads(self.received[0].body), EVENT["payload"])
         self.assertCountEqual(
             sql(self.db, "select distinct * from seen where name = any (%s)",

@@ -47,7 +47,7 @@ def sql(url: str, statement: str, *values: Any) -> list[Any]:
         connection.autocommit = True
         cursor = connection.cursor()
         cursor.execute(statement, values or None)
-        return cursor.fetchall() if cursor.description else []
+        return cursor.fetchall() if cursor.description is not None else []
 
 
 @contextmanager
