@@ -12,9 +12,11 @@ namespace {
 
 TEST(Stats, CountWhatANodeHasDelivered) {
   std::atomic<int> requests{0};
-  // Each third fails once.
-  receiver shop{
-      [&](const arrival&) { return answer(++requests % 3 == 0 ? 503 : 204); }};
+  // Each third fails once. Retries succeed, or one could exhaust its schedule.
+  receiver shop{[&](const arrival& one) {
+    const bool first = one.find("X-Postrider-Attempt") == "0";
+    return answer(++requests % 3 == 0 && first ? 503 : 204);
+  }};
   platform here;
   here.start();
   here.tenant();
