@@ -101,8 +101,7 @@ void require_node_at_url(client_options options) {
   const int status = probe.status;
   // A gateway may check the key itself, or add one.
   if (status == 0 || status == 401 || status == 403 || status == 429
-      || !json_member(probe.body, "request_id").empty()
-      || probe.body.starts_with(R"({"data":)"))
+      || (status == 200 && probe.body.find(R"("data":[)") != std::string::npos))
     return;
   throw failure{exit_usage, "--url is not the address of a Postrider node\n"
                             "try: --target URL to change the endpoint's URL"};
