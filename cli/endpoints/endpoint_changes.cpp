@@ -103,6 +103,9 @@ void require_node_at_url(client_options options) {
   if (status == 0 || status == 401 || status == 403 || status == 429
       || (status == 200 && probe.body.find(R"("data":[)") != std::string::npos))
     return;
+  // A proxy's node may be down.
+  if (status >= 500)
+    throw failure_of(status, probe.body);
   throw failure{exit_usage, "--url is not the address of a Postrider node\n"
                             "try: --target URL to change the endpoint's URL"};
 }

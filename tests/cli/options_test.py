@@ -108,6 +108,15 @@ class Parsing(CommandCase):
             self.assertEqual(requests, ["/hook/v1/nodes"])
         self.assertEqual(self.keys, set())
 
+    def test_a_proxy_error_is_not_taken_for_a_wrong_url(self):
+        for status in 502, 503:
+            self.serve((status, "<html>"))
+            update = f"endpoints update a --url {self.url} --rate 1"
+            usual = self.start("endpoints update a --rate 1").wait()
+            self.keys.clear()
+            self.cli(update, usual, str(status))
+            self.assertEqual(self.keys, set())
+
     def test_a_test_send_honours_a_short_timeout(self):
         with socket.create_server(("127.0.0.1", 0)) as silent:
             self.url = f"http://127.0.0.1:{silent.getsockname()[1]}"
