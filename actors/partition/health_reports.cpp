@@ -1,4 +1,5 @@
 #include "actors/partition/partition_state.hpp"
+#include "core/retry/reset.hpp"
 
 #include <utility>
 
@@ -21,11 +22,12 @@ settlement_plan partition_state::plan_for(const open_attempt& open,
   const auto random = options.around.chance();
   const auto verdict = targets::target_of(to).classify(
       {to, row, options.around.wall_clock(), open.probe || row.trial}, result);
-  auto plan = plan_settlement(verdict, policy, row.attempts + 1, left, random,
+  const int made = attempts_since_reset(row) + 1;
+  auto plan = plan_settlement(verdict, policy, made, left, random,
                               options.retry_after_max);
   if (!verdict.recoverable || !is_adaptive(to))
     return plan;
-  if (const auto wait = next_wait(policy, row.attempts + 1, random);
+  if (const auto wait = next_wait(policy, made, random);
       wait && *wait <= left) {
     plan.state = delivery_state::retrying;
     plan.reason = end_reason::none;

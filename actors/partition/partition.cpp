@@ -4,6 +4,7 @@
 #include "core/failpoint.hpp"
 #include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
+#include "core/retry/reset.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -164,7 +165,7 @@ std::optional<settlement_plan> partition_state::refuse(const work& what) const {
           && !targets::target_of(*what.to).is_usable(
               *what.to, options.around.wall_clock())))
     return settlement_plan{delivery_state::failed, end_reason::unusable, {}};
-  if (what.row.attempts >= limit_of(what))
+  if (attempts_since_reset(what.row) >= limit_of(what))
     return settlement_plan{delivery_state::failed, end_reason::exhausted, {}};
   if (remaining(what) <= 0ms)
     return settlement_plan{delivery_state::failed, end_reason::expired, {}};
