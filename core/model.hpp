@@ -81,6 +81,8 @@ struct endpoint : endpoint_settings {
   /// Deliveries that were taken back and may be at hand; below zero: because
   /// their payload was erased.
   std::vector<std::int64_t> withdrawn;
+  /// The rules of `health_policy` if a configuration file defined it.
+  std::shared_ptr<const postrider::health_policy> custom_health;
 };
 using endpoint_ptr = std::shared_ptr<const endpoint>;
 

@@ -28,7 +28,8 @@ void breaker_state::adopt(const endpoint_ptr& fresh) {
                   && (paused || of.state != health_state::healthy));
   to = fresh;
   const bool was_adaptive = policy.adaptive;
-  policy = effective_policy(to->health_policy, options.policy);
+  policy = effective_policy(to->health_policy, options.policy,
+                            to->custom_health.get());
   if (policy.adaptive != was_adaptive) {
     of.transient_streak = of.auth_streak = 0;
     reset_circuit();

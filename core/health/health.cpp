@@ -191,9 +191,13 @@ std::vector<std::string_view> health_policy_names() {
 }
 
 const health_policy& effective_policy(std::string_view name,
-                                      const health_policy& configured) {
-  const auto* named = name == "default" ? nullptr : find_health_policy(name);
-  return named ? *named : configured;
+                                      const health_policy& configured,
+                                      const health_policy* custom) {
+  if (name == "default")
+    return configured;
+  if (const auto* built_in = find_health_policy(name))
+    return *built_in;
+  return custom ? *custom : configured;
 }
 
 failure_window::slice& failure_window::at(const health_policy& by,

@@ -75,9 +75,11 @@ struct health_policy {
 const health_policy* find_health_policy(std::string_view name);
 std::vector<std::string_view> health_policy_names();
 /// The policy of an endpoint that names `name`, where `configured` is the
-/// node's `default`.
+/// node's `default` and `custom` is the policy stored with the endpoint, if
+/// any.
 const health_policy& effective_policy(std::string_view name,
-                                      const health_policy& configured);
+                                      const health_policy& configured,
+                                      const health_policy* custom = nullptr);
 
 /// What is known of an endpoint's health. All but the streaks is durable; they
 /// start again from zero with a new holder of its partition.
