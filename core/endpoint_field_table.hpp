@@ -16,12 +16,14 @@ namespace postrider {
 /// the server, whose list of names may be newer than a client's.
 enum class text_kind : std::uint8_t {
   plain,
+  name,
   choice,
   policy,
   url,
   retry,
   statuses,
-  signature
+  signature,
+  ordering_key
 };
 
 /// Lists (types, headers) have their own SQL; other fields are plain columns.
@@ -85,16 +87,55 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
       structs.description...);
   row({.name = "ordering",
        .option = "--ordering",
-       .help = "With fifo, first attempts are sent one at a time, in order",
+       .help = "With fifo, first attempts are sent one at a time, in order; "
+               "with strict, a failed delivery also blocks later ones",
        .kind = text_kind::choice,
-       .choices = {"none", "fifo"}},
+       .choices = {"none", "fifo", "strict"}},
       structs.ordering...);
   row({.name = "ordering_key",
        .option = "--ordering-key",
-       .help = "Ordering scope: the endpoint, or each event ordering key",
-       .kind = text_kind::choice,
-       .choices = {"endpoint", "event"}},
+       .help = "Ordering scope: endpoint, event (each event's ordering key), "
+               "header:NAME or json:/POINTER",
+       .kind = text_kind::ordering_key},
       structs.ordering_key...);
+  row({.name = "gap_timeout_seconds",
+       .option = "--gap-timeout",
+       .help = "With strict ordering, how long a delivery waits for a failed "
+               "one; 0 means no limit",
+       .max = 604'800,
+       .column = "gap_timeout_ms"},
+      structs.gap_timeout...);
+  row({.name = "order_group",
+       .option = "--order-group",
+       .help = "A tenant's endpoints in one group share their streams",
+       .max = 128,
+       .kind = text_kind::name,
+       .null_if = "the endpoint is in no group"},
+      structs.order_group...);
+  row({.name = "commit_order",
+       .option = "--commit-order",
+       .help = "Wait for open transactions that may still commit an earlier "
+               "event"},
+      structs.commit_order...);
+  row({.name = "stream_sequence",
+       .option = "--stream-sequence",
+       .help = "Number the deliveries of each stream 1, 2, 3 and so on"},
+      structs.stream_sequence...);
+  row({.name = "format",
+       .option = "--format",
+       .help = "Request body: the payload itself, or an envelope around it",
+       .kind = text_kind::choice,
+       .choices = {"raw", "envelope", "standard", "cloudevents",
+                   "cloudevents-binary"}},
+      structs.format...);
+  row({.name = "profile",
+       .option = "--profile",
+       .help = "Use another system's header names, and its defaults for the "
+               "fields that are not given",
+       .kind = text_kind::choice,
+       .choices = {"shop", "relay", "railhook-out", "railhook-in", "messages"},
+       .null_if = "the endpoint has no profile"},
+      structs.profile...);
   row({.name = "retry",
        .option = "--retry",
        .help = "Retry policy name, or a backoff schedule such as \"5s 1m 1h "

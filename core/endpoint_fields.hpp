@@ -20,6 +20,11 @@ struct endpoint_settings {
   std::string health_policy = "default";
   std::chrono::milliseconds timeout{0}; ///< 0: the node's default
   std::chrono::milliseconds connect_timeout{0};
+  std::chrono::milliseconds gap_timeout{60'000}; ///< 0: no limit
+  bool commit_order = false;
+  bool stream_sequence = false;
+  std::string format = "raw";
+  std::string profile;
 };
 
 /// All stored fields. The engine parses the ones added here, or ignores them.
@@ -29,6 +34,7 @@ struct endpoint_values : endpoint_settings {
   std::vector<std::string> types;
   std::string ordering = "fifo";
   std::string ordering_key = "endpoint";
+  std::string order_group;
   std::string retry = "default";
   std::vector<header> headers;
   std::string retry_statuses;
@@ -60,6 +66,12 @@ struct endpoint_fields {
   std::optional<std::string> signature;
   std::optional<auth_members> auth;
   std::optional<certificate_fields> certificate;
+  std::optional<std::chrono::milliseconds> gap_timeout = {};
+  std::optional<std::string> order_group = {};
+  std::optional<bool> commit_order = {};
+  std::optional<bool> stream_sequence = {};
+  std::optional<std::string> format = {};
+  std::optional<std::string> profile = {};
   // Only Svix routes change these two.
   std::optional<std::string> uid = {};
   std::optional<std::string> metadata = {}; ///< a JSON object

@@ -25,8 +25,9 @@ using bytes_ptr = std::shared_ptr<const std::string>;
 
 /// How first attempts to an endpoint follow each other (G3).
 enum class ordering : std::uint8_t {
-  none, ///< freely, up to the endpoint's limit
-  fifo, ///< one at a time in each stream; a failed one leaves the line
+  none,   ///< freely, up to the endpoint's limit
+  fifo,   ///< one at a time in each stream; a failed one leaves the line
+  strict, ///< as `fifo`, but a failed one blocks its stream
 };
 
 /// The protocol of an endpoint: an index into `targets::all_targets`.
@@ -83,6 +84,11 @@ struct endpoint : endpoint_settings {
   std::vector<std::int64_t> withdrawn;
   /// The rules of `health_policy` if a configuration file defined it.
   std::shared_ptr<const postrider::health_policy> custom_health;
+  std::int64_t group = 0;            ///< its order group; 0: none
+  std::vector<std::int64_t> members; ///< of that group, when this was loaded
+
+  /// Names the streams of its group, or its own.
+  std::int64_t scope() const { return group != 0 ? group : id; }
 };
 using endpoint_ptr = std::shared_ptr<const endpoint>;
 
@@ -95,6 +101,13 @@ struct event_content {
   std::string traceparent;
   bytes_ptr payload;
   bool erased = false; ///< its deliveries are cancelled, never sent
+  std::string key = {}; ///< the producer's own id or idempotency key
+  std::string correlation_id = {};
+  std::string producer = {};
+  std::string schema_version = {};
+  std::string ordering_key = {};
+  std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at =
+      {};
 };
 using event_ptr = std::shared_ptr<const event_content>;
 
@@ -117,6 +130,23 @@ struct delivery {
   std::int32_t size = 0; ///< of the payload in bytes
   /// Time left to the deadline at the moment of reading; may be negative.
   std::chrono::milliseconds remaining{0};
+  std::int64_t sequence = 0;     ///< gapless number in its stream; 0: none
+  std::int64_t stream_order = 0; ///< replaces the id in `position`; 0: none
+  /// The position of the latest retrying, held or blocked delivery before it in
+  /// its strict stream; 0: none.
+  std::int64_t after = 0;
+  /// Its stored partition, if its endpoint has moved to `partition` since.
+  std::optional<std::uint16_t> moved_from = {};
+  bool was_blocked = false; ///< waited in the database for a predecessor
+  bool overtaken = false;   ///< the gap timeout passed; it blocks nothing
+
+  /// The partition in its public id and its row's key.
+  std::uint16_t home() const { return moved_from.value_or(partition); }
+  /// Its place in its stream. The room between two ids is for late commits that
+  /// are numbered after a higher id; SQL uses the same expression.
+  std::int64_t position() const {
+    return stream_order != 0 ? stream_order : id * 16'384;
+  }
 };
 
 enum class event_kind : std::uint8_t { event, command };

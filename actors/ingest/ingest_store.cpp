@@ -29,6 +29,12 @@ event_ptr content_of(new_event&& from, const uuid& id) {
                                                 : std::move(from.content_type);
   out->headers = std::move(from.headers);
   out->traceparent = std::move(from.traceparent);
+  out->key = std::move(from.key);
+  out->correlation_id = std::move(from.correlation_id);
+  out->producer = std::move(from.producer);
+  out->schema_version = std::move(from.schema_version);
+  out->ordering_key = std::move(from.ordering_key);
+  out->occurred_at = from.occurred_at;
   POSTRIDER_IF_FAILS("defect.reprinted", std::erase(from.payload, ' '));
   out->payload = std::make_shared<const std::string>(std::move(from.payload));
   return out;

@@ -6,6 +6,7 @@
 #include "core/ascii.hpp"
 #include "core/http/client_address.hpp"
 #include "store/catalog/foreign.hpp"
+#include "store/catalog/older_node.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -119,6 +120,8 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
           job(*of, db);
         } catch (const store::quota_reached& full) {
           answer(*of, problem{409, "tenant_quota", full.what()});
+        } catch (const store::older_node_running& older) {
+          answer(*of, problem{409, "upgrade_in_progress", older.what()});
         } catch (const store::foreign_change&) {
           answer(*of, nothing_there());
         }

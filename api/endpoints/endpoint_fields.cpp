@@ -8,6 +8,7 @@
 #include "core/ascii.hpp"
 #include "core/crypto/signature_scheme.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/ordering/ordering_key.hpp"
 #include "core/retry/retry_statuses.hpp"
 #include "core/text_encoding.hpp"
 
@@ -80,7 +81,7 @@ std::optional<std::string> read_text_field(object_reader& body,
     return read_retry(body, max_length, found);
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
-  auto text = field.kind == text_kind::statuses
+  auto text = field.kind == text_kind::statuses || field.kind == text_kind::name
                   ? body.id(field.name, max_length)
                   : body.token(field.name, max_length);
   if (!text)
@@ -100,6 +101,13 @@ std::optional<std::string> read_text_field(object_reader& body,
     check("bad_statuses", parse_retry_statuses(*text));
   if (field.kind == text_kind::signature)
     check("bad_signature", parse_signature_scheme(*text));
+  if (field.kind == text_kind::ordering_key) {
+    text = canonical_ordering_key(*text);
+    if (!text)
+      body.fail(field.name, "unknown_value",
+                "must be endpoint, event, header:NAME or json:/POINTER, such "
+                "as json:/order/id");
+  }
   if (field.kind == text_kind::url)
     if (const auto error = refuse_target(*text, guard))
       body.fail(field.name, error->code, error->what);

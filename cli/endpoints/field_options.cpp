@@ -2,6 +2,7 @@
 
 #include "cli/client/client_command.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/ordering/ordering_key.hpp"
 #include "core/text/text_decoder.hpp"
 
 #include <memory>
@@ -63,8 +64,12 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
         ->delimiter(',')
         ->allow_extra_args(false)
         ->type_name("TYPE");
+  // A duration that may be 0 is sent as text.
   if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
-    return add_duration_option(command, name, into.duration, help);
+    return field.min == 0
+               ? command.add_option(name, into.text, help)
+                     ->type_name("DURATION")
+               : add_duration_option(command, name, into.duration, help);
   if (std::is_same_v<T, int> && !field.nullable())
     return command.add_option(name, into.integer, help)->type_name("N");
   auto* option = command.add_option(
@@ -73,8 +78,19 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
     return option->check(one_of({"true", "false"}));
   if constexpr (std::is_arithmetic_v<T>)
     return option->check(number_or_none())->type_name("N");
-  if (field.kind == text_kind::choice)
-    option->check(one_of({field.choices.begin(), field.choices.end()}));
+  if (field.kind == text_kind::choice) {
+    std::vector<std::string> choices{field.choices.begin(),
+                                     field.choices.end()};
+    if (field.nullable())
+      choices.emplace_back("none");
+    option->check(one_of(choices));
+  }
+  if (field.kind == text_kind::ordering_key)
+    option->check([](const std::string& text) {
+      return canonical_ordering_key(trim_whitespace(text))
+                 ? ""
+                 : "must be endpoint, event, header:NAME or json:/POINTER";
+    });
   return option->type_name(field.kind == text_kind::url ? "URL" : "TEXT");
 }
 

@@ -3,6 +3,7 @@
 #include "core/uuid.hpp"
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/endpoint_ordering.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/error.hpp"
 #include "store/pg/header_json.hpp"
@@ -66,6 +67,8 @@ milliseconds max_age_of(const std::string& retry) {
 void write_fields(const sealing_place& at, const endpoint_fields& to) {
   auto& work = at.work;
   const auto key = at.endpoint;
+  require_capable_nodes(work, to);
+  change_ordering(work, key, to);
   write_access(at, to);
   const auto max_age = text_if(to.retry, [](const std::string& retry) {
     return column_text(max_age_of(retry));

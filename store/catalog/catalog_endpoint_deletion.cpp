@@ -19,8 +19,7 @@ constexpr int chunk = 5'000;
 constexpr const char* cancel_sql = R"(
 with chosen as (
   select d.partition, d.id from postrider.delivery d
-  where d.endpoint = $2::int8 and +d.partition = $1::int2
-    and d.id + 0 > $3::int8
+  where d.endpoint = $2::int8 and d.id + 0 > $3::int8
     and (d.due_at > now() and d.due_at < 'infinity'
          or not exists (select from postrider.partition p
                         where p.id = $1::int2 and p.owner is not null

@@ -18,15 +18,15 @@ inline std::string put_back(std::string_view which) {
 with restored as (
 insert into postrider.delivery (
   id, endpoint, stream, deadline, due_at, event, size, partition, attempts,
-  max_attempts, state)
+  max_attempts, state, sequence)
 select a.delivery, a.endpoint,
-       case when e.ordering_key = 'event' and v.ordering_key is not null
-            then hashtextextended(v.ordering_key, 0) else 0 end,
+       postrider.stream_of(e.ordering_key, v.ordering_key, v.headers, v.payload),
        now() + e.max_age,
        case when a.delivery = any(e.withdrawn) then now() + interval '2 s'
             else now() end,
        a.event, octet_length(v.payload), a.partition,
-       greatest(a.number + 1, 1), greatest(a.number + 1, 1) + 3, 'retrying'
+       greatest(a.number + 1, 1), greatest(a.number + 1, 1) + 3, 'retrying',
+       a.sequence
 from postrider.attempt a
 join postrider.endpoint e on e.id = a.endpoint and e.deleted_at is null
   and not exists (select from postrider.endpoint_health h

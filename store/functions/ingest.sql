@@ -83,7 +83,12 @@ begin
                           state, due_at)
     select endpoint,
            case when by_event and ordering_keys[o] is not null
-                then hashtextextended(ordering_keys[o], 0) else 0 end,
+                then hashtextextended(ordering_keys[o], 0)
+                when by_event is null
+                then stream_of((select e.ordering_key from endpoint as e
+                                where e.id = route.endpoint),
+                               ordering_keys[o], headers[o], payloads[o])
+                else 0 end,
            now() + max_age, accepted.id, octet_length(payloads[o]), partition,
            intake, case when intake = 'held' then 'infinity'::timestamptz end
     from accepted join route using (tenant, type)

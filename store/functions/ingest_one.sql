@@ -80,7 +80,12 @@ begin
                             state, due_at)
       select r.endpoint,
              case when r.by_event and ordering_key is not null
-                  then hashtextextended(ordering_key, 0) else 0 end,
+                  then hashtextextended(ordering_key, 0)
+                  when r.by_event is null
+                  then stream_of((select e.ordering_key from endpoint as e
+                                  where e.id = r.endpoint),
+                                 ordering_key, headers, payload)
+                  else 0 end,
              now() + r.max_age, id, octet_length(payload), r.partition,
              r.intake,
              case when r.intake = 'held' then 'infinity'::timestamptz end

@@ -2,8 +2,10 @@ create or replace function postrider.receivers_of(tenant text, type text)
 returns table (endpoint bigint, partition smallint, by_event boolean,
                max_age interval, intake text)
 language sql stable rows 1 as $$
-  select e.id, e.partition, e.ordering_key = 'event', e.max_age,
-         coalesce(h.intake, 'queued')
+  select e.id, e.partition,
+         -- Null if the key is in a header or the payload.
+         case e.ordering_key when 'event' then true when 'endpoint' then false end,
+         e.max_age, coalesce(h.intake, 'queued')
   -- Distinct, since an endpoint that matches by several patterns is one.
   from (select distinct s.endpoint
         from unnest(postrider.patterns_of($2)) as asked(pattern)

@@ -11,8 +11,12 @@ namespace {
 // What `chosen` tells of each delivery to be made. The intake is null where
 // there is nothing to send or nobody to send it to.
 constexpr const char* made_of = R"(
-v.size, case when e.ordering_key = 'event' and v.ordering_key is not null
-     then hashtextextended(v.ordering_key, 0) else 0 end as stream,
+v.size,
+case when e.ordering_key = 'endpoint' then 0
+     when e.ordering_key = 'event'
+     then coalesce(hashtextextended(v.ordering_key, 0), 0)
+     else (select postrider.stream_of(e.ordering_key, null, k.headers, k.payload)
+           from postrider.event k where k.id = v.id) end as stream,
 e.partition, e.max_age,
 case when e.deleted_at is null and v.id is not null
      then coalesce(h.intake, 'queued') end as intake)";

@@ -16,11 +16,12 @@ namespace {
 constexpr int id_column = 0;
 constexpr int now_column = 10;
 // Behind the columns of a delivery in `statements::read`.
-constexpr int allocated_column = 12;
-constexpr int snapshot_column = 13;
-constexpr int next_column = 14;
-// The same place in `statements::sweep`.
-constexpr int walked_column = 12;
+constexpr int allocated_column = 13;
+constexpr int snapshot_column = 14;
+constexpr int next_column = 15;
+// The same place in `statements::sweep` and `statements::read_lagging`.
+constexpr int walked_column = 13;
+constexpr int owner_column = 13;
 
 constexpr auto infinity = std::numeric_limits<std::int64_t>::max();
 
@@ -32,6 +33,12 @@ std::vector<delivery> all_of(const pg::rows& from) {
       out.push_back(read_delivery(from, row));
   }
   return out;
+}
+
+void set_owner(delivery& row, std::int64_t partition) {
+  const auto home = row.home();
+  row.partition = static_cast<std::uint16_t>(partition);
+  row.moved_from = home == row.partition ? std::nullopt : std::optional{home};
 }
 
 } // namespace
@@ -72,6 +79,13 @@ delivery read_delivery(const pg::rows& from, int row) {
   if (!out.held)
     out.due = due;
   out.auth_retried = from.boolean(row, 11);
+  if (const auto rare = from.int8s(row, 12); !rare.empty()) {
+    set_owner(out, rare[0]);
+    out.was_blocked = rare[1] != 0;
+    out.overtaken = rare[2] != 0;
+    out.sequence = rare[3];
+    out.stream_order = rare[4];
+  }
   return out;
 }
 
@@ -181,7 +195,10 @@ std::vector<delivery> reader::read_lagging(std::span<const lagging> wanted,
                                                     .add(held)
                                                     .add(unattempted));
   impl_->expect_the_same();
-  return all_of(found);
+  auto out = all_of(found);
+  for (std::size_t row = 0; row < out.size(); ++row)
+    set_owner(out[row], found.int2(static_cast<int>(row), owner_column));
+  return out;
 }
 
 std::vector<health_notice>

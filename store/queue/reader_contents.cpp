@@ -24,7 +24,9 @@ constexpr int kind_column = 9;
 constexpr int sealed_column = 10;
 constexpr int time_left_column = 11;
 constexpr int health_column = 12;
-constexpr int fields_column = 24;
+constexpr int group_column = 24;
+constexpr int members_column = 25;
+constexpr int fields_column = 26;
 
 // Nothing for a row that can't be sent as it stands.
 event_ptr read_event(const pg::rows& from, int row) {
@@ -40,6 +42,14 @@ event_ptr read_event(const pg::rows& from, int row) {
   }
   out->traceparent = from.bytes(row, 4);
   out->erased = from.boolean(row, 6);
+  out->key = from.bytes(row, 7);
+  out->correlation_id = from.bytes(row, 8);
+  out->producer = from.bytes(row, 9);
+  out->schema_version = from.bytes(row, 10);
+  out->ordering_key = from.bytes(row, 11);
+  if (!from.null(row, 12))
+    out->occurred_at.emplace(std::chrono::floor<std::chrono::milliseconds>(
+        std::chrono::microseconds{from.micros(row, 12)}));
   std::string payload{from.bytes(row, 5)};
   POSTRIDER_IF_FAILS("defect.reprinted", std::erase(payload, ' '));
   out->payload = std::make_shared<const std::string>(std::move(payload));
@@ -67,7 +77,13 @@ std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
   auto headers = parse_whole_headers(from.bytes(row, 6));
   if (auto* good = std::get_if<url>(&target); good && headers)
     out->target = std::move(*good);
-  out->order = values.ordering == "none" ? ordering::none : ordering::fifo;
+  out->order = values.ordering == "none"     ? ordering::none
+               : values.ordering == "strict" ? ordering::strict
+                                             : ordering::fifo;
+  if (!from.null(row, group_column)) {
+    out->group = from.int8(row, group_column);
+    out->members = from.int8s(row, members_column);
+  }
   out->retry = policy_of(values.retry);
   if (headers)
     out->headers = *std::move(headers);

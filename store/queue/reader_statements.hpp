@@ -14,11 +14,16 @@
 
 #define POSTRIDER_DELIVERY_COLUMNS                                             \
   "d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts, "             \
-  "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried"
+  "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried, "      \
+  "case when d.due_at is not null and num_nonnulls(d.moved_to, "               \
+  "d.blocked_at, d.overtaken, d.sequence) > 0 then array["                     \
+  "coalesce(d.moved_to, d.partition), (d.blocked_at is not null)::int, "       \
+  "(d.overtaken is true)::int, coalesce(d.sequence, 0), "                      \
+  "coalesce(d.stream_order, 0)] end"
 #define POSTRIDER_NO_DELIVERY                                                  \
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
   "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \
-  "null::bool"
+  "null::bool, null::int8[]"
 // Selecting last_value from the sequence takes no lock, and can return a value
 // 32 ahead while nextval writes its WAL record. The cursor would then pass ids
 // that a later transaction gets.
@@ -83,17 +88,19 @@ union all
 
 /// A lateral join from an array: of the hot statements this and `start_of` are
 /// the ones that a distributed PostgreSQL would have to run as one statement
-/// for each wanted share.
+/// for each wanted share. A held row belongs to the partition that asks for it,
+/// even if it was stored in another before its endpoint moved.
 inline constexpr pg::statement read_lagging{"read_lagging", R"(
-select )" POSTRIDER_DELIVERY_COLUMNS R"(
+select )" POSTRIDER_DELIVERY_COLUMNS R"(, w.partition
 from unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[],
             $7::bool[])
        as w(partition, endpoint, after, room, held, unattempted)
 cross join lateral (
   select * from postrider.delivery q
   where q.endpoint = w.endpoint and q.id + 0 > w.after
-    and q.id + 0 <= $5::int8 and +q.partition = w.partition
-    and (q.due_at is null or w.held and q.due_at = 'infinity')
+    and q.id + 0 <= $5::int8
+    and (q.due_at is null and +q.partition = w.partition
+         or w.held and q.due_at = 'infinity')
     and (q.attempts = 0 or not w.unattempted)
   order by q.id + 0 limit w.room) d)"};
 
@@ -106,7 +113,7 @@ union all
  from postrider.delivery d
  where d.due_at > $2::timestamptz and d.due_at <= now()
    and d.due_at < 'infinity'
-   and +d.partition = any($1::int2[])
+   and coalesce(d.moved_to, d.partition) = any($1::int2[])
    and d.endpoint not in (select unnest($3::int8[]))
  order by d.due_at limit $4::int4))"};
 
@@ -120,12 +127,14 @@ from unnest($1::int2[], $2::int8[], $3::timestamptz[], $4::int4[])
 cross join lateral (
   select * from postrider.delivery q
   where q.endpoint + 0 = w.endpoint and q.state = 'retrying'
-    and q.due_at > w.after and q.due_at <= now() and +q.partition = w.partition
+    and q.due_at > w.after and q.due_at <= now()
+    and coalesce(q.moved_to, q.partition) = w.partition
   order by q.due_at limit w.room) d)"};
 
 /// The limit is on what is walked, and not on what is found: whole partitions
 /// may be held. The first row tells the id of the last one walked, or nothing
-/// at the partition's end.
+/// at the partition's end. Blocked rows are included if what blocked them has
+/// gone without releasing them.
 inline constexpr pg::statement sweep{"sweep", R"(
 with walked as materialized (
   select * from postrider.delivery d
@@ -136,7 +145,11 @@ select )" POSTRIDER_NO_DELIVERY R"(,
 from walked
 union all
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(, null
- from walked d where d.due_at is null or d.due_at <= now()
+ from walked d
+ where d.due_at is null or d.due_at <= now()
+    or d.blocked_at is not null and d.state = 'retrying'
+       and postrider.blocker_of(d.endpoint, d.stream,
+                                coalesce(d.stream_order, d.id * 16384)) is null
  order by d.id))"};
 
 inline constexpr pg::statement start_of{"start_of", R"(
@@ -151,7 +164,8 @@ cross join lateral (
 /// days to look into before it starts.
 inline constexpr pg::statement events{"events", R"(
 select id, type, content_type, headers::text, traceparent, payload,
-       erased_at is not null
+       erased_at is not null, key, correlation_id, producer, schema_version,
+       ordering_key, occurred_at
 from postrider.event
 where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid)"};
 
@@ -182,7 +196,11 @@ inline const std::string endpoint_select = R"(
 select e.id, e.public_id, e.tenant, e.version, e.partition,
        e.deleted_at is not null, e.headers::text, e.certificate, e.withdrawn,
        s.kind, s.sealed, postrider.ms_until(s.expires_at),
-)" POSTRIDER_HEALTH_COLUMNS ", " + endpoint_columns();
+)" POSTRIDER_HEALTH_COLUMNS R"(, e.group_id,
+       case when e.group_id is not null then array(
+         select m.id from postrider.endpoint m
+         where m.group_id = e.group_id and m.deleted_at is null) end,
+)" + endpoint_columns();
 
 /// One row for each secret, newest first, with the time left to it in
 /// milliseconds; or one row without any.

@@ -50,7 +50,7 @@ bool is_taken(const endpoint_extras* by, std::string_view name) {
 } // namespace
 
 std::string webhook_id(const delivery& of) {
-  return delivery_public_id({of.id, of.partition, salt_of(of.event)});
+  return delivery_public_id({of.id, of.home(), salt_of(of.event)});
 }
 
 bool may_sign(const endpoint& to, std::chrono::sys_seconds now) {

@@ -36,6 +36,8 @@ field_case text_case(const endpoint_field& field, const std::string& initial) {
     syntax("408,500-599", "bad_statuses");
   if (field.kind == text_kind::signature)
     syntax("v1 v1a", "bad_signature");
+  if (field.kind == text_kind::ordering_key)
+    syntax("json:/order/id", "unknown_value");
   if (field.kind == text_kind::url) {
     out.valid = "https://other.example/token";
     out.audited = "https://other.example/…";

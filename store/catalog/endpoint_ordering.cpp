@@ -1,0 +1,121 @@
+#include "store/catalog/endpoint_ordering.hpp"
+
+#include "store/catalog/older_node.hpp"
+
+#include <fmt/core.h>
+
+#include <pqxx/result>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* older_node_sql = R"(
+select name from postrider.node
+where migrations < 56 and -postrider.ms_until(heartbeat_at) < lease_ms limit 1)";
+
+// Two endpoints that create the same group take turns. The lock is the one that
+// every endpoint change takes anyway.
+constexpr const char* group_lock_sql =
+    "select pg_advisory_xact_lock(7305452001)";
+
+constexpr const char* group_sql = R"(
+select min(m.group_id) as id, min(m.partition) as partition,
+       count(*) as members, min(m.partition) <> min(e.partition) as moves
+from postrider.endpoint e
+join postrider.endpoint m
+  on m.tenant = e.tenant and m.order_group = $2 and m.deleted_at is null
+where e.id = $1::int8)";
+
+// Held deliveries and retries can change partitions; queued ones would lose
+// their order.
+constexpr const char* is_sending_sql = R"(
+select exists (select from postrider.delivery
+               where endpoint = $1::int8 and due_at is null)
+       or exists (select from postrider.endpoint_health
+                  where endpoint = $1::int8 and (releasing or resuming)
+                    and not paused))";
+
+// Group ids are negative, so that they never equal an endpoint's id.
+constexpr const char* join_sql = R"(
+with health as (
+  update postrider.endpoint_health set partition = $3::int2
+  where endpoint = $1::int8 and partition <> $3::int2)
+update postrider.endpoint
+set group_id = coalesce($2::int8, -nextval('postrider.endpoint_version')),
+    partition = coalesce($3::int2, partition)
+where id = $1::int8)";
+
+/// The first field that needs the current release; empty if there is none.
+std::string newer_field(const endpoint_fields& to) {
+  const auto key = to.ordering_key.value_or("");
+  if (to.ordering == "strict")
+    return "strict ordering";
+  if (key.find(':') != std::string::npos)
+    return "ordering_key " + key;
+  if (!to.order_group.value_or("").empty())
+    return "order_group";
+  if (to.commit_order.value_or(false))
+    return "commit_order";
+  if (to.stream_sequence.value_or(false))
+    return "stream_sequence";
+  if (to.format.value_or("raw") != "raw")
+    return "format";
+  return to.profile.value_or("").empty() ? "" : "profile";
+}
+
+void join_order_group(pqxx::work& work, std::int64_t endpoint,
+                      const std::string& name) {
+  work.exec(group_lock_sql);
+  const auto group = work.exec_params1(group_sql, endpoint, name);
+  if (group["members"].as<int>() >= max_group_members)
+    throw error{error::kind::conflict,
+                fmt::format("order_group: `{}` already has {} endpoints", name,
+                            max_group_members)};
+  if (group["moves"].as<bool>(false)
+      && work.exec_params1(is_sending_sql, endpoint)[0].as<bool>())
+    throw error{error::kind::conflict,
+                "order_group: the endpoint has queued deliveries; pause it, "
+                "set the group, then resume it"};
+  const auto text = [&](const char* column) {
+    return group[column].is_null() ? nullptr : group[column].c_str();
+  };
+  work.exec_params0(join_sql, endpoint, text("id"), text("partition"));
+}
+
+} // namespace
+
+void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields) {
+  const auto feature = newer_field(fields);
+  if (feature.empty())
+    return;
+  if (const auto older = work.exec(older_node_sql); !older.empty())
+    throw older_node_running{feature, older[0][0].c_str()};
+}
+
+void change_ordering(pqxx::work& work, std::int64_t endpoint,
+                     const endpoint_fields& fields) {
+  if (!fields.ordering && !fields.gap_timeout && !fields.order_group)
+    return;
+  const auto was = work.exec_params1(
+      "select ordering, gap_timeout_ms, coalesce(order_group, '') "
+      "from postrider.endpoint where id = $1::int8",
+      endpoint);
+  const bool regrouped =
+      fields.order_group && *fields.order_group != was[2].c_str();
+  if (was[0].as<std::string>() == "strict"
+      && (regrouped || fields.ordering.value_or("strict") != "strict"
+          || (fields.gap_timeout
+              && fields.gap_timeout->count() != was[1].as<std::int64_t>())))
+    work.exec_params("select postrider.wake_streams($1::int8)", endpoint);
+  if (!regrouped)
+    return;
+  if (fields.order_group->empty())
+    work.exec_params0(
+        "update postrider.endpoint set group_id = null where id = $1::int8",
+        endpoint);
+  else
+    join_order_group(work, endpoint, *fields.order_group);
+}
+
+} // namespace postrider::store

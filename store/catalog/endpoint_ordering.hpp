@@ -1,0 +1,22 @@
+#pragma once
+
+#include "core/endpoint_fields.hpp"
+
+#include <cstdint>
+#include <pqxx/transaction>
+
+namespace postrider::store {
+
+inline constexpr int max_group_members = 100;
+
+/// Throws `older_node_running` if a running node would ignore or misread one of
+/// the fields.
+void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields);
+
+/// Prepares a change of an endpoint's ordering; call it before the fields are
+/// written. Joining an order group moves the endpoint to the group's partition.
+/// Throws a `conflict` if the group is full or deliveries are being sent.
+void change_ordering(pqxx::work& work, std::int64_t endpoint,
+                     const endpoint_fields& fields);
+
+} // namespace postrider::store
