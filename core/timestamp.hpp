@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace postrider {
@@ -21,5 +22,8 @@ parse_time(std::string_view text);
 
 /// Explains why `parse_time` rejects the text. Follows a field's name.
 std::string_view timestamp_error(std::string_view text);
+
+/// RFC 3339 in UTC with milliseconds, for the years 1 to 9999.
+std::string format_time(std::chrono::sys_time<std::chrono::milliseconds> time);
 
 } // namespace postrider

@@ -1,6 +1,7 @@
 #include "targets/http/http_target.hpp"
 
 #include "net/http_client.hpp"
+#include "targets/format.hpp"
 #include "targets/http/rejections.hpp"
 #include "targets/http/status_rules.hpp"
 #include "targets/http/wire.hpp"
@@ -46,9 +47,13 @@ public:
 
   message encode(const attempt_context& attempt, const event_content& event,
                  const wire_options& options) const override {
-    return {
-        attempt_headers(attempt.to, event, attempt.row, attempt.now, options),
-        event.payload};
+    const auto sign = [&](const event_content& sent) {
+      return message{
+          attempt_headers(attempt.to, sent, attempt.row, attempt.now, options),
+          sent.payload};
+    };
+    return is_raw(attempt.to) ? sign(event)
+                              : sign(in_format(attempt.to, event));
   }
 
   classification classify(const attempt_context& attempt,

@@ -17,6 +17,8 @@ bool is_profile(const retry_policy& policy) {
 
 bool retries_rejection(int status, const endpoint& to, const delivery& row,
                        bool probe) {
+  if (!to.profile.empty())
+    return false;
   const bool auth = status == 401 || status == 403;
   if (probe)
     return auth || (status >= 300 && status < 400);

@@ -1,8 +1,13 @@
 #include "targets/http/wire.hpp"
 
+#include "core/cloud_event.hpp"
 #include "core/endpoint_extras.hpp"
 #include "core/http/header_names.hpp"
+#include "core/http/header_text.hpp"
 #include "core/public_id.hpp"
+#include "core/retry/reset.hpp"
+#include "targets/format.hpp"
+#include "targets/http/profile_headers.hpp"
 
 #include <algorithm>
 
@@ -47,6 +52,38 @@ bool is_taken(const endpoint_extras* by, std::string_view name) {
                  && same_header_name(name, "authorization")));
 }
 
+void add_text(header_lines& out, std::string_view prefix, std::string_view name,
+              std::string_view text) {
+  if (is_header_text(text))
+    out.add(prefix, name, text);
+  else
+    out.add(prefix, name, header_text(text));
+}
+
+/// Omits those that would repeat one of ours. They were stored under another
+/// prefix or profile, or by SQL, which knows neither.
+void add_custom_headers(header_lines& out, const endpoint& to,
+                        const event_content& event, std::string_view prefix) {
+  bool has_accept = is_taken(to.extras.get(), "accept");
+  const auto ours = to.profile.empty() ? header_lines{} : out;
+  const auto add = [&](const header& field) {
+    if (has_header_prefix(field.name, prefix)
+        || is_taken(to.extras.get(), field.name)
+        || !ours.find(field.name).empty())
+      return;
+    out.add(field.name, field.value);
+    has_accept = has_accept || same_header_name(field.name, "accept");
+  };
+  for (const auto& field : event.headers)
+    add(field);
+  for (const auto& field : to.headers)
+    if (targets::is_raw(to) || !has_header_prefix(field.name, attribute_prefix))
+      add(field);
+  // Web application firewalls reject requests without it.
+  if (!has_accept)
+    out.accept_anything();
+}
+
 } // namespace
 
 std::string webhook_id(const delivery& of) {
@@ -76,23 +113,20 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
   out.add("webhook-", "timestamp", now.time_since_epoch().count());
   out.add(prefix, "Event-Id", event_public_id(event.id));
   out.add(prefix, "Sequence", of.id);
-  out.add(prefix, "Attempt", of.attempts);
+  out.add(prefix, "Attempt", attempts_since_reset(of));
+  add_text(out, prefix, "Event-Type", event.type);
+  if (!event.key.empty())
+    add_text(out, prefix, "Event-Key", targets::producer_event_id(event));
+  if (!event.correlation_id.empty())
+    add_text(out, prefix, "Correlation-Id", event.correlation_id);
+  if (of.sequence != 0)
+    out.add(prefix, "Stream-Sequence", of.sequence);
+  if (!to.profile.empty())
+    add_profile_headers(out, to, event, of, now);
   if (!event.traceparent.empty())
     out.add("traceparent", event.traceparent);
   out.add("user-agent", options.user_agent);
-  bool has_accept = is_taken(to.extras.get(), "accept");
-  // Written under another prefix, or by SQL, which does not know the one that
-  // is configured: what is ours is said once.
-  for (const auto* theirs : {&event.headers, &to.headers})
-    for (const auto& [name, value] : *theirs)
-      if (!has_header_prefix(name, prefix)
-          && !is_taken(to.extras.get(), name)) {
-        out.add(name, value);
-        has_accept = has_accept || same_header_name(name, "accept");
-      }
-  // Web application firewalls reject requests without it.
-  if (!has_accept)
-    out.accept_anything();
+  add_custom_headers(out, to, event, prefix);
   return out;
 }
 

@@ -18,10 +18,10 @@ bool may_sign(const endpoint& to, std::chrono::sys_seconds now);
 
 /// Every header of one attempt but `Host` and `Content-Length`: content type,
 /// `webhook-id` (the same on every attempt), `webhook-timestamp` (fresh),
-/// `webhook-signature` with every live secret over the stored bytes, event id,
-/// sequence and 0-based attempt under the prefix, `traceparent`, `user-agent`,
-/// then the event's and the endpoint's own but those under the prefix.
-/// (DESIGN 7; S1.31, S1.57-S1.59, S3.74-S3.78.)
+/// `webhook-signature` with every live secret over the payload, the event's and
+/// the delivery's metadata under the prefix, those of the endpoint's profile,
+/// `traceparent`, `user-agent`, then the event's and the endpoint's own but
+/// those under the prefix. `event` is already in the endpoint's format.
 header_lines attempt_headers(const endpoint& to, const event_content& event,
                              const delivery& of, std::chrono::sys_seconds now,
                              const wire_options& options);

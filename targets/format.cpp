@@ -1,0 +1,161 @@
+#include "targets/format.hpp"
+
+#include "core/cloud_event.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/http/header_names.hpp"
+#include "core/http/header_text.hpp"
+#include "core/http/percent_encoding.hpp"
+#include "core/json/json_text.hpp"
+#include "core/json/json_writer.hpp"
+#include "core/public_id.hpp"
+#include "core/timestamp.hpp"
+#include "core/utf8.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace postrider::targets {
+
+namespace {
+
+using api::json_writer;
+
+bool has_json_payload(const event_content& event) {
+  return is_json_media_type(event.content_type)
+         && std::holds_alternative<api::json_value>(
+             api::read_json(*event.payload));
+}
+
+bool has_text_payload(const event_content& event) {
+  const std::string_view type = event.content_type;
+  return (type.starts_with("text/")
+          || type.substr(0, type.find(';')).ends_with("xml"))
+         && !is_json_media_type(type)
+         && find_invalid_utf8(*event.payload) == std::string::npos;
+}
+
+std::string own_or_public_id(const event_content& event) {
+  return event.key.empty() ? event_public_id(event.id)
+                           : producer_event_id(event);
+}
+
+std::string occurrence_time(const event_content& event) {
+  using namespace std::chrono;
+  // SQL producers can store times that RFC 3339 cannot express.
+  constexpr sys_time<milliseconds> first = sys_days{year{1} / 1 / 1};
+  constexpr auto last = sys_days{year{10'000} / 1 / 1} - milliseconds{1};
+  return format_time(
+      std::clamp(event.occurred_at.value_or(time_of(event.id)), first, last));
+}
+
+/// Writes `name`, or else `content_type` and `name_base64`.
+void write_payload(json_writer& out, const std::string& name,
+                   const event_content& event) {
+  if (event.payload->empty())
+    return;
+  if (has_json_payload(event)) {
+    out.key(name).raw(*event.payload);
+    return;
+  }
+  out.key("content_type").string(event.content_type);
+  out.key(name + "_base64").string(encode_base64(*event.payload));
+}
+
+void write_envelope(json_writer& out, const event_content& event) {
+  out.key("event_id").string(own_or_public_id(event));
+  out.key("event_name").string(event.type);
+  out.key("occurred_at").string(occurrence_time(event));
+  out.text_if("producer", event.producer);
+  out.text_if("schema_version", event.schema_version);
+  out.text_if("correlation_id", event.correlation_id);
+  write_payload(out, "payload", event);
+}
+
+void write_standard(json_writer& out, const event_content& event) {
+  out.key("type").string(event.type);
+  out.key("timestamp").string(occurrence_time(event));
+  write_payload(out, "data", event);
+}
+
+std::string uri_reference(std::string_view text) {
+  std::string unsafe = " \"<>\\^`{|}";
+  if (!percent_decode(text))
+    unsafe += '%';
+  return percent_encode(text, unsafe);
+}
+
+/// Attributes that the event was published with take precedence.
+cloud_attributes all_attributes(const endpoint& to,
+                                const event_content& event) {
+  auto out = attributes_of(event.headers);
+  const auto fill = [&out](const char* name, const std::string& value) {
+    if (!value.empty())
+      out.emplace(name, value);
+  };
+  if (!event.key.starts_with(cloud_key_prefix))
+    fill("subject", event.ordering_key);
+  fill("id", own_or_public_id(event));
+  fill("source", event.producer);
+  fill("source", "/tenants/" + to.tenant);
+  fill("type", event.type);
+  fill("time", occurrence_time(event));
+  fill("correlationid", event.correlation_id);
+  fill("schemaversion", event.schema_version);
+  out["source"] = uri_reference(out["source"]);
+  out["specversion"] = "1.0";
+  return out;
+}
+
+void write_cloud_event(json_writer& out, const endpoint& to,
+                       const event_content& event) {
+  for (const auto& [name, value] : all_attributes(to, event))
+    out.key(name).string(value);
+  if (event.payload->empty())
+    return;
+  out.key("datacontenttype").string(event.content_type);
+  if (has_json_payload(event))
+    out.key("data").raw(*event.payload);
+  else if (has_text_payload(event))
+    out.key("data").string(*event.payload);
+  else
+    out.key("data_base64").string(encode_base64(*event.payload));
+}
+
+} // namespace
+
+std::string producer_event_id(const event_content& event) {
+  if (event.key.starts_with(cloud_key_prefix))
+    for (const auto& [name, value] : event.headers)
+      if (name == "ce-id")
+        return decode_attribute(value);
+  return event.key;
+}
+
+event_content in_format(const endpoint& to, const event_content& event) {
+  auto out = event;
+  out.key = producer_event_id(event);
+  // They would describe the new body as the event's data.
+  std::erase_if(out.headers, [](const header& field) {
+    return has_header_prefix(field.name, attribute_prefix);
+  });
+  if (to.format == "cloudevents-binary") {
+    for (const auto& [name, value] : all_attributes(to, event))
+      out.headers.push_back(attribute_header(name, value));
+    return out;
+  }
+  json_writer body;
+  body.begin_object();
+  out.content_type = "application/json";
+  if (to.format == "envelope") {
+    write_envelope(body, event);
+  } else if (to.format == "standard") {
+    write_standard(body, event);
+  } else {
+    write_cloud_event(body, to, event);
+    out.content_type = "application/cloudevents+json; charset=utf-8";
+  }
+  out.payload = std::make_shared<const std::string>(body.end_object().take());
+  return out;
+}
+
+} // namespace postrider::targets

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "core/model.hpp"
+
+#include <string>
+
+namespace postrider::targets {
+
+inline bool is_raw(const endpoint& to) {
+  return to.format == std::string_view{"raw"};
+}
+
+/// The producer's own id for the event: its idempotency key or CloudEvents
+/// `id`. Empty if it has none.
+std::string producer_event_id(const event_content& event);
+
+/// The event with the payload, content type and `ce-*` headers of the
+/// endpoint's `format`, which is not `raw`. Depends on nothing else, so every
+/// attempt has the same body.
+///
+/// A payload that is JSON, by its content type and its bytes, is embedded
+/// unchanged. An empty one is left out and any other is encoded.
+event_content in_format(const endpoint& to, const event_content& event);
+
+} // namespace postrider::targets
