@@ -103,7 +103,7 @@ endpoint_patch read_endpoint_patch(const json_value& value,
   for (const auto* name : {"id", "tenant", "uid", "health"})
     if (body.find(name))
       patch.echo = value.text;
-  patch.fields = read_fields(body, guard, found);
+  patch.fields = read_given_fields(body, guard, found);
   reset(body, patch.fields);
   if (auto* headers = body.present("headers"))
     patch_headers(body, *headers, patch, found);

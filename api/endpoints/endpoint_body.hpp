@@ -23,6 +23,7 @@ struct endpoint_draft {
 
 /// What a merge patch (RFC 7396) says: `null` is the default again.
 struct endpoint_patch {
+  /// Without the values of `profile`, which depend on the present row.
   endpoint_fields fields;
   /// Headers to set, or to take away where nothing stands.
   std::vector<std::pair<std::string, std::optional<std::string>>> headers;

@@ -9,6 +9,7 @@
 #include "core/crypto/signature_scheme.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/ordering/ordering_key.hpp"
+#include "core/profile.hpp"
 #include "core/retry/retry_statuses.hpp"
 #include "core/text_encoding.hpp"
 
@@ -116,8 +117,8 @@ std::optional<std::string> read_text_field(object_reader& body,
 
 } // namespace
 
-endpoint_fields read_fields(object_reader& body, const address_guard& guard,
-                            faults& found) {
+endpoint_fields read_given_fields(object_reader& body,
+                                  const address_guard& guard, faults& found) {
   endpoint_fields fields;
   const auto read = [&]<class T>(const endpoint_field& field,
                                  std::optional<T>& out) {
@@ -139,6 +140,13 @@ endpoint_fields read_fields(object_reader& body, const address_guard& guard,
   };
   for_each_endpoint_field(read, fields);
   read_access(body, guard, fields, found);
+  return fields;
+}
+
+endpoint_fields read_fields(object_reader& body, const address_guard& guard,
+                            faults& found) {
+  auto fields = read_given_fields(body, guard, found);
+  apply_profile(fields);
   return fields;
 }
 

@@ -8,6 +8,10 @@ namespace postrider::api {
 
 /// Reads the members that a new endpoint and a patch have in common, but for
 /// `headers`. Absent and `null` ones stay unset.
+endpoint_fields read_given_fields(object_reader& body,
+                                  const address_guard& guard, faults& found);
+
+/// The same, with the values of `profile` for those that are unset.
 endpoint_fields read_fields(object_reader& body, const address_guard& guard,
                             faults& found);
 

@@ -10,6 +10,7 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
+#include "core/profile.hpp"
 
 namespace postrider::api {
 
@@ -116,7 +117,8 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
                                    std::optional<std::int64_t> wanted) {
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
-  if (patch.headers.empty() && !masks && patch.echo.empty())
+  const bool profiled = patch.fields.profile || patch.fields.ordering;
+  if (patch.headers.empty() && !masks && patch.echo.empty() && !profiled)
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)
@@ -127,6 +129,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   check_read_only(patch, *row, found);
   if (!found.empty())
     return invalid_body(found);
+  apply_profile(result.fields, row->profile, row->ordering);
   if (masks)
     if (auto refused = drop_masked(result.fields, *row))
       return *std::move(refused);
@@ -134,7 +137,10 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
     result.fields.headers = merged(row->headers, patch);
   if (result.fields.headers && result.fields.headers->size() > most_headers)
     return too_many_headers();
-  result.expected = row->version;
+  // Concurrent changes of `ordering` alone need not conflict.
+  if (!patch.headers.empty() || masks || !patch.echo.empty()
+      || patch.fields.profile || !row->profile.empty())
+    result.expected = row->version;
   return result;
 }
 
@@ -226,6 +232,7 @@ std::vector<route> endpoint_routes() {
                  .answer = &endpoint_shown,
                  .refusals = {{409, "uid_taken"},
                               {409, "tenant_quota"},
+                              {409, "upgrade_in_progress"},
                               {422, "unknown_tenant"}}}},
       {"GET", "/v1/endpoints", get_endpoints, scope::read, belongs::to_filter,
        operation{
@@ -250,13 +257,14 @@ std::vector<route> endpoint_routes() {
                  .versioned = true}},
       {"PATCH", "/v1/endpoints/{id}", patch_endpoint, scope::manage,
        belongs::to_endpoint,
-       operation{.id = "change_endpoint",
-                 .summary = "Update an endpoint",
-                 .body = &endpoint_change_body,
-                 .example = R"({"types":["order.*","refund.*"],"rate":null})",
-                 .answer = &endpoint_shown,
-                 .versioned = true,
-                 .refusals = {{503, "overloaded"}}}},
+       operation{
+           .id = "change_endpoint",
+           .summary = "Update an endpoint",
+           .body = &endpoint_change_body,
+           .example = R"({"types":["order.*","refund.*"],"rate":null})",
+           .answer = &endpoint_shown,
+           .versioned = true,
+           .refusals = {{409, "upgrade_in_progress"}, {503, "overloaded"}}}},
       {"DELETE", "/v1/endpoints/{id}", delete_endpoint, scope::manage,
        belongs::to_endpoint,
        operation{.id = "delete_endpoint",
