@@ -148,6 +148,7 @@ void write_endpoint(json_writer& out, const store::endpoint_row& row,
   out.key("health").begin_object();
   write_health_members(out, row.health);
   out.end_object();
+  out.key("managed").boolean(row.managed);
   out.key("version").number(row.version);
   write_time(out, "created_at", row.created_at);
   write_time(out, "updated_at", row.updated_at);
@@ -228,6 +229,7 @@ void write_tenant(json_writer& out, const store::tenant_row& row) {
   write_rate(out, "ingest_rate", row.limits.ingest_rate);
   out.key("daily_bytes");
   row.limits.daily_bytes ? out.number(*row.limits.daily_bytes) : out.null();
+  out.key("managed").boolean(row.managed);
   out.key("version").number(row.version);
   write_time(out, "created_at", row.created_at);
   out.end_object();

@@ -122,16 +122,16 @@ const shape endpoint_body{
           "custom "
           "signature scheme. Generated if omitted."}})};
 
-const shape endpoint_change_body =
-    patch_of(endpoint_body, "EndpointChange",
-             "A JSON merge patch (RFC 7396): omitted fields are unchanged and "
-             "`null` restores the default.",
-             {"tenant", "uid", "secret"},
-             {read_only("id", id_of_kind("ep")), read_only("tenant", an_own_id),
-              read_only("uid", an_own_id),
-              read_only("health", object_of(health_members())),
-              read_only("version", a_count), read_only("created_at", a_time),
-              read_only("updated_at", a_time)});
+const shape endpoint_change_body = patch_of(
+    endpoint_body, "EndpointChange",
+    "A JSON merge patch (RFC 7396): omitted fields are unchanged and "
+    "`null` restores the default.",
+    {"tenant", "uid", "secret"},
+    {read_only("id", id_of_kind("ep")), read_only("tenant", an_own_id),
+     read_only("uid", an_own_id),
+     read_only("health", object_of(health_members())),
+     read_only("managed", a_flag), read_only("version", a_count),
+     read_only("created_at", a_time), read_only("updated_at", a_time)});
 
 const shape secret_change_body{
     "SecretChange",
@@ -179,6 +179,10 @@ const shape endpoint_shown{
          {"client_certificate", certificate_object,
           "The private key is masked.", always},
          {"health", object_of(health_members()), "", always},
+         {"managed", a_flag,
+          "Whether a configuration file declares it. Applying the file reverts "
+          "other changes.",
+          always},
          {"version", a_count, "Resource version, as in the ETag.", always},
          {"created_at", a_time, "", always},
          {"updated_at", a_time, "", always},

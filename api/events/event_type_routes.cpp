@@ -18,6 +18,7 @@ void write_event_type(json_writer& out, const store::event_type_row& row,
   out.key("name").string(row.name);
   out.text_if("description", fields.description);
   out.key("validate").string(to_string(fields.validate));
+  out.key("managed").boolean(row.managed);
   out.key("version").number(row.version);
   if (!fields.schema.empty())
     out.key("schema").raw(fields.schema);
@@ -138,6 +139,10 @@ const shape event_type_shown{
     {{"name", a_text, "", always},
      {"description", a_text, ""},
      {"validate", validate_words(), "", always},
+     {"managed", a_flag,
+      "Whether a configuration file declares it. Applying the file reverts "
+      "other changes.",
+      always},
      {"version", a_count, "Resource version, as in the ETag.", always},
      {"schema", a_schema, ""},
      {"unchecked", list_of(a_text), ""},
@@ -161,6 +166,7 @@ const shape event_type_body{
      {"unchecked", list_of(a_text), "Schema keywords to ignore."},
      {"sample", anything, "An example payload that matches the schema."},
      read_only("name", a_text),
+     read_only("managed", a_flag),
      read_only("version", a_count),
      read_only("warnings", list_of(one_fault())),
      read_only("created_at", a_time),

@@ -4,72 +4,24 @@
 #include "api/common/object_body.hpp"
 #include "api/common/views.hpp"
 #include "api/routes.hpp"
+#include "api/tenants/tenant_body.hpp"
 #include "api/tenants/tenant_lifecycle.hpp"
 #include "api/tenants/tenant_list.hpp"
-#include "store/catalog/quota.hpp"
 
 namespace postrider::api {
 
 namespace {
-
-const shape tenant_body{
-    "TenantSettings",
-    "In an update, omitted fields are unchanged and `null` restores the "
-    "configured default.",
-    {{"name", free_text_up_to(255), ""},
-     {"max_in_flight", whole_number(1, 100'000),
-      "Maximum concurrent delivery requests per node."},
-     {"rate", number_from(0.001, 1'000'000),
-      "Maximum attempts per second per node."},
-     {"ingest_rate", number_from(0.001, 1'000'000),
-      "Maximum events published per second per node. Excess requests get 429."},
-     {"daily_bytes", whole_number(1, store::most_daily_bytes),
-      "Payload quota in bytes per UTC day, across all nodes. Excess requests "
-      "get 429."},
-     read_only("id", a_text),
-     read_only("version", a_count),
-     read_only("created_at", a_time)}};
 
 /// What the body says; it may be absent as a whole. `null` is the
 /// configuration's limit, or no name.
 std::variant<store::tenant_change, problem> read_tenant(const call& request) {
   if (request.request.body.empty())
     return store::tenant_change{};
-  return read_object(
-      request, tenant_body.names(), [&](object_reader& body, faults&) {
-        store::tenant_change out;
-        body.require_unchanged("id", request.parameter);
-        out.name = body.free_text("name");
-        out.max_in_flight = body.whole("max_in_flight", 1, 100'000);
-        out.rate = body.number("rate", 0.001, 1'000'000);
-        out.ingest_rate = body.number("ingest_rate", 0.001, 1'000'000);
-        out.daily_bytes = body.bytes("daily_bytes", store::most_daily_bytes);
-        if (body.is_null("name"))
-          out.name = "";
-        if (body.is_null("max_in_flight"))
-          out.max_in_flight = 0;
-        if (body.is_null("rate"))
-          out.rate = 0;
-        if (body.is_null("ingest_rate"))
-          out.ingest_rate = 0;
-        if (body.is_null("daily_bytes"))
-          out.daily_bytes = 0;
-        return out;
-      });
-}
-
-/// The limits of a tenant that had none.
-store::tenant_limits limits_of(const store::tenant_change& body) {
-  store::tenant_limits out;
-  if (body.max_in_flight.value_or(0) > 0)
-    out.max_in_flight = body.max_in_flight;
-  if (body.rate.value_or(0) > 0)
-    out.rate = body.rate;
-  if (body.ingest_rate.value_or(0) > 0)
-    out.ingest_rate = body.ingest_rate;
-  if (body.daily_bytes.value_or(0) > 0)
-    out.daily_bytes = body.daily_bytes;
-  return out;
+  return read_object(request, tenant_body.names(),
+                     [&](object_reader& body, faults&) {
+                       body.require_unchanged("id", request.parameter);
+                       return read_tenant_fields(body);
+                     });
 }
 
 problem reserved() {
@@ -203,6 +155,10 @@ const shape tenant_shown{
       "Null if the configured default applies.", always},
      {"daily_bytes", or_null(a_count),
       "Null if the configured default applies.", always},
+     {"managed", a_flag,
+      "Whether a configuration file declares it. Applying the file reverts "
+      "other changes.",
+      always},
      {"version", a_count, "Resource version, as in the ETag.", always},
      {"created_at", a_time, "", always}}};
 

@@ -108,77 +108,89 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
 } // namespace
 
 std::optional<endpoint_row>
+create_endpoint(catalog& db, pqxx::work& work, const std::string& tenant,
+                const std::string& uid, const endpoint_fields& fields,
+                const std::vector<signing_key>& keys, first_state state) {
+  // Held until the endpoint is there: a removal of the tenant sees it.
+  // Of two at once the second counts the first.
+  if (work.exec_params("select from postrider.tenant where id = $1 "
+                       "for no key update",
+                       tenant)
+          .empty())
+    return std::nullopt;
+  const auto most = db.state().quota.endpoints;
+  if (most > 0
+      && work.exec_params1("select count(*) from (select from "
+                           "postrider.endpoint where tenant = $1 and "
+                           "deleted_at is null limit $2) as e",
+                           tenant, most)[0]
+                 .as<int>()
+             >= most)
+    throw quota_reached{most, "endpoints"};
+  const auto id = fresh_id();
+  const auto made = work.exec_params(create_sql, to_string(id), tenant, uid,
+                                     or_null(fields.url));
+  if (made.empty())
+    throw error{
+        error::kind::conflict,
+        fmt::format(
+            "uid: `{}` is already used by another endpoint of this tenant",
+            uid)};
+  const auto key = made[0][0].as<std::int64_t>();
+  const sealing_place at{work, db.state().keys, key, id};
+  write_fields(at, fields);
+  // The highest id is the newest secret.
+  for (auto secret = keys.rbegin(); secret != keys.rend(); ++secret)
+    add_signing_key(at, *secret);
+  if (state == first_state::disabled)
+    operate_endpoint(work, key, id, health_action::disable, "");
+  auto out = find_endpoint(work, id);
+  note_endpoint(work, db.state().by, "endpoint.created", {}, out);
+  return out;
+}
+
+std::optional<endpoint_row>
 create_endpoint(catalog& db, const std::string& tenant, const std::string& uid,
                 const endpoint_fields& fields,
                 const std::vector<signing_key>& keys, first_state state) {
-  return db.state().link.run([&](pqxx::work& work)
-                                 -> std::optional<endpoint_row> {
-    // Held until the endpoint is there: a removal of the tenant sees it.
-    // Of two at once the second counts the first.
-    if (work.exec_params("select from postrider.tenant where id = $1 "
-                         "for no key update",
-                         tenant)
-            .empty())
-      return std::nullopt;
-    const auto most = db.state().quota.endpoints;
-    if (most > 0
-        && work.exec_params1("select count(*) from (select from "
-                             "postrider.endpoint where tenant = $1 and "
-                             "deleted_at is null limit $2) as e",
-                             tenant, most)[0]
-                   .as<int>()
-               >= most)
-      throw quota_reached{most, "endpoints"};
-    const auto id = fresh_id();
-    const auto made = work.exec_params(create_sql, to_string(id), tenant, uid,
-                                       or_null(fields.url));
-    if (made.empty())
-      throw error{
-          error::kind::conflict,
-          fmt::format(
-              "uid: `{}` is already used by another endpoint of this tenant",
-              uid)};
-    const auto key = made[0][0].as<std::int64_t>();
-    const sealing_place at{work, db.state().keys, key, id};
-    write_fields(at, fields);
-    // The highest id is the newest secret.
-    for (auto secret = keys.rbegin(); secret != keys.rend(); ++secret)
-      add_signing_key(at, *secret);
-    if (state == first_state::disabled)
-      operate_endpoint(work, key, id, health_action::disable, "");
-    auto out = find_endpoint(work, id);
-    note_endpoint(work, db.state().by, "endpoint.created", {}, out);
-    return out;
+  return db.state().link.run([&](pqxx::work& work) {
+    return create_endpoint(db, work, tenant, uid, fields, keys, state);
   });
+}
+
+std::optional<endpoint_row>
+change_endpoint(catalog& db, pqxx::work& work, const uuid& id,
+                const endpoint_fields& fields,
+                std::optional<std::int64_t> expected) {
+  // Locked, so that of two changes with one If-Match the second fails.
+  const auto found = work.exec_params(
+      "select id, version from postrider.endpoint "
+      "where public_id = $1::uuid and deleted_at is null for update",
+      to_string(id));
+  if (found.empty())
+    return std::nullopt;
+  const auto version = found[0]["version"].as<std::int64_t>();
+  if (expected && *expected != version)
+    throw error{error::kind::conflict,
+                fmt::format("version: the current version is {}, not {}",
+                            version, *expected)};
+  const auto was = find_endpoint(work, id);
+  write_fields({work, db.state().keys, found[0]["id"].as<std::int64_t>(), id},
+               fields);
+  auto out = find_endpoint(work, id);
+  note_endpoint(work, db.state().by, "endpoint.changed", was, out);
+  // A password in the place of another shows in no difference.
+  if (fields.auth || fields.certificate)
+    note(work, db.state().by, "endpoint.credentials_changed",
+         endpoint_public_id(id), out->tenant, {});
+  return out;
 }
 
 std::optional<endpoint_row>
 change_endpoint(catalog& db, const uuid& id, const endpoint_fields& fields,
                 std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work)
-                                 -> std::optional<endpoint_row> {
-    // Locked, so that of two changes with one If-Match the second fails.
-    const auto found = work.exec_params(
-        "select id, version from postrider.endpoint "
-        "where public_id = $1::uuid and deleted_at is null for update",
-        to_string(id));
-    if (found.empty())
-      return std::nullopt;
-    const auto version = found[0]["version"].as<std::int64_t>();
-    if (expected && *expected != version)
-      throw error{error::kind::conflict,
-                  fmt::format("version: the current version is {}, not {}",
-                              version, *expected)};
-    const auto was = find_endpoint(work, id);
-    write_fields({work, db.state().keys, found[0]["id"].as<std::int64_t>(), id},
-                 fields);
-    auto out = find_endpoint(work, id);
-    note_endpoint(work, db.state().by, "endpoint.changed", was, out);
-    // A password in the place of another shows in no difference.
-    if (fields.auth || fields.certificate)
-      note(work, db.state().by, "endpoint.credentials_changed",
-           endpoint_public_id(id), out->tenant, {});
-    return out;
+  return db.state().link.run([&](pqxx::work& work) {
+    return change_endpoint(db, work, id, fields, expected);
   });
 }
 

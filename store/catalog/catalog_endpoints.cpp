@@ -21,7 +21,7 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
        e.id as key, e.public_id, e.tenant, e.uid,
        (select json_agg(s.pattern order by s.pattern)
         from postrider.subscription s where s.endpoint = e.id) as types,
-       e.headers, e.version, e.auth, e.certificate,
+       e.headers, e.version, e.auth, e.certificate, e.managed, e.health_rules,
        coalesce(e.metadata, '{}') as metadata,
        postrider.epoch_ms(e.created_at) as created_at,
        postrider.epoch_ms(e.updated_at) as updated_at,
@@ -126,6 +126,8 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.auth = parse_members(row["auth"].c_str());
   out.certificate = text_of(row["certificate"]);
   out.metadata = text_of(row["metadata"]);
+  out.managed = row["managed"].as<bool>();
+  out.health_rules = text_of(row["health_rules"]);
   out.version = row["version"].as<std::int64_t>();
   out.created_at = time_of(row["created_at"]);
   out.updated_at = time_of(row["updated_at"]);
@@ -156,17 +158,22 @@ std::optional<endpoint_row> find_endpoint(catalog& db, const uuid& id) {
       [&](pqxx::work& work) { return find_endpoint(work, id); });
 }
 
+std::optional<endpoint_row> find_endpoint_by_uid(pqxx::work& work,
+                                                 const std::string& tenant,
+                                                 const std::string& uid) {
+  const auto rows = work.exec_params(
+      select_endpoint + "and e.tenant = $1 and e.uid = $2", tenant, uid);
+  if (rows.empty())
+    return std::nullopt;
+  return read_endpoint_row(rows[0]);
+}
+
 std::optional<endpoint_row> find_endpoint_by_uid(catalog& db,
                                                  const std::string& tenant,
                                                  const std::string& uid) {
-  return db.state().link.run(
-      [&](pqxx::work& work) -> std::optional<endpoint_row> {
-        const auto rows = work.exec_params(
-            select_endpoint + "and e.tenant = $1 and e.uid = $2", tenant, uid);
-        if (rows.empty())
-          return std::nullopt;
-        return read_endpoint_row(rows[0]);
-      });
+  return db.state().link.run([&](pqxx::work& work) {
+    return find_endpoint_by_uid(work, tenant, uid);
+  });
 }
 
 endpoint_page list_endpoints(catalog& db,

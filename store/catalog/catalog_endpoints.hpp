@@ -15,6 +15,20 @@ endpoint_row read_endpoint_row(const pqxx::row& row);
 /// The endpoint with this key; nothing when there is none or it is deleted.
 std::optional<endpoint_row> find_endpoint(pqxx::work& work, const uuid& id);
 
+// The queries of endpoints.hpp inside a caller's transaction.
+std::optional<endpoint_row> find_endpoint_by_uid(pqxx::work& work,
+                                                 const std::string& tenant,
+                                                 const std::string& uid);
+std::optional<endpoint_row>
+create_endpoint(catalog& db, pqxx::work& work, const std::string& tenant,
+                const std::string& uid, const endpoint_fields& fields,
+                const std::vector<signing_key>& keys,
+                first_state state = first_state::enabled);
+std::optional<endpoint_row>
+change_endpoint(catalog& db, pqxx::work& work, const uuid& id,
+                const endpoint_fields& fields,
+                std::optional<std::int64_t> expected);
+
 /// What an operator does to the endpoint whose row has `key`; false when it is
 /// deleted.
 bool operate_endpoint(pqxx::work& work, std::int64_t key, const uuid& id,

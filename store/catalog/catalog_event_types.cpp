@@ -1,5 +1,6 @@
+#include "store/catalog/catalog_event_types.hpp"
+
 #include "store/catalog/catalog_audit.hpp"
-#include "store/catalog/event_types.hpp"
 #include "store/error.hpp"
 
 #include <fmt/format.h>
@@ -14,7 +15,7 @@ constexpr const char* lock_types_sql =
 
 constexpr const char* select_type = R"(
 select name, description, validate, version, schema, sample,
-       archived, svix_fields,
+       archived, svix_fields, managed,
        array_to_string(unchecked, ' ') as unchecked,
        postrider.epoch_ms(created_at) as created_at,
        postrider.epoch_ms(updated_at) as updated_at
@@ -22,7 +23,7 @@ from postrider.event_type where name = $1)";
 
 constexpr const char* list_types = R"(
 select name, description, validate, version, null as schema, null as sample,
-       archived, null as svix_fields,
+       archived, null as svix_fields, managed,
        array_to_string(unchecked, ' ') as unchecked,
        postrider.epoch_ms(created_at) as created_at,
        postrider.epoch_ms(updated_at) as updated_at
@@ -68,18 +69,11 @@ event_type_row read_type(const pqxx::row& row) {
     out.fields.unchecked.emplace_back(unchecked.substr(0, end));
     unchecked.remove_prefix(std::min(end + 1, unchecked.size()));
   }
+  out.managed = row["managed"].as<bool>();
   out.version = row["version"].as<std::int64_t>();
   out.created_at = time_of(row["created_at"]);
   out.updated_at = time_of(row["updated_at"]);
   return out;
-}
-
-std::optional<event_type_row> find_type(pqxx::work& work,
-                                        const std::string& name) {
-  const auto rows = work.exec_params(select_type, name);
-  if (rows.empty())
-    return std::nullopt;
-  return read_type(rows[0]);
 }
 
 /// As it stands, until this transaction ends; `conflict` when it is not the
@@ -88,7 +82,7 @@ std::optional<event_type_row> hold_type(pqxx::work& work,
                                         const std::string& name,
                                         std::optional<std::int64_t> expected) {
   work.exec1(lock_types_sql);
-  auto found = find_type(work, name);
+  auto found = find_event_type(work, name);
   if (expected && (found ? found->version : 0) != *expected)
     throw error{error::kind::conflict, "event type version mismatch"};
   return found;
@@ -114,42 +108,56 @@ std::string_view to_string(validation what) {
   return validations[static_cast<std::size_t>(what)];
 }
 
+std::optional<event_type_row> find_event_type(pqxx::work& work,
+                                              const std::string& name) {
+  const auto rows = work.exec_params(select_type, name);
+  if (rows.empty())
+    return std::nullopt;
+  return read_type(rows[0]);
+}
+
+event_type_change put_event_type(catalog& db, pqxx::work& work,
+                                 const std::string& name,
+                                 const event_type_fields& fields,
+                                 std::optional<std::int64_t> expected) {
+  event_type_change out;
+  const auto was = hold_type(work, name, expected);
+  out.made = !was || (was->fields.archived && !fields.archived);
+  if (!was
+      && work.exec1("select count(*) from postrider.event_type")[0].as<int>()
+             >= event_type_row::most)
+    return out;
+  if (fields.validate != validation::off)
+    out.older_node = node_unable_to_read(work, fields.rules);
+  if (out.older_node)
+    return out;
+  work.exec_params0(put_type, name, fields.description,
+                    std::string{to_string(fields.validate)}, fields.schema,
+                    fields.rules,
+                    fmt::format("{}", fmt::join(fields.unchecked, " ")),
+                    fields.sample, fields.archived, fields.svix_fields);
+  out.row = find_event_type(work, name);
+  note(work, db.state().by,
+       out.made                                   ? "event_type.created"
+       : fields.archived && !was->fields.archived ? "event_type.archived"
+                                                  : "event_type.changed",
+       name, "",
+       {"", fmt::format(R"({{"validate":"{}"}})", to_string(fields.validate))});
+  return out;
+}
+
 event_type_change put_event_type(catalog& db, const std::string& name,
                                  const event_type_fields& fields,
                                  std::optional<std::int64_t> expected) {
   return db.state().link.run([&](pqxx::work& work) {
-    event_type_change out;
-    const auto was = hold_type(work, name, expected);
-    out.made = !was || (was->fields.archived && !fields.archived);
-    if (!was
-        && work.exec1("select count(*) from postrider.event_type")[0].as<int>()
-               >= event_type_row::most)
-      return out;
-    if (fields.validate != validation::off)
-      out.older_node = node_unable_to_read(work, fields.rules);
-    if (out.older_node)
-      return out;
-    work.exec_params0(put_type, name, fields.description,
-                      std::string{to_string(fields.validate)}, fields.schema,
-                      fields.rules,
-                      fmt::format("{}", fmt::join(fields.unchecked, " ")),
-                      fields.sample, fields.archived, fields.svix_fields);
-    out.row = find_type(work, name);
-    note(work, db.state().by,
-         out.made                                   ? "event_type.created"
-         : fields.archived && !was->fields.archived ? "event_type.archived"
-                                                    : "event_type.changed",
-         name, "",
-         {"",
-          fmt::format(R"({{"validate":"{}"}})", to_string(fields.validate))});
-    return out;
+    return put_event_type(db, work, name, fields, expected);
   });
 }
 
 std::optional<event_type_row>
 find_event_type(catalog& db, const std::string& name, bool with_archived) {
   auto row = db.state().link.run(
-      [&](pqxx::work& work) { return find_type(work, name); });
+      [&](pqxx::work& work) { return find_event_type(work, name); });
   if (row && row->fields.archived && !with_archived)
     return std::nullopt;
   return row;
@@ -178,14 +186,19 @@ list_event_types(catalog& db, const std::string& after, int limit) {
   });
 }
 
+bool delete_event_type(catalog& db, pqxx::work& work, const std::string& name,
+                       std::optional<std::int64_t> expected) {
+  if (!hold_type(work, name, expected))
+    return false;
+  work.exec_params0("delete from postrider.event_type where name = $1", name);
+  note(work, db.state().by, "event_type.deleted", name, "", {});
+  return true;
+}
+
 bool delete_event_type(catalog& db, const std::string& name,
                        std::optional<std::int64_t> expected) {
   return db.state().link.run([&](pqxx::work& work) {
-    if (!hold_type(work, name, expected))
-      return false;
-    work.exec_params0("delete from postrider.event_type where name = $1", name);
-    note(work, db.state().by, "event_type.deleted", name, "", {});
-    return true;
+    return delete_event_type(db, work, name, expected);
   });
 }
 

@@ -1,6 +1,7 @@
+#include "store/catalog/catalog_secrets.hpp"
+
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
-#include "store/catalog/secrets.hpp"
 #include "store/secrets/endpoint_access.hpp"
 
 #include <fmt/core.h>
@@ -89,44 +90,51 @@ list_secrets(catalog& db, const uuid& id, bool asymmetric) {
       });
 }
 
-secret_rotation rotate_secret(catalog& db, const uuid& id,
+secret_rotation rotate_secret(catalog& db, pqxx::work& work, const uuid& id,
                               const any_signing_key& fresh,
                               std::chrono::seconds grace,
                               std::optional<std::int64_t> expected) {
   const auto kind = keep(fresh).kind;
   const std::string all = kinds_with(kind == kinds::v1a);
-  return db.state().link.run([&](pqxx::work& work) {
-    using verdict = secret_rotation::verdict;
-    secret_rotation out;
-    const auto found = work.exec_params(lock_endpoint_sql, to_string(id));
-    if (found.empty()) {
-      out.what = verdict::no_endpoint;
-      return out;
-    }
-    const auto key = found[0]["id"].as<std::int64_t>();
-    if (expected && *expected != found[0]["version"].as<std::int64_t>()) {
-      out.what = verdict::other_version;
-      return out;
-    }
-    if (kind == kinds::text && !takes_plain(text_of(found[0]["signature"]))) {
-      out.what = verdict::no_room_for_text;
-      return out;
-    }
-    work.exec_params0(forget_secrets_sql, key, grace.count(), all);
-    const auto before = work.exec_params(live_sql, key, all);
-    if (std::ssize(before) >= secret_rotation::most) {
-      out.what = verdict::too_many;
-      return out;
-    }
-    work.exec_params0(end_sql, key, grace.count(), all);
-    add_signing_key({work, db.state().keys, key, id}, fresh);
-    out.version = work.exec_params1(touch_sql, key)[0].as<std::int64_t>();
-    note(work, db.state().by, "endpoint.secret_rotated", endpoint_public_id(id),
-         text_of(found[0]["tenant"]),
-         {"", fmt::format(R"({{"grace_seconds":{}}})", grace.count())});
-    for (const auto& row : work.exec_params(live_sql, key, all))
-      out.live.push_back(read_secret_row(row));
+  using verdict = secret_rotation::verdict;
+  secret_rotation out;
+  const auto found = work.exec_params(lock_endpoint_sql, to_string(id));
+  if (found.empty()) {
+    out.what = verdict::no_endpoint;
     return out;
+  }
+  const auto key = found[0]["id"].as<std::int64_t>();
+  if (expected && *expected != found[0]["version"].as<std::int64_t>()) {
+    out.what = verdict::other_version;
+    return out;
+  }
+  if (kind == kinds::text && !takes_plain(text_of(found[0]["signature"]))) {
+    out.what = verdict::no_room_for_text;
+    return out;
+  }
+  work.exec_params0(forget_secrets_sql, key, grace.count(), all);
+  const auto before = work.exec_params(live_sql, key, all);
+  if (std::ssize(before) >= secret_rotation::most) {
+    out.what = verdict::too_many;
+    return out;
+  }
+  work.exec_params0(end_sql, key, grace.count(), all);
+  add_signing_key({work, db.state().keys, key, id}, fresh);
+  out.version = work.exec_params1(touch_sql, key)[0].as<std::int64_t>();
+  note(work, db.state().by, "endpoint.secret_rotated", endpoint_public_id(id),
+       text_of(found[0]["tenant"]),
+       {"", fmt::format(R"({{"grace_seconds":{}}})", grace.count())});
+  for (const auto& row : work.exec_params(live_sql, key, all))
+    out.live.push_back(read_secret_row(row));
+  return out;
+}
+
+secret_rotation rotate_secret(catalog& db, const uuid& id,
+                              const any_signing_key& fresh,
+                              std::chrono::seconds grace,
+                              std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work) {
+    return rotate_secret(db, work, id, fresh, grace, expected);
   });
 }
 

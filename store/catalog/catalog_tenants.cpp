@@ -1,3 +1,5 @@
+#include "store/catalog/catalog_tenants.hpp"
+
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/catalog_endpoints.hpp"
 #include "store/catalog/operations.hpp"
@@ -13,7 +15,7 @@ constexpr const char* select_tenant =
     "select id, name, postrider.epoch_ms(created_at), "
     "max_in_flight, rate, version, ingest_rate, daily_bytes, "
     "postrider.epoch_ms(updated_at), "
-    "coalesce(metadata, '{}') from postrider.tenant ";
+    "coalesce(metadata, '{}'), managed from postrider.tenant ";
 
 // Nodes read API keys and limits again within 5 s.
 constexpr const char* note_cached_sql = R"(
@@ -56,16 +58,8 @@ tenant_row read_tenant(const pqxx::row& row) {
     out.limits.daily_bytes = row[7].as<std::int64_t>();
   out.updated_at = time_of(row[8]);
   out.metadata = text_of(row[9]);
+  out.managed = row[10].as<bool>();
   return out;
-}
-
-std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
-                                      const char* lock = "") {
-  const auto rows =
-      work.exec_params(std::string{select_tenant} + "where id = $1" + lock, id);
-  if (rows.empty())
-    return std::nullopt;
-  return read_tenant(rows[0]);
 }
 
 /// Holds the tenant until the end; nothing when there is none.
@@ -99,33 +93,72 @@ void note_deleted(pqxx::work& work, const author& by, const std::string& tenant,
     note_all(work, by, "endpoint.deleted", ids, tenant, {});
 }
 
+/// With `gone`, also deletes its endpoints and lists them there.
+removal remove_tenant(catalog& db, pqxx::work& work, const std::string& id,
+                      std::vector<deleted_endpoint>* gone,
+                      std::optional<std::int64_t> expected) {
+  // A new endpoint that holds the tenant is waited for, and then seen.
+  const auto was = hold(work, id, expected);
+  if (!was)
+    return removal::not_found;
+  const auto used = work.exec_params("select id from postrider.endpoint "
+                                     "where tenant = $1 "
+                                     "and deleted_at is null",
+                                     id);
+  if (!used.empty() && !gone)
+    return removal::in_use;
+  if (gone) {
+    *gone = mark_deleted(work, used);
+    note_deleted(work, db.state().by, id, *gone);
+  }
+  note_tenant(work, db.state().by, was, {});
+  work.exec_params0(note_cached_sql, id);
+  work.exec_params0("delete from postrider.tenant where id = $1", id);
+  return removal::removed;
+}
+
 } // namespace
+
+std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
+                                      const char* lock) {
+  const auto rows =
+      work.exec_params(std::string{select_tenant} + "where id = $1" + lock, id);
+  if (rows.empty())
+    return std::nullopt;
+  return read_tenant(rows[0]);
+}
+
+bool put_tenant(catalog& db, pqxx::work& work, const std::string& id,
+                const std::string& name, const tenant_limits& limits,
+                std::optional<std::int64_t> expected) {
+  const auto was = hold(work, id, expected);
+  if (expected && !was)
+    throw error{error::kind::conflict, "tenant not found"};
+  // A row that this statement has inserted has no updater yet.
+  const bool made =
+      work.exec_params1("insert into postrider.tenant "
+                        "(id, name, max_in_flight, rate, ingest_rate, "
+                        "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
+                        "$5::float8, $6::int8) "
+                        "on conflict (id) do update "
+                        "set name = excluded.name, rate = excluded.rate, "
+                        "max_in_flight = excluded.max_in_flight, "
+                        "ingest_rate = excluded.ingest_rate, "
+                        "daily_bytes = excluded.daily_bytes, "
+                        "version = tenant.version + 1, updated_at = now() "
+                        "returning xmax = 0",
+                        id, name, limits.max_in_flight, limits.rate,
+                        limits.ingest_rate, limits.daily_bytes)[0]
+          .as<bool>();
+  note_tenant(work, db.state().by, was, find_tenant(work, id));
+  return made;
+}
 
 bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits,
                 std::optional<std::int64_t> expected) {
   return db.state().link.run([&](pqxx::work& work) {
-    const auto was = hold(work, id, expected);
-    if (expected && !was)
-      throw error{error::kind::conflict, "tenant not found"};
-    // A row that this statement has inserted has no updater yet.
-    const bool made =
-        work.exec_params1("insert into postrider.tenant "
-                          "(id, name, max_in_flight, rate, ingest_rate, "
-                          "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
-                          "$5::float8, $6::int8) "
-                          "on conflict (id) do update "
-                          "set name = excluded.name, rate = excluded.rate, "
-                          "max_in_flight = excluded.max_in_flight, "
-                          "ingest_rate = excluded.ingest_rate, "
-                          "daily_bytes = excluded.daily_bytes, "
-                          "version = tenant.version + 1, updated_at = now() "
-                          "returning xmax = 0",
-                          id, name, limits.max_in_flight, limits.rate,
-                          limits.ingest_rate, limits.daily_bytes)[0]
-            .as<bool>();
-    note_tenant(work, db.state().by, was, find_tenant(work, id));
-    return made;
+    return put_tenant(db, work, id, name, limits, expected);
   });
 }
 
@@ -191,28 +224,18 @@ std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
   });
 }
 
+removal delete_tenant(catalog& db, pqxx::work& work, const std::string& id) {
+  return remove_tenant(db, work, id, nullptr, {});
+}
+
 removal delete_tenant(catalog& db, const std::string& id, bool with_endpoints,
                       std::optional<std::int64_t> expected) {
   if (id == operators_tenant)
     return removal::reserved;
   std::vector<deleted_endpoint> gone;
   const auto out = db.state().link.run([&](pqxx::work& work) {
-    // A new endpoint that holds the tenant is waited for, and then seen.
-    const auto was = hold(work, id, expected);
-    if (!was)
-      return removal::not_found;
-    const auto used = work.exec_params("select id from postrider.endpoint "
-                                       "where tenant = $1 "
-                                       "and deleted_at is null",
-                                       id);
-    if (!used.empty() && !with_endpoints)
-      return removal::in_use;
-    gone = mark_deleted(work, used);
-    note_deleted(work, db.state().by, id, gone);
-    note_tenant(work, db.state().by, was, {});
-    work.exec_params0(note_cached_sql, id);
-    work.exec_params0("delete from postrider.tenant where id = $1", id);
-    return removal::removed;
+    return remove_tenant(db, work, id, with_endpoints ? &gone : nullptr,
+                         expected);
   });
   if (!gone.empty())
     cancel_open(db.state().link, gone);

@@ -26,6 +26,8 @@ struct endpoint_row : endpoint_values {
   time_ms created_at;
   time_ms updated_at;
   std::string metadata = "{}"; ///< a JSON object, for Svix clients
+  bool managed = false;        ///< by a configuration file
+  std::string health_rules = {}; ///< see health_rules.hpp; may be empty
 };
 
 /// Of a new endpoint.

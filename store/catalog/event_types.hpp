@@ -38,6 +38,7 @@ struct event_type_row {
   std::int64_t version = 0; ///< rises with each change, over all types
   time_ms created_at;
   time_ms updated_at;
+  bool managed = false; ///< by a configuration file
 };
 
 /// What came of a change: no row when there are too many types already, or

@@ -31,6 +31,7 @@ struct tenant_row {
   std::int64_t version = 1; ///< rises with each change
   time_ms updated_at = {};
   std::string metadata = "{}"; ///< a JSON object, for Svix clients
+  bool managed = false;        ///< by a configuration file
 };
 
 /// A change of a tenant: what is absent stays, and 0 is the configuration's.

@@ -1,5 +1,6 @@
 #include "core/failpoint.hpp"
 #include "store/catalog/endpoint_columns.hpp"
+#include "store/catalog/health_rules.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/queue/health_rows.hpp"
 #include "store/queue/reader.hpp"
@@ -24,9 +25,10 @@ constexpr int kind_column = 9;
 constexpr int sealed_column = 10;
 constexpr int time_left_column = 11;
 constexpr int health_column = 12;
-constexpr int group_column = 24;
-constexpr int members_column = 25;
-constexpr int fields_column = 26;
+constexpr int health_rules_column = 24;
+constexpr int group_column = 25;
+constexpr int members_column = 26;
+constexpr int fields_column = 27;
 
 // Nothing for a row that can't be sent as it stands.
 event_ptr read_event(const pg::rows& from, int row) {
@@ -93,6 +95,7 @@ std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
       out->retry_statuses = *good;
   }
   out->health = read_health(from, row, health_column);
+  out->custom_health = parse_health_rules(from.bytes(row, health_rules_column));
   out->withdrawn = from.int8s(row, withdrawn_column);
   return out;
 }

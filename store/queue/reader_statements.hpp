@@ -196,7 +196,7 @@ inline const std::string endpoint_select = R"(
 select e.id, e.public_id, e.tenant, e.version, e.partition,
        e.deleted_at is not null, e.headers::text, e.certificate, e.withdrawn,
        s.kind, s.sealed, postrider.ms_until(s.expires_at),
-)" POSTRIDER_HEALTH_COLUMNS R"(, e.group_id,
+)" POSTRIDER_HEALTH_COLUMNS R"(, e.health_rules, e.group_id,
        case when e.group_id is not null then array(
          select m.id from postrider.endpoint m
          where m.group_id = e.group_id and m.deleted_at is null) end,
