@@ -1,0 +1,26 @@
+#pragma once
+
+#include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/declared/declarations.hpp"
+
+#include <string>
+#include <vector>
+
+namespace postrider::store {
+
+/// A managed resource that the file does not declare.
+struct undeclared_resource {
+  std::string kind; ///< `endpoint`, `event_type` or `tenant`
+  std::string id;   ///< of an endpoint, its UUID
+  std::string label;
+};
+
+std::vector<undeclared_resource>
+find_undeclared(pqxx::work& work, const std::vector<declaration>& declared);
+
+/// Deletes it. Adds an endpoint to `deleted`, for `cancel_open` after the
+/// commit. A tenant that still has endpoints is a `conflict`.
+void prune(catalog& db, pqxx::work& work, const undeclared_resource& one,
+           std::vector<deleted_endpoint>& deleted);
+
+} // namespace postrider::store

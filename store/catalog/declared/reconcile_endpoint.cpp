@@ -1,0 +1,92 @@
+#include "core/public_id.hpp"
+#include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/declared/endpoint_difference.hpp"
+#include "store/catalog/declared/reconcile.hpp"
+#include "store/catalog/health_rules.hpp"
+#include "store/catalog/older_node.hpp"
+
+#include <nlohmann/json.hpp>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr std::size_t generated_secret_size = 32;
+
+// These nodes would use their default policy instead.
+constexpr const char* node_without_health_rules_sql = R"(
+select name from postrider.node
+where migrations < 59 and -postrider.ms_until(heartbeat_at) < lease_ms limit 1)";
+
+constexpr const char* mark_managed_sql = R"(
+update postrider.endpoint set managed = true, health_rules = nullif($2, '')
+where public_id = $1::uuid)";
+
+void require_health_rules_support(pqxx::work& work) {
+  if (const auto older = work.exec(node_without_health_rules_sql);
+      !older.empty())
+    throw older_node_running{"health_policy: a named policy",
+                             text_of(older[0][0])};
+}
+
+/// Lists each rule that differs.
+void compare_health_rules(std::vector<field_change>& changes,
+                          const std::string& before, const std::string& after) {
+  const auto old_rules = nlohmann::json::parse(before, nullptr, false);
+  if (after.empty() || !old_rules.is_object())
+    return compare_hidden(changes, "health_rules", before, after, "(JSON)");
+  const auto new_rules = nlohmann::json::parse(after);
+  for (const auto& rule : new_rules.items())
+    compare_field(changes, "health_rules." + rule.key(),
+                  old_rules.value(rule.key(), nlohmann::json{}).dump(),
+                  rule.value().dump());
+}
+
+uuid create_declared(catalog& db, pqxx::work& work,
+                     const declared_endpoint& wanted) {
+  const auto secret =
+      wanted.secret
+          ? wanted.secret
+          : signing_key::from_bytes(random_bytes(generated_secret_size));
+  const auto row = create_endpoint(db, work, wanted.tenant, wanted.uid,
+                                   wanted.fields, {secret.value()});
+  if (!row)
+    throw error{error::kind::conflict,
+                "tenant: " + wanted.tenant
+                    + " does not exist (declare it with [[tenant]])"};
+  return row->id;
+}
+
+} // namespace
+
+std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+                                         const declared_endpoint& wanted) {
+  const auto row = find_endpoint_by_uid(work, wanted.tenant, wanted.uid);
+  const auto stored = row.value_or(endpoint_row{});
+  const auto secrets =
+      row ? read_stored_secrets(db, work, *row) : stored_secrets{};
+  auto [patch, fields] = compare_endpoint(stored, secrets, wanted.fields);
+  const bool has_patch = !fields.empty();
+  const auto secret = wanted.secret ? wanted.secret->text() : secrets.signing;
+  compare_hidden(fields, "secret", secrets.signing, secret);
+  const auto rules = wanted.health ? format_health_rules(*wanted.health) : "";
+  const bool new_rules = rules != stored.health_rules;
+  compare_health_rules(fields, stored.health_rules, rules);
+  if (wanted.health && (new_rules || patch.health_policy))
+    require_health_rules_support(work);
+
+  const auto id = row ? row->id : create_declared(db, work, wanted);
+  if (row && has_patch)
+    change_endpoint(db, work, id, patch, {});
+  if (row && wanted.secret && secret != secrets.signing)
+    rotate_declared_secret(db, work, id, *wanted.secret);
+  if (!stored.managed || new_rules)
+    work.exec_params0(mark_managed_sql, to_string(id), rules);
+  if (row && new_rules)
+    note(work, db.state().by, "endpoint.health_rules_changed",
+         endpoint_public_id(id), wanted.tenant, {stored.health_rules, rules});
+  return change_of(row ? std::optional{row->managed} : std::nullopt,
+                   std::move(fields));
+}
+
+} // namespace postrider::store
