@@ -4,6 +4,7 @@
 #include "node/node.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
+#include "node/resources/resource_plan.hpp"
 #include "store/error.hpp"
 #include "store/migrator.hpp"
 
@@ -70,7 +71,9 @@ int serve(const serve_options& options) {
   if (options.embedded.empty())
     return run(sources, options.migrate);
   // What is wrong with the file is said before a database is made.
-  if (const auto first = config::read(sources.from); !first.faults.empty()) {
+  auto first = config::read(sources.from);
+  load_resources(first, sources.from.variables);
+  if (!first.faults.empty()) {
     print_faults(first, "nothing was started");
     return exit_config;
   }

@@ -3,6 +3,7 @@
 #include "config/environment.hpp"
 #include "config/keys.hpp"
 #include "config/render.hpp"
+#include "config/resources/manual.hpp"
 
 #include <fmt/format.h>
 
@@ -95,7 +96,6 @@ Keys marked *restart* keep their old value until a restart; the log and response
 list those that have changed. `postrider config diff` (`POST /v1/config/check`)
 previews a reload; `GET /v1/config` returns the active configuration.
 
-## Keys
 )";
 
 std::string one_line(std::string text) {
@@ -120,6 +120,7 @@ std::string row(const key& one) {
 std::string documentation() {
   config defaults;
   std::string text = introduction;
+  text.append(resources_manual()).append("## Keys\n");
   std::string section;
   for (const auto& one : keys_of(defaults)) {
     if (one.section != section) {

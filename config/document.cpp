@@ -1,6 +1,7 @@
 #include "config/document.hpp"
 
 #include "config/excerpt.hpp"
+#include "config/resources/tables.hpp"
 #include "core/text/input_file.hpp"
 #include "core/utf8.hpp"
 
@@ -113,8 +114,9 @@ document read_document(const std::string& path) {
     return read;
   }
   try {
-    walk(toml::parse(std::string_view{text}, std::string_view{path}), "",
-         read.entries);
+    auto root = toml::parse(std::string_view{text}, std::string_view{path});
+    extract_resources(root, read);
+    walk(root, "", read.entries);
   } catch (const toml::parse_error& error) {
     read.faults.push_back(
         read.at(to_place(error.source()), std::string{error.description()}));

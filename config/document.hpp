@@ -1,6 +1,7 @@
 #pragma once
 
 #include "config/fault.hpp"
+#include "config/resources/resource.hpp"
 #include "config/value.hpp"
 
 #include <cstdint>
@@ -32,6 +33,7 @@ struct document {
   std::vector<entry> entries; ///< in the order of the file
   std::vector<fault> faults;  ///< unreadable, or no TOML
   bool for_everyone = false;  ///< every user of the machine may read it
+  std::vector<resource> resources = {};
 
   /// A fault with its place and line; a line that may hold a secret is left
   /// out, and with `hide_value` what stands behind the `=`.

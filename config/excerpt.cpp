@@ -1,5 +1,7 @@
 #include "config/excerpt.hpp"
 
+#include "core/http/header_names.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,6 +15,9 @@ constexpr std::size_t longest_line = 200;
 /// Whether the line may hold a secret, which must not be printed.
 bool may_hold_secret(std::string_view line) {
   const auto name = line.substr(0, line.find('='));
+  // Inline tables and header names can hold an endpoint's credentials.
+  if (line.find('{') != std::string_view::npos)
+    return true;
   if (name.find("_file") != std::string_view::npos)
     return false;
   // A URL with a password in it, where none belongs.
@@ -21,7 +26,7 @@ bool may_hold_secret(std::string_view line) {
   for (const auto* word : {"key", "secret", "url", "pass", "token"})
     if (name.find(word) != std::string_view::npos)
       return true;
-  return false;
+  return is_secret_header(name) && name.find("auth_after") == name.npos;
 }
 
 /// The bytes in front of a column; columns count characters of UTF-8.

@@ -28,6 +28,8 @@ public:
     out_.files.push_back(from.path);
     for (const auto& one : from.faults)
       out_.faults.push_back(one);
+    out_.resources.insert(out_.resources.end(), from.resources.begin(),
+                          from.resources.end());
     std::map<const key*, const entry*> here;
     for (const auto& one : from.entries)
       if (!(one.section.empty() && one.name == "include")
@@ -77,6 +79,10 @@ public:
   }
 
   reading finish() {
+    if (out_.resources.size() > max_resources)
+      out_.faults.push_back(out_.resources[max_resources].error(
+          "", fmt::format("exceeds the limit of {} resources in all files",
+                          max_resources)));
     for (const auto& [which, given] : secrets_)
       open(*which, given);
     if (out_.faults.empty()) {

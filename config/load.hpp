@@ -3,6 +3,7 @@
 #include "config/config.hpp"
 #include "config/environment.hpp"
 #include "config/fault.hpp"
+#include "config/resources/resource.hpp"
 
 #include <map>
 #include <string>
@@ -38,6 +39,8 @@ struct reading {
   std::map<std::string, origin> origins; ///< by key; absent: the default
   std::vector<conflict> conflicts;
   std::vector<std::string> files; ///< in the order in which they were read
+  /// As written: commands that only need settings do not open their secrets.
+  std::vector<resource> resources = {};
 
   /// What is wrong with a key, with the place where it was set.
   fault about(const std::string& key, const std::string& what) const;

@@ -12,6 +12,20 @@ namespace postrider::config {
 
 namespace {
 
+constexpr auto resources_example = R"(
+# Resources are applied at start, on reload and by `postrider apply`. There are
+# also [[event_type]], [[retry_policy]] and [[health_policy]].
+# [[tenant]]
+# id = "acme"
+#
+# [[endpoint]]
+# tenant = "acme"
+# uid = "orders"
+# url = "https://shop.example/hooks"
+# types = ["order.*"]
+# secret_file = "credential:orders-secret"
+)";
+
 void comment(std::string& text, std::string_view lines) {
   while (!lines.empty()) {
     const auto end = std::min(lines.find('\n'), lines.size());
@@ -56,7 +70,7 @@ std::string reference_file() {
       text += fmt::format("{} = {}\n", key.name, render(key.where));
     }
   }
-  return text;
+  return text + resources_example;
 }
 
 } // namespace postrider::config

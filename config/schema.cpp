@@ -2,6 +2,7 @@
 
 #include "config/keys.hpp"
 #include "config/render.hpp"
+#include "config/resources/resource.hpp"
 #include "config/size.hpp"
 
 #include <nlohmann/json.hpp>
@@ -141,6 +142,12 @@ std::string json_schema() {
       section = {{"type", "object"}, {"additionalProperties", false}};
     add(one, section);
   }
+  for (const auto kind : resource_kind_names)
+    out["properties"][std::string{kind}] = {
+        {"description", "Declared resources; postrider check-config validates "
+                        "their keys."},
+        {"type", "array"},
+        {"items", {{"type", "object"}}}};
   return out.dump(2) + "\n";
 }
 

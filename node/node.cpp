@@ -8,13 +8,14 @@
 #include "node/engine_settings.hpp"
 #include "node/log/log.hpp"
 #include "node/metrics/exporter.hpp"
+#include "node/node_config.hpp"
+#include "node/process/exit_code.hpp"
 #include "node/readiness.hpp"
 #include "node/reload/key_change.hpp"
 #include "node/reload/reloader.hpp"
+#include "node/resources/resource_sync.hpp"
 #include "node/server_settings.hpp"
 #include "node/vitals.hpp"
-
-#include <unistd.h>
 
 #include <algorithm>
 #include <atomic>
@@ -24,17 +25,6 @@
 #include <utility>
 
 namespace postrider::app {
-
-namespace {
-
-std::string host_name() {
-  char name[256] = {};
-  if (gethostname(name, sizeof name - 1) != 0)
-    return "node";
-  return name;
-}
-
-} // namespace
 
 class node::impl {
 public:
@@ -52,16 +42,25 @@ public:
         admin_{admin_listener(config_), api::make_admin(ports())},
         exporter_{metric_sources()},
         vitals_{loops(), [this] { return engine_.actors(); }},
+        resources_{started, log_,
+                   [this] {
+                     engine_.changed();
+                     ingest_->types_changed();
+                   }},
         reloader_{std::move(started),
                   {std::move(again),
                    [this](const auto& wanted, const auto& changes) {
                      return prepare(wanted, changes);
                    },
-                   log_}} {}
+                   log_,
+                   std::bind_front(&resource_sync::reload, &resources_)}} {}
 
   ~impl() { stop(); }
 
   void start() {
+    resources_.start();
+    if (resources_.failed())
+      return;
     begun_ = true;
     if (config_.admin.port == 0 || config_.api.listen.port == 0) {
       const auto own = as_bound(config_);
@@ -155,7 +154,11 @@ public:
 
   std::uint16_t api_port() const { return api_ ? api_->port() : 0; }
   const net::http_server& admin() const { return admin_; }
-  int fatal() const { return engine_.gave_up().empty() ? 0 : 1; }
+  int fatal() const {
+    if (resources_.failed())
+      return exit_config;
+    return engine_.gave_up().empty() ? 0 : 1;
+  }
 
 private:
   /// Load balancers are to notice before anything is refused.
@@ -202,8 +205,7 @@ private:
   }
 
   static config::config named(config::config from) {
-    if (from.node.name.empty())
-      from.node.name = host_name();
+    from.node.name = node_name(from);
     return from;
   }
 
@@ -248,9 +250,12 @@ private:
   }
 
   std::vector<api::health_check> checks() const {
-    return readiness({engine_.state(), engine_.gave_up(), standing_still(),
-                      config_.node.role, leaving_,
-                      config_.storage.unsafe_settings == "refuse"});
+    auto out = readiness({engine_.state(), engine_.gave_up(), standing_still(),
+                          config_.node.role, leaving_,
+                          config_.storage.unsafe_settings == "refuse"});
+    if (auto pending = resources_.readiness())
+      out.push_back(*std::move(pending));
+    return out;
   }
 
   std::string standing_still() const {
@@ -327,6 +332,7 @@ private:
   mutable std::atomic<bool> started_{false};
   vitals vitals_;
   std::string told_ = "nothing yet"; ///< what was missing when it was told last
+  resource_sync resources_;
   reloader reloader_;                ///< the last: it uses all of them
 };
 

@@ -40,7 +40,8 @@ public:
   node& operator=(const node&) = delete;
 
   /// Starts everything. The database may be away: the node waits for it,
-  /// says so, and is not ready until then.
+  /// says so, and is not ready until then. If the database rejects the declared
+  /// resources, nothing is started and `fatal` says so.
   void start();
 
   std::uint16_t api_port() const;
@@ -79,8 +80,9 @@ public:
   /// One line for people.
   std::string status() const;
 
-  /// Set when the engine has given up (an actor failed too often): the
-  /// process should end with this exit code. 0 while all is well.
+  /// Set when the engine has given up (an actor failed too often) or the
+  /// resources were rejected at start: the process should end with this exit
+  /// code. 0 while all is well.
   int fatal() const;
 
 private:
@@ -91,7 +93,7 @@ private:
 /// Runs a node until SIGTERM or SIGINT; the second signal ends it at once.
 /// SIGHUP reloads its configuration.
 /// Returns the exit code: 0 after a clean stop, 1 when the time ran out or the
-/// engine gave up.
+/// engine gave up, 3 when the database rejected the declared resources.
 int run_node(config::reading started, std::function<config::reading()> again);
 
 } // namespace postrider::app

@@ -1,6 +1,9 @@
 #include "node/node_config.hpp"
 
 #include "node/embedded/local_keys.hpp"
+#include "node/resources/resource_plan.hpp"
+
+#include <unistd.h>
 
 #include <exception>
 
@@ -22,6 +25,7 @@ config::reading read_node_config(const node_sources& sources) {
   auto read = config::read(sources.from);
   if (!read.faults.empty())
     return read;
+  load_resources(read, sources.from.variables);
   auto& whole = read.whole;
   if (!sources.embedded.empty()) {
     if (!whole.storage.url.empty())
@@ -43,6 +47,15 @@ config::reading read_node_config(const node_sources& sources) {
       read, file, whole.storage.secret_key, "storage.secret_key",
       "_file is not set (generate one: openssl rand -base64 32 > secret.key)");
   return read;
+}
+
+std::string node_name(const config::config& settings) {
+  if (!settings.node.name.empty())
+    return settings.node.name;
+  char name[256] = {};
+  if (gethostname(name, sizeof name - 1) != 0)
+    return "node";
+  return name;
 }
 
 } // namespace postrider::app

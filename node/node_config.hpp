@@ -16,7 +16,10 @@ struct node_sources {
 };
 
 /// Reads the configuration of a node: as `config::read`, and what a node can't
-/// start without is a fault too.
+/// start without is a fault too. Its resources are loaded and validated.
 config::reading read_node_config(const node_sources& sources);
+
+/// `node.name`, or the host's name if that is empty.
+std::string node_name(const config::config& settings);
 
 } // namespace postrider::app

@@ -36,6 +36,8 @@ int run_node(config::reading started, std::function<config::reading()> again) {
   const reload_signal hangup;
   node running{std::move(started), std::move(again), STDOUT_FILENO};
   running.start();
+  if (const auto code = running.fatal())
+    return code;
   notifier manager;
   watchdog dog{manager, [&] { return running.moved(); }};
   manager.ready();

@@ -5,6 +5,7 @@
 #include "config/show.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
+#include "node/resources/resource_plan.hpp"
 #include "store/error.hpp"
 #include "store/pg/hosts.hpp"
 
@@ -50,6 +51,8 @@ int check(const check_options& options) {
   // An embedded database needs no URL and makes its own keys.
   auto read =
       options.embedded ? config::read(from) : read_node_config({from, {}, {}});
+  if (options.embedded)
+    load_resources(read, from.variables);
   if (options.embedded && !read.whole.storage.url.empty())
     read.faults.push_back(
         read.about("storage.url", "and --embedded are mutually exclusive"));

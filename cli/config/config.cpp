@@ -1,4 +1,5 @@
 #include "cli/command.hpp"
+#include "cli/config/apply.hpp"
 #include "cli/options.hpp"
 #include "config/docs.hpp"
 #include "config/reference.hpp"
@@ -75,6 +76,7 @@ void add_config(CLI::App& root, action& chosen) {
            "schema > postrider.schema.json", config::json_schema);
   add_text(*command, chosen, "docs", "Print docs/configuration.md",
            "docs > docs/configuration.md", config::documentation);
+  add_apply(root, chosen);
 }
 
 } // namespace postrider::app

@@ -94,7 +94,11 @@ api::config_report reloader::run(bool apply) {
             fresh.about(key, what + " (some changes require a restart)"));
       if (report.faults.empty()) {
         const auto commit = with_.prepare(merged, report.changes);
-        if (apply) {
+        if (with_.resources) {
+          fresh.whole = merged;
+          with_.resources(fresh, apply, report);
+        }
+        if (apply && report.faults.empty()) {
           commit();
           applied(std::move(fresh), merged, report.changes);
         }

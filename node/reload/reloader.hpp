@@ -28,6 +28,11 @@ public:
         const std::vector<config::change>& changes)>
         prepare;
     actors::log_sink log;
+    /// Applies or previews the declared resources and adds to the report. It is
+    /// the last step that can fail, since a commit cannot be undone.
+    std::function<void(const config::reading& fresh, bool apply,
+                       api::config_report& report)>
+        resources = {};
   };
 
   reloader(config::reading started, parts with);

@@ -1,0 +1,85 @@
+#include "config/resources/manual.hpp"
+
+namespace postrider::config {
+
+std::string_view resources_manual() {
+  return R"md(## Resources
+
+The file and its includes can declare up to 5,000 tenants, endpoints, event types
+and policies. [config/examples](../config/examples) has a file for each profile.
+
+```toml
+[[tenant]]
+id = "acme"
+
+[[retry_policy]]
+name = "quick"
+waits = ["5s", "1m", "10m"]
+
+[[endpoint]]
+tenant = "acme"
+uid = "orders"
+url = "https://shop.example/hooks"
+types = ["order.*"]
+retry = "quick"
+secret_file = "credential:orders-secret"
+auth = { type = "bearer", token_env = "ORDERS_TOKEN" }
+```
+
+| Table | Identified by | Other keys |
+|---|---|---|
+| `[[tenant]]` | `id` | those of `PUT /v1/tenants/{id}` |
+| `[[endpoint]]` | `tenant`, `uid` | those of `POST /v1/endpoints` |
+| `[[event_type]]` | `name` | those of `PUT /v1/event-types/{id}`; `schema` and `sample` are tables or JSON text |
+| `[[retry_policy]]` | `name` | `waits`, `max_attempts`, `jitter`, `max_age` |
+| `[[health_policy]]` | `name` | those of [`[health]`](#health), with their built-in defaults |
+
+An omitted key has its default, and declaring a resource twice is an error.
+The file's endpoints name a policy in `retry` or `health_policy`. Its rules are
+stored with each endpoint, so they hold on every node; the API does not accept
+these names.
+
+`KEY_file` or `KEY_env` reads any string from a file (up to 64 KiB; 1 MiB for
+`schema` and `sample`) or an environment variable, also inside `auth`, `headers`
+and `client_certificate`. A changed `secret` is rotated, and the old one also signs
+for 24 hours. Without `secret`, a new endpoint gets a random one and an existing
+one keeps its own.
+
+### Applying
+
+Nodes apply the resources at start and on reload, as does this command, which
+connects to the database and prints the difference without secrets:
+
+    postrider apply --config postrider.toml [--dry-run] [--prune]
+
+Each run is one transaction that writes only what differs, and runs take turns.
+Any error, including an expired client certificate, changes nothing: `apply` and a
+starting node exit with 3, and a reload keeps the current configuration. A node
+is not ready until its resources are applied, and reloading a file that has any
+needs the database.
+
+Declared resources, including those that already existed, have `"managed": true`
+in the API. The API can still change or delete them, until the next run restores
+the file's definition. Paused and disabled endpoints stay so.
+
+Only `--prune` deletes. It removes every managed resource that the given file and
+its includes do not declare, and fails if such a tenant has unmanaged endpoints.
+
+### Rollouts
+
+The database remembers each resource's last 200 definitions (fewer during a master
+key rotation). A node skips, with a warning, a definition that a newer file has
+replaced or pruned, so restarting with an older file changes nothing. To roll back:
+
+- run `postrider apply` with the older file, which always applies it; or
+- restore the older file on a node that ran the newer one, and reload or restart
+  it. The node must have the same `node.name` and file path as before.
+
+Named health policies and some endpoint fields are rejected while a node of an
+older version is running. A starting node then becomes ready without applying
+anything, and applies the file once the older nodes have stopped.
+
+)md";
+}
+
+} // namespace postrider::config
