@@ -2,6 +2,7 @@
 
 #include "actors/meters.hpp"
 #include "core/limits/bottleneck_board.hpp"
+#include "core/ordering/unavailable_members.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -58,6 +59,7 @@ struct counters {
   std::atomic<bool> leased{false};
   engine_meters meters;
   bottleneck_board limited;
+  unavailable_members unavailable;
 
   /// What the database's clock shows, near enough for a metric, wherever this
   /// node's wall clock jumps.

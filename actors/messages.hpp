@@ -72,6 +72,7 @@ struct content_query {
   std::vector<uuid> events;
   std::vector<std::int64_t> endpoints;
   std::vector<std::int32_t> sizes = {}; ///< payload size of each of `events`
+  std::vector<store::stream_row> ordered = {};
 
   void add_event(const delivery& row) {
     events.push_back(row.event);
@@ -82,6 +83,7 @@ struct content_query {
 struct contents {
   std::unordered_map<uuid, event_ptr> events;
   std::vector<endpoint_ptr> endpoints;
+  store::stream_places places = {};
 };
 
 /// How an endpoint's rows are to be read from now on.
@@ -92,6 +94,7 @@ struct gate_change {
   /// Its deliveries that waited for their turn.
   std::vector<std::int64_t> given_back;
   bool unattempted = false; ///< see `permit::unattempted`
+  bool reread = false;      ///< see `read_window::set_gate`
 };
 
 /// What the health clock has to say of an endpoint.

@@ -32,6 +32,7 @@ struct alignas(64) settle_meters {
   static constexpr std::size_t steps = 10;
 
   count succeeded; ///< attempts
+  count gap_timeouts;
   /// Attempts without a status line, by their error.
   std::array<count, attempt_errors> errors;
   /// Attempts with another status than a 2xx, by its hundreds; the first is
@@ -92,6 +93,7 @@ struct alignas(64) ingest_meters {
 struct alignas(64) partition_meters {
   count signed_v1;
   quick_times signing;
+  count deferred_ordering;
   count deferred_stopping;
   count deferred_resources;
   /// Attempts that never answered and count as failed.
@@ -159,6 +161,7 @@ struct alignas(64) backlog_gauges {
   std::atomic<std::int64_t> oldest_queued_ms{0};
   std::atomic<std::int64_t> oldest_retrying_ms{0};
   std::atomic<std::int64_t> oldest_held_ms{0};
+  std::atomic<std::int64_t> oldest_blocked_ms{0};
   std::atomic<std::int64_t> oldest_snapshot_ms{0};
   std::atomic<std::int64_t> event_days{0};
   std::atomic<std::int64_t> attempt_days{0};

@@ -50,6 +50,7 @@ struct sampler_state {
         to.oldest_queued_ms = age(got.oldest_queued);
       to.oldest_retrying_ms = age(got.oldest_retrying);
       to.oldest_held_ms = age(got.oldest_held);
+      to.oldest_blocked_ms = age(got.oldest_blocked);
       to.oldest_snapshot_ms = got.oldest_snapshot.count();
       to.event_days = got.event_days;
       to.attempt_days = got.attempt_days;

@@ -64,6 +64,8 @@ void endpoint_gates::set_lane(const endpoint_gate& of, int tokens) {
                                                   : of.to->max_in_flight);
   if (is_throttled(endpoint))
     waiting_.block(endpoint, true);
+  if (of.to->group != 0)
+    waiting_.link(endpoint, of.linked_group());
 }
 
 void endpoint_gates::block(std::set<std::int64_t>& reason,

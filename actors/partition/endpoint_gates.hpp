@@ -24,6 +24,11 @@ struct endpoint_gate {
     return !word.circuit_open || (word.probe != 0 && word.probe != probed);
   }
 
+  /// The order group whose streams it shares at the moment; 0: none.
+  std::int64_t linked_group() const {
+    return skipped || to->order == ordering::none ? 0 : to->group;
+  }
+
   breaker_actor breaker;
   endpoint_ptr to;
   permit word;
@@ -48,6 +53,9 @@ struct endpoint_gate {
   bool failing = false;     ///< its last attempt was a transient failure
   std::uint64_t probed = 0; ///< the last `permit::probe` that was used
   bottleneck delayed_by = bottleneck::none; ///< since the last sample
+  bool stalling = false; ///< its last request timed out or was throttled
+  bool skipped = false;  ///< its order group does not wait for it
+  std::int64_t outage_scope = 0; ///< its entry in `stream_outages`; 0: none
 };
 
 /// The endpoints of a partition and the reasons they may not send, which it

@@ -58,6 +58,11 @@ void partition_state::judge(guard& of, const open_attempt& open,
   }
   const bool succeeded = plan.effect == health_effect::clears;
   of.failing = plan.effect == health_effect::transient;
+  const bool timed_out = !result.status
+                         && (result.error == attempt_error::timeout_response
+                             || result.error == attempt_error::write_timeout
+                             || result.error == attempt_error::connect_timeout);
+  note_stalling(of, timed_out || plan.effect == health_effect::rate_limited);
   if (succeeded)
     of.recent.add(of.used);
   if (!trial && !open.probe) {
@@ -68,10 +73,6 @@ void partition_state::judge(guard& of, const open_attempt& open,
     if (plan.effect == health_effect::none && plan.pause.count() == 0)
       return;
   }
-  const bool timed_out = !result.status
-                         && (result.error == attempt_error::timeout_response
-                             || result.error == attempt_error::write_timeout
-                             || result.error == attempt_error::connect_timeout);
   self->send(of.breaker, atom::report_v,
              health_report{.sign = {.effect = plan.effect,
                                     .first = open.what.row.attempts == 0,

@@ -24,16 +24,23 @@ void partition_state::claimed(const work_list& some) {
   id_list back;
   if (restart.is_active())
     restart.expire(options.outcomes->ended(), now());
+  if (!recent.empty() && !some.empty())
+    expire_recent(some.front().read_at);
   for (const auto& one : some) {
     doubted.erase(one.row.id);
     if (draining || attempts.contains(one.row.id))
       continue;
     if (restart.is_outdated(one.row)) {
       back.push_back(one.row.id);
+      leave_stream(one, false); // its outcome may have been a failure
       continue;
     }
     if (is_deadly(one))
       continue;
+    if (one.to && has_moved(*one.to)) {
+      defer_in_database(one, store::settlement::step::forward);
+      continue;
+    }
     handling = one.row.id;
     if (one.to) {
       auto& of = guard_of(one.to);
@@ -43,6 +50,8 @@ void partition_state::claimed(const work_list& some) {
         turn_away(one, how, back);
         continue;
       }
+      if (block_if_behind(one))
+        continue;
       if (!waiting.knows(one.row.endpoint)) {
         waiting.configure(one.row.endpoint, one.to->order,
                           one.to->max_in_flight);
@@ -102,6 +111,7 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   if (const auto end = refuse(open.what)) {
     settle_unsent(open.what, *end);
     trial_is_void(open.what);
+    leave_stream(open.what, true);
     drop(row.id);
     return true;
   }
@@ -183,10 +193,15 @@ milliseconds partition_state::remaining(const work& what) const {
 
 void partition_state::endpoints_changed(const endpoint_list& changed) {
   for (const auto& to : changed) {
+    if (has_moved(*to)) {
+      release_moved(to->id);
+      continue;
+    }
     if (!to->locked)
       gates.unlock(to->id);
     if (auto* of = gates.find(to->id)) {
       of->to = to;
+      note_availability(*of);
       self->send(of->breaker, atom::changed_v, to);
     }
     if (!to->withdrawn.empty())
@@ -194,6 +209,8 @@ void partition_state::endpoints_changed(const endpoint_list& changed) {
     if (!waiting.knows(to->id))
       continue;
     waiting.configure(to->id, to->order, to->max_in_flight);
+    if (const auto* of = gates.find(to->id))
+      waiting.link(to->id, of->linked_group());
     for (auto& [id, open] : attempts)
       if (open.what.row.endpoint == to->id && !open.running)
         open.what.to = to;

@@ -26,8 +26,11 @@ bool is_holding(permit::mode what) {
 } // namespace
 
 partition_state::~partition_state() {
-  for (const auto& [endpoint, of] : gates)
+  for (const auto& [endpoint, of] : gates) {
     end_actor(of.breaker);
+    if (of.skipped)
+      options.counters->unavailable.set(endpoint, false);
+  }
   health().breakers -= std::ssize(gates);
   options.counters->limited.set(options.lease.partition, {});
   flights left{{}, inbox, attempts.last_ticket()};
@@ -93,17 +96,15 @@ void partition_state::down(const caf::down_msg& what) {
 /// Those without work are dropped: their endpoints' health is in the database.
 void partition_state::forget_idle() {
   for (auto next = gates.begin(); next != gates.end();) {
-    const auto& [endpoint, of] = *next++;
+    auto& [endpoint, of] = *next++;
     if (of.running > 0 || of.at_gate > 0 || waiting.knows(endpoint))
       continue;
     const auto idle = now() - of.used;
     if (idle < forget_plain_after || (of.word.keep && idle < forget_after))
       continue;
-    self->demonitor(of.breaker->address());
-    end_actor(of.breaker);
-    gates.erase(endpoint);
-    --health().breakers;
+    end_guard(endpoint, of);
   }
+  outages.expire(now());
 }
 
 void partition_state::apply(const live_options_ptr& fresh) {
@@ -125,6 +126,8 @@ void partition_state::turn_away(const work& what, admission how,
     settle_unsent(
         what, {delivery_state::cancelled, end_reason::endpoint_disabled, {}});
   }
+  if (how != admission::cancel)
+    leave_stream(what, false);
 }
 
 /// What could not be begun may not begin any more: its endpoint has become
@@ -154,6 +157,7 @@ void partition_state::permitted(std::int64_t endpoint, const permit& word) {
   const bool known = word.reopen && is_reopening(endpoint, of);
   const auto was = gates.exchange_permit(of, word);
   of.word.reopen = word.reopen && !known;
+  note_availability(of);
   if (word.tokens > 0) {
     gates.set_lane(of, word.tokens);
     pump();
@@ -206,6 +210,7 @@ void partition_state::follow(guard& of, permit::mode was) {
 void partition_state::set_gate(guard& of, read_gate how) {
   if (how != read_gate::trial)
     for (const auto& row : waiting.clear(of.to->id)) {
+      leave_stream(attempts.at(row.id).what, false);
       attempts.erase(row.id);
       restart.release(row.id);
       of.given_back.push_back(row.id);
@@ -230,10 +235,11 @@ void partition_state::send_gate(guard& of) {
     return;
   }
   gates.cancel_postponed(of.to->id);
-  self->send(with.reader, atom::gate_v,
-             gate_change{options.lease.partition, of.to->id, of.gate,
-                         std::exchange(of.given_back, {}),
-                         of.word.unattempted});
+  self->send(
+      with.reader, atom::gate_v,
+      gate_change{options.lease.partition, of.to->id, of.gate,
+                  std::exchange(of.given_back, {}), of.word.unattempted,
+                  of.to->group != 0 && of.to->order == ordering::strict});
 }
 
 void partition_state::gate_set(std::int64_t endpoint) {

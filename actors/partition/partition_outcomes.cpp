@@ -43,6 +43,7 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
   if (options.flights->convicted(id)) {
     options.flights->forget(id);
     settle(open, {delivery_state::failed, end_reason::crashed, {}}, {});
+    leave_stream(open.what, true);
     stop_running(open);
     drop(id);
     handling = 0;
@@ -50,6 +51,7 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
   }
   auto plan = plan_for(open, result);
   if (is_ours(open, result, plan)) {
+    note_stalling(guard_of(open.what.to), true);
     stop_running(open);
     defer(id);
     handling = 0;
@@ -60,6 +62,8 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
   if (const auto why = withdrawal_of(*of.to, id))
     end_for_good(*why, plan, result);
   settle(open, plan, std::move(result));
+  leave_stream(open.what, plan.state != delivery_state::retrying
+                              && plan.state != delivery_state::held);
   // The search for the next probe must not find this delivery again.
   if ((open.probe || open.what.row.trial) && is_adaptive(*of.to))
     of.held_upto = options.outcomes->came();
@@ -172,10 +176,12 @@ void partition_state::settle_unsent(const work& what,
   auto out = settlement_of(what, plan);
   out.sent = false;
   out.started = now();
-  if (plan.state == delivery_state::held)
+  if (plan.state == delivery_state::held) {
+    out.then = store::settlement::step::none;
     health().held.add();
-  else
+  } else {
     log_attempt(options.log, what, plan, nullptr, {});
+  }
   keep(std::move(out));
 }
 
@@ -201,11 +207,13 @@ partition_state::settlement_of(const work& what,
   out.state = plan.state;
   out.reason = plan.reason;
   out.wait = plan.wait;
+  out.moved_from = what.row.moved_from;
+  describe_stream(what, out);
   // Operators are told of it by this name.
   if (plan.reason == end_reason::exhausted
       || plan.reason == end_reason::expired)
     out.name = delivery_public_id(
-        {what.row.id, what.row.partition, salt_of(what.row.event)});
+        {what.row.id, what.row.home(), salt_of(what.row.event)});
   return out;
 }
 

@@ -6,8 +6,10 @@
 #include "actors/partition/partition.hpp"
 #include "actors/partition/poison_isolation.hpp"
 #include "actors/partition/restart_recovery.hpp"
+#include "actors/partition/stream_outages.hpp"
 #include "actors/supervision/metered.hpp"
 #include "core/ordering/lines.hpp"
+#include "core/ordering/recent_outcomes.hpp"
 #include "core/supervision/restarts.hpp"
 
 #include <caf/stateful_actor.hpp>
@@ -96,6 +98,23 @@ struct partition_state {
   void drop(std::int64_t id);
   void stop_running(open_attempt& open);
 
+  // -- strict streams and order groups (partition_streams.cpp) ---------------
+  void expire_recent(time_point read_at);
+  /// Blocks a delivery that was just read if a predecessor is not here.
+  bool block_if_behind(const work& what);
+  void block(const work& what);
+  void defer_in_database(const work& what, store::settlement::step how);
+  /// Call after its outcome is kept. If it is still open, blocks its followers.
+  void leave_stream(const work& what, bool ended);
+  void describe_stream(const work& what, store::settlement& out) const;
+  /// Call when the permit or the endpoint has changed, or the gate is
+  /// `leaving`.
+  void note_availability(guard& of, bool leaving = false);
+  void note_stalling(guard& of, bool stalling);
+  bool has_moved(const endpoint& to) const;
+  void release_moved(std::int64_t endpoint);
+  void end_guard(std::int64_t endpoint, guard& of);
+
   // -- the lease -------------------------------------------------------------
   void endpoints_changed(const endpoint_list& changed);
   void end_withdrawn(const endpoint& to);
@@ -159,6 +178,8 @@ struct partition_state {
   endpoint_gates gates{waiting};
   restart_recovery restart;
   poison_isolation poison;
+  recent_outcomes recent;
+  stream_outages outages;
   /// What it deals with right now: stays when that is its end.
   std::int64_t handling = 0;
   std::set<std::int64_t> doubted; ///< not here a moment ago

@@ -27,6 +27,8 @@ void partition_state::tick() {
   watch_silence();
   watch_words();
   forget_idle();
+  if (!recent.empty())
+    expire_recent({});
   publish_bottlenecks();
   self->delayed_send(self, seconds{1}, atom::tick_v);
 }

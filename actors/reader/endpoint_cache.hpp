@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <map>
+#include <span>
 #include <unordered_map>
 #include <vector>
 
@@ -20,6 +21,8 @@ public:
   /// Starts anew when it has grown past its bound; what is in use is loaded
   /// again.
   void trim();
+  /// The endpoints of an order group; may include some that have left it.
+  std::span<const std::int64_t> members(std::int64_t group) const;
   void add(const std::vector<endpoint_ptr>& loaded);
 
   /// Takes note of changes; returns those of cached endpoints by partition.
@@ -30,6 +33,7 @@ private:
   static constexpr std::size_t most = 20'000;
 
   std::unordered_map<std::int64_t, endpoint_ptr> known_;
+  std::unordered_map<std::int64_t, std::vector<std::int64_t>> groups_;
   std::int64_t version_ = -1;
 };
 

@@ -41,6 +41,8 @@ struct read_store_state {
     }
     if (!asked.endpoints.empty())
       out.endpoints = reader->endpoints(asked.endpoints);
+    if (!asked.ordered.empty())
+      out.places = reader->places(asked.ordered);
     return out;
   }
 

@@ -64,8 +64,14 @@ void reader_state::endpoints_changed() {
 }
 
 void reader_state::gate(const gate_change& what) {
-  window.set_gate(what.partition, what.endpoint, what.how, what.given_back,
-                  what.unattempted);
+  // The partition that an endpoint has left no longer decides how it is read.
+  if (const auto to = cache.find(what.endpoint);
+      to && to->group != 0 && to->partition != what.partition)
+    for (const auto id : what.given_back)
+      window.leave(id);
+  else
+    window.set_gate(what.partition, what.endpoint, what.how, what.given_back,
+                    what.unattempted, what.reread);
   if (gained.contains(what.partition))
     early.insert_or_assign(what.endpoint, what);
   if (busy)

@@ -84,30 +84,56 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
     options.counters->handed_over += rows.size();
   cache.trim();
   content_query query;
+  std::set<std::int64_t> unknown;
+  std::erase_if(rows, [&](const delivery& row) {
+    const auto to = cache.find(row.endpoint);
+    if (!to || (to->group != 0 && to->partition != row.partition)) {
+      if (unknown.insert(row.endpoint).second)
+        query.endpoints.push_back(row.endpoint);
+      return false;
+    }
+    if (!has_stream_rules(*to))
+      return false;
+    postpone(row);
+    return true;
+  });
+  const auto screened = rows.size();
+  // An unknown endpoint may be in a group with the postponed rows.
+  if (unknown.empty())
+    std::ranges::copy(take_passable(), std::back_inserter(rows));
+  fetch(std::move(rows), screened, std::move(query));
+}
+
+void reader_state::fetch(delivery_list rows, std::size_t screened,
+                         content_query query) {
   contents here;
   std::set<uuid> events;
-  std::set<std::int64_t> unknown;
-  for (const auto& row : rows) {
+  for (const auto& row : rows)
     if (events.insert(row.event).second) {
       if (auto known = recent.find(row.event))
         here.events.emplace(row.event, std::move(known));
       else
         query.add_event(row);
     }
-    if (!cache.find(row.endpoint) && unknown.insert(row.endpoint).second)
-      query.endpoints.push_back(row.endpoint);
+  for (const auto& row : std::span{rows}.subspan(screened)) {
+    const auto to = cache.find(row.endpoint);
+    const bool strict = to->order == ordering::strict;
+    if (strict || to->stream_sequence)
+      query.ordered.push_back({row, to->scope(), strict, to->stream_sequence});
   }
-  if (query.events.empty() && query.endpoints.empty()) {
-    distribute(rows, here, now());
+  if (query.events.empty() && query.endpoints.empty()
+      && query.ordered.empty()) {
+    distribute(rows, screened, here, now());
     return go_on();
   }
   ask(atom::content_v, std::move(query))
       .then(
-          [this, rows, here, read_at = now()](contents got) {
+          [this, rows, screened, here, read_at = now()](contents got) {
             answered();
+            note_moves(got.endpoints);
             cache.add(got.endpoints);
             got.events.insert(here.events.begin(), here.events.end());
-            distribute(rows, got, read_at);
+            distribute(rows, screened, got, read_at);
             go_on();
           },
           [this, rows, later = or_later()](const caf::error& fault) {
@@ -116,17 +142,20 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
           });
 }
 
-void reader_state::distribute(const delivery_list& rows, const contents& got,
-                              time_point read_at) {
+void reader_state::distribute(const delivery_list& rows, std::size_t screened,
+                              const contents& got, time_point read_at) {
   std::map<std::uint16_t, work_list> shares;
   // What endpoints that were not known yet may keep of theirs.
   std::map<std::int64_t, std::size_t> may;
-  for (const auto& row : rows) {
+  stream_screen screen;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    auto row = rows[i];
     // Its partition changed hands meanwhile: it is read again, if at all.
     if (!window.contains(row.id))
       continue;
     if (regated.contains(row.endpoint)) {
       window.give_back(row);
+      screen.upto.clear();
       continue;
     }
     const auto event = got.events.find(row.event);
@@ -137,10 +166,17 @@ void reader_state::distribute(const delivery_list& rows, const contents& got,
       auto& left = may.try_emplace(row.endpoint, keep).first->second;
       if (left == 0) {
         window.give_back(row);
+        screen.upto.clear();
         continue;
       }
       --left;
     }
+    if (i < screened && to && has_stream_rules(*to)) {
+      postpone(row);
+      continue;
+    }
+    if (i >= screened && !place_in_stream(row, to, got, screen))
+      continue;
     shares[row.partition].push_back(
         {row, event == got.events.end() ? nullptr : event->second,
          std::move(to), read_at});
@@ -154,8 +190,10 @@ void reader_state::doubt() {
   doubt_at = now() + options.doubt_every;
   for (const auto id : options.flights->disowned())
     window.disowned(id);
-  for (auto& [partition, ids] : window.lingering())
+  for (auto& [partition, ids] : window.lingering()) {
+    std::erase_if(ids, [this](auto id) { return postponed.contains(id); });
     options.flights->doubt(partition, std::move(ids));
+  }
 }
 
 void reader_state::gauge() {

@@ -21,6 +21,9 @@ void reader_state::go_on() {
     return;
   if (auto range = window.next_late())
     return ask_late(*range);
+  if (!postponed.empty())
+    if (auto rows = take_passable(); !rows.empty())
+      return fetch(std::move(rows), 0, {});
   // By turns: in a steady flow there is always something new, and what is due
   // or was left out must not wait for its end.
   for (int tried = 0; tried < 6; ++tried) {
@@ -50,7 +53,8 @@ void reader_state::ask_start() {
   for (const auto one : gained)
     window.drop(one);
   for (const auto& [endpoint, one] : early)
-    window.set_gate(one.partition, endpoint, one.how, {}, one.unattempted);
+    window.set_gate(one.partition, endpoint, one.how, {}, one.unattempted,
+                    one.reread);
   ask(atom::start_v,
       anew ? partitions : partition_list{gained.begin(), gained.end()})
       .then(
@@ -247,6 +251,7 @@ void reader_state::tell_clock(const notice_list& due) {
       .then(
           [this, due](const contents& got) {
             answered();
+            note_moves(got.endpoints);
             cache.add(got.endpoints);
             std::map<std::uint16_t, clock_list> shares;
             for (const auto& one : due)
@@ -300,6 +305,7 @@ void reader_state::ask_changes() {
             if (std::any_of(got.changed.begin(), got.changed.end(),
                             [](const auto& one) { return has_erased(*one); }))
               recent = {};
+            note_moves(got.changed);
             for (auto& [partition, changed] : cache.refresh(got))
               if (const auto to = drivers.find(partition); to != drivers.end())
                 self->send(to->second, atom::endpoints_v, std::move(changed));

@@ -21,6 +21,22 @@ namespace postrider::actors {
 struct reader_state;
 using reader_ptr = metered_pointer<reader_actor, reader_state>;
 
+/// A row in the prefetch buffer that must wait for an earlier one.
+struct postponed_row {
+  delivery row;
+  time_point since;
+  std::int64_t predecessor = 0; ///< the id of a due row that it waits for
+};
+
+/// What one pass over rows in id order has found so far.
+struct stream_screen {
+  std::map<std::int64_t, std::int64_t> upto; ///< `safe_upto` by endpoint
+  std::set<std::pair<std::int64_t, std::int64_t>> stopped; ///< scope and stream
+};
+
+/// Whether the endpoint's rows go through reader_streams.cpp.
+bool has_stream_rules(const endpoint& to);
+
 /// What the reader knows. reader_questions.cpp decides what to ask the store
 /// next, reader_order.cpp in which order the answers go out.
 struct reader_state {
@@ -106,13 +122,28 @@ struct reader_state {
   void saw(const store::new_rows& got);
   /// Fetches what the rows need to be sent, then gives them to their drivers.
   void hand_out(delivery_list rows, bool were_read = true);
-  void distribute(const delivery_list& rows, const contents& got,
-                  time_point read_at);
+  /// The rows from `screened` on come from `take_passable`.
+  void fetch(delivery_list rows, std::size_t screened, content_query query);
+  void distribute(const delivery_list& rows, std::size_t screened,
+                  const contents& got, time_point read_at);
   /// A message may have been lost: rows that were given away and are not heard
   /// of are asked for.
   void doubt();
   void gauge();
   void sleep();
+
+  // -- order groups and strict streams (reader_streams.cpp) ------------------
+  void postpone(const delivery& row, std::int64_t predecessor = 0);
+  std::int64_t safe_upto(const endpoint& to) const;
+  bool may_pass(const delivery& row, const endpoint& to,
+                stream_screen& screen) const;
+  /// Its endpoint is being read again from an earlier id.
+  bool is_rewound(const delivery& row) const;
+  /// Removes and returns the postponed rows that need not wait any longer.
+  delivery_list take_passable();
+  bool place_in_stream(delivery& row, const endpoint_ptr& to,
+                       const contents& got, stream_screen& screen);
+  void note_moves(const std::vector<endpoint_ptr>& loaded);
 
   reader_ptr self;
   reader_options options;
@@ -130,6 +161,7 @@ struct reader_state {
   handover handed; ///< by the ingester, and not stepped over yet
   recent_events recent;
   endpoint_cache cache;
+  std::map<std::int64_t, postponed_row> postponed; ///< by id
   sweep_query swept;
   time_point due_at{};
   time_point sweep_at{};

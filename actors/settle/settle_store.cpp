@@ -44,6 +44,7 @@ struct settle_store_state {
     const auto batch = without_stale_holds(given);
     const auto done = settler->settle(batch);
     POSTRIDER_FAILPOINT("settle.committed");
+    counters->meters.settle.gap_timeouts.add(done.gap_timeouts);
     settle_report out;
     out.deliveries.reserve(batch.size());
     const auto now = counters->database_now();

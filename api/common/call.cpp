@@ -7,6 +7,7 @@
 #include "core/http/client_address.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/older_node.hpp"
+#include "store/catalog/order_group_conflict.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -122,6 +123,8 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
           answer(*of, problem{409, "tenant_quota", full.what()});
         } catch (const store::older_node_running& older) {
           answer(*of, problem{409, "upgrade_in_progress", older.what()});
+        } catch (const store::order_group_conflict& cause) {
+          answer(*of, problem{409, "order_group_conflict", cause.what()});
         } catch (const store::foreign_change&) {
           answer(*of, nothing_there());
         }

@@ -54,6 +54,7 @@ constexpr title titles[] = {
     {"too_many_keys", "Too many API keys"},
     {"too_many_operations", "Too many running operations"},
     {"too_many_secrets", "Too many active secrets"},
+    {"order_group_conflict", "Cannot join the order group"},
     {"payload_erased", "Payload erased"},
     {"secret_locked", "Secret cannot be decrypted"},
     {"unusable", "Request cannot be sent"},

@@ -105,6 +105,8 @@ std::vector<member> health_and_backlog() {
       {"limited_by",
        or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
        "The current delivery bottleneck, sampled every second.", always});
+  out.push_back({"blocked_by", a_text,
+                 "The delivery that has blocked a strict stream longest."});
   out.push_back({"remedy", a_text, "Suggested fix for `limited_by`."});
   return out;
 }

@@ -15,6 +15,8 @@ bottleneck limited_by(const store::health_view& health,
     return bottleneck::retry_after;
   if (holds(health.state))
     return bottleneck::circuit_breaker;
+  if (!backlog.blocked_by.empty() && backlog.sampled == bottleneck::none)
+    return bottleneck::ordering;
   return backlog.lag.count() > 0 ? backlog.sampled : bottleneck::none;
 }
 
@@ -41,7 +43,10 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of) {
     return "Raise the tenant's max_in_flight or rate (defaults: "
            "limits.tenant_max_in_flight and limits.tenant_rate).";
   case bottleneck::ordering:
-    if (of.ordering_key == "event")
+    if (!of.order_group.empty())
+      return "The endpoints of an order group get one request at a time per "
+             "stream, so a slow member delays the others.";
+    if (of.ordering_key != "endpoint")
       return "Events with the same ordering_key, or with none, are sent one "
              "at a time. Use more distinct keys, or set the endpoint's "
              "ordering to \"none\".";
@@ -65,7 +70,13 @@ void write_lag(json_writer& out, const store::endpoint_row& of,
     out.key("limited_by").null();
   else
     out.key("limited_by").string(to_string(cause));
-  out.text_if("remedy", remedy_for(cause, of));
+  out.text_if("blocked_by", backlog.blocked_by);
+  out.text_if(
+      "remedy",
+      cause == bottleneck::ordering && !backlog.blocked_by.empty()
+          ? "A failed delivery blocks its strict stream. Retry or "
+            "cancel the one in blocked_by, or lower gap_timeout_seconds."
+          : remedy_for(cause, of));
 }
 
 } // namespace postrider::api

@@ -6,23 +6,16 @@
 
 namespace postrider {
 
-namespace {
-
-auto first_unattempted(std::deque<delivery>& waiting) {
-  return std::find_if(waiting.begin(), waiting.end(),
-                      [](const delivery& row) { return row.attempts == 0; });
-}
-
-} // namespace
-
 void lines::configure(std::int64_t endpoint, ordering order,
                       int max_in_flight) {
   auto& of = lanes_[endpoint];
   of.order = order;
   of.limit = std::max(1, max_in_flight);
   // A line that was held back by `fifo` may go on under `none`.
-  for (auto& [stream, in] : of.streams)
+  for (auto& [stream, in] : of.streams) {
     offer(endpoint, of, stream, in);
+    offer_group(of.group, stream);
+  }
   queue(endpoint, of); // the limit may have been raised
 }
 
@@ -58,16 +51,26 @@ void lines::prefer(std::int64_t endpoint, pick which) {
   queue(endpoint, found->second);
 }
 
+/// The first unattempted delivery of the line, if that may start.
+std::deque<delivery>::iterator lines::probe_in(const lane& of, line& in) const {
+  const auto first = std::ranges::find_if(
+      in.waiting, [&](const delivery& row) { return keeps_order(of, row); });
+  return first != in.waiting.end() && first->attempts == 0
+                 && has_turn(of, *first)
+             ? first
+             : in.waiting.end();
+}
+
 /// Moves a ready stream with an unattempted delivery to the front, if any.
-bool lines::promote_unattempted(lane& of) {
+bool lines::promote_unattempted(lane& of) const {
   const auto found =
       std::find_if(of.ready.begin(), of.ready.end(), [&](auto stream) {
         const auto place = of.streams.find(stream);
         if (place == of.streams.end())
           return false;
         auto& in = place->second;
-        return (in.out == 0 || of.order != ordering::fifo)
-               && first_unattempted(in.waiting) != in.waiting.end();
+        return (in.out == 0 || of.order == ordering::none)
+               && probe_in(of, in) != in.waiting.end();
       });
   if (found == of.ready.end())
     return false;
@@ -81,7 +84,7 @@ int lines::wanted(std::int64_t endpoint) const {
     return 0;
   const auto& of = found->second;
   const auto room = std::max(0, of.limit - of.in_flight);
-  if (of.order == ordering::fifo)
+  if (of.order != ordering::none)
     return std::min(room, static_cast<int>(of.ready.size()));
   std::size_t waiting = 0;
   for (const auto stream : of.ready)
@@ -108,7 +111,8 @@ void lines::add(const delivery& waiting) {
   auto& of = lanes_[waiting.endpoint];
   auto& in = of.streams[waiting.stream];
   auto place = in.waiting.end();
-  while (place != in.waiting.begin() && std::prev(place)->id > waiting.id)
+  while (place != in.waiting.begin()
+         && std::prev(place)->position() > waiting.position())
     --place;
   in.waiting.insert(place, waiting);
   ++waiting_;
@@ -139,16 +143,15 @@ std::optional<delivery> lines::take() {
         continue;
       auto& in = place->second;
       in.ready = false;
-      if (in.waiting.empty() || (in.out > 0 && of.order == ordering::fifo))
+      if (in.waiting.empty() || (in.out > 0 && of.order != ordering::none))
         continue;
-      auto next = in.waiting.front();
-      if (unattempted) {
-        const auto probe = first_unattempted(in.waiting);
-        next = *probe;
-        in.waiting.erase(probe);
-      } else {
-        in.waiting.pop_front();
-      }
+      const auto chosen = unattempted ? probe_in(of, in) : in.waiting.begin();
+      if (!has_turn(of, *chosen))
+        continue;
+      const auto next = *chosen;
+      in.waiting.erase(chosen);
+      if (keeps_order(of, next))
+        in.sending = next.position();
       ++in.out;
       --waiting_;
       ++in_flight_;
@@ -166,7 +169,10 @@ std::optional<delivery> lines::take() {
 
 void lines::adopt(const delivery& taken) {
   auto& of = lanes_[taken.endpoint];
-  ++of.streams[taken.stream].out;
+  auto& in = of.streams[taken.stream];
+  ++in.out;
+  if (keeps_order(of, taken))
+    in.sending = taken.position();
   ++of.in_flight;
   ++in_flight_;
 }
@@ -189,11 +195,14 @@ void lines::finish(std::int64_t endpoint, std::int64_t stream) {
   if (const auto place = of.streams.find(stream); place != of.streams.end()) {
     auto& in = place->second;
     --in.out;
+    in.sending = 0;
     if (in.out == 0 && in.waiting.empty())
       of.streams.erase(place);
     else
       offer(endpoint, of, stream, in);
   }
+  if (of.group != 0)
+    offer_group(of.group, stream);
   queue(endpoint, of);
   forget_if_idle(endpoint);
 }
@@ -213,6 +222,9 @@ std::vector<delivery> lines::clear(std::int64_t endpoint) {
   }
   of.ready.clear();
   waiting_ -= out.size();
+  if (of.group != 0)
+    for (const auto& row : out)
+      offer_group(of.group, row.stream);
   forget_if_idle(endpoint);
   return out;
 }
@@ -234,7 +246,9 @@ void lines::offer(std::int64_t endpoint, lane& of, std::int64_t stream,
                   line& in) {
   if (in.ready || in.waiting.empty())
     return;
-  if (in.out > 0 && of.order == ordering::fifo)
+  if (in.out > 0 && of.order != ordering::none)
+    return;
+  if (!has_turn(of, in.waiting.front()))
     return;
   in.ready = true;
   of.ready.push_back(stream);
@@ -253,8 +267,11 @@ void lines::forget_if_idle(std::int64_t endpoint) {
   if (found == lanes_.end())
     return;
   const auto& of = found->second;
-  if (of.in_flight == 0 && of.streams.empty() && !of.in_turn)
-    lanes_.erase(found);
+  if (of.in_flight > 0 || !of.streams.empty() || of.in_turn)
+    return;
+  if (of.group != 0)
+    unlink(endpoint, of);
+  lanes_.erase(found);
 }
 
 } // namespace postrider

@@ -16,7 +16,7 @@ namespace postrider {
 /// stream of each endpoint, in the order of their ids, one attempt at a time
 /// in a `fifo` stream (G3). Endpoints take turns, so that a long line does not
 /// keep a short one waiting, and none has more attempts in flight than its
-/// limit.
+/// limit. The linked endpoints of an order group share that order.
 class lines {
 public:
   /// Sets how an endpoint is to be served. Called before the first delivery
@@ -25,6 +25,10 @@ public:
 
   /// Changes only the concurrency limit of a known endpoint.
   void limit(std::int64_t endpoint, int max_in_flight);
+
+  /// Makes a known endpoint share its streams with the others that are linked
+  /// to `group`; 0 ends that.
+  void link(std::int64_t endpoint, std::int64_t group);
 
   /// Whether something of this endpoint waits or is in flight. One that is
   /// idle is forgotten with its settings.
@@ -67,6 +71,12 @@ public:
   /// moves on.
   void finish(std::int64_t endpoint, std::int64_t stream);
 
+  /// Whether a delivery of the row's strict stream from `row.after` on, and
+  /// before the row, waits or is in flight.
+  bool has_predecessor(const delivery& row, std::int64_t group) const;
+  /// Removes and returns what waits behind the row in its strict stream.
+  std::vector<delivery> take_followers(const delivery& row, std::int64_t group);
+
   /// Removes and returns everything that waits, of one endpoint or of all.
   std::vector<delivery> clear(std::int64_t endpoint);
   std::vector<delivery> clear();
@@ -78,11 +88,14 @@ private:
   struct line {
     int out = 0;        ///< attempts in flight; at most one in `fifo`
     bool ready = false; ///< stands in its lane's `ready`
+    /// The position of the delivery in flight, if others must follow it.
+    std::int64_t sending = 0;
     std::deque<delivery> waiting;
   };
 
   struct lane {
     ordering order = ordering::fifo;
+    std::int64_t group = 0;
     int limit = 1;
     int allowed = unlimited;
     pick next = pick::by_id;
@@ -97,11 +110,20 @@ private:
     return of.in_flight < of.limit && of.allowed != 0 && !of.blocked;
   }
   void offer(std::int64_t endpoint, lane& of, std::int64_t stream, line& in);
-  static bool promote_unattempted(lane& of);
+  std::deque<delivery>::iterator probe_in(const lane& of, line& in) const;
+  bool promote_unattempted(lane& of) const;
+  static bool keeps_order(const lane& of, const delivery& row);
+  bool has_turn(const lane& of, const delivery& row) const;
+  std::int64_t next_member(std::int64_t group, std::int64_t stream) const;
+  void offer_group(std::int64_t group, std::int64_t stream);
+  void unlink(std::int64_t endpoint, const lane& of);
+  std::vector<std::int64_t> strict_members(std::int64_t endpoint,
+                                           std::int64_t group) const;
   void queue(std::int64_t endpoint, lane& of);
   void forget_if_idle(std::int64_t endpoint);
 
   std::unordered_map<std::int64_t, lane> lanes_;
+  std::unordered_map<std::int64_t, std::vector<std::int64_t>> groups_;
   std::deque<std::int64_t> turn_; ///< endpoints that may start an attempt
   std::size_t waiting_ = 0;
   std::size_t in_flight_ = 0;

@@ -128,10 +128,11 @@ public:
   /// Sets how an endpoint is read from now on. `given_back` are those of its
   /// deliveries that are neither in flight nor being settled: they leave the
   /// window and are read again when their turn comes. `unattempted` restricts a
-  /// probe to deliveries without an attempt.
+  /// probe to deliveries without an attempt. With `reread`, a `hold` reads the
+  /// queued rows again, so that `read_upto` stays true.
   void set_gate(std::uint16_t partition, std::int64_t endpoint, read_gate how,
                 std::span<const std::int64_t> given_back,
-                bool unattempted = false);
+                bool unattempted = false, bool reread = false);
   /// Endpoints of which all that `set_gate` asked for was read: a trial that
   /// found nothing; a reopened one that has caught up with the cursor and
   /// whose held rows, those that are being committed too, have all been read
@@ -214,6 +215,21 @@ public:
   /// A transaction that may still run may have written at or below the cursor.
   bool may_be_late() const noexcept {
     return !seen_ || late_.running_from() < gap_;
+  }
+  /// Every visible queued row up to this id was read, except those of endpoints
+  /// that are read by themselves.
+  std::int64_t read_upto() const noexcept {
+    return std::min(cursor_, late_.pending().value_or(cursor_));
+  }
+  /// The same for such an endpoint; the highest id for any other.
+  std::int64_t read_upto(std::int64_t endpoint) const {
+    const auto own = lagging_.find(endpoint);
+    return own == lagging_.end() ? std::numeric_limits<std::int64_t>::max()
+                                 : own->second.after;
+  }
+  /// No running transaction can commit a row up to this id.
+  std::int64_t committed_upto() const noexcept {
+    return !seen_ ? 0 : may_be_late() ? late_.running_from() : cursor_;
   }
   /// Rows that were found behind the cursor since the start.
   std::uint64_t late_found() const noexcept { return late_found_; }

@@ -17,7 +17,7 @@ constexpr std::size_t most_groups = 50'000;
 void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
                            read_gate how,
                            std::span<const std::int64_t> given_back,
-                           bool unattempted) {
+                           bool unattempted, bool reread) {
   for (const auto id : given_back) {
     if (const auto place = rows_.find(id);
         place != rows_.end() && place->second.due != 0)
@@ -40,7 +40,7 @@ void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
     reopened_ -= had->second.held;
     lagging_.erase(had);
   }
-  if (how != read_gate::hold) {
+  if (how != read_gate::hold || reread) {
     // What has left the window may stand anywhere: from the beginning.
     lag of{partition, 0};
     of.gate = ++gates_;

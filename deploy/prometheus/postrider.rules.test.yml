@@ -46,6 +46,26 @@ tests:
         alertname: PostriderDeliveriesHeld
         exp_alerts: []
 
+  - name: a strict stream is blocked for fifteen minutes
+    interval: 1m
+    input_series:
+      - series: 'postrider_ordering_oldest_blocked_age_seconds{job="postrider",instance="a"}'
+        values: '0+60x15 0x5'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: PostriderStreamBlocked
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: PostriderStreamBlocked
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider}
+            exp_annotations:
+              summary: "A failed delivery has blocked a strict stream for 15m 0s"
+              runbook: docs/runbook.md#stream-blocked
+      - eval_time: 20m
+        alertname: PostriderStreamBlocked
+        exp_alerts: []
+
   - name: no node samples the backlog
     interval: 1m
     input_series:

@@ -21,6 +21,15 @@ groups:
         annotations:
           summary: "The oldest delivery held for a failing or recovering endpoint is {{ $value | humanizeDuration }} old"
           runbook: docs/runbook.md#deliveries-held
+      - alert: PostriderStreamBlocked
+        expr: |
+            max by (job) (postrider_ordering_oldest_blocked_age_seconds) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A failed delivery has blocked a strict stream for {{ $value | humanizeDuration }}"
+          runbook: docs/runbook.md#stream-blocked
       - alert: PostriderBacklogUnknown
         expr: |
             absent(postrider_delivery_oldest_due_age_seconds) and on () count(postrider_build_info) > 0

@@ -53,6 +53,10 @@ void add_backlog(page& to, const sources& from) {
            "Age of the oldest held delivery, excluding paused endpoints; "
            "reported by one node.",
            static_cast<double>(sampled.oldest_held_ms) / 1e3);
+  to.gauge("postrider_ordering_oldest_blocked_age_seconds",
+           "Longest wait of a delivery behind a failed one in a strict stream; "
+           "reported by one node.",
+           static_cast<double>(sampled.oldest_blocked_ms) / 1e3);
   to.gauge("postrider_database_retained_wal_bytes",
            "WAL retained by replication slots; reported by one node.",
            static_cast<double>(sampled.retained_wal));

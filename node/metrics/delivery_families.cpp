@@ -10,10 +10,12 @@ constexpr std::array outcomes{"succeeded", "failed", "cancelled"};
 void add_deferrals(page& to, const actors::engine_meters& from) {
   std::uint64_t stopping = 0;
   std::uint64_t resources = 0;
+  std::uint64_t ordering = 0;
   std::uint64_t silent = 0;
   for (const auto& one : from.partitions) {
     stopping += one.deferred_stopping.value();
     resources += one.deferred_resources.value();
+    ordering += one.deferred_ordering.value();
     silent += one.duplicates_silent.value();
   }
   constexpr auto deferrals = "postrider_deferrals_total";
@@ -21,6 +23,8 @@ void add_deferrals(page& to, const actors::engine_meters& from) {
              static_cast<double>(resources), {{"reason", "local_resources"}});
   to.counter(deferrals, "", static_cast<double>(stopping),
              {{"reason", "stopping"}});
+  to.counter(deferrals, "", static_cast<double>(ordering),
+             {{"reason", "ordering"}});
   to.counter(deferrals, "", from.health.ours, {{"reason", "outage"}});
   to.counter(deferrals, "", from.health.held, {{"reason", "held"}});
   to.counter(deferrals, "", from.health.refused_rate,
@@ -63,6 +67,9 @@ void add_deliveries(page& to, const sources& from) {
       "postrider_fence_lost_total",
       "Outcomes that were duplicates or arrived after their lease was lost.",
       settled.fenced);
+  to.counter("postrider_ordering_gap_timeouts_total",
+             "Times a strict stream went on without a failed delivery.",
+             settled.gap_timeouts);
   to.histogram("postrider_claim_batch_size", "Deliveries per read batch.",
                all.read.batch, as_it_is);
   to.histogram("postrider_delivery_schedule_lag_seconds",

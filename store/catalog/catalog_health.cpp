@@ -55,6 +55,33 @@ left join lateral (
   order by d.id + 0 limit 1) head on true
 where e.public_id = $1::uuid and e.deleted_at is null)";
 
+// The longest wait in a strict stream, and the first delivery of that stream.
+// A row that waits for its gap timeout is looked for among the next retries.
+constexpr const char* blocked_sql = R"(
+select -postrider.ms_until(w.blocked_at) as wait_ms, b.id, b.partition, b.event
+from postrider.endpoint e
+cross join lateral (
+  select d.blocked_at, d.stream from (
+    (select * from postrider.delivery d
+     where d.endpoint + 0 = e.id and d.state = 'retrying'
+       and d.due_at > '6000-01-01' order by d.due_at limit 1)
+    union all
+    (select * from postrider.delivery d
+     where d.endpoint + 0 = e.id and d.state = 'retrying'
+       and d.due_at > now() order by d.due_at limit 1000)) d
+  where d.blocked_at is not null order by d.blocked_at limit 1) w
+cross join lateral (
+  select d.* from postrider.strict_members(e.id) m
+  cross join lateral (
+    select d.id, d.partition, d.event,
+           coalesce(d.stream_order, d.id * 16384) as place
+    from postrider.delivery d
+    where -d.endpoint = -m.member and d.stream = w.stream
+      and d.due_at is not null and d.overtaken is null
+    order by place limit 1) d
+  order by d.place limit 1) b
+where e.public_id = $1::uuid and e.ordering = 'strict')";
+
 std::chrono::milliseconds lag_of(const pqxx::row& row) {
   std::int64_t age = 0;
   if (!row["head_event"].is_null()) {
@@ -138,6 +165,14 @@ std::optional<open_row> count_open(catalog& db, const uuid& id) {
     out.sampled = parse_bottleneck(rows[0]["bottleneck"].c_str());
     if (!rows[0]["oldest"].is_null())
       out.oldest_held = postrider::time_of(id_of(rows[0]["oldest"]));
+    for (const auto& row : work.exec_params(blocked_sql, to_string(id))) {
+      out.lag = std::max(out.lag, std::chrono::milliseconds{
+                                      row["wait_ms"].as<std::int64_t>()});
+      out.blocked_by = delivery_public_id(
+          {row["id"].as<std::int64_t>(),
+           static_cast<std::uint16_t>(row["partition"].as<int>()),
+           salt_of(id_of(row["event"]))});
+    }
     return out;
   });
 }

@@ -32,6 +32,11 @@ constexpr const char* every_unwell =
     "(select h.partition, h.endpoint as endpoint "
     "from postrider.endpoint_health h) s";
 
+// A blocked delivery is stored as `retrying`, even before its first attempt.
+const std::string shown_state =
+    "case when d.state = 'retrying' and d.attempts = 0 "
+    "and d.blocked_at is not null then 'queued' else d.state end";
+
 bool names_endpoints(const std::string& scope) {
   return scope.find(" as endpoint ") != std::string::npos;
 }
@@ -66,18 +71,20 @@ std::string delivery_query::open_rows(const std::string& scope,
                                       const std::string& also,
                                       const std::string& rows) const {
   const bool by_endpoint = names_endpoints(scope);
-  return fmt::format("select q.* from {} ("
-                     "select d.id, d.partition, d.event, d.endpoint, d.state, "
-                     "null::text as reason, d.attempts::int as attempts, "
-                     "nullif(d.due_at, 'infinity') as due_at, "
-                     "null::timestamptz as ended_at "
-                     "from postrider.delivery d where {} {} "
-                     "order by {} desc limit {}) q",
-                     scope.empty() ? "" : scope + " cross join lateral",
-                     scope.empty() ? "true"
-                     : by_endpoint ? "d.endpoint = s.endpoint"
-                                   : "d.partition = s.partition",
-                     also, open_key(scope), rows);
+  return fmt::format(
+      "select q.* from {} ("
+      "select d.id, d.partition, d.event, d.endpoint, {} as state, "
+      "null::text as reason, d.attempts::int as attempts, "
+      "case when d.blocked_at is null "
+      "then nullif(d.due_at, 'infinity') end as due_at, "
+      "null::timestamptz as ended_at "
+      "from postrider.delivery d where {} {} "
+      "order by {} desc limit {}) q",
+      scope.empty() ? "" : scope + " cross join lateral", shown_state,
+      scope.empty() ? "true"
+      : by_endpoint ? "d.endpoint = s.endpoint"
+                    : "d.partition = s.partition",
+      also, open_key(scope), rows);
 }
 
 std::string delivery_query::ended_rows(const std::string& scope,
@@ -176,6 +183,8 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
   if (!filter.state || is_open(*filter.state)) {
     if (filter.state == delivery_state::held)
       open += " and d.due_at = 'infinity'";
+    else if (filter.state == delivery_state::queued)
+      open += " and " + shown_state + " = 'queued'";
     else if (filter.state)
       open += " and d.state = " + bind(std::string{to_string(*filter.state)});
     open += of_open(filter);

@@ -1,6 +1,7 @@
 #include "store/catalog/endpoint_ordering.hpp"
 
 #include "store/catalog/older_node.hpp"
+#include "store/catalog/order_group_conflict.hpp"
 
 #include <fmt/core.h>
 
@@ -46,6 +47,12 @@ set group_id = coalesce($2::int8, -nextval('postrider.endpoint_version')),
     partition = coalesce($3::int2, partition)
 where id = $1::int8)";
 
+// Nodes look for deliveries in a former partition only if an endpoint has a
+// group id, so one that has ever been in a group keeps a group of its own.
+constexpr const char* leave_sql = R"(
+update postrider.endpoint set group_id = -nextval('postrider.endpoint_version')
+where id = $1::int8)";
+
 /// The first field that needs the current release; empty if there is none.
 std::string newer_field(const endpoint_fields& to) {
   const auto key = to.ordering_key.value_or("");
@@ -69,14 +76,12 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
   work.exec(group_lock_sql);
   const auto group = work.exec_params1(group_sql, endpoint, name);
   if (group["members"].as<int>() >= max_group_members)
-    throw error{error::kind::conflict,
-                fmt::format("order_group: `{}` already has {} endpoints", name,
-                            max_group_members)};
+    throw order_group_conflict{
+        fmt::format("`{}` already has {} endpoints", name, max_group_members)};
   if (group["moves"].as<bool>(false)
       && work.exec_params1(is_sending_sql, endpoint)[0].as<bool>())
-    throw error{error::kind::conflict,
-                "order_group: the endpoint has queued deliveries; pause it, "
-                "set the group, then resume it"};
+    throw order_group_conflict{"the endpoint has queued deliveries; pause it, "
+                               "set the group, then resume it"};
   const auto text = [&](const char* column) {
     return group[column].is_null() ? nullptr : group[column].c_str();
   };
@@ -111,9 +116,7 @@ void change_ordering(pqxx::work& work, std::int64_t endpoint,
   if (!regrouped)
     return;
   if (fields.order_group->empty())
-    work.exec_params0(
-        "update postrider.endpoint set group_id = null where id = $1::int8",
-        endpoint);
+    work.exec_params0(leave_sql, endpoint);
   else
     join_order_group(work, endpoint, *fields.order_group);
 }

@@ -39,6 +39,8 @@ struct open_row {
   std::chrono::milliseconds lag{0};
   /// As last sampled by the node that owns its partition.
   bottleneck sampled = bottleneck::none;
+  /// The delivery that has blocked a strict stream longest; empty: none.
+  std::string blocked_by = {};
 };
 
 /// What an operator may do with an endpoint's health.

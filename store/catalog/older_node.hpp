@@ -10,8 +10,10 @@ namespace postrider::store {
 class older_node_running : public error {
 public:
   older_node_running(const std::string& feature, const std::string& node)
-      : error{kind::conflict, feature + " cannot be used until node `" + node
-                                  + "` has been upgraded or stopped"} {}
+      : error{kind::conflict,
+              feature + " cannot be used until node `" + node
+                  + "` has been upgraded or stopped",
+              error_class::other, remedy::refuse, "55000"} {}
 };
 
 } // namespace postrider::store

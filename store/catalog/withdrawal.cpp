@@ -15,7 +15,7 @@ constexpr const char* end_sql = R"(
 with idle as (
   select d.partition, d.id
   from postrider.delivery d
-  join postrider.partition p on p.id = d.partition
+  join postrider.partition p on p.id = coalesce(d.moved_to, d.partition)
   left join postrider.endpoint_health h on h.endpoint = d.endpoint
   where d.partition = any($1::int2[]) and d.id = any($2::int8[])
     and (p.owner is null or p.expires_at <= now()
@@ -40,6 +40,13 @@ select id, endpoint, event, 0, partition, attempts, false, true, 'cancelled',
        $3, now()
 from ended)";
 
+// Other deliveries may be blocked behind these.
+constexpr const char* strict_streams_sql = R"(
+select distinct d.endpoint, d.stream from postrider.delivery d
+where d.partition = any($1::int2[]) and d.id = any($2::int8[])
+  and (select e.ordering = 'strict' from postrider.endpoint e
+       where e.id = d.endpoint))";
+
 constexpr const char* left_sql = R"(
 select id, endpoint from postrider.delivery
 where partition = any($1::int2[]) and id = any($2::int8[]))";
@@ -51,7 +58,7 @@ set withdrawn = $2::int8[] || case
   when cardinality(withdrawn) < 500 then withdrawn
   else array(select w from unnest(withdrawn) as w
              where exists (select from postrider.delivery d
-                           where d.partition = e.partition and d.id = abs(w)))
+                           where d.endpoint = e.id and d.id + 0 = abs(w)))
   end
 where id = $1::int8 returning cardinality(withdrawn))";
 constexpr int most_told = 1'000;
@@ -65,9 +72,13 @@ withdrawn withdraw(pqxx::work& work,
   withdrawn out;
   const auto where = number_array(partitions);
   const auto which = number_array(deliveries);
+  const auto streams = work.exec_params(strict_streams_sql, where, which);
   out.ended = static_cast<int>(
       work.exec_params0(end_sql, where, which, std::string{to_string(why)})
           .affected_rows());
+  for (const auto& row : streams)
+    work.exec_params("select postrider.wake_streams($1::int8, $2::int8)",
+                     row[0].c_str(), row[1].c_str());
   std::map<std::int64_t, std::vector<std::int64_t>> told; // by endpoint
   for (const auto& row : work.exec_params(left_sql, where, which)) {
     const auto id = row["id"].as<std::int64_t>();

@@ -87,6 +87,8 @@ private:
       if (due < now_)
         out.oldest_retrying = as_milliseconds(now_ - due);
     }
+    if (!rows.null(0, 14))
+      out.oldest_blocked = as_milliseconds(now_ - rows.micros(0, 14));
     out.event_days = rows.null(0, 5) ? 0 : rows.int4(0, 5);
     out.retained_wal = rows.int8(0, 13);
     out.attempt_days = rows.null(0, 6) ? 0 : rows.int4(0, 6);

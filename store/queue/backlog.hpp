@@ -27,6 +27,8 @@ struct backlog_sample {
   /// Since the acceptance of the oldest held delivery of an endpoint that is
   /// not paused.
   std::optional<std::chrono::milliseconds> oldest_held;
+  /// The longest wait in a strict stream that no gap timeout is about to end.
+  std::optional<std::chrono::milliseconds> oldest_blocked;
   /// Of the oldest snapshot or transaction that holds back vacuum. Where the
   /// server hides its start, since the first sample that saw it.
   std::chrono::milliseconds oldest_snapshot{0};

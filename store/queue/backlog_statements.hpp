@@ -31,7 +31,10 @@ select greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0),
         where oid = 'postrider.delivery_held'::regclass),
        sick.degraded, sick.suspended, sick.disabled, sick.paused,
        (select coalesce(max(pg_current_wal_lsn() - restart_lsn), 0)::int8
-        from pg_replication_slots)
+        from pg_replication_slots),
+       (select blocked_at from postrider.delivery
+        where due_at > '6000-01-01' and due_at < 'infinity'
+        order by due_at limit 1)
 from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where state = 'suspended') as suspended,
              count(*) filter (where state = 'disabled') as disabled,

@@ -90,9 +90,10 @@ delivery read_delivery(const pg::rows& from, int row) {
 }
 
 reader::impl::impl(database where)
-    : link{std::move(where),
+    : link{where,
            {.application_name = "postrider reader",
-            .settings = statements::reader_settings()}} {}
+            .settings = statements::reader_settings()}},
+      writer{std::move(where), {.application_name = "postrider numbering"}} {}
 
 reader::reader(database where)
     : impl_{std::make_unique<impl>(std::move(where))} {}

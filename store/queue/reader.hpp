@@ -66,8 +66,25 @@ struct swept_rows {
   std::int64_t upto = 0;
 };
 
+/// A delivery of an endpoint with strict ordering or sequence numbers.
+struct stream_row {
+  delivery row;
+  std::int64_t scope = 0;
+  bool strict = false;
+  bool numbered = false;
+};
+
+/// What the database adds to such a delivery; 0 where there is nothing.
+struct stream_place {
+  std::int64_t sequence = 0;
+  std::int64_t stream_order = 0;
+  std::int64_t after = 0;
+  std::int64_t released = 0; ///< the id of `after`, if that is due
+};
+using stream_places = std::unordered_map<std::int64_t, stream_place>;
+
 /// Set-based reads of the hot table, on a connection of its own with the plan
-/// pinned to ordered index walks. Nothing here writes or locks. Throws
+/// pinned to ordered index walks. Only `places` writes or locks. Throws
 /// `error`; not thread-safe. After a throw the next call connects again.
 class reader {
 public:
@@ -120,6 +137,10 @@ public:
   /// Contents by id, in one statement. Unknown ids are absent, and so is what
   /// can't be sent as it stands.
   std::unordered_map<uuid, event_ptr> events(std::span<const uuid> ids);
+
+  /// Numbers the rows that need it, on a second connection, and finds their
+  /// predecessors.
+  stream_places places(std::span<const stream_row> rows);
 
   /// Endpoints by key, deleted ones too; absent when there is no such row.
   /// A URL or header that can't be used leaves it without a target, and so do

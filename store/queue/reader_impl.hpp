@@ -20,6 +20,7 @@ public:
   void expect_the_same();
 
   pg::connection link;
+  pg::connection writer;    ///< opened only for sequence numbers
   std::uint64_t opened = 0; ///< as of the last start
 
   /// Builds endpoints of what a statement found, and notes which are locked.

@@ -3,6 +3,7 @@
 #include "store/queue/response_text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cassert>
 #include <limits>
 
@@ -12,6 +13,9 @@ namespace {
 
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
+
+constexpr std::array<std::string_view, 5> step_names{"", "advance", "block",
+                                                     "block_held", "forward"};
 
 std::int32_t whole(milliseconds span) {
   constexpr milliseconds::rep most = std::numeric_limits<std::int32_t>::max();
@@ -80,6 +84,10 @@ struct other_arrays {
   pg::array name{pg::type::text};
   pg::array endpoint{pg::type::int8};
   pg::array hold{pg::type::boolean};
+  pg::array home{pg::type::int2};
+  pg::array step{pg::type::text};
+  pg::array timeout{pg::type::int4};
+  pg::array since_outage{pg::type::int8};
 
   void add(const settlement& one) {
     // A row can be given back only by leaving it alone.
@@ -95,7 +103,16 @@ struct other_arrays {
     sent.boolean(one.sent);
     wait.int8(one.wait.count());
     endpoint.int8(one.endpoint);
-    hold.boolean(one.state == delivery_state::held);
+    hold.boolean(one.state == delivery_state::held
+                 && one.then <= settlement::step::advance);
+    home.int2(
+        static_cast<std::int16_t>(one.moved_from.value_or(one.partition)));
+    step.bytes(step_names[static_cast<std::size_t>(one.then)]);
+    timeout.int4(whole(one.timeout));
+    if (one.since_outage)
+      since_outage.int8(one.since_outage->count());
+    else
+      since_outage.null();
     text_or_null(name, one.name);
     text_or_null(response,
                  succeeded ? std::string{} : response_text(one.response));
@@ -104,6 +121,7 @@ struct other_arrays {
   void put(pg::params& to) {
     to.add(outcome).add(reason).add(error).add(ended).add(sent).add(wait);
     to.add(response).add(name).add(endpoint).add(hold);
+    to.add(home).add(step).add(timeout).add(since_outage);
   }
 };
 

@@ -13,7 +13,8 @@ namespace postrider::store {
 namespace {
 
 bool plain_success(const settlement& one) {
-  return one.state == delivery_state::succeeded && one.sent;
+  return one.state == delivery_state::succeeded && one.sent
+         && one.then == settlement::step::none && !one.moved_from;
 }
 
 } // namespace
@@ -35,7 +36,10 @@ public:
                            ? run(statements::settle_succeeded, batch, false)
                            : run(statements::settle, batch, true);
     for (int row = 0; row < found.size(); ++row)
-      out.hit[static_cast<std::size_t>(found.int4(row, 0))] = true;
+      if (const auto index = found.int4(row, 0); index >= 0)
+        out.hit[static_cast<std::size_t>(index)] = true;
+      else
+        ++out.gap_timeouts;
     return out;
   }
 

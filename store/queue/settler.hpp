@@ -44,12 +44,27 @@ struct settlement {
   std::string name;
   /// First bytes of the response body; stored when the attempt failed.
   std::string response;
+
+  /// What else the write does. All but `advance` take the place of an unsent
+  /// `held`.
+  enum class step : std::uint8_t {
+    none,
+    advance,    ///< releases or times the blocked deliveries of its stream
+    block,      ///< it waits for a predecessor; then as `advance`
+    block_held, ///< as `block`, with the held deliveries that follow it
+    forward,    ///< hands it to the partition that its endpoint has moved to
+  } then = step::none;
+  std::chrono::milliseconds timeout{0}; ///< of one request to its endpoint
+  /// Since its stream last could not send, if that was recently.
+  std::optional<std::chrono::milliseconds> since_outage = {};
+  std::optional<std::uint16_t> moved_from = {}; ///< see `delivery`
 };
 
 struct settled {
   /// One for each settlement, in their order: whether the write hit its row.
   /// A miss is a lost fence (or a repeat after an unknown commit), no error.
   std::vector<bool> hit;
+  std::uint64_t gap_timeouts = 0;
 };
 
 /// Writes outcomes: one statement and one commit for a batch. Ended rows are

@@ -57,6 +57,9 @@ select n from ended)"};
 /// it is retried, or stays as it is when nothing was sent; whoever writes the
 /// word later holds what is queued after it. A retry for an endpoint that was
 /// deleted meanwhile is due at once, to end as cancelled.
+///
+/// Strict streams advance in the same transaction, once all rows are written.
+/// Each gap timeout adds a row of -1 to the result.
 inline constexpr pg::statement settle{"settle", R"(
 with given as materialized (
   select g.*, case when not g.hold then false
@@ -67,18 +70,19 @@ with given as materialized (
   from unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
               $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::text[],
               $13::text[], $14::text[], $15::bool[], $16::bool[], $17::int8[],
-              $18::text[], $19::text[], $20::int8[], $21::bool[])
+              $18::text[], $19::text[], $20::int8[], $21::bool[], $22::int2[],
+              $23::text[], $24::int4[], $25::int8[])
          as g(partition, epoch, delivery, attempts, n, status, duration_ms,
               ago_ms, version, outcome, reason, error, ended, sent, wait_ms,
-              response, name, target, hold)
+              response, name, target, hold, home, step, timeout_ms, outage_ms)
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
 ), ended as (
   delete from postrider.delivery d using given g
-  where g.ended and d.partition = any(array[g.partition])
+  where g.ended and d.partition = any(array[g.home])
     and d.id = g.delivery and d.attempts = g.attempts
-  returning d.endpoint, d.event, g.*
+  returning d.endpoint, d.event, d.stream, d.sequence, 0::int8 as place, g.*
 ), later as (
   update postrider.delivery d
   set state = case when g.held then 'held' else 'retrying' end,
@@ -88,29 +92,50 @@ with given as materialized (
                     when exists (select from postrider.endpoint e
                                  where e.id = g.target
                                    and e.deleted_at is not null) then now()
-                    else now() + g.wait_ms * interval '1 ms' end
+                    when g.step in ('block', 'block_held')
+                    then coalesce(d.blocked_at, now()) + interval '43800000 h'
+                    else now() + g.wait_ms * interval '1 ms' end,
+      blocked_at = case when g.step in ('block', 'block_held')
+                        then coalesce(d.blocked_at, now())
+                        when not g.sent then d.blocked_at end,
+      moved_to = nullif(case when g.step <> 'forward' then g.partition
+                             else (select e.partition from postrider.endpoint e
+                                   where e.id = g.target) end, g.home)
   from given g
-  where not g.ended and d.partition = any(array[g.partition])
+  where not g.ended and d.partition = any(array[g.home])
     and d.id = g.delivery and d.attempts = g.attempts
     and (g.sent or g.held or not g.hold)
-  returning d.endpoint, d.event, g.*
+  returning d.endpoint, d.event, d.stream, d.sequence,
+            coalesce(d.stream_order, d.id * 16384), g.*
 ), hit as (
   select * from ended union all select * from later
 ), noted as (
   insert into postrider.attempt (
     delivery, endpoint, event, duration_ms, partition, number, status, sent,
     final, outcome, reason, error, started_at, node, response,
-    endpoint_version)
-  select delivery, endpoint, event, duration_ms, partition, attempts, status,
+    endpoint_version, sequence)
+  select delivery, endpoint, event, duration_ms, home, attempts, status,
          sent, ended, outcome, reason, error,
-         now() - ago_ms * interval '1 ms', $2::text, response, version
+         now() - ago_ms * interval '1 ms', $2::text, response, version,
+         sequence
   from hit where ended or sent
 ), news as (
   select postrider.tell_exhausted(
            array_agg(delivery), array_agg(name), array_agg(endpoint),
            array_agg(event), array_agg(reason)) as told
   from ended where reason in ('exhausted', 'expired') having count(*) > 0
+), streams as materialized (
+  select endpoint, stream, count(*) filter (where ended)::int as ended,
+         now() - min(outage_ms) * interval '1 ms' as outage_end,
+         max(timeout_ms) * interval '1 ms' as timeout,
+         max(case when step = 'block_held'
+                  then postrider.block_held(endpoint, stream, place) end)
+  from (select * from hit where step not in ('', 'forward') order by n) h
+  group by endpoint, stream
 )
-select n from hit where coalesce((select told from news), 0) >= 0)"};
+select n from hit where coalesce((select told from news), 0) >= 0
+union all
+select -1 from streams
+where postrider.advance_stream(endpoint, stream, ended, outage_end, timeout))"};
 
 } // namespace postrider::store::statements

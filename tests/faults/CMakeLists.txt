@@ -104,6 +104,7 @@ postrider_test(faults_test UNITE LABEL faults
     smuggling_proxies_test.cpp
     smuggling_test.cpp
     smuggling_vectors.cpp
+    strict_order_test.cpp
     text_test.cpp
     web_proxy.cpp
   LIBRARIES postrider_fault_bench postrider_store fmt::fmt PkgConfig::PQXX

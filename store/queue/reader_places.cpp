@@ -1,0 +1,92 @@
+#include "store/queue/reader.hpp"
+#include "store/queue/reader_impl.hpp"
+#include "store/queue/stream_statements.hpp"
+
+#include <map>
+
+namespace postrider::store {
+
+namespace {
+
+void number(pg::connection& link, std::span<const stream_row> rows,
+            stream_places& out) {
+  pg::array partitions{pg::type::int2};
+  pg::array ids{pg::type::int8};
+  pg::array scopes{pg::type::int8};
+  pg::array streams{pg::type::int8};
+  for (const auto& one : rows)
+    if (one.numbered && one.row.sequence == 0) {
+      partitions.int2(static_cast<std::int16_t>(one.row.home()));
+      ids.int8(one.row.id);
+      scopes.int8(one.scope);
+      streams.int8(one.row.stream);
+    }
+  if (ids.size() == 0)
+    return;
+  const auto found =
+      link.run(statements::number_deliveries,
+               pg::params{}.add(partitions).add(ids).add(scopes).add(streams));
+  for (int row = 0; row < found.size(); ++row)
+    out[found.int8(row, 0)] = {found.int8(row, 1), found.int8(row, 2)};
+}
+
+std::multimap<std::int64_t, std::int64_t>
+blocking_members(pg::connection& link, std::span<const stream_row> rows) {
+  std::set<std::int64_t> strict;
+  for (const auto& one : rows)
+    if (one.strict)
+      strict.insert(one.row.endpoint);
+  std::multimap<std::int64_t, std::int64_t> out;
+  if (strict.empty())
+    return out;
+  const auto found = link.run(
+      statements::blocking_members,
+      pg::params{}.add(array_of(std::vector(strict.begin(), strict.end()))));
+  for (int row = 0; row < found.size(); ++row)
+    out.emplace(found.int8(row, 0), found.int8(row, 1));
+  return out;
+}
+
+void find_blockers(pg::connection& link, std::span<const stream_row> rows,
+                   stream_places& out) {
+  const auto members = blocking_members(link, rows);
+  if (members.empty())
+    return;
+  pg::array ids{pg::type::int8};
+  pg::array endpoints{pg::type::int8};
+  pg::array streams{pg::type::int8};
+  pg::array positions{pg::type::int8};
+  for (const auto& one : rows) {
+    auto row = one.row;
+    if (const auto numbered = out.find(row.id); numbered != out.end())
+      row.stream_order = numbered->second.stream_order;
+    for (auto [member, end] = members.equal_range(row.endpoint); member != end;
+         ++member) {
+      ids.int8(row.id);
+      endpoints.int8(member->second);
+      streams.int8(row.stream);
+      positions.int8(row.position());
+    }
+  }
+  const auto found = link.run(
+      statements::blockers,
+      pg::params{}.add(ids).add(endpoints).add(streams).add(positions));
+  for (int row = 0; row < found.size(); ++row) {
+    auto& place = out[found.int8(row, 0)];
+    if (found.int8(row, 1) <= place.after)
+      continue;
+    place.after = found.int8(row, 1);
+    place.released = found.boolean(row, 3) ? found.int8(row, 2) : 0;
+  }
+}
+
+} // namespace
+
+stream_places reader::places(std::span<const stream_row> rows) {
+  stream_places out;
+  number(impl_->writer, rows, out);
+  find_blockers(impl_->link, rows, out);
+  return out;
+}
+
+} // namespace postrider::store

@@ -1,0 +1,158 @@
+"""Strict ordering: blocking, the gap timeout and what an operator can do."""
+import time
+import unittest
+
+from harness import sql
+from ordering_case import OrderingCase
+
+GAP_TIMEOUTS = "postrider_ordering_gap_timeouts_total"
+DEFERRALS = 'postrider_deferrals_total{reason="ordering"}'
+
+
+class Strict(OrderingCase):
+    def setUp(self):
+        self.failing = {1: 500}
+        super().setUp()
+
+    def respond(self, request):
+        return self.failing.get(request.number, 204)
+
+    def block(self, followers=(2, 3), **fields):
+        """Returns the endpoint and the delivery that blocks it."""
+        path = self.endpoint(**{"ordering": "strict", "retry": "1h",
+                                "gap_timeout_seconds": 0, **fields})
+        self.send(1, *followers)
+        self.wait_blocked(len(followers))
+        return path, f"/v1/deliveries/{self.requests[0].id}"
+
+    def test_followers_wait_without_attempts_or_polling(self):
+        path, head = self.block()
+        self.send(4)
+        self.wait_blocked(3)
+        versions = "select id, xmin::text from postrider.delivery order by id"
+        before = sql(self.db, versions)
+        time.sleep(1.5)
+        self.assertEqual(sql(self.db, versions), before)
+        self.assertEqual(self.metric(DEFERRALS), 3)
+        self.assertEqual(self.numbers(), [1])
+
+        queued = self.api.call("GET", "/v1/deliveries?state=queued")["data"]
+        self.assertEqual(
+            [(row["state"], row.get("next_attempt_at")) for row in queued],
+            [("queued", None)] * 3)
+        self.assertEqual(
+            sql(self.db, "select state, due_at is null from "
+                         "postrider.delivery_status order by delivery"),
+            [("retrying", False)] + [("queued", True)] * 3)
+        health = self.api.call("GET", f"{path}/health")
+        self.assertEqual((health["limited_by"], health["blocked_by"]),
+                         ("ordering", self.requests[0].id))
+        self.wait(lambda: 1 < self.metric(
+            "postrider_ordering_oldest_blocked_age_seconds") < 300)
+
+        self.failing.clear()
+        self.api.call("POST", f"{head}/retry")
+        self.wait_empty()
+        self.assertEqual([(r.number, r.attempt) for r in self.requests],
+                         [(1, 0), (1, 1), (2, 0), (3, 0), (4, 0)])
+        self.assertEqual(self.metric(GAP_TIMEOUTS), 0)
+
+    def test_a_blocked_backlog_does_not_delay_other_streams(self):
+        _, head = self.block(range(2, 1500), ordering_key="event")
+        self.send(5000, key="other")
+        self.wait(lambda: self.numbers("other"))
+        self.failing.clear()
+        self.api.call("POST", f"{head}/retry")
+        self.wait_empty()
+        self.assertEqual(self.numbers("k"), [1, *range(1, 1500)])
+
+    def test_a_busy_stream_stops_blocking_once_it_has_caught_up(self):
+        _, head = self.block()
+        self.failing.clear()
+        self.api.call("POST", f"{head}/retry")
+        for number in range(4, 300):
+            self.api.call("POST", "/v1/events", {
+                "tenant": "acme", "type": "a", "payload": {"n": number}})
+        self.wait_empty()
+        self.assertEqual(self.numbers(), [1, *range(1, 300)])
+        self.assertLess(self.metric(DEFERRALS), 200)
+
+    def test_a_dead_letter_unblocks(self):
+        self.endpoint(ordering="strict", retry="50ms 50ms",
+                      gap_timeout_seconds=0)
+        self.send(1, 2)
+        self.wait_empty()
+        self.assertEqual(self.numbers(), [1, 1, 1, 2])
+
+    def test_cancelling_the_head_unblocks(self):
+        _, head = self.block()
+        self.api.call("POST", f"{head}/cancel")
+        # The cancellation itself makes the follower due, not the slow sweep.
+        self.assertLess(self.count("due_at > now()"), 2)
+        self.wait_empty()
+        self.assertEqual(self.numbers(), [1, 2, 3])
+
+    def test_a_head_that_is_deleted_by_hand_unblocks(self):
+        self.block()
+        sql(self.db, "delete from postrider.delivery where attempts = 1")
+        self.restart()  # the sweep starts over, with this endpoint's partition
+        self.wait_empty()
+        self.assertEqual(self.numbers(), [1, 2, 3])
+
+    def test_changing_the_endpoint_unblocks(self):
+        for change in ({"gap_timeout_seconds": 0.1}, {"ordering": "fifo"}):
+            with self.subTest(change):
+                self.requests.clear()
+                path, _ = self.block(range(2, 40))
+                self.api.call("PATCH", path, change)
+                self.wait(lambda: self.count() == 1)
+                self.assertEqual(self.numbers(), list(range(1, 40)))
+                self.api.call("DELETE", path)
+
+    def test_the_gap_timeout_ends_the_block_once(self):
+        self.endpoint(ordering="strict", retry="1h", gap_timeout_seconds=1.5)
+        began = time.monotonic()
+        self.send(1, 2, 3)
+        self.wait(lambda: self.count() == 1)
+        self.assertGreater(self.requests[1].at - began, 1.5)
+        deferrals = self.metric(DEFERRALS)
+        self.send(4)
+        self.wait(lambda: self.count() == 1)
+        self.assertEqual(self.numbers(), [1, 2, 3, 4])
+        self.assertEqual(self.metric(DEFERRALS), deferrals)
+        self.assertEqual(self.metric(GAP_TIMEOUTS), 1)
+
+    def test_a_retry_within_one_request_timeout_keeps_the_order(self):
+        self.endpoint(ordering="strict", retry="1s 1s", timeout_seconds=5,
+                      gap_timeout_seconds=0.1)
+        self.send(1, 2)
+        self.wait_empty()
+        self.assertEqual(self.numbers(), [1, 1, 1, 2])
+        self.assertEqual(self.metric(GAP_TIMEOUTS), 0)
+
+    def test_the_gap_timeout_does_not_run_while_paused(self):
+        path, _ = self.block(gap_timeout_seconds=3)
+        self.api.call("POST", f"{path}/pause")
+        self.wait(lambda: self.count("state = 'held'") == 1)
+        resumed = time.monotonic()
+        self.api.call("POST", f"{path}/resume")
+        self.wait(lambda: self.count() == 1)
+        self.assertEqual(self.numbers(), [1, 2, 3])
+        self.assertGreater(self.requests[1].at - resumed, 2.9)
+
+    def test_new_values_wait_for_older_nodes(self):
+        path = self.endpoint()
+        sql(self.db, "insert into postrider.node (id, name, lease_ms) "
+                     "values (gen_random_uuid(), 'old', 600000)")
+        for change in ({"ordering": "strict"}, {"order_group": "g"},
+                       {"ordering_key": "json:/id"}, {"commit_order": True},
+                       {"stream_sequence": True}, {"format": "envelope"},
+                       {"profile": "shop"}):
+            response = self.api.request("PATCH", path, change)
+            self.assertEqual((response.status, response.json()["code"]),
+                             (409, "upgrade_in_progress"), change)
+        self.api.call("PATCH", path, self.api.call("GET", path))
+
+
+if __name__ == "__main__":
+    unittest.main()
