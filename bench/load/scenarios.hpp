@@ -168,6 +168,18 @@ void set_up(const deep_options& options, stage_options& stage);
 /// What a delivery costs when few wait, and when very many do.
 bench_report bench_deep(bench_stage& stage, const deep_options& options);
 
+struct strict_options {
+  std::size_t endpoints = 256;
+  std::uint64_t events = 100'000;  ///< per round and variant
+  std::uint64_t blocked = 100'000; ///< streams of the same endpoints
+  std::size_t rounds = 3;
+  double least_share = 90; ///< percent
+};
+
+void set_up(const strict_options& options, stage_options& stage);
+/// Drains a backlog with `fifo`, with `strict`, and beside blocked streams.
+bench_report bench_strict(bench_stage& stage, const strict_options& options);
+
 struct nodes_options {
   std::size_t endpoints = 256;
   std::size_t nodes = 3;

@@ -141,6 +141,28 @@ void add_deep(CLI::App& bench, action& chosen) {
   run_with(*command, chosen, options, bench_deep);
 }
 
+void add_strict(CLI::App& bench, action& chosen) {
+  auto* command = bench.add_subcommand(
+      "strict", "Measure the cost of strict ordering and of blocked streams");
+  auto options = std::make_shared<given<strict_options>>();
+  auto& own = options->own;
+  add_count(*command, "--endpoints", own.endpoints, 100'000,
+            "Number of endpoints");
+  add_count(*command, "--events", own.events, 100'000'000, "Events per phase");
+  add_count(*command, "--blocked", own.blocked, 10'000'000, "Blocked streams");
+  add_count(*command, "--rounds", own.rounds, 99, "Repetitions of each phase");
+  add_percent(*command, "--keep-rate", own.least_share, 100,
+              "Fail if a rate falls below this share of the previous phase's");
+  add_bench_options(*command, options->all, false);
+  command->footer(
+      "Drains a backlog with fifo ordering, with strict ordering, and with\n"
+      "blocked streams on the same endpoints. Reports the median rounds.\n\n"
+      "EXAMPLES\n"
+      "  postrider bench strict\n"
+      "  postrider bench strict --blocked 1000000 --rounds 5");
+  run_with(*command, chosen, options, bench_strict);
+}
+
 void add_several_nodes(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
       "nodes", "Measure the cost per delivery with several nodes");
@@ -172,6 +194,7 @@ void add_bench_extremes(CLI::App& bench, action& chosen) {
   add_retry_storm(bench, chosen);
   add_idle(bench, chosen);
   add_deep(bench, chosen);
+  add_strict(bench, chosen);
   add_several_nodes(bench, chosen);
 }
 

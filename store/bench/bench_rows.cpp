@@ -74,6 +74,18 @@ select g.event, $11::text, 'event', $12::text, 'application/json',
        g.id, g.id, 1, p.bytes
 from given as g join payload as p on p.n = g.n)";
 
+constexpr const char* block_streams_sql = R"(
+insert into postrider.delivery (endpoint, stream, deadline, event, size,
+                                partition, state, attempts, blocked_at, due_at)
+select e.id, n, now() + e.max_age, gen_random_uuid(), 0, e.partition,
+       'retrying', head::int, case when not head then now() end,
+       now() + case when head then interval '1 day' else '43800000 h' end
+from generate_series(1, $2::bigint) as n
+join postrider.endpoint as e
+  on e.id = ($1::bigint[])[1 + n % cardinality($1::bigint[])]
+cross join (values (true), (false)) as row_is(head)
+order by n, head desc)";
+
 /// Rows of one statement: it has to end within the statement timeout.
 constexpr std::uint64_t backlog_step = 20'000;
 
@@ -153,6 +165,32 @@ void bench_rows::write_backlog(const backlog& what) {
           std::to_string(what.moment), payload.moment_digits, payload.rest,
           what.held, what.tenant, what.type);
     });
+}
+
+void bench_rows::set_ordering(endpoint_ids endpoints,
+                              const std::string& ordering) {
+  impl_->link.run([&](pqxx::work& work) {
+    work.exec_params0("update postrider.endpoint set ordering = $2, "
+                      "gap_timeout_ms = 0 where id = any ($1::bigint[])",
+                      number_array(endpoints), ordering);
+  });
+}
+
+void bench_rows::block_streams(endpoint_ids endpoints, std::uint64_t count) {
+  impl_->link.run([&](pqxx::work& work) {
+    work.exec_params0(block_streams_sql, number_array(endpoints), count);
+  });
+}
+
+std::uint64_t bench_rows::remove_blocked(endpoint_ids endpoints) {
+  return impl_->link.run([&](pqxx::work& work) {
+    return static_cast<std::uint64_t>(
+        work.exec_params0(
+                "delete from postrider.delivery where stream <> 0 "
+                "and due_at > now() and endpoint = any ($1::bigint[])",
+                number_array(endpoints))
+            .affected_rows());
+  });
 }
 
 void bench_rows::pause(std::int64_t endpoint) {

@@ -53,6 +53,13 @@ public:
   };
   void write_backlog(const backlog& what);
 
+  void set_ordering(endpoint_ids endpoints, const std::string& ordering);
+  /// Adds streams that each have a delivery in a long backoff and a blocked
+  /// one, without events.
+  void block_streams(endpoint_ids endpoints, std::uint64_t count);
+  /// Deletes those deliveries; how many were still as they were written.
+  std::uint64_t remove_blocked(endpoint_ids endpoints);
+
   /// As an operator does.
   void pause(std::int64_t endpoint);
 

@@ -111,6 +111,17 @@ TEST(BenchDeep, FailsWhenSomethingCameTwice) {
   EXPECT_NE(run.output.find("more than once"), std::string::npos);
 }
 
+TEST(BenchStrict, DrainsWithEachOrderingAndLeavesBlockedStreamsAlone) {
+  const auto run =
+      bench_on_given({"strict", "--endpoints", "16", "--events", "300",
+                      "--blocked", "200", "--rounds", "1", "--keep-rate", "0"});
+  ASSERT_EQ(run.status, 0) << run.output;
+  const auto& phases = run.report.at("phases");
+  EXPECT_EQ(names_of(phases), (std::vector<std::string>{
+                                  "fifo", "strict", "beside blocked streams"}));
+  expect_all_delivered(phases[2].at("facts"), 900);
+}
+
 TEST(BenchNodes, DeliversTheSameWithOneNodeAndWithThree) {
   const auto run = bench_on_given(
       {"nodes", "--endpoints", "16", "--events", "600", "--keep-cpu", "1e6"});
