@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <memory>
 
 namespace postrider::app {
@@ -83,6 +84,12 @@ void print_applied_text(const resource_report& report, bool dry_run) {
 int apply_file(const apply_arguments& given) {
   auto read = read_node_config(
       {{given.file, config::process_environment(), given.settings}, {}, {}});
+  std::error_code not_a_file;
+  if (given.prune && std::filesystem::file_size(given.file, not_a_file) == 0)
+    read.faults.push_back({given.file,
+                           "is empty, so --prune would delete every "
+                           "managed resource (to do that, put a "
+                           "comment in the file)"});
   resource_report report;
   try {
     if (read.faults.empty())

@@ -5,7 +5,7 @@ namespace postrider::config {
 std::string_view resources_manual() {
   return R"md(## Resources
 
-The file and its includes can declare up to 5,000 tenants, endpoints, event types
+The file and its includes can declare up to 2,000 tenants, endpoints, event types
 and policies. [config/examples](../config/examples) has a file for each profile.
 
 ```toml
@@ -52,7 +52,8 @@ connects to the database and prints the difference without secrets:
 
     postrider apply --config postrider.toml [--dry-run] [--prune]
 
-Each run is one transaction that writes only what differs, and runs take turns.
+Each run is one transaction of at most two minutes that writes only what differs.
+Runs take turns, and other changes to endpoints wait for one that writes any.
 Any error, including an expired client certificate, changes nothing: `apply` and a
 starting node exit with 3, and a reload keeps the current configuration. A node
 is not ready until its resources are applied, and reloading a file that has any
@@ -63,7 +64,8 @@ in the API. The API can still change or delete them, until the next run restores
 the file's definition. Paused and disabled endpoints stay so.
 
 Only `--prune` deletes. It removes every managed resource that the given file and
-its includes do not declare, and fails if such a tenant has unmanaged endpoints.
+its includes do not declare. It fails if such a tenant has unmanaged endpoints, or
+if the file has zero bytes.
 
 ### Rollouts
 

@@ -26,8 +26,8 @@ inline constexpr std::array<std::string_view, 5> resource_kind_names{
 std::string_view to_string(resource_kind kind);
 std::optional<resource_kind> parse_resource_kind(std::string_view name);
 
-/// The limit for all files together.
-inline constexpr std::size_t max_resources = 5'000;
+/// The limit for all files together, which bounds the transaction.
+inline constexpr std::size_t max_resources = 2'000;
 
 /// One table such as `[[endpoint]]`, converted to JSON but not validated.
 struct resource {

@@ -134,7 +134,8 @@ class Apply(DeclaredTest):
         self.assertIn("keep endpoint acme/b", self.apply(smaller))
         self.apply(smaller, "--prune", "--dry-run")
         self.assertIn("cannot prune tenant acme",
-                      self.apply("", "--prune", code=3))
+                      self.apply("#", "--prune", code=3))
+        self.assertIn("is empty", self.apply("", "--prune", code=3))
         self.assertEqual(set(self.endpoints()), {"a", "b", "own"})
         changes = json.loads(self.apply(smaller, "--prune", "--json"))
         self.assertEqual(
@@ -146,7 +147,7 @@ class Apply(DeclaredTest):
                          [("endpoint_deleted",)])
         self.assertIn("update endpoint acme/own\n  managed: false -> true\n",
                       self.apply(smaller + self.endpoint("own")))
-        self.assertIn("0 updated, 3 deleted", self.apply("", "--prune"))
+        self.assertIn("0 updated, 3 deleted", self.apply("#", "--prune"))
         self.assertEqual(self.sql("select name from postrider.event_type"),
                          [("other",)])
 
@@ -219,7 +220,7 @@ class Apply(DeclaredTest):
                 ('[[tenant]]\nid = "postrider"', "2:1: error: tenant.id: is r"),
                 ('[tenant]\nid = "a"', "start each one with [[tenant]]"),
                 ("[[endpoints]]", "(did you mean endpoint?)"),
-                (TENANT * 5001, "10001:1: error: tenant: exceeds the limit")):
+                (TENANT * 2001, "4001:1: error: tenant: exceeds the limit")):
             with self.subTest(message):
                 output = self.finish(
                     self.start("check-config", self.write(text)), 3)
