@@ -1,0 +1,80 @@
+"""A node started from each file in config/examples delivers."""
+import hashlib
+import hmac
+import json
+import unittest
+from contextlib import contextmanager
+from pathlib import Path
+
+import harness
+from declared import DeclaredTest
+
+EXAMPLES = Path(__file__).resolve().parents[2] / "config/examples"
+SECRET = "a-secret-that-the-receiver-already-has"
+
+
+def hex_mac(message):
+    return hmac.new(SECRET.encode(), message, hashlib.sha256).hexdigest()
+
+
+class Examples(DeclaredTest):
+    @contextmanager
+    def example(self, name):
+        self.variables = dict.fromkeys(
+            ("APP_SECRET", "WEBHOOK_SECRET", "BILLING_TOKEN"), SECRET)
+        text = (EXAMPLES / f"{name}.toml").read_text("utf-8").replace(
+            "https://receiver.example", self.origin)
+        with self.node(self.write(text)) as api:
+            self.assertEqual(set(self.endpoints("profile").values()), {name})
+            self.assertEqual(
+                api.call("POST", "/v1/config/check")["changes"], [])
+            yield api
+
+    def test_every_example_has_a_test(self):
+        for file in EXAMPLES.iterdir():
+            self.assertIn("test_" + file.stem.replace("-", "_"), dir(self))
+
+    def test_shop(self):
+        with self.example("shop"):
+            self.sql("select postrider.publish('shop', type, '{}') "
+                     "from unnest(%s) as type",
+                     ["order.placed", "order.paid"] * 5)
+            self.assertTrue(harness.poll(lambda: len(self.received) == 10))
+        self.assertEqual([each.path for each in self.received],
+                         ["/erp/order-placed", "/erp/order-paid"] * 5)
+        first = self.received[0]
+        self.assertEqual(first.headers["shopware-shop-signature"],
+                         hex_mac(first.body))
+
+    def test_relay(self):
+        with self.example("relay"):
+            body = json.loads(self.deliver("orders", "order.placed").body)
+        self.assertEqual((body["event_name"], body["payload"]),
+                         ("order.placed", {"order": 17}))
+
+    def test_railhook_out(self):
+        with self.example("railhook-out"):
+            webhook = self.deliver("project")
+        stamp = webhook.headers["X-Timestamp"]
+        self.assertIn(hex_mac(f"{stamp}.".encode() + webhook.body),
+                      webhook.headers["X-Signature"])
+        self.assertEqual(webhook.headers["X-Sequence-Number"], "1")
+
+    def test_railhook_in(self):
+        with self.example("railhook-in"):
+            headers = self.deliver("payments").headers
+        self.assertEqual(headers["Authorization"], f"Bearer {SECRET}")
+        self.assertEqual(headers["X-Forward-Attempt"], "1")
+
+    def test_messages(self):
+        with self.example("messages") as api:
+            self.assertEqual(self.deliver("app").path, "/events")
+            api.call("POST", "/v1/events", {
+                "tenant": "app", "type": "command.ship", "kind": "command",
+                "payload": {}})
+            self.assertTrue(harness.poll(
+                lambda: self.received[-1].path == "/commands"))
+
+
+if __name__ == "__main__":
+    unittest.main()
