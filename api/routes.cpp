@@ -1,12 +1,11 @@
 #include "api/routes.hpp"
 
+#include "api/common/body_text.hpp"
 #include "api/common/query.hpp"
 #include "api/common/repeats.hpp"
 #include "api/receive_body.hpp"
 #include "api/svix/routes.hpp"
 #include "api/svix/unsupported.hpp"
-#include "core/text/text_decoder.hpp"
-#include "core/text_encoding.hpp"
 
 #include <algorithm>
 #include <array>
@@ -70,18 +69,6 @@ bool serves(const route& entry, std::string_view method) {
   return entry.method == (method == "HEAD" ? "GET" : method);
 }
 
-/// Leaves malformed input unchanged, for the JSON parser to explain.
-void convert_to_utf8(std::string& body) {
-  if (is_wide_text(body)) {
-    text_decoder decoder;
-    std::string text;
-    if (decoder.decode(body, text) && decoder.decode({}, text))
-      body = std::move(text);
-  }
-  if (const auto size = without_bom(body).size(); size < body.size())
-    body.erase(0, body.size() - size);
-}
-
 problem unknown_path(std::string_view path) {
   if (path.find("//") != path.npos)
     return not_found("path not found: it contains a double slash");
@@ -89,7 +76,8 @@ problem unknown_path(std::string_view path) {
 }
 
 void enter(call_ptr request) {
-  convert_to_utf8(request->request.body);
+  if (!request->chosen->spec.takes_cloud_events)
+    convert_to_utf8(request->request.body);
   if (auto refused = refuse_misplaced_option(*request))
     return answer(*request, *std::move(refused));
   const auto* chosen = request->chosen;

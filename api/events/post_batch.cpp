@@ -1,6 +1,8 @@
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
+#include "api/common/query.hpp"
 #include "api/events/event_body.hpp"
+#include "api/events/event_encoding.hpp"
 #include "api/events/ingest_answers.hpp"
 #include "api/openapi/components.hpp"
 #include "api/routes.hpp"
@@ -77,13 +79,16 @@ void name_event(new_event& event, const call& request, std::size_t index) {
 }
 
 std::optional<problem> read_item(const item_text& text, std::size_t index,
-                                 call& request,
+                                 call& request, event_encoding encoding,
                                  std::vector<new_event>& events) {
   if (auto* fault = std::get_if<json_fault>(&text))
     return malformed_json(*fault);
   faults found;
-  auto event = read_event(std::get<json_value>(text),
-                          request.on->options.max_body, found);
+  const auto& value = std::get<json_value>(text);
+  const bool native = encoding == event_encoding::native;
+  auto event =
+      native ? read_event(value, request.on->options.max_body, found)
+             : read_structured_event(value, cloud_context_of(request), found);
   refuse_prefix(event.headers, request.on->options.header_prefix, "/headers",
                 found);
   if (!found.empty())
@@ -93,7 +98,7 @@ std::optional<problem> read_item(const item_text& text, std::size_t index,
   if (auto refused = refuse_flood(request, event.tenant))
     return refused;
   name_event(event, request, index);
-  if (!event.key.empty())
+  if (native && !event.key.empty())
     event.fingerprint = fingerprint_of(event);
   inherit_trace(event, request.request.find("traceparent"));
   events.push_back(std::move(event));
@@ -153,10 +158,7 @@ void finish(call& request, const ingest_answer& said, batch items) {
   answer_json(request, 200, std::move(out));
 }
 
-void post_batch(call_ptr request) {
-  if (auto refused = refuse_media_type(
-          *request, {"application/json", "application/x-ndjson"}))
-    return answer(*request, std::move(*refused));
+void publish_items(call_ptr request, event_encoding encoding) {
   auto items = read_items(*request);
   if (auto* refused = std::get_if<problem>(&items))
     return answer(*request, std::move(*refused));
@@ -169,7 +171,7 @@ void post_batch(call_ptr request) {
   batch read;
   for (const auto& text : texts)
     read.refused.push_back(
-        read_item(text, read.refused.size(), *request, read.events));
+        read_item(text, read.refused.size(), *request, encoding, read.events));
   auto events = std::move(read.events);
   std::string{}.swap(request->request.body); // not needed during the commit
   if (events.empty())
@@ -179,6 +181,13 @@ void post_batch(call_ptr request) {
       [request, read = std::move(read)](const ingest_answer& said) {
         finish(*request, said, read);
       });
+}
+
+void post_batch(call_ptr request) {
+  if (auto refused = refuse_media_type(
+          *request, {"application/json", "application/x-ndjson"}))
+    return answer(*request, std::move(*refused));
+  publish_items(std::move(request), event_encoding::native);
 }
 
 const shape event_batch{"EventBatch",
@@ -202,6 +211,15 @@ const shape batch_results{
       "", always}}};
 
 } // namespace
+
+void post_cloud_batch(call_ptr request) {
+  if (auto refused =
+          refuse_media_type(*request, {"application/cloudevents-batch+json"}))
+    return answer(*request, std::move(*refused));
+  if (!request->query.empty())
+    return answer(*request, bad_query("a batch takes no query parameters"));
+  publish_items(std::move(request), event_encoding::batch);
+}
 
 std::vector<route> batch_routes() {
   return {

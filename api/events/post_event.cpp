@@ -1,7 +1,9 @@
+#include "api/common/body_text.hpp"
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
 #include "api/common/rfc3339.hpp"
 #include "api/events/event_body.hpp"
+#include "api/events/event_encoding.hpp"
 #include "api/events/ingest_answers.hpp"
 #include "api/events/wait_for_outcome.hpp"
 #include "api/events/waiting_room.hpp"
@@ -9,6 +11,8 @@
 #include "api/openapi/components.hpp"
 #include "api/routes.hpp"
 #include "core/public_id.hpp"
+
+#include <algorithm>
 
 namespace postrider::api {
 
@@ -75,26 +79,60 @@ void finish(const call_ptr& request, const ingest_answer& said,
               std::move(out.headers));
 }
 
-void post_event(call_ptr request) {
-  if (auto refused = refuse_media_type(*request, {"application/json"}))
-    return answer(*request, std::move(*refused));
-  const auto& bytes = request->request.body;
+bool has_spec_version(const json_value& value) {
+  return value.kind == json_kind::object
+         && std::ranges::count(members_of(value), "specversion",
+                               &json_member::key)
+                > 0;
+}
+
+/// A CloudEvent comes with its fingerprint.
+std::variant<new_event, problem>
+read_one_event(const call& request, event_encoding encoding, faults& found) {
+  const auto& bytes = request.request.body;
+  if (encoding == event_encoding::binary)
+    return read_binary_event(request.request.headers, bytes,
+                             cloud_context_of(request), found);
+  if (auto refused = refuse_media_type(
+          request, {"application/json", "application/cloudevents+json"}))
+    return *std::move(refused);
   auto text = read_json(bytes, bytes.capacity() - bytes.size());
   if (auto* fault = std::get_if<json_fault>(&text))
-    return answer(*request, malformed_json(*fault));
+    return malformed_json(*fault);
+  const auto& value = std::get<json_value>(text);
+  if (encoding == event_encoding::native) {
+    auto event = read_event(value, request.on->options.max_body, found);
+    // CloudEvents are often sent as application/json.
+    if (found.empty() || !has_spec_version(value))
+      return event;
+    found = {};
+  }
+  return read_structured_event(value, cloud_context_of(request), found);
+}
+
+void post_event(call_ptr request) {
+  const auto encoding = encoding_of(*request);
+  if (encoding != event_encoding::binary)
+    convert_to_utf8(request->request.body);
+  if (encoding == event_encoding::batch)
+    return post_cloud_batch(std::move(request));
   faults found;
-  auto event = read_event(std::get<json_value>(text),
-                          request->on->options.max_body, found);
+  auto read = read_one_event(*request, encoding, found);
+  if (auto* refused = std::get_if<problem>(&read))
+    return answer(*request, std::move(*refused));
+  auto& event = std::get<new_event>(read);
   refuse_prefix(event.headers, request->on->options.header_prefix, "/headers",
                 found);
-  auto source = read_key(*request, event, found);
+  const bool is_cloud_event = !event.fingerprint.empty();
+  const auto source =
+      is_cloud_event ? key_source::id : read_key(*request, event, found);
   if (!found.empty())
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, event.tenant))
     return answer(*request, std::move(*refused));
   if (auto refused = refuse_flood(*request, event.tenant))
     return answer(*request, std::move(*refused));
-  if (source != key_source::none)
+  if (source != key_source::none && !is_cloud_event)
     event.fingerprint = fingerprint_of(event);
   inherit_trace(event, request->request.find("traceparent"));
   std::optional<patience> wait;
@@ -142,8 +180,11 @@ std::vector<route> publish_routes() {
        operation{
            .id = "publish_event",
            .summary = "Publish an event",
-           .about = "Responds once the event and its deliveries are committed: "
-                    "201, or 200 for a duplicate `id` or `Idempotency-Key`.",
+           .about =
+               "Responds once the event and its deliveries are committed: "
+               "201, or 200 for a duplicate `id` or `Idempotency-Key`. Also "
+               "accepts CloudEvents 1.0 in structured, binary and batch "
+               "mode; a batch gets the response of `publish_events`.",
            .query =
                {{"wait", a_text,
                  "Waits up to this long for the deliveries to finish, such as "
@@ -162,7 +203,8 @@ std::vector<route> publish_routes() {
                         {429, "tenant_quota"},
                         {503, "overloaded"},
                         {503, "draining"}},
-           .deduplicates = true}},
+           .deduplicates = true,
+           .takes_cloud_events = true}},
   };
 }
 

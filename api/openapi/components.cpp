@@ -60,6 +60,13 @@ constexpr parameter on_the_wire[] = {
      "Unix time of this attempt, in seconds."},
     {"webhook-signature", "header", a_text,
      "One `v1,` entry per active secret, as specified by Standard Webhooks."},
+    {"X-Postrider-Event-Type", "header", a_text, "The event's type."},
+    {"X-Postrider-Event-Key", "header", a_text,
+     "The producer's own id for the event, if any. Percent-encoded."},
+    {"X-Postrider-Correlation-Id", "header", a_text,
+     "The event's `correlation_id`, if any. Percent-encoded."},
+    {"X-Postrider-Stream-Sequence", "header", a_text,
+     "Gapless position in the stream, with `stream_sequence`."},
 };
 
 void write_parameter(json_writer& out, const parameter& one) {
@@ -111,6 +118,24 @@ void write_problems(json_writer& out) {
   out.key("Problem").raw(object_of(whole));
 }
 
+void write_cloud_event_bodies(json_writer& out) {
+  const auto event = object_of(
+      {{"specversion", one_of({"1.0"}), "", always},
+       {"id", a_text, "Deduplicates together with `source`.", always},
+       {"source", a_text, "", always},
+       {"type", a_text, "", always},
+       {"tenant", an_own_id, "Required unless the API key has a tenant."},
+       {"subject", a_text, "The ordering key, unless `partitionkey` is set."},
+       {"time", a_time, ""},
+       {"datacontenttype", a_text, ""},
+       {"data", anything, ""},
+       {"data_base64", a_text, ""}});
+  out.key("application/cloudevents+json").begin_object();
+  out.key("schema").raw(event).end_object();
+  out.key("application/cloudevents-batch+json").begin_object();
+  out.key("schema").raw(list_of(event)).end_object();
+}
+
 void write_webhooks(json_writer& out) {
   out.key("webhooks").begin_object().key("delivery").begin_object();
   out.key("post").begin_object();
@@ -122,7 +147,8 @@ void write_webhooks(json_writer& out) {
     write_parameter(out, one);
   out.end_array();
   out.key("requestBody")
-      .raw(R"({"description":"The payload, byte for byte as published.",)"
+      .raw(R"({"description":"The payload, byte for byte as published, )"
+           R"(or wrapped in the endpoint's `format`.",)"
            R"("content":{"*/*":{}}})");
   out.key("responses")
       .raw(R"({"2XX":{"description":"Delivered."},)"

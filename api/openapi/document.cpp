@@ -150,7 +150,10 @@ private:
     out_.begin_object().key("schema").raw(schema_of(*said.body));
     if (!said.example.empty())
       out_.key("example").raw(said.example);
-    out_.end_object().end_object().end_object();
+    out_.end_object();
+    if (said.takes_cloud_events)
+      write_cloud_event_bodies(out_);
+    out_.end_object().end_object();
   }
 
   void write_success(int status, const operation& said) {

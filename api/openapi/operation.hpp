@@ -44,6 +44,8 @@ struct operation {
   std::vector<refusal> refusals = {};
   /// The handler checks Idempotency-Key itself, in the event's transaction.
   bool deduplicates = false;
+  /// The body may be of any media type, so the handler converts text itself.
+  bool takes_cloud_events = false;
 };
 
 /// Every refusal that a route may answer with, without the server's own that

@@ -9,11 +9,13 @@ set(sources
   api/common/names.cpp
   api/common/object_reader.cpp
   api/common/rfc3339.cpp
+  api/events/cloud_event_body.cpp
   api/events/event_body.cpp
   api/openapi/shape.cpp
   api/svix/openapi_import.cpp
   config/nearest.cpp
   core/attempt.cpp
+  core/cloud_event.cpp
   core/crypto/base64.cpp
   core/crypto/hmac.cpp
   core/crypto/pem.cpp
@@ -24,6 +26,7 @@ set(sources
   core/http/header.cpp
   core/http/header_lines.cpp
   core/http/header_names.cpp
+  core/http/header_text.cpp
   core/http/http_date.cpp
   core/http/url.cpp
   core/json/faults.cpp
@@ -33,10 +36,12 @@ set(sources
   core/json/json_text.cpp
   core/json/json_tree.cpp
   core/json/json_writer.cpp
+  core/public_id.cpp
   core/text/text_decoder.cpp
   core/text_encoding.cpp
   core/timestamp.cpp
   core/utf8.cpp
+  core/uuid.cpp
   core/retry/duration.cpp
   core/retry/retry.cpp
   core/retry/retry_after.cpp
@@ -51,7 +56,8 @@ set(sources
   net/client/tunnel.cpp
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
-  net/server/request_reader.cpp)
+  net/server/request_reader.cpp
+  targets/format.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)
 file(GLOB schema_sources CONFIGURE_DEPENDS
