@@ -23,7 +23,11 @@ struct log_fields {
   int attempt = -1; ///< 0-based
   std::string_view error;
   std::chrono::milliseconds duration{-1};
+  std::string_view type = {}; ///< of the event
 };
+
+/// Reports failed attempts, under a rate limit of its own.
+inline constexpr std::string_view delivery_component = "delivery";
 
 /// Writes one line of the log: who speaks and what is to be known. Callable
 /// from any thread; does not block and does not throw. Without a writer it is

@@ -18,6 +18,8 @@ log_fields about(const work& what, const attempt_result* result,
   out.delivery = webhook_id(what.row);
   if (what.to)
     out.endpoint = endpoint_public_id(what.to->public_id);
+  if (what.event)
+    out.type = what.event->type;
   out.attempt = what.row.attempts;
   if (result) {
     out.error = to_string(result->error);
@@ -31,6 +33,21 @@ std::string answer_of(const attempt_result& result) {
                        : std::string{"did not respond"};
 }
 
+std::string failure_text(const settlement_plan& plan,
+                         const attempt_result* result) {
+  const std::string reason{to_string(plan.reason)};
+  if (!result)
+    return "delivery failed without a request: " + reason;
+  auto text = "attempt failed: "
+              + (result->status ? "status " + std::to_string(*result->status)
+                                : std::string{to_string(result->error)});
+  if (plan.state == delivery_state::failed)
+    return text + "; dead-lettered as " + reason;
+  if (plan.state == delivery_state::retrying)
+    return text + "; retrying in " + std::to_string(plan.wait.count()) + " ms";
+  return text + "; the delivery is " + std::string{to_string(plan.state)};
+}
+
 } // namespace
 
 void write_attempt(const log_sink& log, const work& what,
@@ -39,6 +56,9 @@ void write_attempt(const log_sink& log, const work& what,
   const auto fields = about(what, result, duration);
   if (result)
     log(level::debug, component, "the receiver " + answer_of(*result), fields);
+  if (plan.state == delivery_state::failed
+      || (result && plan.state != delivery_state::succeeded))
+    log(level::warn, delivery_component, failure_text(plan, result), fields);
   if (plan.state == delivery_state::failed)
     log(level::info, component,
         "delivery dead-lettered: " + std::string{to_string(plan.reason)},

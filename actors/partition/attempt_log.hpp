@@ -13,14 +13,14 @@ void write_attempt(const log_sink& log, const work& what,
                    const settlement_plan& plan, const attempt_result* result,
                    std::chrono::milliseconds duration);
 
-/// One line for each attempt at debug, and one at info for a delivery that
-/// failed for good. `result` is null when no request went out. Costs the check
-/// of the level when there is nothing to say.
+/// One line for each attempt at debug, a warning for each failure, and one line
+/// at info for a dead letter. `result` is null when no request went out. A
+/// success costs only the check of the level.
 inline void log_attempt(const log_sink& log, const work& what,
                         const settlement_plan& plan,
                         const attempt_result* result,
                         std::chrono::milliseconds duration) {
-  if (plan.state == delivery_state::failed || log.enabled(level::debug))
+  if (plan.state != delivery_state::succeeded || log.enabled(level::debug))
     write_attempt(log, what, plan, result, duration);
 }
 

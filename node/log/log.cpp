@@ -15,6 +15,7 @@ namespace {
 using actors::level;
 
 constexpr std::uint64_t lines_in_a_second = 50;
+constexpr std::uint64_t failures_in_a_second = 10;
 
 } // namespace
 
@@ -38,7 +39,9 @@ struct log::state {
   bool may_say(level how, std::string_view component, std::string& text) {
     const std::lock_guard lock{mutex};
     // What is worse is not drowned by what is said often.
-    auto& of = how == level::info ? calm : alarming;
+    auto& of = component == actors::delivery_component ? failures
+               : how == level::info                    ? calm
+                                                       : alarming;
     const auto verdict = of.judge(component, std::chrono::steady_clock::now());
     if (verdict.left_out > 0)
       text += " (" + std::to_string(verdict.left_out)
@@ -53,6 +56,7 @@ struct log::state {
   std::mutex mutex;
   line_limit calm{lines_in_a_second};
   line_limit alarming{lines_in_a_second};
+  line_limit failures{failures_in_a_second};
   log_writer out;
 };
 

@@ -12,7 +12,8 @@ namespace postrider::app {
 
 /// The log of a node: one JSON object a line (`log_line`). A component may say
 /// 50 lines in a second at info and as many above it, at debug any number; how
-/// many were left out stands in the next one. Thread-safe.
+/// many were left out stands in the next one. Failed attempts get 10 lines a
+/// second. Thread-safe.
 class log {
 public:
   /// `level` is debug | info | warn | error, `file` a descriptor.
