@@ -1,5 +1,6 @@
 #include "actors/engine.hpp"
 
+#include "actors/maintenance/cleaner.hpp"
 #include "actors/supervision/ending.hpp"
 #include "actors/supervision/metered.hpp"
 #include "actors/supervision/progress.hpp"
@@ -164,6 +165,16 @@ public:
       caf::anon_send(*to, atom::changed_v);
   }
 
+  void apply_retention(const std::function<bool()>& go_on) {
+    auto options = root_settings().store;
+    // So that only the pauses within a round are short.
+    options.retention.every = std::chrono::hours{1};
+    cleaner past{options};
+    while (go_on())
+      if (past.step() >= std::chrono::seconds{1})
+        break;
+  }
+
   bool stop() {
     if (!system_ || stopping_.exchange(true))
       return clean_;
@@ -281,6 +292,7 @@ private:
     out.node.heartbeat = options_.heartbeat;
     out.node.takes_leases = options_.takes_leases;
     out.node.stalled = [this] { return stalled(); };
+    out.node.partition.tenants->use_budget(options_.budget);
     out.node.partition.around = real_world();
     out.node.partition.log = options_.log;
     out.node.partition.counters = counters_;
@@ -382,6 +394,10 @@ std::string engine::stalled() const {
 
 std::string engine::gave_up() const {
   return impl_->gave_up();
+}
+
+void engine::apply_retention(const std::function<bool()>& go_on) {
+  impl_->apply_retention(go_on);
 }
 
 bool engine::stop() {

@@ -6,6 +6,7 @@
 #include "actors/supervision/pulse.hpp"
 #include "core/asker.hpp"
 #include "core/ingest.hpp"
+#include "core/limits/attempt_budget.hpp"
 #include "core/model.hpp"
 #include "core/retention.hpp"
 #include "core/retry/outcome_watch.hpp"
@@ -41,6 +42,7 @@ struct engine_options {
   /// leases up; not for those who ask the database.
   std::chrono::milliseconds stalled_after{10'000};
   bool takes_leases = true;
+  std::shared_ptr<attempt_budget> budget; ///< null: unlimited
   retention_rules retention;
   std::size_t ingest_connections = 2; ///< 0: takes no events
   std::size_t query_connections = 2;  ///< 0: answers no questions
@@ -109,6 +111,10 @@ public:
 
   /// Why the engine has given up; empty while it has not.
   std::string gave_up() const;
+
+  /// Runs one round of retention on the calling thread, while `go_on` is true.
+  /// For a process that ends before the periodic round. Throws `store::error`.
+  void apply_retention(const std::function<bool()>& go_on);
 
   /// Finishes what is in flight within the time, gives the rest back, releases
   /// the leases. False when something was left unfinished. Idempotent.

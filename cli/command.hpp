@@ -17,6 +17,7 @@ using action = std::function<int()>;
 /// Each adds a command with its options, help and examples. When the command
 /// line names it, `chosen` becomes its work.
 void add_serve(CLI::App& root, action& chosen);
+void add_process(CLI::App& root, action& chosen);
 void add_dev(CLI::App& root, action& chosen);
 void add_migrate(CLI::App& root, action& chosen);
 void add_send(CLI::App& root, action& chosen);

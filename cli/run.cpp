@@ -28,6 +28,7 @@ int postrider::app::run_command_line(int argc, char** argv) {
   root.set_version_flag("--version", std::string{version()});
   action chosen;
   add_serve(root, chosen);
+  add_process(root, chosen);
   add_dev(root, chosen);
   add_migrate(root, chosen);
   add_send(root, chosen);

@@ -194,7 +194,7 @@ void node_state::balance(const store::heartbeat& got) {
         level::info, name,
         drain ? "draining: releasing all leases and acquiring none"
               : "drain cancelled");
-  if (drain || !options.takes_leases) {
+  if (drain || !options.takes_leases || got.yields) {
     hungry = false;
     shed(active());
     options.partition.counters->leased = true; // all that it should have

@@ -151,7 +151,8 @@ std::vector<std::string> separate_values(const CLI::App& command,
     if (equals == word->size() - 1) {
       out.back().pop_back();
       out.emplace_back();
-    } else if (equals == std::string::npos && word + 1 != words.end()) {
+    } else if (equals == std::string::npos && word + 1 != words.end()
+               && option_in(*word)->get_items_expected_min() > 0) {
       if (option_in(*++word) != nullptr)
         error = fmt::format(
             "{0} has no value before {1} (if that is the value, write {0}={1})",

@@ -35,17 +35,24 @@ tenant_limits::answer tenant_limits::enter(std::string_view tenant,
                                            const waiter& asks, time_point now) {
   auto& at = shard_of(tenant);
   calls out;
-  answer result;
-  {
+  answer result{verdict::busy, {}};
+  const auto admit = [&] {
     const std::lock_guard lock{at.mutex};
     result = decide(account_of(at, tenant, now), asks, now, out);
-  }
+    return result.what == verdict::granted;
+  };
+  if (budget_)
+    budget_->spend(tenant, asks.who, asks.wake, admit);
+  else
+    admit();
   for (const auto& wake : out)
     wake();
   return result;
 }
 
 void tenant_limits::leave(std::string_view tenant) {
+  if (budget_)
+    budget_->finish();
   auto& at = shard_of(tenant);
   calls out;
   {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/limits/attempt_budget.hpp"
 #include "core/limits/token_bucket.hpp"
 
 #include <array>
@@ -76,6 +77,11 @@ public:
   void configure(defaults all);
   void override(overrides some);
 
+  /// Every attempt must also fit this budget. Call it before the first `enter`.
+  void use_budget(std::shared_ptr<attempt_budget> budget) {
+    budget_ = std::move(budget);
+  }
+
   /// Asks for a slot and, last, for a token of the rate. The waiter is copied
   /// only to stand in line.
   answer enter(std::string_view tenant, const waiter& asks, time_point now);
@@ -136,6 +142,7 @@ private:
 
   std::shared_ptr<const settings> current() const;
 
+  std::shared_ptr<attempt_budget> budget_; ///< null: unlimited
   mutable std::mutex settings_mutex_;
   std::shared_ptr<const settings> settings_ = std::make_shared<settings>();
   std::atomic<std::uint64_t> version_{1};

@@ -7,7 +7,8 @@ namespace {
 
 // Silent: past its lease, so that others take over what it held.
 constexpr const char* nodes_sql = R"(
-select n.id, n.name, n.version, n.role, n.clock_ahead_ms, leases,
+select n.id, n.name, n.version, n.clock_ahead_ms, leases,
+       case when n.processor then 'process' else n.role end as role,
        postrider.epoch_ms(n.started_at) as started_at,
        postrider.epoch_ms(n.heartbeat_at) as heartbeat_at,
        silent,

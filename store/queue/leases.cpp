@@ -24,8 +24,10 @@ using std::chrono::milliseconds;
 constexpr const char* beat_sql = R"(
 with me as (
   insert into postrider.node
-    (id, name, version, role, standing, lease_ms, clock_ahead_ms, migrations)
-  values ($1::uuid, $2, $4, $5, $6, $3::int8, $7::int8, $10::int4)
+    (id, name, version, role, standing, lease_ms, clock_ahead_ms, migrations,
+     processor)
+  values ($1::uuid, $2, $4, case when $11::bool then 'api' else $5 end, $6,
+          $3::int8, $7::int8, $10::int4, $11::bool)
   on conflict (id) do update
   set name = excluded.name, version = excluded.version, role = excluded.role,
       standing = excluded.standing, lease_ms = excluded.lease_ms,
@@ -46,17 +48,21 @@ with me as (
          count(*) filter (where owner is null
                           or owner <> $1::uuid and expires_at <= now()) as free
   from postrider.partition
+), working as (
+  select id, role <> 'api' as serves, processor from postrider.node
+  where id <> $1::uuid and standing = 'working' and not drain
+    and heartbeat_at > now() - $3::int8 * interval '1 ms'
 ), others as (
   select count(*) as live, count(*) filter (where id < $1::uuid) as before,
          string_agg(coalesce(held, 0)::text, ' ') as held_by_others
-  from postrider.node
+  from working
   left join (select owner, count(*) as held from postrider.partition
              where expires_at > now() group by owner) as o on owner = id
-  where id <> $1::uuid and role <> 'api' and standing = 'working' and not drain
-    and heartbeat_at > now() - $3::int8 * interval '1 ms'
+  where case when $11::bool then processor else serves end
 )
 select partitions, free, live, before, drain, id, epoch, crashes, culprit,
        held_by_others,
+       $11::bool and exists (select from working where serves) as yields,
        (extract(epoch from clock_timestamp()) * 1000)::int8 as clock
 from counted cross join others cross join me left join renewed on true)";
 
@@ -187,7 +193,8 @@ heartbeat leases::beat(standing how) {
     const auto rows = work.exec_params(
         as_claimed(beat_sql), impl_->node, impl_->name, impl_->lease_time,
         impl_->version, impl_->role, name_of(how), impl_->clock_ahead,
-        calm_milliseconds, culprit_after, migrations().size());
+        calm_milliseconds, culprit_after, migrations().size(),
+        impl_->role == "process");
     const auto after = wall_clock();
     heartbeat out;
     // The database looked at its clock somewhere in between.
@@ -203,6 +210,7 @@ heartbeat leases::beat(standing how) {
     std::istringstream counts{rows[0]["held_by_others"].c_str()};
     for (int count = 0; counts >> count;)
       out.held_by_others.push_back(count);
+    out.yields = rows[0]["yields"].as<bool>();
     out.drain = rows[0]["drain"].as<bool>();
     for (const auto& row : rows) {
       if (!row["id"].is_null())

@@ -42,6 +42,8 @@ struct heartbeat {
   int live_nodes = 1;
   int rank = 0;       ///< how many of the others come before this one
   bool drain = false; ///< an operator wants this node to hold none
+  /// This is a processor and a serving node is alive, so it should hold none.
+  bool yields = false;
   int partitions = 0; ///< how many there are in all
   int free = 0;       ///< unowned or expired
   /// The lease count of each other live node.
@@ -53,6 +55,8 @@ struct heartbeat {
 
 /// Leases of one node, on a connection of its own. Throws `error`; not
 /// thread-safe. After a throw the next call connects again.
+///
+/// The role `process` shares partitions only with other processors.
 class leases {
 public:
   leases(database where, uuid node, std::string name,

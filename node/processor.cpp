@@ -1,0 +1,241 @@
+#include "node/processor.hpp"
+
+#include "actors/engine.hpp"
+#include "core/limits/attempt_budget.hpp"
+#include "core/supervision/pass_progress.hpp"
+#include "node/engine_settings.hpp"
+#include "node/log/log.hpp"
+#include "node/process/own_memory.hpp"
+#include "node/process/stop_signals.hpp"
+#include "store/maintenance/due_work.hpp"
+#include "store/migrator.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <thread>
+#include <utility>
+
+namespace postrider::app {
+
+namespace {
+
+using namespace std::chrono_literals;
+using std::chrono::milliseconds;
+using std::chrono::steady_clock;
+
+constexpr milliseconds check_every = 10ms;
+
+config::config for_processor(config::config from,
+                             const processor_options& options) {
+  from.node.role = "worker";
+  if (std::array<char, 256> host{};
+      from.node.name.empty() && gethostname(host.data(), host.size() - 1) == 0)
+    from.node.name = host.data();
+  // Every run would log its leases.
+  if (from.log.level == "info")
+    from.log.level = "warn";
+  if (options.watch) {
+    auto& delivery = from.delivery;
+    delivery.poll_max = std::min<milliseconds>(*options.watch, 1s);
+    delivery.poll_min = std::min(delivery.poll_min, delivery.poll_max);
+  }
+  return from;
+}
+
+class processor {
+public:
+  processor(const config::config& config, const processor_options& options)
+      : config_{config},
+        options_{options},
+        lines_{config.log.level, config.node.name, STDERR_FILENO},
+        engine_{settings()},
+        due_{config.storage.url} {}
+
+  processor_report run() {
+    refill();
+    due_.begin_pass();
+    engine_.start();
+    const auto pass_end = complete_pass();
+    if (options_.watch && stopped_by_.empty())
+      watch();
+    const bool clean = stop();
+    if (stopped_by_.empty())
+      apply_retention();
+    const auto& done = engine_.state();
+    return {done.attempts,
+            done.succeeded,
+            done.retried,
+            done.failed,
+            stopped_by_.empty() ? pass_end : stopped_by_,
+            clean};
+  }
+
+private:
+  actors::engine_options settings() const {
+    auto out = engine_options(config_, lines_.sink());
+    out.role = "process";
+    out.budget = budget_;
+    return out;
+  }
+
+  void refill() {
+    budget_->refill(
+        options_.limit.value_or(std::numeric_limits<std::int64_t>::max()));
+  }
+
+  bool exceeds_memory() const {
+    // A limit below the process's own size must not prevent all work.
+    return options_.memory_limit && (watching_ || budget_->read().started > 0)
+           && own_resident_bytes() > *options_.memory_limit;
+  }
+
+  /// Sleeps briefly. False once no further attempt may start.
+  bool tick() {
+    const bool signalled = signals_.wait_for(check_every);
+    const auto now = steady_clock::now();
+    if (!engine_.gave_up().empty()) {
+      stopped_by_ = "error";
+    } else if (signalled) {
+      stopped_by_ = "signal";
+      hurry_ = finish_by_.has_value();
+      if (options_.limit && !hurry_)
+        finish_by_ = now + config_.shutdown.timeout;
+      return options_.limit && !hurry_;
+    } else if (options_.time_limit && now - began_ >= *options_.time_limit) {
+      stopped_by_ = "time_limit";
+    } else if (exceeds_memory()) {
+      stopped_by_ = "memory_limit";
+    } else {
+      return !finish_by_ || now < *finish_by_;
+    }
+    return false;
+  }
+
+  /// Waits until the budget is spent or nothing that is due can be sent.
+  std::string_view complete_pass() {
+    // Long enough for a failing endpoint to become degraded, which is stored.
+    const auto patience =
+        std::max<milliseconds>(10s, 3 * config_.delivery.heartbeat);
+    pass_progress progress{steady_clock::now()};
+    auto next_count = steady_clock::now();
+    while (tick()) {
+      const auto budget = budget_->read();
+      if (budget.left == 0 && budget.in_flight == 0)
+        return "limit";
+      const auto now = steady_clock::now();
+      progress.note_in_flight(budget.in_flight > 0, now);
+      if (now < next_count)
+        continue;
+      const auto left = count_remaining(progress, patience);
+      // A large queue takes long to count.
+      next_count = now
+                   + std::max<steady_clock::duration>(
+                       50ms, 10 * (steady_clock::now() - now));
+      if (!left)
+        continue;
+      // The engine also creates tomorrow's tables, so it always has to start.
+      if (left->deliveries == 0 && engine_.state().migrated)
+        return "done";
+      progress.note_remaining(left->checksum, left->awaits_lease && !finish_by_,
+                              now);
+      if (progress.has_stalled(finish_by_ ? 1s : patience, now))
+        return "waiting";
+    }
+    return {};
+  }
+
+  std::optional<store::due_work::remainder>
+  count_remaining(const pass_progress& progress, milliseconds patience) {
+    try {
+      return due_.remaining();
+    } catch (const store::error&) {
+      if (!options_.watch
+          && progress.has_stalled(patience, steady_clock::now()))
+        throw;
+      return std::nullopt;
+    }
+  }
+
+  /// The engine finds new work by itself; this only renews the budget, when a
+  /// pass has been idle for the interval.
+  void watch() {
+    watching_ = true;
+    auto active_at = steady_clock::now();
+    auto started = budget_->read().started;
+    while (tick()) {
+      if (finish_by_)
+        return complete_last_pass();
+      const auto budget = budget_->read();
+      const auto now = steady_clock::now();
+      if (std::exchange(started, budget.started) != budget.started
+          || budget.in_flight > 0)
+        active_at = now;
+      else if (now - active_at >= *options_.watch)
+        refill();
+    }
+  }
+
+  void complete_last_pass() {
+    try {
+      due_.begin_pass();
+    } catch (const store::error&) {
+      return; // nothing more could be recorded either
+    }
+    complete_pass();
+  }
+
+  /// A deployment that only runs single passes has nothing else to do it.
+  void apply_retention() {
+    const auto until = steady_clock::now() + 10s;
+    try {
+      engine_.apply_retention(
+          [&] { return tick() && steady_clock::now() < until; });
+    } catch (const store::error& error) {
+      lines_.sink()(actors::level::warn, "janitor",
+                    std::string{"retention cleanup failed: "} + error.what());
+    }
+  }
+
+  /// A further signal aborts the requests in flight.
+  bool stop() {
+    budget_->refill(0);
+    if (hurry_)
+      engine_.stop_now();
+    const std::jthread listener{[this](const std::stop_token& done) {
+      bool first = stopped_by_ != "signal";
+      while (!done.stop_requested())
+        if (signals_.wait_for(check_every) && !std::exchange(first, false))
+          engine_.stop_now();
+    }};
+    return engine_.stop();
+  }
+
+  stop_signals signals_; ///< first: threads inherit the signal mask
+  const config::config& config_;
+  const processor_options& options_;
+  const steady_clock::time_point began_ = steady_clock::now();
+  std::shared_ptr<attempt_budget> budget_ = std::make_shared<attempt_budget>();
+  log lines_;
+  actors::engine engine_;
+  store::due_work due_;
+  std::string_view stopped_by_;
+  /// Set while a signal waits for the end of a limited pass.
+  std::optional<steady_clock::time_point> finish_by_;
+  bool hurry_ = false;
+  bool watching_ = false;
+};
+
+} // namespace
+
+processor_report run_processor(config::config config,
+                               const processor_options& options) {
+  disable_core_dumps();
+  config = for_processor(std::move(config), options);
+  store::migrator{config.storage.url}.check();
+  return processor{config, options}.run();
+}
+
+} // namespace postrider::app

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "config/config.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace postrider::app {
+
+struct processor_options {
+  std::optional<std::int64_t> limit; ///< attempts in one pass
+  /// The pause between passes. Without it there is one pass.
+  std::optional<std::chrono::milliseconds> watch;
+  std::optional<std::chrono::milliseconds> time_limit;
+  std::optional<std::size_t> memory_limit; ///< resident bytes
+};
+
+struct processor_report {
+  std::uint64_t attempts = 0;
+  std::uint64_t succeeded = 0;
+  std::uint64_t retried = 0;
+  std::uint64_t failed = 0;
+  /// `done`, `limit`, `waiting`, `time_limit`, `memory_limit`, `signal` or
+  /// `error`.
+  std::string_view stopped_by;
+  bool clean = true; ///< no request was aborted and no outcome is unrecorded
+};
+
+/// Runs the engine without listeners and logs to standard error. It takes
+/// leases only while no serving node does. Call it before any thread starts.
+///
+/// Throws `store::error` if the database cannot be used at the start or,
+/// without `watch`, for 10 s.
+processor_report run_processor(config::config config,
+                               const processor_options& options);
+
+} // namespace postrider::app

@@ -1,0 +1,78 @@
+#include "store/maintenance/due_work.hpp"
+
+#include "store/pg/session.hpp"
+
+#include <utility>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* pass_start_sql = R"(
+select coalesce(pg_sequence_last_value('postrider.delivery_id'), 0),
+       (extract(epoch from now()) * 1000000)::int8)";
+
+// A held delivery counts while its endpoint releases, or awaits a probe that
+// was due at the start or follows a successful one. With $3, so does a blocked
+// delivery whose predecessor has ended.
+constexpr const char* remainder_sql = R"(
+with pass as (
+  select timestamptz 'epoch' + $2::int8 * interval '1 us' as began
+), owned as materialized (
+  select p.id, p.expires_at > now() as leased, n.role, n.standing, n.drain,
+         n.heartbeat_at > (select began from pass)
+           and n.heartbeat_at > now() - n.lease_ms / 3 * interval '1 ms'
+           and n.standing <> 'stalled' as alive
+  from postrider.partition p left join postrider.node n on n.id = p.owner
+)
+select count(*), coalesce(sum(d.id + d.attempts), 0)::text,
+       coalesce(bool_or(d.partition in (select id from owned
+                                        where leased and alive is not true)),
+                false)
+from postrider.delivery d
+left join postrider.endpoint_health h on h.endpoint = d.endpoint
+where d.partition = any(array(
+        select id from owned
+        where (leased and alive and role <> 'api' and standing = 'working'
+               and not drain) is not true))
+  and d.id <= $1::int8
+  and (d.due_at is null or d.due_at <= now()
+       or d.state = 'held' and (h.releasing or h.state <> 'healthy')
+       or $3::bool and d.blocked_at is not null
+          and postrider.blocker_of(d.endpoint, d.stream,
+                coalesce(d.stream_order, d.id * 16384)) is null)
+  and (h.paused or h.not_before > now()
+       or h.trial_at > case when h.cause = 'trial' then now()
+                            else (select began from pass) end) is not true)";
+
+} // namespace
+
+due_work::due_work(database where)
+    : link_{std::make_unique<session>(std::move(where), "postrider process")} {}
+
+due_work::~due_work() = default;
+
+void due_work::begin_pass() {
+  link_->run([this](pqxx::work& work) {
+    const auto row = work.exec1(pass_start_sql);
+    last_delivery_ = row[0].as<std::int64_t>();
+    began_ = row[1].as<std::int64_t>();
+  });
+}
+
+due_work::remainder due_work::remaining() {
+  return link_->run([this](pqxx::work& work) {
+    work.exec0("set local jit = off");
+    const auto count = [&](bool unblocked) {
+      const auto row =
+          work.exec_params1(remainder_sql, last_delivery_, began_, unblocked);
+      return remainder{row[0].as<std::int64_t>(), row[1].as<std::string>(),
+                       row[2].as<bool>()};
+    };
+    // Examining blocked deliveries costs a lookup each.
+    auto due = count(false);
+    return due.deliveries > 0 ? due : count(true);
+  });
+}
+
+} // namespace postrider::store
