@@ -40,6 +40,19 @@ const shape dead_letter_order_body{
     "A dead letter filter and the expected number of matches.",
     order_members()};
 
+std::vector<member> retry_members() {
+  auto out = order_members();
+  out.push_back({"reset", a_flag,
+                 "Restart the retry schedule instead of allowing three more "
+                 "attempts."});
+  return out;
+}
+
+const shape dead_letter_retry_body{
+    "DeadLetterRetry",
+    "A dead letter filter and the expected number of matches.",
+    retry_members()};
+
 constexpr std::string_view list_of_dead_letters = "dead-letters";
 constexpr std::string_view walk_name = "dead-letter-walk";
 
@@ -47,12 +60,13 @@ constexpr std::string_view walk_name = "dead-letter-walk";
 struct order {
   store::dead_letter_filter filter;
   std::int64_t expected = 0;
+  bool reset = false;
   std::optional<store::dead_letter_place> from;
 };
 
 std::variant<order, problem> read_order(const call& request) {
   auto read = read_object(
-      request, dead_letter_order_body.names(),
+      request, request.chosen->spec.body->names(),
       [](object_reader& body, faults&) {
         order wanted;
         wanted.filter = read_dead_letter_filter(body);
@@ -69,6 +83,7 @@ std::variant<order, problem> read_order(const call& request) {
                     "is missing: use the count from GET "
                     "/v1/dead-letters/summary with the same filter");
         }
+        wanted.reset = body.flag("reset").value_or(false);
         wanted.expected = expected.value_or(0);
         return wanted;
       });
@@ -94,7 +109,7 @@ void carry_out(call& request, store::catalog& db,
   }
   const auto result =
       store::treat_dead_letters(db, action, wanted.filter, *from);
-  const bool retry = action == store::dead_letter_action::retry;
+  const bool retry = action != store::dead_letter_action::purge;
   if (retry && result.done > 0)
     request.on->engine.changed();
   json_writer out;
@@ -120,7 +135,8 @@ void treat(call_ptr request, store::dead_letter_action action) {
     return answer(*request, std::move(*refused));
   ask_store(std::move(request), [action, wanted = std::get<order>(wanted)](
                                     call& of, store::catalog& db) {
-    carry_out(of, db, action, wanted);
+    carry_out(of, db, wanted.reset ? store::dead_letter_action::reset : action,
+              wanted);
   });
 }
 
@@ -246,12 +262,13 @@ std::vector<route> dead_letter_routes() {
                  .answer = &summary_shown}},
       {"POST", "/v1/dead-letters/retry", retry_dead_letters, scope::manage,
        belongs::to_filter,
-       operation{.id = "retry_dead_letters",
-                 .summary = "Retry dead letters in bulk",
-                 .body = &dead_letter_order_body,
-                 .example = R"({"tenant":"acme","expect_count":0})",
-                 .answer = &retried,
-                 .refusals = {{409, "count_changed"}}}},
+       operation{
+           .id = "retry_dead_letters",
+           .summary = "Retry dead letters in bulk",
+           .body = &dead_letter_retry_body,
+           .example = R"({"tenant":"acme","expect_count":0})",
+           .answer = &retried,
+           .refusals = {{409, "count_changed"}, {409, "upgrade_in_progress"}}}},
       {"POST", "/v1/dead-letters/purge", purge_dead_letters, scope::manage,
        belongs::to_filter,
        operation{.id = "purge_dead_letters",

@@ -110,18 +110,34 @@ void get_attempts_of(call_ptr request) {
                   });
 }
 
+void answer_requeued(call& to, const delivery_ref& id,
+                     store::retry_answer said) {
+  if (auto refused = refusal_of(said))
+    return answer(to, *std::move(refused));
+  to.on->engine.changed();
+  json_writer out;
+  out.begin_object();
+  out.key("id").string(delivery_public_id(id));
+  out.end_object();
+  answer_json(to, 202, std::move(out));
+}
+
 void retry_delivery(call_ptr request) {
   ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
                   [](call& of, store::catalog& db, const delivery_ref& id) {
-                    if (auto refused =
-                            refusal_of(store::retry_delivery(db, id)))
-                      return answer(of, *std::move(refused));
-                    of.on->engine.changed();
-                    json_writer out;
-                    out.begin_object();
-                    out.key("id").string(delivery_public_id(id));
-                    out.end_object();
-                    answer_json(of, 202, std::move(out));
+                    answer_requeued(of, id, store::retry_delivery(db, id));
+                  });
+}
+
+void reset_delivery(call_ptr request) {
+  ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
+                  [](call& of, store::catalog& db, const delivery_ref& id) {
+                    const auto said = store::reset_delivery(db, id);
+                    if (said == store::retry_answer::wrong_state)
+                      return answer(of, problem{409, "wrong_state",
+                                                "only a failed or cancelled "
+                                                "delivery can be reset"});
+                    answer_requeued(of, id, said);
                   });
 }
 
@@ -202,6 +218,19 @@ std::vector<route> delivery_routes() {
            .refusals = {{409, "wrong_state"},
                         {409, "endpoint_disabled"},
                         {409, "event_dropped"}}}},
+      {"POST", "/v1/deliveries/{id}/reset", reset_delivery, scope::manage,
+       belongs::to_delivery,
+       operation{.id = "reset_delivery",
+                 .summary = "Retry a delivery with its full schedule",
+                 .about =
+                     "Requeues a failed or cancelled delivery as if it had no "
+                     "attempts. Its history and `webhook-id` are unchanged.",
+                 .statuses = {202},
+                 .answer = &scheduled,
+                 .refusals = {{409, "wrong_state"},
+                              {409, "endpoint_disabled"},
+                              {409, "event_dropped"},
+                              {409, "upgrade_in_progress"}}}},
       {"POST", "/v1/deliveries/{id}/cancel", cancel_delivery, scope::manage,
        belongs::to_delivery,
        operation{

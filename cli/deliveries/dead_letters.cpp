@@ -22,6 +22,7 @@ struct dead_letter_options : list_options {
   std::string until;
   std::optional<std::int64_t> expected;
   bool dry_run = false;
+  bool reset = false;
 };
 
 /// Times are fixed once: the count and the work see the same ones.
@@ -100,6 +101,8 @@ int treat(const dead_letter_options& options, const std::string& verb) {
     members += fmt::format("\"{}\":{},", name,
                            name == "code" ? value : json_quote(value));
   }
+  if (options.reset)
+    members += R"("reset":true,)";
   const std::int64_t count = std::stoll(required_member(
       api.get("/v1/dead-letters/summary" + query.text()), "count"));
   const auto past = verb == "purge" ? "purged" : "retried";
@@ -205,11 +208,14 @@ void add_dead_letters(CLI::App& root, action& chosen) {
   add_limit_options(*listing.command, *listing.options);
   add("summary", "Count dead letters by endpoint and error",
       "  postrider dead-letters summary --tenant acme", summary);
-  add_treatment(
+  const auto retrying =
       add("retry", "Retry dead letters, with three more attempts each",
           "  postrider dead-letters retry --endpoint ep_…\n"
           "  postrider dead-letters retry --error http_5xx --yes --expect 120",
-          retry));
+          retry);
+  add_treatment(retrying);
+  retrying.command->add_flag("--reset", retrying.options->reset,
+                             "Restart the retry schedule from zero attempts");
   add_treatment(
       add("purge", "Delete dead letters and their history; events are kept",
           "  postrider dead-letters purge --older-than 30d --dry-run\n"

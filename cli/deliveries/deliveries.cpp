@@ -90,6 +90,11 @@ int retry(const many_options& options) {
   return treat(options, "retry", [](int) { return "will be retried"; });
 }
 
+int reset(const many_options& options) {
+  return treat(options, "reset",
+               [](int) { return "will be retried with its full schedule"; });
+}
+
 int cancel(const many_options& options) {
   return treat(options, "cancel", [](int status) {
     return status == 200
@@ -149,6 +154,11 @@ void add_deliveries(CLI::App& root, action& chosen) {
                 "  postrider deliveries retry dlv_…\n"
                 "  postrider dead-letters retry --endpoint ep_…",
                 retry);
+  add_treatment("reset",
+                "Retry failed or cancelled deliveries with their full schedule",
+                "  postrider deliveries reset dlv_…\n"
+                "  postrider dead-letters retry --reset --endpoint ep_…",
+                reset);
   add_treatment("cancel", "Cancel pending deliveries",
                 "  postrider deliveries cancel dlv_…", cancel);
 }

@@ -22,11 +22,13 @@ dead_letter_group read_group(const pqxx::row& row) {
 void note_treated(pqxx::work& work, const author& by, dead_letter_action action,
                   const dead_letter_filter& filter, std::int64_t count) {
   note(work, by,
-       action == dead_letter_action::retry ? "dead_letters.retried"
+       action != dead_letter_action::purge ? "dead_letters.retried"
                                            : "dead_letters.purged",
        filter.endpoint ? endpoint_public_id(*filter.endpoint) : "",
        filter.tenant.value_or(""),
-       {"", fmt::format(R"({{"count":{}}})", count)});
+       {"", fmt::format(R"({{"count":{}{}}})", count,
+                        action == dead_letter_action::reset ? R"(,"reset":true)"
+                                                            : "")});
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/put_back.hpp"
+#include "store/catalog/reset.hpp"
 #include "store/maintenance/retention_lock.hpp"
 
 namespace postrider::store {
@@ -34,9 +35,9 @@ constexpr const char* disabled_sql = R"(
 select exists (select from postrider.endpoint_health
                where endpoint = $1::int8 and state = 'disabled'))";
 
-const std::string put_back_sql = put_back(
+constexpr const char* last_attempt_sql =
     R"(where a.delivery = $2::int8 and a.partition = $1::int2 and a.final
-order by a.number desc limit 1)");
+order by a.number desc limit 1)";
 
 bool disabled(pqxx::work& work, const pqxx::row& of) {
   return work.exec_params1(disabled_sql, of["endpoint"].as<std::int64_t>())[0]
@@ -48,18 +49,19 @@ bool fits(const pqxx::row& row, const delivery_ref& id) {
 }
 
 void note_retry(pqxx::work& work, const author& by, const delivery_ref& id,
-                const pqxx::row& of) {
+                const pqxx::row& of, bool reset) {
   const auto tenant =
       work.exec_params1("select tenant from postrider.endpoint where id = $1",
                         of["endpoint"].as<std::int64_t>())[0];
   note(work, by, "delivery.retried", delivery_public_id(id), text_of(tenant),
-       {});
+       {"", reset ? R"({"reset":true})" : ""});
 }
 
-} // namespace
-
-retry_answer retry_delivery(catalog& db, const delivery_ref& id, bool arrived) {
+retry_answer requeue(catalog& db, const delivery_ref& id, bool arrived,
+                     bool reset) {
   return db.state().link.run([&](pqxx::work& work) {
+    if (reset)
+      require_reset_support(work);
     const int partition = id.partition;
     work.exec_params(turn_sql, id.id & 0x7fff'ffff);
     work.exec(share_retention_lock);
@@ -68,12 +70,12 @@ retry_answer retry_delivery(catalog& db, const delivery_ref& id, bool arrived) {
     if (!open.empty()) {
       if (!fits(open[0], id))
         return retry_answer::not_found;
-      if (text_of(open[0]["state"]) != "retrying")
+      if (reset || text_of(open[0]["state"]) != "retrying")
         return retry_answer::wrong_state;
       if (disabled(work, open[0]))
         return retry_answer::endpoint_disabled;
       work.exec_params0(hasten_sql, partition, id.id);
-      note_retry(work, db.state().by, id, open[0]);
+      note_retry(work, db.state().by, id, open[0], false);
       return retry_answer::scheduled;
     }
     const auto ended = work.exec_params(how_ended_sql, partition, id.id);
@@ -85,12 +87,23 @@ retry_answer retry_delivery(catalog& db, const delivery_ref& id, bool arrived) {
       return retry_answer::endpoint_disabled;
     if (!ended[0]["kept"].as<bool>())
       return retry_answer::event_dropped;
-    const auto put = work.exec_params(put_back_sql, partition, id.id);
+    const auto put =
+        work.exec_params(put_back(last_attempt_sql, reset), partition, id.id);
     if (put.affected_rows() != 1)
       return retry_answer::wrong_state;
-    note_retry(work, db.state().by, id, ended[0]);
+    note_retry(work, db.state().by, id, ended[0], reset);
     return retry_answer::scheduled;
   });
+}
+
+} // namespace
+
+retry_answer retry_delivery(catalog& db, const delivery_ref& id, bool arrived) {
+  return requeue(db, id, arrived, false);
+}
+
+retry_answer reset_delivery(catalog& db, const delivery_ref& id) {
+  return requeue(db, id, false, true);
 }
 
 } // namespace postrider::store

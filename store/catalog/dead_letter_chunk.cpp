@@ -2,6 +2,7 @@
 
 #include "store/catalog/dead_letter_query.hpp"
 #include "store/catalog/put_back.hpp"
+#include "store/catalog/reset.hpp"
 #include "store/maintenance/retention_lock.hpp"
 
 #include <fmt/core.h>
@@ -23,9 +24,8 @@ from (select a.delivery, a.partition from postrider.attempt a
 
 // By statements of their own, which see what others did before the turn came:
 // what is no dead letter any more is left alone.
-const std::string put_back_sql =
-    put_back(R"(where a.delivery = any({}::int8[]) and {}
-on conflict do nothing)");
+constexpr const char* listed_sql =
+    "where a.delivery = any({}::int8[]) and {} on conflict do nothing";
 
 constexpr const char* purge_sql = R"(
 with gone as materialized (
@@ -43,6 +43,9 @@ select (select count(*) from gone) as done, (select count(*) from removed))";
 dead_letter_chunk treat_chunk(pqxx::work& work, dead_letter_action action,
                               const dead_letter_filter& filter,
                               const dead_letter_place& from, int most) {
+  const bool reset = action == dead_letter_action::reset;
+  if (reset)
+    require_reset_support(work);
   work.exec(share_retention_lock);
   dead_letter_query chosen{filter};
   const auto after = chosen.bind(std::to_string(from.delivery));
@@ -58,10 +61,10 @@ dead_letter_chunk treat_chunk(pqxx::work& work, dead_letter_action action,
   still.reason = filter.reason;
   dead_letter_query those{still};
   const auto listed = those.bind(number_array(ids));
-  const bool retry = action == dead_letter_action::retry;
+  const bool retry = action != dead_letter_action::purge;
+  const auto sql = retry ? put_back(listed_sql, reset) : purge_sql;
   const auto treated = those.run(
-      work, fmt::format(fmt::runtime(retry ? put_back_sql : purge_sql), listed,
-                        those.condition()));
+      work, fmt::format(fmt::runtime(sql), listed, those.condition()));
   return {std::ssize(ids),
           retry ? static_cast<std::int64_t>(treated.affected_rows())
                 : treated[0]["done"].as<std::int64_t>(),

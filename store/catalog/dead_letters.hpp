@@ -52,7 +52,8 @@ struct dead_letter_place {
   std::int64_t delivery = 0;
 };
 
-enum class dead_letter_action { retry, purge };
+/// `reset` is a retry with the whole schedule.
+enum class dead_letter_action { retry, reset, purge };
 
 struct dead_letter_progress {
   std::int64_t done = 0;

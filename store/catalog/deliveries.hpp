@@ -76,6 +76,8 @@ std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id);
 /// that succeeded is sent again.
 retry_answer retry_delivery(catalog& db, const delivery_ref& id,
                             bool arrived = false);
+/// Puts a failed or cancelled delivery back with its whole retry schedule.
+retry_answer reset_delivery(catalog& db, const delivery_ref& id);
 
 /// Ends an open one as cancelled. `conflict` when too many of its endpoint
 /// are left to a node already.

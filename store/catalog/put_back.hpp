@@ -13,7 +13,12 @@ namespace postrider::store {
 ///
 /// A cancellation that was left to a node is revoked. That delivery is due
 /// after the node has reread the endpoint, or it would be cancelled again.
-inline std::string put_back(std::string_view which) {
+///
+/// With `reset` they get their whole schedule instead (core/retry/reset.hpp).
+inline std::string put_back(std::string_view which, bool reset = false) {
+  const std::string limit =
+      reset ? "-greatest(a.number + 1, 1)" : "greatest(a.number + 1, 1) + 3";
+  const std::string highest = reset ? "32667" : "32764";
   return R"(
 with restored as (
 insert into postrider.delivery (
@@ -25,7 +30,8 @@ select a.delivery, a.endpoint,
        case when a.delivery = any(e.withdrawn) then now() + interval '2 s'
             else now() end,
        a.event, octet_length(v.payload), a.partition,
-       greatest(a.number + 1, 1), greatest(a.number + 1, 1) + 3, 'retrying',
+       greatest(a.number + 1, 1), )"
+         + limit + R"(, 'retrying',
        a.sequence
 from postrider.attempt a
 join postrider.endpoint e on e.id = a.endpoint and e.deleted_at is null
@@ -33,7 +39,8 @@ join postrider.endpoint e on e.id = a.endpoint and e.deleted_at is null
                   where h.endpoint = e.id and h.state = 'disabled')
 join postrider.event v on v.id = a.event and v.erased_at is null
   -- What a delivery row cannot hold is skipped, so that it fails no batch.
-  and a.number < 32764 and a.partition between 0 and 255
+  and a.number < )"
+         + highest + R"( and a.partition between 0 and 255
   and a.delivery between 1 and 281474976710655
 )" + std::string{which}
          + R"(

@@ -38,6 +38,8 @@ std::vector<api_audit::change> api_audit::own_changes() {
   const auto& e = own_.endpoint;
   add_event("2", R"(,"id":"own-2")"); // one dead letter more
   fail_deliveries();
+  EXPECT_EQ(put("/v1/tenants/again", "{}").status, 201);
+  const auto again = make_things("again");
   const auto api_key = make_key(R"("read")").at("id").get<std::string>();
   const auto replay = json_of(post("/v1/replays", R"({"filter":{}})"), 202)
                           .at("id")
@@ -64,6 +66,8 @@ std::vector<api_audit::change> api_audit::own_changes() {
        "endpoint.enabled"},
       {"POST /v1/deliveries/{id}/retry",
        "/v1/deliveries/" + own_.delivery + "/retry", "", "delivery.retried"},
+      {"POST /v1/deliveries/{id}/reset",
+       "/v1/deliveries/" + again.delivery + "/reset", "", "delivery.retried"},
       {"POST /v1/dead-letters/retry", "/v1/dead-letters/retry",
        R"({"tenant":"acme","expect_count":1})", "dead_letters.retried"},
       {"POST /v1/dead-letters/purge", "/v1/dead-letters/purge",

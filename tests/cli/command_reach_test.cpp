@@ -64,6 +64,7 @@ protected:
         {"GET /v1/deliveries/{id}/attempts",
          {"attempts", "list", "--delivery", "dlv_x"}},
         {"POST /v1/deliveries/{id}/retry", {"deliveries", "retry", "dlv_x"}},
+        {"POST /v1/deliveries/{id}/reset", {"deliveries", "reset", "dlv_x"}},
         {"POST /v1/deliveries/{id}/cancel", {"deliveries", "cancel", "dlv_x"}},
         {"GET /v1/attempts", {"attempts", "list"}},
         {"GET /v1/attempts/{id}", {"attempts", "get", "att_x"}},
