@@ -67,6 +67,11 @@ void header_lines::add(std::string_view prefix, std::string_view rest,
       {digits.data(), static_cast<std::size_t>(end - digits.data())});
 }
 
+void header_lines::add_valid(std::string_view prefix, std::string_view rest,
+                             std::string_view value) {
+  text_.append(prefix).append(rest).append(": ").append(value).append("\r\n");
+}
+
 std::string_view header_lines::find(std::string_view name) const {
   for (auto rest = text(); !rest.empty();) {
     const auto line = rest.substr(0, rest.find('\r'));

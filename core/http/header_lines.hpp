@@ -29,6 +29,10 @@ public:
            std::string_view value);
   void add(std::string_view prefix, std::string_view rest, std::int64_t value);
 
+  /// For a field that the caller has validated or generated.
+  void add_valid(std::string_view prefix, std::string_view rest,
+                 std::string_view value);
+
   /// Adds `accept: */*`, which needs no validation.
   void accept_anything() { text_ += "accept: */*\r\n"; }
 

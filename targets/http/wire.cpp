@@ -55,9 +55,9 @@ bool is_taken(const endpoint_extras* by, std::string_view name) {
 void add_text(header_lines& out, std::string_view prefix, std::string_view name,
               std::string_view text) {
   if (is_header_text(text))
-    out.add(prefix, name, text);
+    out.add_valid(prefix, name, text);
   else
-    out.add(prefix, name, header_text(text));
+    out.add_valid(prefix, name, header_text(text));
 }
 
 /// Omits those that would repeat one of ours. They were stored under another
@@ -111,7 +111,8 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
     out.add("webhook-signature", sign_all(to.keys, id, now, *event.payload));
   out.add("webhook-id", id);
   out.add("webhook-", "timestamp", now.time_since_epoch().count());
-  out.add(prefix, "Event-Id", event_public_id(event.id));
+  out.add_valid(prefix, "Event-Id", event_public_id(event.id));
+  // Also validates the prefix: a bad one makes all of `out` unfit to be sent.
   out.add(prefix, "Sequence", of.id);
   out.add(prefix, "Attempt", attempts_since_reset(of));
   add_text(out, prefix, "Event-Type", event.type);

@@ -51,6 +51,23 @@ TEST_F(Wire, SaysWhatIsDelivered) {
   EXPECT_EQ(find("user-agent"), "postrider");
 }
 
+TEST_F(Wire, SendsTheStreamSequenceOnlyIfThereIsOne) {
+  EXPECT_EQ(find("X-Postrider-Stream-Sequence"), "(absent)");
+  row_.sequence = 4;
+  to_.profile = "railhook-out";
+  EXPECT_EQ(find("X-Postrider-Stream-Sequence"), "4");
+  EXPECT_EQ(find("X-Sequence-Number"), "4");
+}
+
+TEST_F(Wire, SendsAProfileHeaderOnceIfThePrefixNamesItToo) {
+  options_.header_prefix = "X-Shopware-";
+  to_.profile = "shop";
+  const std::string text{
+      attempt_headers(to_, event_, row_, sent_at, options_).text()};
+  EXPECT_EQ(find("X-Shopware-Attempt"), "2");
+  EXPECT_EQ(text.find("X-Shopware-Attempt"), text.rfind("X-Shopware-Attempt"));
+}
+
 // S3.74: the same on every attempt, and nothing that would break a signature.
 TEST_F(Wire, KeepsTheWebhookIdOverAllAttempts) {
   const auto first = webhook_id(row_);
