@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace postrider::app {
@@ -84,10 +85,9 @@ int process_due(const process_arguments& given) {
     return exit_config;
   }
   try {
-    const auto report = run_processor(read.whole, given);
+    const auto report = run_processor(std::move(read), given);
     print_report(given, report);
-    return report.clean && report.stopped_by != "error" ? exit_done
-                                                        : exit_failed;
+    return report.code;
   } catch (const store::error& error) {
     throw failure{error.is_outage() ? exit_unreachable : exit_failed,
                   error.what()};

@@ -5,15 +5,16 @@
 #include "core/supervision/pass_progress.hpp"
 #include "node/engine_settings.hpp"
 #include "node/log/log.hpp"
+#include "node/node_config.hpp"
 #include "node/process/own_memory.hpp"
 #include "node/process/stop_signals.hpp"
+#include "node/resources/resource_sync.hpp"
 #include "store/maintenance/due_work.hpp"
 #include "store/migrator.hpp"
 
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <limits>
 #include <thread>
 #include <utility>
@@ -31,9 +32,7 @@ constexpr milliseconds check_every = 10ms;
 config::config for_processor(config::config from,
                              const processor_options& options) {
   from.node.role = "worker";
-  if (std::array<char, 256> host{};
-      from.node.name.empty() && gethostname(host.data(), host.size() - 1) == 0)
-    from.node.name = host.data();
+  from.node.name = node_name(from);
   // Every run would log its leases.
   if (from.log.level == "info")
     from.log.level = "warn";
@@ -47,14 +46,18 @@ config::config for_processor(config::config from,
 
 class processor {
 public:
-  processor(const config::config& config, const processor_options& options)
-      : config_{config},
+  processor(const config::reading& started, const processor_options& options)
+      : config_{started.whole},
         options_{options},
-        lines_{config.log.level, config.node.name, STDERR_FILENO},
+        lines_{config_.log.level, config_.node.name, STDERR_FILENO},
         engine_{settings()},
-        due_{config.storage.url} {}
+        resources_{started, lines_.sink(), [this] { engine_.changed(); }},
+        due_{config_.storage.url} {}
 
   processor_report run() {
+    resources_.start();
+    if (resources_.failed())
+      return {.stopped_by = "error", .code = exit_config};
     refill();
     due_.begin_pass();
     engine_.start();
@@ -70,7 +73,7 @@ public:
             done.retried,
             done.failed,
             stopped_by_.empty() ? pass_end : stopped_by_,
-            clean};
+            clean && stopped_by_ != "error" ? exit_done : exit_failed};
   }
 
 private:
@@ -220,6 +223,7 @@ private:
   std::shared_ptr<attempt_budget> budget_ = std::make_shared<attempt_budget>();
   log lines_;
   actors::engine engine_;
+  resource_sync resources_;
   store::due_work due_;
   std::string_view stopped_by_;
   /// Set while a signal waits for the end of a limited pass.
@@ -230,12 +234,12 @@ private:
 
 } // namespace
 
-processor_report run_processor(config::config config,
+processor_report run_processor(config::reading started,
                                const processor_options& options) {
   disable_core_dumps();
-  config = for_processor(std::move(config), options);
-  store::migrator{config.storage.url}.check();
-  return processor{config, options}.run();
+  started.whole = for_processor(std::move(started.whole), options);
+  store::migrator{started.whole.storage.url}.check();
+  return processor{started, options}.run();
 }
 
 } // namespace postrider::app

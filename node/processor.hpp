@@ -1,6 +1,7 @@
 #pragma once
 
-#include "config/config.hpp"
+#include "config/load.hpp"
+#include "node/process/exit_code.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -26,15 +27,17 @@ struct processor_report {
   /// `done`, `limit`, `waiting`, `time_limit`, `memory_limit`, `signal` or
   /// `error`.
   std::string_view stopped_by;
-  bool clean = true; ///< no request was aborted and no outcome is unrecorded
+  /// `exit_failed` also if a request was aborted or an outcome is unrecorded.
+  exit_code code = exit_done;
 };
 
-/// Runs the engine without listeners and logs to standard error. It takes
-/// leases only while no serving node does. Call it before any thread starts.
+/// Applies the declared resources, then runs the engine without listeners and
+/// logs to standard error. It takes leases only while no serving node does.
+/// Call it before any thread starts.
 ///
 /// Throws `store::error` if the database cannot be used at the start or,
 /// without `watch`, for 10 s.
-processor_report run_processor(config::config config,
+processor_report run_processor(config::reading started,
                                const processor_options& options);
 
 } // namespace postrider::app

@@ -3,6 +3,7 @@ import http.server
 import json
 import signal
 import subprocess
+import tempfile
 import threading
 import unittest
 
@@ -212,6 +213,12 @@ class Process(unittest.TestCase):
         sql(self.db, "update postrider.event_key set created_at = '2001-01-01'")
         self.expect(0, "done")
         self.assertEqual(self.count("event_key"), 0)
+
+    def test_declared_resources_are_applied_first(self):
+        with tempfile.NamedTemporaryFile("w", suffix=".toml") as file:
+            print('[[tenant]]\nid = "declared"', file=file, flush=True)
+            self.expect(0, "done", "--config", file.name)
+        self.assertEqual(self.count("tenant where id = 'declared'"), 1)
 
     def test_errors_name_their_cause(self):
         for option in ("--limit=0", "--watch=soon", "--memory-limit=lots",
