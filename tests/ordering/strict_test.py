@@ -140,6 +140,17 @@ class Strict(OrderingCase):
         self.assertEqual(self.numbers(), [1, 2, 3])
         self.assertGreater(self.requests[1].at - resumed, 2.9)
 
+    def test_the_gap_timeout_does_not_run_while_the_circuit_is_open(self):
+        self.respond = lambda request: 503
+        self.endpoint(ordering="strict", ordering_key="event", retry="1h",
+                      gap_timeout_seconds=2, max_in_flight=1)
+        self.publish([(n, "a", str(n // 2)) for n in range(400)])
+        self.wait(lambda: self.requests
+                  and self.requests[-1].at - self.requests[0].at > 4)
+        self.assertEqual([n for n in self.numbers() if n % 2], [])
+        self.respond = lambda request: 204
+        self.wait(lambda: 1 in self.numbers())
+
     def test_new_values_wait_for_older_nodes(self):
         path = self.endpoint()
         sql(self.db, "insert into postrider.node (id, name, lease_ms) "
