@@ -154,8 +154,7 @@ void add_deliveries(CLI::App& root, action& chosen) {
                 "  postrider deliveries retry dlv_…\n"
                 "  postrider dead-letters retry --endpoint ep_…",
                 retry);
-  add_treatment("reset",
-                "Retry failed or cancelled deliveries with their full schedule",
+  add_treatment("reset", "Retry dead letters with their full schedule",
                 "  postrider deliveries reset dlv_…\n"
                 "  postrider dead-letters retry --reset --endpoint ep_…",
                 reset);

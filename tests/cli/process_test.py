@@ -141,6 +141,19 @@ class Process(unittest.TestCase):
         self.finish(self.start())
         self.assertEqual(self.count("delivery where attempts = 0"), 0)
 
+    def test_a_blocked_stream_waits_for_a_later_pass(self):
+        path = self.endpoint("a", 40, 500, profile="relay", retry="1h",
+                             stream_sequence=True)
+        self.expect(1, "done")
+        self.api.call("PATCH", path, {
+            "url": f"http://127.0.0.1:{self.receiver.server_port}/204"})
+        head = self.received[0]["webhook-id"]
+        self.api.call("POST", f"/v1/deliveries/{head}/retry")
+        self.expect(40, "done")
+        self.assertEqual(
+            [int(got["X-Postrider-Stream-Sequence"]) for got in self.received],
+            [1, *range(1, 41)])
+
     def test_concurrent_processes_send_no_duplicates(self):
         for name in "abcdef":
             self.endpoint(name, 40)
