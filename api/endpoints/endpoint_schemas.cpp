@@ -16,6 +16,10 @@ constexpr const char* retry_text = R"({"anyOf":[
 "jitter":{"type":"string"},"max_age":{"type":"string"}},
 "additionalProperties":false}]})";
 
+constexpr const char* ordering_key_text = R"({"anyOf":[
+{"type":"string","enum":["endpoint","event"]},
+{"type":"string","pattern":"^header:.|^json:/","maxLength":255}]})";
+
 constexpr const char* secret_text =
     R"({"type":"string","minLength":1,"maxLength":256})";
 
@@ -61,6 +65,8 @@ member request_field(const endpoint_field& field) {
                  + std::to_string(max) + "}";
   else if (field.kind == text_kind::retry)
     out.schema = retry_text;
+  else if (field.kind == text_kind::ordering_key)
+    out.schema = ordering_key_text;
   else if (field.kind == text_kind::signature)
     out.schema = a_text;
   return out;
@@ -78,6 +84,8 @@ member response_field(const endpoint_field& field) {
     out.schema = a_flag;
   else if (std::is_same_v<T, int> && field.min >= 0)
     out.schema = a_count;
+  else if (field.kind == text_kind::ordering_key)
+    out.schema = ordering_key_text;
   else if (std::is_same_v<T, std::string>)
     out.schema =
         field.kind == text_kind::choice ? one_of(field.choices) : a_text;
