@@ -71,7 +71,8 @@ class Apply(DeclaredTest):
 
     def test_a_removed_field_returns_to_its_default(self):
         columns = "select to_jsonb(e) - %s from postrider.endpoint e"
-        varying = ["version", "updated_at"]
+        # An endpoint that leaves an order group keeps a private group id.
+        varying = ["version", "updated_at", "group_id"]
         self.apply(TENANT + self.endpoint("a"))
         plain = self.sql(columns, varying)
         self.apply(self.with_credentials().replace(TENANT, TENANT + "rate=1\n")
