@@ -58,6 +58,11 @@ constexpr const char* lock_sql = R"(
 select from postrider.endpoint_health h
 where h.endpoint = any($1::int8[]) order by h.endpoint for update)";
 
+// The other members of its order group may be blocked behind its deliveries.
+constexpr const char* unblock_sql = R"(
+select postrider.wake_streams(id) from postrider.endpoint
+where id = any($1::int8[]) and ordering = 'strict' and group_id is not null)";
+
 constexpr const char* mark_sql = R"(
 update postrider.endpoint set deleted_at = now()
 where id = any($1::int8[]) and deleted_at is null
@@ -90,6 +95,7 @@ std::vector<deleted_endpoint> mark_deleted(pqxx::work& work,
     wanted.push_back(row[0].as<std::int64_t>());
   const auto all = number_array(wanted);
   work.exec_params(lock_sql, all);
+  work.exec_params(unblock_sql, all);
   std::vector<deleted_endpoint> out;
   for (const auto& row : work.exec_params(mark_sql, all))
     out.push_back({id_of(row["public_id"]), row["id"].as<std::int64_t>(),

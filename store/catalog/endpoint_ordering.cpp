@@ -28,14 +28,37 @@ join postrider.endpoint m
   on m.tenant = e.tenant and m.order_group = $2 and m.deleted_at is null
 where e.id = $1::int8)";
 
-// Held deliveries and retries can change partitions; queued ones would lose
-// their order.
-constexpr const char* is_sending_sql = R"(
-select exists (select from postrider.delivery
-               where endpoint = $1::int8 and due_at is null)
-       or exists (select from postrider.endpoint_health
-                  where endpoint = $1::int8 and (releasing or resuming)
-                    and not paused))";
+// Queued deliveries are held and released again, so that the new partition's
+// owner reads them in order. It waits until the old owner has learned of the
+// move and its requests have ended. Locked rows have an outcome being recorded.
+constexpr const char* hand_over_sql = R"(
+with queued as materialized (
+  select partition, id from postrider.delivery
+  where endpoint = $1::int8 and due_at is null
+  limit $2::int4 for no key update skip locked
+), held as (
+  update postrider.delivery d set state = 'held', due_at = 'infinity'
+  from queued q where d.partition = q.partition and d.id = q.id
+), released as (
+  insert into postrider.endpoint_health as h (
+    endpoint, partition, releasing, not_before, revision)
+  select e.id, e.partition, true,
+         case when p.owner is not null and p.expires_at > now()
+              then now() + (coalesce(e.timeout_ms, 15000) + 2000)
+                           * interval '1 ms' end,
+         nextval('postrider.endpoint_health_revision')
+  from postrider.endpoint e join postrider.partition p on p.id = e.partition
+  where e.id = $1::int8
+    and (exists (select from queued)
+         or exists (select from postrider.endpoint_health
+                    where endpoint = e.id and releasing and not paused))
+  on conflict (endpoint) do update
+    set releasing = h.releasing or h.state = 'healthy',
+        not_before = greatest(h.not_before, excluded.not_before),
+        revision = excluded.revision
+)
+select count(*) from queued)";
+constexpr int max_handed_over = 100'000;
 
 // Group ids are negative, so that they never equal an endpoint's id.
 constexpr const char* join_sql = R"(
@@ -79,9 +102,13 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
     throw order_group_conflict{
         fmt::format("`{}` already has {} endpoints", name, max_group_members)};
   if (group["moves"].as<bool>(false)
-      && work.exec_params1(is_sending_sql, endpoint)[0].as<bool>())
-    throw order_group_conflict{"the endpoint has queued deliveries; pause it, "
-                               "set the group, then resume it"};
+      && work.exec_params1(hand_over_sql, endpoint, max_handed_over + 1)[0]
+                 .as<int>()
+             > max_handed_over)
+    throw order_group_conflict{
+        fmt::format("the endpoint has over {} queued deliveries; pause it, set "
+                    "the group, then resume it",
+                    max_handed_over)};
   const auto text = [&](const char* column) {
     return group[column].is_null() ? nullptr : group[column].c_str();
   };

@@ -15,7 +15,7 @@ void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields);
 
 /// Prepares a change of an endpoint's ordering; call it before the fields are
 /// written. Joining an order group moves the endpoint to the group's partition.
-/// Throws `order_group_conflict` if the group is full or deliveries are queued.
+/// Throws `order_group_conflict` if the group is full or the backlog too long.
 void change_ordering(pqxx::work& work, std::int64_t endpoint,
                      const endpoint_fields& fields);
 

@@ -105,6 +105,7 @@ with given as materialized (
   where not g.ended and d.partition = any(array[g.home])
     and d.id = g.delivery and d.attempts = g.attempts
     and (g.sent or g.held or not g.hold)
+    and (g.step <> 'forward' or d.state <> 'held')
   returning d.endpoint, d.event, d.stream, d.sequence,
             coalesce(d.stream_order, d.id * 16384), g.*
 ), hit as (

@@ -1,6 +1,7 @@
 """Order groups: shared streams, failing members, and joining a group."""
 import random
 import threading
+import time
 import unittest
 
 from harness import sql
@@ -118,21 +119,34 @@ class Groups(OrderingCase):
         self.wait_empty()
         self.assertEqual(self.numbers(), list(range(10, 610)))
 
-    def test_an_endpoint_with_queued_deliveries_must_be_paused_to_join(self):
+    def test_a_busy_endpoint_joins_without_duplicates_or_reordering(self):
+        self.respond = lambda request: time.sleep(0.005) or 204
         self.members("a")
-        joining = self.endpoint("b", rate=0.001)
-        self.send(1, 2, 3, name="b")
-        response = self.api.request("PATCH", joining, {"order_group": "app"})
-        self.assertEqual(response.status, 409)
-        self.assertIn(b"pause it", response.body)
-        self.api.call("POST", f"{joining}/pause")
-        self.wait(lambda: self.count("due_at is null") == 0)
-        self.api.call("PATCH", joining, {"order_group": "app", "rate": None})
-        self.api.call("POST", f"{joining}/resume")
+        joining = self.endpoint("b", timeout_seconds=2)
+        self.send(*range(400), name="b")
+        self.wait(lambda: self.requests)
+        self.api.call("PATCH", joining, {"order_group": "app"})
+        self.send(*range(400, 450), name="b")
         self.wait_empty()
-        self.assertEqual(self.numbers(), [1, 2, 3])
+        self.assertEqual(self.numbers(), list(range(450)))
         self.assertEqual(sql(self.db, "select count(distinct partition) "
                                       "from postrider.endpoint"), [(1,)])
+
+    def test_a_full_group_is_refused(self):
+        self.members("a" * 100)
+        response = self.api.request("PATCH", self.endpoint("b"),
+                                    {"order_group": "app"})
+        self.assertEqual((response.status, response.json()["code"]),
+                         (409, "order_group_conflict"))
+
+    def test_deleting_a_member_unblocks_a_strict_group(self):
+        self.respond = lambda r: 500 if r.path == "/a" else 204
+        first, _ = self.members("ab", ordering="strict", retry="1h",
+                                gap_timeout_seconds=0)
+        self.publish([(0, "a", "k"), (1, "b", "k")])
+        self.wait_blocked(1)
+        self.api.call("DELETE", first)
+        self.wait(lambda: self.succeeded("/b") == [1])
 
 
 if __name__ == "__main__":
