@@ -197,7 +197,7 @@ std::vector<key> keys_of(config& c) {
        "Upper limit on a receiver's Retry-After delay.",
        duration_field{&c.delivery.retry_after_max, 1s, 24h}, live},
       {"delivery", "header_prefix",
-       "Prefix of the Event-Id, Sequence and Attempt headers.",
+       "Replaces X-Postrider- in the names of request headers.",
        text_field{&c.delivery.header_prefix, refuse_prefix}, live},
 
       {"health", "degraded_after",

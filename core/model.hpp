@@ -125,7 +125,8 @@ struct delivery {
   bool held = false;  ///< held for its endpoint, as the row says
   bool trial = false; ///< read as the oldest of its endpoint
   bool auth_retried = false; ///< an earlier attempt got 401 or 403
-  /// Attempts it may make in all; 0: as the endpoint's policy says.
+  /// Attempts it may make in all; 0: as the endpoint's policy says. Negative
+  /// after a reset; see core/retry/reset.hpp.
   int max_attempts = 0;
   std::int32_t size = 0; ///< of the payload in bytes
   /// Time left to the deadline at the moment of reading; may be negative.

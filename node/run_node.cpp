@@ -1,10 +1,10 @@
 #include "node/node.hpp"
 #include "node/notifier.hpp"
+#include "node/process/own_memory.hpp"
 #include "node/process/stop_signals.hpp"
 #include "node/reload/reload_signal.hpp"
 #include "node/watchdog.hpp"
 
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -15,23 +15,9 @@
 
 namespace postrider::app {
 
-namespace {
-
-/// A dump would hold every secret of the process. Whoever needs one raises the
-/// soft limit again: prlimit --core=unlimited --pid …
-void forgo_core_dumps() {
-  rlimit limit{};
-  if (::getrlimit(RLIMIT_CORE, &limit) != 0 || limit.rlim_cur == 0)
-    return;
-  limit.rlim_cur = 0;
-  ::setrlimit(RLIMIT_CORE, &limit);
-}
-
-} // namespace
-
 int run_node(config::reading started, std::function<config::reading()> again) {
   using namespace std::chrono_literals;
-  forgo_core_dumps();
+  disable_core_dumps();
   stop_signals signals;
   const reload_signal hangup;
   node running{std::move(started), std::move(again), STDOUT_FILENO};

@@ -16,7 +16,8 @@ inline std::size_t own_resident_bytes() {
   return resident * static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
 }
 
-/// A dump would contain every secret. Only the soft limit is lowered.
+/// A dump would contain every secret. Only the soft limit is lowered, so
+/// `prlimit --core=unlimited --pid PID` enables dumps again.
 inline void disable_core_dumps() {
   rlimit limit{};
   if (::getrlimit(RLIMIT_CORE, &limit) != 0)
