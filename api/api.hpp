@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/endpoints/named_policies.hpp"
 #include "api/meters.hpp"
 #include "api/ports.hpp"
 #include "core/http/address.hpp"
@@ -35,6 +36,7 @@ struct api_options {
   store::tenant_quota quota = {};
   /// Peers whose X-Forwarded-For header is honoured.
   std::vector<ip_network> trusted_proxies = {};
+  named_policies policies = {};
 };
 
 struct service;

@@ -72,6 +72,8 @@ struct endpoint_fields {
   std::optional<bool> stream_sequence = {};
   std::optional<std::string> format = {};
   std::optional<std::string> profile = {};
+  /// JSON, if `health_policy` is not built in.
+  std::optional<std::string> health_rules = {};
   // Only Svix routes change these two.
   std::optional<std::string> uid = {};
   std::optional<std::string> metadata = {}; ///< a JSON object

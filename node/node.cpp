@@ -13,6 +13,7 @@
 #include "node/readiness.hpp"
 #include "node/reload/key_change.hpp"
 #include "node/reload/reloader.hpp"
+#include "node/resources/named_policies.hpp"
 #include "node/resources/resource_sync.hpp"
 #include "node/server_settings.hpp"
 #include "node/vitals.hpp"
@@ -37,7 +38,8 @@ public:
         engine_{engine_options(config_, log_)},
         ingest_{std::make_shared<ingest_pipeline>(
             std::bind_front(&impl::commit, this), queries())},
-        calls_{api_options(config_, meters_), ports()},
+        policies_{policies_in(started)},
+        calls_{options_for(config_), ports()},
         api_{make_api()},
         admin_{admin_listener(config_), api::make_admin(ports())},
         exporter_{metric_sources()},
@@ -52,8 +54,7 @@ public:
                    [this](const auto& wanted, const auto& changes) {
                      return prepare(wanted, changes);
                    },
-                   log_,
-                   std::bind_front(&resource_sync::reload, &resources_)}} {}
+                   log_, std::bind_front(&impl::reload_resources, this)}} {}
 
   ~impl() { stop(); }
 
@@ -65,7 +66,7 @@ public:
     if (config_.admin.port == 0 || config_.api.listen.port == 0) {
       const auto own = as_bound(config_);
       engine_.apply(actors::engine::prepare(live_options(own), true));
-      calls_.apply(api_options(own, meters_));
+      calls_.apply(options_for(own));
     }
     engine_.start();
     admin_.start();
@@ -161,6 +162,25 @@ public:
   }
 
 private:
+  /// The resources were validated when they were loaded.
+  static api::named_policies policies_in(const config::reading& read) {
+    std::vector<config::fault> errors;
+    return read_policies(read.resources, errors);
+  }
+
+  api::api_options options_for(const config::config& settings) const {
+    auto out = api_options(settings, meters_);
+    out.policies = policies_;
+    return out;
+  }
+
+  void reload_resources(const config::reading& fresh, bool apply,
+                        api::config_report& report) {
+    resources_.reload(fresh, apply, report);
+    if (apply && report.faults.empty())
+      policies_ = policies_in(fresh);
+  }
+
   /// Load balancers are to notice before anything is refused.
   void serve_on(std::chrono::milliseconds delay) {
     if (delay.count() == 0)
@@ -197,7 +217,7 @@ private:
     return [this, wanted, listener = api_listener(wanted),
             part = std::move(part)] {
       engine_.apply(part);
-      calls_.apply(api_options(wanted, meters_));
+      calls_.apply(options_for(wanted));
       if (api_)
         api_->apply(listener);
       lines_.use_level(wanted.log.level);
@@ -325,6 +345,7 @@ private:
   bool clean_ = true;
   actors::engine engine_;
   std::shared_ptr<ingest_pipeline> ingest_;
+  api::named_policies policies_;
   api::live_api calls_;
   std::unique_ptr<net::http_server> api_; ///< null for a worker
   net::http_server admin_;

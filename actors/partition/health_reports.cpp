@@ -9,7 +9,9 @@
 namespace postrider::actors {
 
 bool partition_state::is_adaptive(const endpoint& to) const {
-  return effective_policy(to.health_policy, options.health).adaptive;
+  return effective_policy(to.health_policy, options.health,
+                          to.custom_health.get())
+      .adaptive;
 }
 
 settlement_plan partition_state::plan_for(const open_attempt& open,

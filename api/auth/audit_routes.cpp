@@ -67,7 +67,7 @@ const shape entry_shown{
     {{"at", a_time, "", always},
      {"actor", a_text,
       "An API key id, `configuration` for the API key set in the "
-      "configuration, or `command_line`.",
+      "configuration, `config_file` or `command_line`.",
       always},
      {"name", a_text, "Name of the API key."},
      {"address", a_text, ""},

@@ -69,7 +69,8 @@ void patch_headers(object_reader& body, const json_value& value,
 } // namespace
 
 endpoint_draft read_endpoint(const json_value& value,
-                             const address_guard& guard, faults& found) {
+                             const address_guard& guard, faults& found,
+                             const named_policies& policies) {
   endpoint_draft draft;
   if (!require_object(value, found))
     return draft;
@@ -83,7 +84,7 @@ endpoint_draft read_endpoint(const json_value& value,
     if (field.required && !body.present(field.name))
       body.fail(field.name, "required", "is missing");
   });
-  draft.fields = read_fields(body, guard, found);
+  draft.fields = read_fields(body, guard, found, policies);
   if (auto* headers = body.present("headers"))
     draft.fields.headers = read_headers(*headers, body.at("headers"), found);
   draft.key = read_secret(body);
@@ -93,7 +94,8 @@ endpoint_draft read_endpoint(const json_value& value,
 }
 
 endpoint_patch read_endpoint_patch(const json_value& value,
-                                   const address_guard& guard, faults& found) {
+                                   const address_guard& guard, faults& found,
+                                   const named_policies& policies) {
   endpoint_patch patch;
   if (!require_object(value, found))
     return patch;
@@ -103,7 +105,7 @@ endpoint_patch read_endpoint_patch(const json_value& value,
   for (const auto* name : {"id", "tenant", "uid", "health"})
     if (body.find(name))
       patch.echo = value.text;
-  patch.fields = read_given_fields(body, guard, found);
+  patch.fields = read_given_fields(body, guard, found, policies);
   reset(body, patch.fields);
   if (auto* headers = body.present("headers"))
     patch_headers(body, *headers, patch, found);

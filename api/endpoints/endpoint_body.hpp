@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/endpoints/named_policies.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/http/address.hpp"
 #include "core/json/faults.hpp"
@@ -32,9 +33,11 @@ struct endpoint_patch {
 };
 
 endpoint_draft read_endpoint(const json_value& body, const address_guard& guard,
-                             faults& found);
+                             faults& found,
+                             const named_policies& policies = {});
 endpoint_patch read_endpoint_patch(const json_value& body,
-                                   const address_guard& guard, faults& found);
+                                   const address_guard& guard, faults& found,
+                                   const named_policies& policies = {});
 
 /// Records an error for each read-only field that the patch tries to change.
 void check_read_only(const endpoint_patch& patch,

@@ -46,12 +46,14 @@ void read_types(object_reader& body, endpoint_fields& fields, faults& found) {
 }
 
 void check_choice(object_reader& body, const endpoint_field& field,
-                  const std::string& text) {
-  const std::vector<std::string> names{field.choices.begin(),
-                                       field.choices.end()};
+                  const std::string& text, const named_policies& policies) {
+  std::vector<std::string> names{field.choices.begin(), field.choices.end()};
+  const bool policy = field.kind == text_kind::policy;
+  if (policy)
+    for (const auto& declared : policies.health)
+      names.push_back(declared.first);
   if (std::ranges::count(names, text) > 0)
     return;
-  const bool policy = field.kind == text_kind::policy;
   std::string list;
   for (const auto& name : names)
     list.append(list.empty() ? "" : policy ? ", " : " or ").append(name);
@@ -76,10 +78,18 @@ void lowercase_signature(std::string& text) {
 std::optional<std::string> read_text_field(object_reader& body,
                                            const endpoint_field& field,
                                            const address_guard& guard,
-                                           faults& found) {
+                                           faults& found,
+                                           const named_policies& policies) {
   const auto max_length = static_cast<std::size_t>(field.max);
-  if (field.kind == text_kind::retry)
+  if (field.kind == text_kind::retry) {
+    const auto* value = body.find(field.name);
+    if (value && value->kind == json_kind::string)
+      if (const auto named = policies.retry.find(
+              ascii_lower(trim_pasted(unescape(*value).value_or(""))));
+          named != policies.retry.end())
+        return named->second;
     return read_retry(body, max_length, found);
+  }
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
   auto text = field.kind == text_kind::statuses || field.kind == text_kind::name
@@ -97,7 +107,7 @@ std::optional<std::string> read_text_field(object_reader& body,
       body.fail(field.name, code, *error);
   };
   if (!field.choices.empty())
-    check_choice(body, field, *text);
+    check_choice(body, field, *text, policies);
   if (field.kind == text_kind::statuses)
     check("bad_statuses", parse_retry_statuses(*text));
   if (field.kind == text_kind::signature)
@@ -118,12 +128,13 @@ std::optional<std::string> read_text_field(object_reader& body,
 } // namespace
 
 endpoint_fields read_given_fields(object_reader& body,
-                                  const address_guard& guard, faults& found) {
+                                  const address_guard& guard, faults& found,
+                                  const named_policies& policies) {
   endpoint_fields fields;
   const auto read = [&]<class T>(const endpoint_field& field,
                                  std::optional<T>& out) {
     if constexpr (std::is_same_v<T, std::string>)
-      out = read_text_field(body, field, guard, found);
+      out = read_text_field(body, field, guard, found, policies);
     else if constexpr (std::is_same_v<T, bool>)
       out = body.flag(field.name);
     else if constexpr (std::is_same_v<T, int>)
@@ -139,13 +150,17 @@ endpoint_fields read_given_fields(object_reader& body,
       static_assert(std::is_same_v<T, std::vector<header>>);
   };
   for_each_endpoint_field(read, fields);
+  if (const auto named =
+          policies.health.find(fields.health_policy.value_or(""));
+      named != policies.health.end())
+    fields.health_rules = named->second;
   read_access(body, guard, fields, found);
   return fields;
 }
 
 endpoint_fields read_fields(object_reader& body, const address_guard& guard,
-                            faults& found) {
-  auto fields = read_given_fields(body, guard, found);
+                            faults& found, const named_policies& policies) {
+  auto fields = read_given_fields(body, guard, found, policies);
   apply_profile(fields);
   return fields;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/common/object_reader.hpp"
+#include "api/endpoints/named_policies.hpp"
 #include "core/endpoint_fields.hpp"
 #include "core/http/address.hpp"
 
@@ -9,10 +10,11 @@ namespace postrider::api {
 /// Reads the members that a new endpoint and a patch have in common, but for
 /// `headers`. Absent and `null` ones stay unset.
 endpoint_fields read_given_fields(object_reader& body,
-                                  const address_guard& guard, faults& found);
+                                  const address_guard& guard, faults& found,
+                                  const named_policies& policies = {});
 
 /// The same, with the values of `profile` for those that are unset.
 endpoint_fields read_fields(object_reader& body, const address_guard& guard,
-                            faults& found);
+                            faults& found, const named_policies& policies = {});
 
 } // namespace postrider::api

@@ -37,8 +37,9 @@ void post_endpoint(call_ptr request) {
   if (auto* fault = std::get_if<json_fault>(&text))
     return answer(*request, malformed_json(*fault));
   faults found;
-  auto draft = read_endpoint(std::get<json_value>(text),
-                             request->on->options.guard, found);
+  auto draft =
+      read_endpoint(std::get<json_value>(text), request->on->options.guard,
+                    found, request->on->options.policies);
   refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
                 request->on->options.header_prefix, "/headers", found);
   refuse_signature_under(request->on->options.header_prefix, draft.fields,
@@ -188,7 +189,8 @@ void patch_endpoint(call_ptr request) {
     return answer(*request, malformed_json(*fault));
   faults found;
   auto patch = read_endpoint_patch(std::get<json_value>(text),
-                                   request->on->options.guard, found);
+                                   request->on->options.guard, found,
+                                   request->on->options.policies);
   refuse_prefix(merged({}, patch), request->on->options.header_prefix,
                 "/headers", found);
   refuse_signature_under(request->on->options.header_prefix, patch.fields,

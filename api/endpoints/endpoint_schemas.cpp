@@ -56,6 +56,9 @@ member request_field(const endpoint_field& field) {
     out.schema = whole_number(static_cast<int>(field.min), max);
   else if (!std::is_same_v<T, std::string>)
     out.schema = number_from(field.min, field.max);
+  else if (field.kind == text_kind::policy) // or a declared one
+    out.schema =
+        R"({"anyOf":[)" + one_of(field.choices) + "," + text_up_to(max) + "]}";
   else if (!field.choices.empty())
     out.schema = one_of(field.choices);
   else if (field.kind == text_kind::plain)

@@ -35,9 +35,9 @@ auth = { type = "bearer", token_env = "ORDERS_TOKEN" }
 | `[[health_policy]]` | `name` | those of [`[health]`](#health), with their built-in defaults |
 
 An omitted key has its default, and declaring a resource twice is an error.
-The file's endpoints name a policy in `retry` or `health_policy`. Its rules are
-stored with each endpoint, so they hold on every node; the API does not accept
-these names.
+Endpoints name a policy in `retry` or `health_policy`, in the file or through the
+API of a node that has the file. Its rules are copied into the endpoint, so they hold
+on every node. A later change to the policy reaches only the file's endpoints.
 
 `KEY_file` or `KEY_env` reads any string from a file (up to 64 KiB; 1 MiB for
 `schema` and `sample`) or an environment variable, also inside `auth`, `headers`

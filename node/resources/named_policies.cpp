@@ -5,6 +5,7 @@
 #include "config/resources/health_settings.hpp"
 #include "core/retry/retry.hpp"
 #include "node/engine_settings.hpp"
+#include "store/catalog/health_rules.hpp"
 
 #include <array>
 
@@ -52,9 +53,10 @@ std::string_view policy_name_error(const std::string& name, bool is_retry) {
 
 } // namespace
 
-named_policies read_policies(const std::vector<config::resource>& resources,
-                             std::vector<config::fault>& errors) {
-  named_policies out;
+api::named_policies
+read_policies(const std::vector<config::resource>& resources,
+              std::vector<config::fault>& errors) {
+  api::named_policies out;
   std::map<std::pair<bool, std::string>, std::string> first_seen;
   for (const auto& one : resources) {
     const bool is_retry = one.kind == config::resource_kind::retry_policy;
@@ -71,7 +73,8 @@ named_policies read_policies(const std::vector<config::resource>& resources,
     else if (is_retry)
       out.retry[name] = read_retry_resource(one, errors);
     else
-      out.health[name] = read_health_resource(one, errors);
+      out.health[name] =
+          store::format_health_rules(read_health_resource(one, errors));
   }
   return out;
 }

@@ -11,10 +11,8 @@
 #include "core/crypto/hmac.hpp"
 #include "core/crypto/secret_box.hpp"
 #include "core/endpoint_field_table.hpp"
-#include "core/json/json_writer.hpp"
 #include "node/engine_settings.hpp"
 #include "node/resources/named_policies.hpp"
-#include "store/catalog/health_rules.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -60,8 +58,8 @@ void reject_read_only(const config::resource& from, api::faults& found) {
       found.add(api::pointer_to("", name), "immutable", "is read-only");
 }
 
-template <class Policy>
-std::vector<std::string> names_in(const std::map<std::string, Policy>& named) {
+std::vector<std::string>
+names_in(const std::map<std::string, std::string>& named) {
   std::vector<std::string> out;
   out.reserve(named.size());
   for (const auto& entry : named)
@@ -143,33 +141,12 @@ private:
   }
 
   /// Appends the policies that the endpoint names to `definition`.
-  store::declared_endpoint read_endpoint(config::resource from,
+  store::declared_endpoint read_endpoint(const config::resource& from,
                                          std::string& definition,
                                          api::faults& found) const {
-    if (const auto retry =
-            policies_.retry.find(api::ascii_lower(from.text("retry")));
-        retry != policies_.retry.end()) {
-      from.fields["retry"] = api::json_writer{}.string(retry->second).take();
-      definition += retry->second;
-    }
-    const auto health =
-        policies_.health.find(api::ascii_lower(from.text("health_policy")));
-    if (health != policies_.health.end())
-      from.fields.erase("health_policy");
-    auto out = read_endpoint_body(from, found);
-    if (health != policies_.health.end()) {
-      out.fields.health_policy = health->first;
-      out.health = health->second;
-      definition += store::format_health_rules(health->second);
-    }
-    return out;
-  }
-
-  store::declared_endpoint read_endpoint_body(const config::resource& from,
-                                              api::faults& found) const {
     const auto json = from.body();
-    auto draft =
-        api::read_endpoint({api::json_kind::object, json}, guard_, found);
+    auto draft = api::read_endpoint({api::json_kind::object, json}, guard_,
+                                    found, policies_);
     if (!from.fields.contains("uid"))
       found.add("/uid", "required",
                 "is missing: it identifies the endpoint within its tenant");
@@ -180,27 +157,28 @@ private:
     if (api::has_masks(draft.fields))
       found.add("", "masked",
                 "contains a masked placeholder; provide the actual value");
+    if (policies_.retry.contains(api::ascii_lower(from.text("retry"))))
+      definition += draft.fields.retry.value_or("");
+    definition += draft.fields.health_rules.value_or("");
     fill_endpoint_defaults(draft.fields);
-    return {draft.tenant, draft.uid, std::move(draft.fields), draft.key, {}};
+    return {draft.tenant, draft.uid, std::move(draft.fields), draft.key};
   }
 
-  /// The API's errors know only the built-in policies.
+  /// The API's errors do not say where policies are declared.
   std::string policy_hint(const config::resource& from,
                           const std::string& pointer) const {
     if (pointer == "/retry")
       return config::did_you_mean(from.text("retry"),
                                   names_in(policies_.retry));
-    if (pointer != "/health_policy")
-      return {};
-    return ", or the name of a [[health_policy]]"
-           + config::did_you_mean(from.text("health_policy"),
-                                  names_in(policies_.health));
+    return pointer == "/health_policy"
+               ? "; declare others with [[health_policy]]"
+               : "";
   }
 
   const config::config& settings_;
   resource_plan plan_;
   address_guard guard_;
-  named_policies policies_;
+  api::named_policies policies_;
   std::map<std::string, std::string> seen_; ///< locations by label
 };
 

@@ -91,6 +91,11 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
     }
   };
   for_each_endpoint_field(assign, to);
+  assign({.name = "health_rules",
+          .option = {},
+          .help = {},
+          .null_if = "the policy is built in"},
+         to.health_rules);
   work.exec_params0(fmt::format(change_sql, assignments), key, or_null(max_age),
                     or_null(headers), or_null(to.uid), or_null(to.metadata),
                     pqxx::prepare::make_dynamic_params(values));

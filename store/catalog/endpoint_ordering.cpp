@@ -89,6 +89,8 @@ std::string newer_field(const endpoint_fields& to) {
     return "commit_order";
   if (to.stream_sequence.value_or(false))
     return "stream_sequence";
+  if (!to.health_rules.value_or("").empty())
+    return "health_policy: a named policy";
   if (to.format.value_or("raw") != "raw")
     return "format";
   return to.profile.value_or("").empty() ? "" : "profile";

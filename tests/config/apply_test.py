@@ -206,7 +206,7 @@ class Apply(DeclaredTest):
                 (base + 'headers = { Cookie = "hunter2 }', "6:32: error"),
                 (base + 'headers.Authorization = hunter2', "6:25: error"),
                 (base + 'health_policy = "clam"\n' + health,
-                 "or the name of a [[health_policy]]"),
+                 "one of default, shop, calm"),
                 (health + 'cooldowns = ["5s", "1s"]', "3:20: error: "
                  'health_policy.cooldowns.1: "1s" is shorter'),
                 (health + "held_mx = 1", "did you mean held_max?"),

@@ -117,6 +117,24 @@ class Rollout(DeclaredTest):
             "from postrider.endpoint_health where state = 'degraded'"),
             [(True,)])
 
+    def test_the_api_accepts_the_policies_of_the_current_file(self):
+        quick = '[[retry_policy]]\nname = "quick"\nwaits = ["1s", "1m"]\n'
+        body = {"tenant": "acme", "url": "https://receiver.example/",
+                "types": ["*"], "retry": "Quick", "health_policy": "fragile"}
+        with self.node(self.write(TENANT + FRAGILE)) as api:
+            refused = api.request("POST", "/v1/endpoints", body)
+            self.assertEqual(refused.status, 422)
+            self.write(TENANT + FRAGILE + quick)
+            api.call("POST", "/v1/config/reload")
+            row = api.call("POST", "/v1/endpoints", body)
+            self.assertEqual(row["retry"], "1s 1m")
+            path = f"/v1/endpoints/{row['id']}"
+            row = api.call("PATCH", path, api.call("GET", path))
+            self.assertEqual(row["health_policy"], "fragile")
+        [(rules,)] = self.sql("select health_rules::json "
+                              "from postrider.endpoint")
+        self.assertEqual(rules["degraded_after"], 1)
+
     def test_new_features_wait_for_older_nodes(self):
         self.sql("insert into postrider.node (id, name, role, lease_ms) "
                  "values (gen_random_uuid(), 'elder', 'api', 600000)")

@@ -2,7 +2,6 @@
 
 #include "core/crypto/signature.hpp"
 #include "core/endpoint_fields.hpp"
-#include "core/health/health.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/event_types.hpp"
 #include "store/catalog/tenants.hpp"
@@ -33,8 +32,6 @@ struct declared_endpoint {
   endpoint_fields fields; ///< all are set, except `uid` and `metadata`
   /// If absent, a new endpoint gets a random secret and others keep theirs.
   std::optional<signing_key> secret;
-  /// The rules of `fields.health_policy`, unless that is built in.
-  std::optional<health_policy> health;
 };
 
 /// A validated resource of a configuration file.

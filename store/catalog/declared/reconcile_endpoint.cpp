@@ -2,8 +2,6 @@
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/declared/endpoint_difference.hpp"
 #include "store/catalog/declared/reconcile.hpp"
-#include "store/catalog/health_rules.hpp"
-#include "store/catalog/older_node.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -13,21 +11,8 @@ namespace {
 
 constexpr std::size_t generated_secret_size = 32;
 
-// These nodes would use their default policy instead.
-constexpr const char* node_without_health_rules_sql = R"(
-select name from postrider.node
-where migrations < 59 and -postrider.ms_until(heartbeat_at) < lease_ms limit 1)";
-
-constexpr const char* mark_managed_sql = R"(
-update postrider.endpoint set managed = true, health_rules = nullif($2, '')
-where public_id = $1::uuid)";
-
-void require_health_rules_support(pqxx::work& work) {
-  if (const auto older = work.exec(node_without_health_rules_sql);
-      !older.empty())
-    throw older_node_running{"health_policy: a named policy",
-                             text_of(older[0][0])};
-}
+constexpr const char* mark_managed_sql =
+    "update postrider.endpoint set managed = true where public_id = $1::uuid";
 
 /// Lists each rule that differs.
 void compare_health_rules(std::vector<field_change>& changes,
@@ -69,19 +54,19 @@ std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
   const bool has_patch = !fields.empty();
   const auto secret = wanted.secret ? wanted.secret->text() : secrets.signing;
   compare_hidden(fields, "secret", secrets.signing, secret);
-  const auto rules = wanted.health ? format_health_rules(*wanted.health) : "";
+  const auto rules = wanted.fields.health_rules.value_or("");
   const bool new_rules = rules != stored.health_rules;
   compare_health_rules(fields, stored.health_rules, rules);
-  if (wanted.health && (new_rules || patch.health_policy))
-    require_health_rules_support(work);
+  if (new_rules)
+    patch.health_rules = rules;
 
   const auto id = row ? row->id : create_declared(db, work, wanted);
-  if (row && has_patch)
+  if (row && (has_patch || new_rules))
     change_endpoint(db, work, id, patch, {});
   if (row && wanted.secret && secret != secrets.signing)
     rotate_declared_secret(db, work, id, *wanted.secret);
-  if (!stored.managed || new_rules)
-    work.exec_params0(mark_managed_sql, to_string(id), rules);
+  if (!stored.managed)
+    work.exec_params0(mark_managed_sql, to_string(id));
   if (row && new_rules)
     note(work, db.state().by, "endpoint.health_rules_changed",
          endpoint_public_id(id), wanted.tenant, {stored.health_rules, rules});
