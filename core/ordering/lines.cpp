@@ -149,7 +149,10 @@ std::optional<delivery> lines::take() {
       if (!has_turn(of, *chosen))
         continue;
       const auto next = *chosen;
-      in.waiting.erase(chosen);
+      if (unattempted)
+        in.waiting.erase(chosen);
+      else
+        in.waiting.pop_front();
       if (keeps_order(of, next))
         in.sending = next.position();
       ++in.out;

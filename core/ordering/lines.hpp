@@ -112,8 +112,13 @@ private:
   void offer(std::int64_t endpoint, lane& of, std::int64_t stream, line& in);
   std::deque<delivery>::iterator probe_in(const lane& of, line& in) const;
   bool promote_unattempted(lane& of) const;
-  static bool keeps_order(const lane& of, const delivery& row);
-  bool has_turn(const lane& of, const delivery& row) const;
+  static bool keeps_order(const lane& of, const delivery& row) {
+    return of.order == ordering::strict ? !row.overtaken : row.attempts == 0;
+  }
+  bool has_turn(const lane& of, const delivery& row) const {
+    return of.group == 0 || !keeps_order(of, row)
+           || next_member(of.group, row.stream) == row.endpoint;
+  }
   std::int64_t next_member(std::int64_t group, std::int64_t stream) const;
   void offer_group(std::int64_t group, std::int64_t stream);
   void unlink(std::int64_t endpoint, const lane& of);

@@ -8,10 +8,6 @@
 
 namespace postrider {
 
-bool lines::keeps_order(const lane& of, const delivery& row) {
-  return of.order == ordering::strict ? !row.overtaken : row.attempts == 0;
-}
-
 void lines::link(std::int64_t endpoint, std::int64_t group) {
   const auto found = lanes_.find(endpoint);
   if (found == lanes_.end() || found->second.group == group)
@@ -60,11 +56,6 @@ std::int64_t lines::next_member(std::int64_t group, std::int64_t stream) const {
     }
   }
   return next;
-}
-
-bool lines::has_turn(const lane& of, const delivery& row) const {
-  return of.group == 0 || !keeps_order(of, row)
-         || next_member(of.group, row.stream) == row.endpoint;
 }
 
 void lines::offer_group(std::int64_t group, std::int64_t stream) {
