@@ -118,7 +118,7 @@ void write_problems(json_writer& out) {
   out.key("Problem").raw(object_of(whole));
 }
 
-void write_cloud_event_bodies(json_writer& out) {
+void write_cloud_event_body(json_writer& out) {
   const auto event = object_of(
       {{"specversion", one_of({"1.0"}), "", always},
        {"id", a_text, "Deduplicates together with `source`.", always},
@@ -131,9 +131,11 @@ void write_cloud_event_bodies(json_writer& out) {
        {"data", anything, ""},
        {"data_base64", a_text, ""}});
   out.key("application/cloudevents+json").begin_object();
-  out.key("schema").raw(event).end_object();
-  out.key("application/cloudevents-batch+json").begin_object();
-  out.key("schema").raw(list_of(event)).end_object();
+  out.key("schema").raw(event);
+  out.key("example").raw(
+      R"({"specversion":"1.0","id":"order-17-paid","source":"/orders",)"
+      R"("type":"order.paid","tenant":"acme","data":{"order":17}})");
+  out.end_object();
 }
 
 void write_webhooks(json_writer& out) {

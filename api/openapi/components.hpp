@@ -16,7 +16,7 @@ void write_webhooks(json_writer& out);
 /// The schema of one thing that is wrong with a body.
 std::string one_fault();
 
-/// The media types of CloudEvents, as members of a request body's `content`.
-void write_cloud_event_bodies(json_writer& out);
+/// A structured CloudEvent, as a member of a request body's `content`.
+void write_cloud_event_body(json_writer& out);
 
 } // namespace postrider::api

@@ -152,7 +152,7 @@ private:
       out_.key("example").raw(said.example);
     out_.end_object();
     if (said.takes_cloud_events)
-      write_cloud_event_bodies(out_);
+      write_cloud_event_body(out_);
     out_.end_object().end_object();
   }
 

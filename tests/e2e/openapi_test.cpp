@@ -83,14 +83,19 @@ protected:
     // An endpoint has such a key only where it was asked for.
     if (const auto end = path.find("/public-key"); end != path.npos)
       platform_.call("PATCH", path.substr(0, end), R"({"signature":"v1 v1a"})");
-    std::string body;
-    if (one.said.contains("requestBody")) {
-      const auto& content = one.said.at("requestBody").at("content");
-      const auto& form = *content.begin();
+    if (!one.said.contains("requestBody"))
+      return check(one, path, there, platform_.call(one.method, path));
+    for (const auto& [type, form] :
+         one.said.at("requestBody").at("content").items()) {
       ASSERT_TRUE(form.contains("example")) << one.method << " " << one.path;
-      body = form.at("example").dump();
+      check(one, path, there,
+            platform_.call(one.method, path, form.at("example").dump(),
+                           {{"Content-Type", type}}));
     }
-    const auto answer = platform_.call(one.method, path, body);
+  }
+
+  void check(const described& one, const std::string& path, bool there,
+             const raw_answer& answer) {
     const auto what = one.method + " " + path + "\n" + answer.body;
     EXPECT_EQ(undescribed(document_, one.method, path, answer), "") << what;
     // What is described works, unless the state of things forbids it.

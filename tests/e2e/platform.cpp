@@ -8,6 +8,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <stdexcept>
@@ -73,10 +74,11 @@ raw_answer platform::call(const node_process& at, std::string_view method,
                   admin ? "GET" : method, path);
   if (!admin)
     text += "Authorization: Bearer " + key_ + "\r\n";
-  if (!body.empty())
-    text += fmt::format("Content-Type: application/json\r\n"
-                        "Content-Length: {}\r\n",
-                        body.size());
+  if (!body.empty()) {
+    if (std::ranges::count(headers, "Content-Type", &header::name) == 0)
+      text += "Content-Type: application/json\r\n";
+    text += fmt::format("Content-Length: {}\r\n", body.size());
+  }
   for (const auto& one : headers)
     text += one.name + ": " + one.value + "\r\n";
   text += "\r\n";
