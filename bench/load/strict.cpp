@@ -74,6 +74,7 @@ bench_report bench_strict(bench_stage& stage, const strict_options& options) {
   compare(strict.median(), fifo.median(), options.least_share, report);
   compare(beside.median(), strict.median(), options.least_share, report);
   stage.judge(written, report, report.phases.back());
+  stage.judge_attempts(report, report.phases.back());
   return report;
 }
 

@@ -46,8 +46,8 @@ std::vector<api_audit::change> api_audit::own_changes() {
                           .get<std::string>();
   testing::sql db{url_};
   const std::string node = "0199aaaa-0000-7000-8000-000000000001";
-  db("insert into postrider.node (id, name, version) values ('" + node
-     + "', 'n1', '1')");
+  db("insert into postrider.node (id, name, version, migrations) values ('"
+     + node + "', 'n1', '1', 1000)");
   return {
       {"POST /v1/endpoints", "/v1/endpoints",
        R"({"tenant":"acme","types":["none"],"url":"https://h.example/"})",

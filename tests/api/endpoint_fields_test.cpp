@@ -114,7 +114,15 @@ TEST_F(api_endpoint_fields, RoundTripThroughCreateGetPatchAndTheAuditLog) {
     const auto path = add_endpoint();
     const json initial = json_of(get(path)).at(name);
     EXPECT_EQ(json_of(patch(path, name, valid)).at(name), valid);
-    EXPECT_EQ(last_audited(), json::object({{column, logged}}));
+    auto changes = json::object({{column, logged}});
+    if (name == "profile")
+      changes.update(json{{"connect_timeout_ms", 10'000},
+                          {"health_policy", "shop"},
+                          {"retry", "shop"},
+                          {"retry_statuses", "404,408,429,500-599"},
+                          {"signature", "shop"},
+                          {"timeout_ms", 20'000}});
+    EXPECT_EQ(last_audited(), changes);
 
     const auto reset = patch(path, name, nullptr);
     if (field.required)

@@ -120,7 +120,7 @@ TEST_F(api_endpoints, JudgesEveryMember) {
     const char* code;
   } cases[] = {
       {R"("uid":"a.b")", "/uid", "bad_id"},
-      {R"("ordering":"strict")", "/ordering", "unknown_value"},
+      {R"("ordering":"sorted")", "/ordering", "unknown_value"},
       {R"("ordering_key":"x")", "/ordering_key", "unknown_value"},
       {R"("retry":"soon")", "/retry", "bad_retry"},
       {R"("retry":["5s","soon"])", "/retry/1", "bad_wait"},

@@ -87,7 +87,8 @@ class Options(OrderingCase):
 
     def test_no_payload_fails_a_json_pointer(self):
         def stream(pointer, payload):
-            return sql(self.db, "select postrider.stream_of(%s, null, null, %s)",
+            return sql(self.db,
+                       "select postrider.stream_of(%s, null, null, %s)",
                        f"json:{pointer}", payload)[0][0]
 
         [(key,)] = sql(self.db, "select hashtextextended('7', 0)")

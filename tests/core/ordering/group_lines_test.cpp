@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <array>
+#include <map>
 #include <random>
 #include <vector>
 
@@ -33,7 +33,8 @@ struct group_model {
   }
 
   ordering order = ordering::fifo;
-  std::array<bool, 4> linked{true, true, true, true};
+  std::map<std::int64_t, bool> linked{
+      {1, true}, {2, true}, {3, true}, {4, true}};
   std::vector<delivery> waiting;
   std::vector<delivery> sending;
 };
@@ -50,12 +51,12 @@ void play_group(unsigned seed) {
     queues.link(endpoint, model.linked.at(endpoint) ? group_model::group : 0);
   };
   for (std::int64_t step = 1; step < 300; ++step) {
-    const auto endpoint = below(4);
+    const auto endpoint = 1 + below(4);
     const auto action = below(20);
     if (action < 8) {
       delivery row;
-      row.id =
-          (step - below(3) * below(8) + 20) * 1'000 + step; // some are late
+      const auto lateness = below(3) == 0 ? below(16) : 0;
+      row.id = (step - lateness + 20) * 1'000 + step;
       row.endpoint = endpoint;
       row.stream = below(3);
       row.attempts = below(5) == 0 ? 1 : 0;
