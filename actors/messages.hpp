@@ -150,6 +150,8 @@ struct health_report {
   /// Successes per second as of the last one, and its time.
   double recent_rate = 0;
   time_point last_success{};
+  /// Its strict stream sends nothing else for so long.
+  std::optional<std::chrono::milliseconds> blocks_for = {};
 };
 
 /// A long change of what is open for an endpoint.

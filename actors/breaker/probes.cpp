@@ -48,7 +48,8 @@ void breaker_state::schedule_probe(const permit& sent) {
 }
 
 void breaker_state::clock(bool held) {
-  if (open_in_memory() && !held
+  const bool awaits_retry = outage.awaits_blocking_retry(now());
+  if (open_in_memory() && !held && !awaits_retry
       && now() >= outage.retry_probe_at() + idle_after)
     outage.close_idle(policy, now());
   turn_to(after_time(of, policy, now()), false);
@@ -64,9 +65,10 @@ void breaker_state::clock(bool held) {
   // Queued deliveries may not be marked as held yet; a search finds them.
   if (held || (policy.adaptive && !nothing_found))
     begin_trial();
-  else if (of.state == health_state::degraded)
+  else if (of.state == health_state::degraded && !awaits_retry)
     become_idle();
-  else if (policy.shed && !std::exchange(letting_in, true))
+  else if (of.state != health_state::degraded && policy.shed
+           && !std::exchange(letting_in, true))
     save();
 }
 

@@ -57,6 +57,8 @@ health breaker_state::judge_adaptive(const health_report& what) {
                             std::uniform_real_distribution<double>{}(jitter));
   if (not_before)
     outage.note_retry_after(*not_before);
+  if (what.blocks_for)
+    outage.note_blocking_retry(now() + *what.blocks_for);
   return next;
 }
 

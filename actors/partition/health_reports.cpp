@@ -88,7 +88,8 @@ void partition_state::judge(guard& of, const open_attempt& open,
                            .successes = std::exchange(of.successes, 0),
                            .pause = plan.pause,
                            .recent_rate = of.recent.per_second(),
-                           .last_success = of.recent.last()});
+                           .last_success = of.recent.last(),
+                           .blocks_for = blocking_time(open.what, plan)});
   if (succeeded)
     return;
   // Until the breaker replies, nothing begins and every success is reported.

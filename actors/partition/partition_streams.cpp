@@ -90,6 +90,19 @@ void partition_state::describe_stream(const work& what,
     out.then = step::advance;
 }
 
+std::optional<milliseconds>
+partition_state::blocking_time(const work& what,
+                               const settlement_plan& plan) const {
+  // The circuit breaker would not delay a later retry.
+  constexpr milliseconds longest = std::chrono::minutes{5};
+  if (!is_in_strict_stream(what) || plan.effect != health_effect::transient)
+    return std::nullopt;
+  const bool waits_for_ever = what.to->gap_timeout.count() == 0;
+  if (plan.wait > (waits_for_ever ? longest : timeout_of(*what.to)))
+    return std::nullopt;
+  return plan.wait;
+}
+
 void partition_state::note_availability(guard& of, bool leaving) {
   const auto& to = *of.to;
   const auto mode = of.word.what;

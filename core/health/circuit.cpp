@@ -181,6 +181,15 @@ void circuit::note_retry_after(time_point until) {
   observed_until_ = std::max(observed_until_, until);
 }
 
+void circuit::note_blocking_retry(time_point due) {
+  blocking_retry_ = std::max(blocking_retry_, due);
+  observed_until_ = std::max(observed_until_, due);
+}
+
+bool circuit::awaits_blocking_retry(time_point now) const {
+  return now < blocking_retry_ + max_idle_gap;
+}
+
 void circuit::open(time_point now) {
   open_ = true;
   changed_at_ = now;

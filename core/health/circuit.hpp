@@ -31,6 +31,10 @@ public:
   /// The receiver asked for no requests until then, so that gap is part of
   /// the outage.
   void note_retry_after(time_point until);
+  /// A strict stream has nothing to send before its head's retry at `due`. That
+  /// is not a lack of traffic, and does not end the outage.
+  void note_blocking_retry(time_point due);
+  bool awaits_blocking_retry(time_point now) const;
 
   void close(time_point now);
   /// Closes the circuit for lack of traffic; one more failure reopens it.
@@ -83,6 +87,7 @@ private:
   std::optional<time_point> auth_since_;
   /// Up to here the lack of requests is explained by failures and backoff.
   time_point observed_until_ = time_point::min();
+  time_point blocking_retry_ = time_point::min();
   probe_round first_;
   probe_round retry_;
   std::uint64_t probe_number_ = 0;

@@ -151,6 +151,25 @@ class Strict(OrderingCase):
         self.respond = lambda request: 204
         self.wait(lambda: 1 in self.numbers())
 
+    def test_an_outage_opens_the_circuit_of_a_single_stream(self):
+        self.settings = ("health.degraded_after=2", "health.min_outage=1s")
+        self.restart()
+        self.respond = lambda request: 503
+        path = self.endpoint(ordering="strict", retry="4s",
+                             gap_timeout_seconds=0)
+
+        def state():
+            return self.api.call("GET", f"{path}/health")["state"]
+
+        self.send(1, 2, 3, 4)
+        self.wait(lambda: self.numbers() == [1, 1, 2])
+        self.wait(lambda: state() == "degraded")
+        self.respond = lambda request: 204
+        self.wait(lambda: state() == "healthy")
+        self.assertIn(2, self.numbers()[3:], "closed for lack of traffic")
+        self.wait_empty()
+        self.assertEqual(self.numbers(), [1, 1, 2, 2, 3, 4])
+
     def test_new_values_wait_for_older_nodes(self):
         path = self.endpoint()
         sql(self.db, "insert into postrider.node (id, name, lease_ms) "
