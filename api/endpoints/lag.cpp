@@ -4,9 +4,17 @@ namespace postrider::api {
 
 namespace {
 
+/// Such deliveries wait in the reader, where the node takes no sample.
+bool awaits_commit(const store::endpoint_row& of,
+                   const store::open_row& backlog) {
+  return of.commit_order && backlog.sampled == bottleneck::none
+         && backlog.lag >= std::chrono::seconds{2};
+}
+
 /// The stored health is current; the node's sample may be 2 s old.
-bottleneck limited_by(const store::health_view& health,
+bottleneck limited_by(const store::endpoint_row& of,
                       const store::open_row& backlog) {
+  const auto& health = of.health;
   if (backlog.open == 0 || health.state == health_state::disabled)
     return bottleneck::none;
   if (health.paused)
@@ -15,12 +23,38 @@ bottleneck limited_by(const store::health_view& health,
     return bottleneck::retry_after;
   if (holds(health.state))
     return bottleneck::circuit_breaker;
-  if (!backlog.blocked_by.empty() && backlog.sampled == bottleneck::none)
+  if ((!backlog.blocked_by.empty() && backlog.sampled == bottleneck::none)
+      || awaits_commit(of, backlog))
     return bottleneck::ordering;
   return backlog.lag.count() > 0 ? backlog.sampled : bottleneck::none;
 }
 
-std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of) {
+std::string_view ordering_remedy(const store::endpoint_row& of,
+                                 const store::open_row& backlog) {
+  if (backlog.blocker_is_held)
+    return "The delivery in blocked_by is held, and blocks its strict stream. "
+           "Resume its endpoint, or fix that receiver.";
+  if (!backlog.blocked_by.empty())
+    return "A failed delivery blocks its strict stream. Retry or cancel the "
+           "one in blocked_by, or lower gap_timeout_seconds.";
+  if (awaits_commit(of, backlog))
+    return "With commit_order, deliveries wait for older write transactions. "
+           "Look for a long one in pg_stat_activity.";
+  if (!of.order_group.empty())
+    return "The endpoints of an order group get one request at a time per "
+           "stream, so a slow member delays the others.";
+  if (of.ordering_key != "endpoint")
+    return "Events with the same ordering_key, or with none, are sent one "
+           "at a time. Use more distinct keys, or set the endpoint's "
+           "ordering to \"none\".";
+  return "A fifo endpoint gets one request at a time (20 events/s at 50 ms) "
+         "and ignores the events' ordering_key. Set the endpoint's "
+         "ordering_key to \"event\" to order new events per key, or its "
+         "ordering to \"none\".";
+}
+
+std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of,
+                            const store::open_row& backlog) {
   switch (cause) {
   case bottleneck::none:
     break;
@@ -43,17 +77,7 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of) {
     return "Raise the tenant's max_in_flight or rate (defaults: "
            "limits.tenant_max_in_flight and limits.tenant_rate).";
   case bottleneck::ordering:
-    if (!of.order_group.empty())
-      return "The endpoints of an order group get one request at a time per "
-             "stream, so a slow member delays the others.";
-    if (of.ordering_key != "endpoint")
-      return "Events with the same ordering_key, or with none, are sent one "
-             "at a time. Use more distinct keys, or set the endpoint's "
-             "ordering to \"none\".";
-    return "A fifo endpoint gets one request at a time (20 events/s at 50 ms) "
-           "and ignores the events' ordering_key. Set the endpoint's "
-           "ordering_key to \"event\" to order new events per key, or its "
-           "ordering to \"none\".";
+    return ordering_remedy(of, backlog);
   case bottleneck::paused:
     return "Resume the endpoint.";
   }
@@ -64,19 +88,14 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of) {
 
 void write_lag(json_writer& out, const store::endpoint_row& of,
                const store::open_row& backlog) {
-  const auto cause = limited_by(of.health, backlog);
+  const auto cause = limited_by(of, backlog);
   out.key("lag_seconds").seconds(backlog.lag.count());
   if (cause == bottleneck::none)
     out.key("limited_by").null();
   else
     out.key("limited_by").string(to_string(cause));
   out.text_if("blocked_by", backlog.blocked_by);
-  out.text_if(
-      "remedy",
-      cause == bottleneck::ordering && !backlog.blocked_by.empty()
-          ? "A failed delivery blocks its strict stream. Retry or "
-            "cancel the one in blocked_by, or lower gap_timeout_seconds."
-          : remedy_for(cause, of));
+  out.text_if("remedy", remedy_for(cause, of, backlog));
 }
 
 } // namespace postrider::api

@@ -58,7 +58,8 @@ where e.public_id = $1::uuid and e.deleted_at is null)";
 // The longest wait in a strict stream, and the first delivery of that stream.
 // A row that waits for its gap timeout is looked for among the next retries.
 constexpr const char* blocked_sql = R"(
-select -postrider.ms_until(w.blocked_at) as wait_ms, b.id, b.partition, b.event
+select -postrider.ms_until(w.blocked_at) as wait_ms, b.id, b.partition, b.event,
+       b.state = 'held' as held
 from postrider.endpoint e
 cross join lateral (
   select d.blocked_at, d.stream from (
@@ -73,7 +74,7 @@ cross join lateral (
 cross join lateral (
   select d.* from postrider.strict_members(e.id) m
   cross join lateral (
-    select d.id, d.partition, d.event,
+    select d.id, d.partition, d.event, d.state,
            coalesce(d.stream_order, d.id * 16384) as place
     from postrider.delivery d
     where -d.endpoint = -m.member and d.stream = w.stream
@@ -168,6 +169,7 @@ std::optional<open_row> count_open(catalog& db, const uuid& id) {
     for (const auto& row : work.exec_params(blocked_sql, to_string(id))) {
       out.lag = std::max(out.lag, std::chrono::milliseconds{
                                       row["wait_ms"].as<std::int64_t>()});
+      out.blocker_is_held = row["held"].as<bool>();
       out.blocked_by = delivery_public_id(
           {row["id"].as<std::int64_t>(),
            static_cast<std::uint16_t>(row["partition"].as<int>()),

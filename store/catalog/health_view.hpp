@@ -41,6 +41,7 @@ struct open_row {
   bottleneck sampled = bottleneck::none;
   /// The delivery that has blocked a strict stream longest; empty: none.
   std::string blocked_by = {};
+  bool blocker_is_held = false;
 };
 
 /// What an operator may do with an endpoint's health.

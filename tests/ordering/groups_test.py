@@ -80,6 +80,14 @@ class Groups(OrderingCase):
         self.assertEqual(self.numbers("k"), [0, 0, 1, 2])
         self.assertEqual(self.numbers("x"), [3, 4])
 
+    def test_the_remedy_for_a_paused_member_is_to_resume_it(self):
+        first, second = self.members("ab", ordering="strict")
+        self.api.call("POST", f"{first}/pause")
+        self.publish([(0, "a", "k"), (1, "b", "k")])
+        self.wait_blocked(1)
+        self.assertIn("Resume its endpoint",
+                      self.api.call("GET", f"{second}/health")["remedy"])
+
     def test_tenants_do_not_share_a_group(self):
         self.respond = lambda r: 500 if r.path == "/a" else 204
         self.members("a", ordering="strict", gap_timeout_seconds=0, retry="1h")

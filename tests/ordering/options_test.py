@@ -1,6 +1,5 @@
 """Commit order, stream sequence numbers and the sources of an ordering key."""
 import json
-import time
 import unittest
 from contextlib import closing
 
@@ -17,7 +16,7 @@ class Options(OrderingCase):
         return [(r.number, int(r.sequence)) for r in self.requests]
 
     def test_commit_order_waits_for_an_earlier_transaction(self):
-        self.endpoint(ordering="strict", commit_order=True)
+        path = self.endpoint(ordering="strict", commit_order=True)
         self.endpoint("b", ordering="strict")
         for first, end in ((1, "commit"), (3, "rollback")):
             slow = self.transaction()
@@ -25,7 +24,8 @@ class Options(OrderingCase):
             self.send(first + 1)
             self.send(100 + first, name="b", key="other")
             self.wait(lambda n=100 + first: n in self.numbers())
-            time.sleep(0.5)
+            self.wait(lambda: "pg_stat_activity" in self.api.call(
+                "GET", f"{path}/health").get("remedy", ""))
             self.assertNotIn(first + 1, self.numbers())
             getattr(slow, end)()
             self.wait_empty()
