@@ -47,19 +47,14 @@ blocking_members(pg::connection& link, std::span<const stream_row> rows) {
   return out;
 }
 
-void find_blockers(pg::connection& link, std::span<const stream_row> rows,
-                   stream_places& out) {
-  const auto members = blocking_members(link, rows);
-  if (members.empty())
-    return;
+pg::rows
+query_blockers(pg::connection& link, const std::vector<delivery>& rows,
+               const std::multimap<std::int64_t, std::int64_t>& members) {
   pg::array ids{pg::type::int8};
   pg::array endpoints{pg::type::int8};
   pg::array streams{pg::type::int8};
   pg::array positions{pg::type::int8};
-  for (const auto& one : rows) {
-    auto row = one.row;
-    if (const auto numbered = out.find(row.id); numbered != out.end())
-      row.stream_order = numbered->second.stream_order;
+  for (const auto& row : rows)
     for (auto [member, end] = members.equal_range(row.endpoint); member != end;
          ++member) {
       ids.int8(row.id);
@@ -67,10 +62,50 @@ void find_blockers(pg::connection& link, std::span<const stream_row> rows,
       streams.int8(row.stream);
       positions.int8(row.position());
     }
-  }
-  const auto found = link.run(
+  return link.run(
       statements::blockers,
       pg::params{}.add(ids).add(endpoints).add(streams).add(positions));
+}
+
+/// Asks for the last row of each stream. If nothing blocks that one, nothing
+/// blocks the others.
+void keep_blocked_streams(
+    pg::connection& link, std::vector<delivery>& rows,
+    const std::multimap<std::int64_t, std::int64_t>& members) {
+  std::map<std::pair<std::int64_t, std::int64_t>, delivery> last;
+  for (const auto& row : rows)
+    if (auto& latest = last[{row.endpoint, row.stream}];
+        latest.position() < row.position())
+      latest = row;
+  std::vector<delivery> asked;
+  asked.reserve(last.size());
+  for (const auto& entry : last)
+    asked.push_back(entry.second);
+  const auto found = query_blockers(link, asked, members);
+  std::set<std::int64_t> blocked;
+  for (int row = 0; row < found.size(); ++row)
+    blocked.insert(found.int8(row, 0));
+  std::erase_if(rows, [&](const delivery& row) {
+    return !blocked.contains(last.at({row.endpoint, row.stream}).id);
+  });
+}
+
+void find_blockers(pg::connection& link, std::span<const stream_row> rows,
+                   stream_places& out) {
+  const auto members = blocking_members(link, rows);
+  if (members.empty())
+    return;
+  std::vector<delivery> candidates;
+  for (const auto& one : rows)
+    if (members.contains(one.row.endpoint)) {
+      auto& row = candidates.emplace_back(one.row);
+      if (const auto numbered = out.find(row.id); numbered != out.end())
+        row.stream_order = numbered->second.stream_order;
+    }
+  keep_blocked_streams(link, candidates, members);
+  if (candidates.empty())
+    return;
+  const auto found = query_blockers(link, candidates, members);
   for (int row = 0; row < found.size(); ++row) {
     auto& place = out[found.int8(row, 0)];
     if (found.int8(row, 1) <= place.after)
