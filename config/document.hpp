@@ -34,6 +34,8 @@ struct document {
   std::vector<fault> faults;  ///< unreadable, or no TOML
   bool for_everyone = false;  ///< every user of the machine may read it
   std::vector<resource> resources = {};
+  /// Includes whose directory is missing; only pruning treats them as errors.
+  std::vector<fault> missing_includes = {};
 
   /// A fault with its place and line; a line that may hold a secret is left
   /// out, and with `hide_value` what stands behind the `=`.

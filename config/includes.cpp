@@ -100,6 +100,11 @@ private:
                       fmt::format("file not found: {} (only a pattern such as "
                                   "\"conf.d/*.toml\" may match nothing)",
                                   full));
+    if (const auto folder = fs::path{escape_glob(directory)}
+                            / fs::path{pattern}.parent_path() / ".";
+        names->empty() && matches(folder) == std::vector<std::string>{})
+      all_[from].missing_includes.push_back(all_[from].at(
+          where, "include: the directory of " + full + " does not exist"));
     for (const auto& name : *names)
       enter(from, where, name);
   }

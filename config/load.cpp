@@ -28,6 +28,8 @@ public:
     out_.files.push_back(from.path);
     for (const auto& one : from.faults)
       out_.faults.push_back(one);
+    for (const auto& one : from.missing_includes)
+      out_.missing_includes.push_back(one);
     out_.resources.insert(out_.resources.end(), from.resources.begin(),
                           from.resources.end());
     std::map<const key*, const entry*> here;

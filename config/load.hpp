@@ -41,6 +41,7 @@ struct reading {
   std::vector<std::string> files; ///< in the order in which they were read
   /// As written: commands that only need settings do not open their secrets.
   std::vector<resource> resources = {};
+  std::vector<fault> missing_includes = {}; ///< see `document`
 
   /// What is wrong with a key, with the place where it was set.
   fault about(const std::string& key, const std::string& what) const;

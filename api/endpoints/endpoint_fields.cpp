@@ -38,7 +38,10 @@ void read_types(object_reader& body, endpoint_fields& fields, faults& found) {
       text = std::string{trim_pasted(*text)};
     if (text && !is_type_pattern(*text))
       found.add(pointer, "bad_pattern",
-                "must be an event type, a pattern ending in .*, or *");
+                "must be an event type, a pattern ending in .*, or *"
+                    + std::string{text->find('-') == std::string::npos
+                                      ? ""
+                                      : " (write _ in place of -)"});
     else if (text)
       types.push_back(std::move(*text));
   }

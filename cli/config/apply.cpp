@@ -3,6 +3,7 @@
 #include "cli/client/failure.hpp"
 #include "cli/options.hpp"
 #include "core/json/json_writer.hpp"
+#include "node/embedded/embedded_postgres.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
 #include "node/resources/apply_resources.hpp"
@@ -22,6 +23,7 @@ namespace {
 
 struct apply_arguments {
   std::string file;
+  std::string embedded;
   std::vector<std::string> settings;
   bool dry_run = false;
   bool prune = false;
@@ -81,15 +83,36 @@ void print_applied_text(const resource_report& report, bool dry_run) {
                deleted);
 }
 
-int apply_file(const apply_arguments& given) {
-  auto read = read_node_config(
-      {{given.file, config::process_environment(), given.settings}, {}, {}});
+node_sources sources_of(const apply_arguments& given) {
+  node_sources out{
+      {given.file, config::process_environment(), given.settings}, {}, {}};
+  if (given.embedded.empty())
+    return out;
+  if (!std::filesystem::exists(given.embedded + "/data/postmaster.pid"))
+    throw failure{exit_unreachable,
+                  "no node is running with --embedded " + given.embedded};
+  out.embedded = given.embedded;
+  out.embedded_url = embedded_url(given.embedded);
+  return out;
+}
+
+/// Pruning from a file that lost its content would delete the resources.
+void refuse_incomplete(const std::string& file, config::reading& read) {
   std::error_code not_a_file;
-  if (given.prune && std::filesystem::file_size(given.file, not_a_file) == 0)
-    read.faults.push_back({given.file,
-                           "is empty, so --prune would delete every "
-                           "managed resource (to do that, put a "
-                           "comment in the file)"});
+  if (std::filesystem::file_size(file, not_a_file) == 0)
+    read.faults.push_back({file, "is empty, so --prune would delete every "
+                                 "managed resource (to do that, put a "
+                                 "comment in the file)"});
+  for (auto missing : read.missing_includes) {
+    missing.what += ", so --prune would delete what its files declare";
+    read.faults.push_back(std::move(missing));
+  }
+}
+
+int apply_file(const apply_arguments& given) {
+  auto read = read_node_config(sources_of(given));
+  if (given.prune)
+    refuse_incomplete(given.file, read);
   resource_report report;
   try {
     if (read.faults.empty())
@@ -122,6 +145,10 @@ void add_apply(CLI::App& root, action& chosen) {
   add_config_option(*command, given->file);
   command->get_option("--config")->required();
   add_set_option(*command, given->settings);
+  command
+      ->add_option("--embedded", given->embedded,
+                   "Use the database of a running serve --embedded")
+      ->type_name("DIR");
   command->add_flag("--dry-run", given->dry_run,
                     "Print the difference and change nothing");
   command->add_flag(

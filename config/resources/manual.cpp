@@ -52,6 +52,8 @@ connects to the database and prints the difference without secrets:
 
     postrider apply --config postrider.toml [--dry-run] [--prune]
 
+With `--embedded DIR` it uses the database of a running `serve --embedded DIR`.
+
 Each run is one transaction of at most two minutes that writes only what differs.
 Runs take turns, and other changes to endpoints wait for one that writes any.
 Any error, including an expired client certificate, changes nothing: `apply` and a
@@ -64,8 +66,9 @@ in the API. The API can still change or delete them, until the next run restores
 the file's definition. Paused and disabled endpoints stay so.
 
 Only `--prune` deletes. It removes every managed resource that the given file and
-its includes do not declare. It fails if such a tenant has unmanaged endpoints, or
-if the file has zero bytes.
+its includes do not declare, and cancels their open deliveries. It fails if such a
+tenant has unmanaged endpoints, the file has zero bytes, or the directory of an
+`include` is missing.
 
 ### Rollouts
 

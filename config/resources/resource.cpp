@@ -43,7 +43,13 @@ fault resource::error(std::string_view pointer, std::string_view what) const {
     known.resize(known.rfind('/'));
   auto key = fmt::format("{}{}", to_string(kind), pointer);
   std::ranges::replace(key, '/', '.');
-  return {locations.at(known), fmt::format("{}: {}", key, what), {}, key};
+  auto text = fmt::format("{}: {}", key, what);
+  // Without its suffix, the suggested key would take the reference as a value.
+  for (const auto* suffix : {"_env", "_file"})
+    if (what.starts_with("is an unknown field") && what.ends_with("?)")
+        && locations.contains(std::string{pointer} + suffix))
+      text.insert(text.size() - 2, suffix);
+  return {locations.at(known), std::move(text), {}, key};
 }
 
 fault resource::warning(std::string_view pointer, std::string_view what) const {

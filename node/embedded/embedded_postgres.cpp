@@ -93,8 +93,12 @@ embedded_postgres::~embedded_postgres() {
 }
 
 std::string embedded_postgres::url() const {
+  return embedded_url(folder_);
+}
+
+std::string embedded_url(const fs::path& folder) {
   std::string host;
-  for (const char c : socket_folder_.string())
+  for (const char c : (fs::absolute(folder) / "run").string())
     if (std::strchr("%?&#= +", c))
       host += fmt::format("%{:02X}", c);
     else

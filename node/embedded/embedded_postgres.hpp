@@ -59,4 +59,7 @@ private:
   std::unique_ptr<child> server_;
 };
 
+/// The URL of the database in `folder`, while a node runs it.
+std::string embedded_url(const std::filesystem::path& folder);
+
 } // namespace postrider::app

@@ -133,7 +133,14 @@ class Apply(DeclaredTest):
         self.sql("select postrider.publish('acme', 'other', '1')")
         smaller = TENANT + self.endpoint("a")
         self.assertIn("keep endpoint acme/b", self.apply(smaller))
-        self.apply(smaller, "--prune", "--dry-run")
+        self.assertIn("delete endpoint acme/b\n  open_deliveries: 1 -> 0\n",
+                      self.apply(smaller, "--prune", "--dry-run"))
+        for pattern in ("typo/*.toml", f"{self.folder}/typo/*/a.toml"):
+            text = f'include = ["{pattern}"]\n{smaller}'
+            self.apply(text)
+            self.assertRegex(self.apply(text, "--prune", code=3),
+                             "main.toml:1:.* does not exist, so --prune")
+        self.apply(f'include = ["*.none"]\n{smaller}', "--prune", "--dry-run")
         self.assertIn("cannot prune tenant acme",
                       self.apply("#", "--prune", code=3))
         self.assertIn("is empty", self.apply("", "--prune", code=3))
@@ -151,6 +158,31 @@ class Apply(DeclaredTest):
         self.assertIn("0 updated, 3 deleted", self.apply("#", "--prune"))
         self.assertEqual(self.sql("select name from postrider.event_type"),
                          [("other",)])
+
+    def test_a_changed_path_is_reported_but_not_shown(self):
+        text = TENANT + self.endpoint("a")
+        self.apply(text)
+        self.assertIn(f'-> "{self.origin}/… (another path)"',
+                      self.apply(text.replace('/a"', '/hunter2"')))
+
+    def test_prunes_the_database_of_an_embedded_node(self):
+        self.folder.chmod(0o755)
+        self.db = ""
+        embedded = ("--embedded", str(self.folder / "db"))
+        self.assertIn("no node is running",
+                      self.apply(TENANT, *embedded, code=4))
+        file = self.write(TENANT + self.endpoint("a"), "node.toml")
+        with self.start("serve", file, *embedded,
+                        "--set", "api.listen=127.0.0.1:0",
+                        "--set", "admin.listen=127.0.0.1:0") as node:
+            try:
+                self.assertTrue(any("resources applied" in line
+                                    for line in node.stdout))
+                self.assertIn("delete endpoint acme/a",
+                              self.apply(TENANT, *embedded, "--prune"))
+            finally:
+                node.terminate()
+                node.communicate()
 
     def test_concurrent_runs_take_turns(self):
         file = self.write(
@@ -194,12 +226,14 @@ class Apply(DeclaredTest):
                  " is an unknown field (did you mean max_in_flight?)"),
                 (base.replace('["*"]', '["*",\n  "a b"]'),
                  "6:3: error: endpoint.types.1: must be an event type"),
+                (base.replace("*", "order-paid"), "write _ in place of -"),
                 (base.replace('uid = "a"', ""), "1:1: error: endpoint.uid: is"),
                 (base.replace("127.0.0.1", "10.1.2.3"), "4:1: error: "
                  "endpoint.url: 10.1.2.3 is blocked by SSRF protection"),
                 (base + "rate = nan", "6:1: error: endpoint.rate: must be a f"),
                 (base + 'secret = "hunter2"', "6:1: error: endpoint.secret: m"),
                 (base + 'secret_env = "hunter2"', "the variable is not set"),
+                (base + 'secrt_env = "PATH"', "did you mean secret_env?"),
                 (base + 'secret_env = "UNSET"', "UNSET is not set"),
                 (base + 'secret_file = "credential:x"', "CREDENTIALS_DIREC"),
                 (base + 'secret = "hunter2"\nsecret_env = "A"', "only one of"),

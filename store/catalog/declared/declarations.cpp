@@ -36,13 +36,14 @@ struct apply_transaction {
     // Pruning first frees quotas and order groups.
     const auto undeclared = find_undeclared(work, declared);
     for (const auto& one : undeclared) {
-      if (options.prune) {
-        prune(db, work, one, deleted);
-        history.record_pruned(one.label);
+      if (!options.prune) {
+        changes.push_back({resource_action::undeclared, one.label});
+        continue;
       }
-      changes.push_back({options.prune ? resource_action::remove
-                                       : resource_action::undeclared,
-                         one.label});
+      changes.push_back(
+          {resource_action::remove, one.label, lost_by_pruning(work, one)});
+      prune(db, work, one, deleted);
+      history.record_pruned(one.label);
     }
     for (position = 0; *position < declared.size(); ++*position)
       write(work, history, declared[*position]);

@@ -24,6 +24,13 @@ std::string url_without_path(const std::string& text) {
                                  target->authority()));
 }
 
+field_change url_change(const std::string& before, const std::string& after) {
+  field_change out{"url", url_without_path(before), url_without_path(after)};
+  if (out.before == out.after)
+    out.after.insert(out.after.size() - 1, " (another path)");
+  return out;
+}
+
 template <class T>
 std::string field_json(const endpoint_field& field, const T& value) {
   if constexpr (std::is_same_v<T, std::vector<std::string>>)
@@ -78,9 +85,7 @@ void compare_value(std::vector<field_change>& changes,
   } else {
     if constexpr (std::is_same_v<T, std::string>)
       if (field.kind == text_kind::url && before != after)
-        return changes.push_back({std::string{field.name},
-                                  url_without_path(before),
-                                  url_without_path(after)});
+        return changes.push_back(url_change(before, after));
     compare_field(changes, field.name, field_json(field, before),
                   field_json(field, after));
   }

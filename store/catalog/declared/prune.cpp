@@ -20,6 +20,10 @@ union all
 select 'tenant', id, id from postrider.tenant where managed
 order by 1, 3)";
 
+constexpr const char* open_deliveries_sql = R"(
+select count(*) from postrider.delivery
+where endpoint = (select id from postrider.endpoint where public_id = $1::uuid))";
+
 void prune_endpoint(catalog& db, pqxx::work& work, const uuid& id,
                     std::vector<deleted_endpoint>& deleted) {
   const auto row = find_endpoint(work, id);
@@ -46,6 +50,16 @@ find_undeclared(pqxx::work& work, const std::vector<declaration>& declared) {
       out.push_back({text_of(row[0]), text_of(row[1]), std::move(label)});
   }
   return out;
+}
+
+std::vector<field_change> lost_by_pruning(pqxx::work& work,
+                                          const undeclared_resource& one) {
+  if (one.kind != "endpoint")
+    return {};
+  const auto open = text_of(work.exec_params1(open_deliveries_sql, one.id)[0]);
+  if (open == "0")
+    return {};
+  return {{"open_deliveries", open, "0"}};
 }
 
 void prune(catalog& db, pqxx::work& work, const undeclared_resource& one,
