@@ -68,9 +68,10 @@ void print_report(const process_arguments& given,
                report.attempts, report.succeeded, report.retried, report.failed,
                report.stopped_by);
   else if (!given.quiet)
-    fmt::print("{} attempts: {} succeeded, {} to be retried, {} dead-lettered "
+    fmt::print("{} attempt{}: {} succeeded, {} to be retried, {} dead-lettered "
                "({})\n",
-               report.attempts, report.succeeded, report.retried, report.failed,
+               report.attempts, report.attempts == 1 ? "" : "s",
+               report.succeeded, report.retried, report.failed,
                report.stopped_by);
 }
 

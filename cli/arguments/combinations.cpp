@@ -107,7 +107,12 @@ void check_delivery_options(const invocation& call) {
   if (call.has("--undo"))
     call.ignores({"--no-wait"}, "with --undo, which never waits");
   if (call.mentions("--ordering", "none"))
-    call.ignores({"--ordering-key"}, "on order with --ordering none");
+    call.ignores({"--ordering-key", "--order-group"},
+                 "on order with --ordering none");
+  if (call.has("--ordering") ? !call.mentions("--ordering", "strict")
+                             : call.path() == "endpoints create"
+                                   && !call.mentions("--profile", "relay"))
+    call.ignores({"--gap-timeout"}, "without --ordering strict");
 }
 
 void check_listen_options(const invocation& call) {

@@ -45,6 +45,8 @@ WARNINGS = {
     "send a --tenant a --repeat 1 --rate 5": "no effect with --repeat 1",
     "send a --tenant a --content-type Application/JSON --data {":
         "is not valid JSON",
+    "endpoints update a --ordering fifo --gap-timeout 5": "--ordering strict",
+    "endpoints update a --ordering none --order-group g": "no effect on order",
     "tenants create a": "replaced an existing tenant",
     "config show --set log.level=warn --set log.level=info": "is repeated",
 }
