@@ -108,8 +108,8 @@ struct partition_state {
   void leave_stream(const work& what, bool ended);
   /// The backoff of a failed delivery, if it is short and no gap timeout can
   /// end it.
-  std::optional<milliseconds> blocking_time(const work& what,
-                                            const settlement_plan& plan) const;
+  std::optional<std::chrono::milliseconds>
+  blocking_time(const work& what, const settlement_plan& plan) const;
   void describe_stream(const work& what, store::settlement& out) const;
   /// Call when the permit or the endpoint has changed, or the gate is
   /// `leaving`.

@@ -90,11 +90,11 @@ void partition_state::describe_stream(const work& what,
     out.then = step::advance;
 }
 
-std::optional<milliseconds>
+std::optional<std::chrono::milliseconds>
 partition_state::blocking_time(const work& what,
                                const settlement_plan& plan) const {
   // The circuit breaker would not delay a later retry.
-  constexpr milliseconds longest = std::chrono::minutes{5};
+  constexpr std::chrono::milliseconds longest = std::chrono::minutes{5};
   if (!is_in_strict_stream(what) || plan.effect != health_effect::transient)
     return std::nullopt;
   const bool waits_for_ever = what.to->gap_timeout.count() == 0;
