@@ -8,31 +8,35 @@
 
 namespace postrider::testing {
 
-/// Welch's t between two samples: below 4.5 nobody can tell one from the other
-/// by its times. The slowest tenth of each is left out, in which the machine
-/// did something else.
-inline double welch_t(std::vector<double> one, std::vector<double> other) {
-  struct summary {
-    double mean = 0;
-    double error = 0; ///< of the mean, squared
-  };
-  const auto sum_up = [](std::vector<double>& times) {
-    std::sort(times.begin(), times.end());
-    times.resize(times.size() * 9 / 10);
-    const auto count = static_cast<double>(times.size());
-    summary out;
-    for (const auto each : times)
-      out.mean += each / count;
-    for (const auto each : times)
-      out.error += (each - out.mean) * (each - out.mean) / (count - 1) / count;
-    return out;
-  };
-  const auto a = sum_up(one);
-  const auto b = sum_up(other);
-  return std::abs(a.mean - b.mean) / std::sqrt(a.error + b.error);
+/// Yuen's t of the differences between paired times; above 4.5 they differ.
+/// Pairing cancels changes in the machine's speed, which would otherwise hide a
+/// real difference. Trimming a fifth at each end removes interrupted rounds.
+inline double paired_t(std::vector<double> times,
+                       const std::vector<double>& others) {
+  for (std::size_t i = 0; i < times.size(); ++i)
+    times[i] -= others[i];
+  std::sort(times.begin(), times.end());
+  const auto cut = times.size() / 5;
+  const auto kept = static_cast<double>(times.size() - 2 * cut);
+  const double low = times[cut];
+  const double high = times[times.size() - 1 - cut];
+  double trimmed_mean = 0;
+  for (std::size_t i = cut; i < times.size() - cut; ++i)
+    trimmed_mean += times[i] / kept;
+  double mean = 0;
+  for (auto& each : times) {
+    each = std::clamp(each, low, high);
+    mean += each / static_cast<double>(times.size());
+  }
+  double squares = 0;
+  for (const auto each : times)
+    squares += (each - mean) * (each - mean);
+  // One nanosecond stands in for the variance that a coarse clock hides.
+  return std::abs(trimmed_mean)
+         / std::sqrt(std::max(squares, kept) / (kept * (kept - 1)));
 }
 
-/// The largest `welch_t` between the first of so many kinds of work and any
+/// The largest `paired_t` between the first of so many kinds of work and any
 /// other, each done `rounds` times. `work(kind)` is timed, `prepare(kind)`
 /// before it is not. None of them always comes first.
 template <class Prepare, class Work>
@@ -52,7 +56,7 @@ double time_difference(std::size_t kinds, int rounds, Prepare prepare,
     }
   double most = 0;
   for (std::size_t kind = 1; kind < kinds; ++kind)
-    most = std::max(most, welch_t(times[0], times[kind]));
+    most = std::max(most, paired_t(times[0], times[kind]));
   return most;
 }
 
