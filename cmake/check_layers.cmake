@@ -8,7 +8,9 @@ set(layers "core" "net store config" "ingest targets" "sources" "api actors"
   "node" "bench/load" "cli" "app")
 # <pattern of the header>=<folder that owns it>
 set(owners "caf/=actors" "pqxx|libpq=store" "boost/asio|boost/beast|ares=net"
-  "prometheus/=node/metrics" "toml=config" "CLI/=cli")
+  "prometheus/=node/metrics" "toml=config" "CLI/=cli"
+  "amqp=targets/rabbitmq" "librdkafka/=targets/kafka"
+  "mysql|mariadb|errmsg=store/mysql")
 
 function(check_file name allowed)
   file(STRINGS "${ROOT}/${name}" lines REGEX "^#include")

@@ -11,7 +11,7 @@ add_custom_command(OUTPUT "${embedded}"
 postrider_library(postrider_store "${embedded}")
 target_link_libraries(postrider_store
   PUBLIC postrider_flags postrider_core
-  PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ)
+  PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ PkgConfig::MARIADB)
 postrider_precompile(postrider_store HEADERS <fmt/format.h>)
 postrider_failpoints(postrider_store
   queue/leases.cpp pg/pg.cpp queue/reader_contents.cpp maintenance/replayer.cpp maintenance/retention.cpp queue/settler.cpp)
