@@ -1,0 +1,48 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace postrider {
+
+enum class source_kind : std::uint8_t {
+  postgresql_outbox,
+  mysql_outbox,
+  postgresql_replication
+};
+
+/// The column of an outbox table for each role; empty if it has none.
+struct source_columns {
+  std::string id;
+  std::string type;
+  std::string payload;
+  std::string tenant;
+  std::string ordering_key;
+  std::string kind; ///< holds `event` or `command`
+  std::string headers;
+  std::string occurred_at;
+  std::vector<std::string> order; ///< rows are read by these, ascending
+  std::string published_at;       ///< null until the row is marked
+  std::string skip_if;            ///< rows where it is not null are ignored
+};
+
+/// A `[[source]]` of the config file, with its preset applied.
+struct source_settings {
+  std::string name;
+  source_kind kind = source_kind::postgresql_outbox;
+  std::string url;   ///< may hold a password: never log it
+  std::string table; ///< `name` or `schema.name`
+  source_columns columns;
+  std::string tenant; ///< for rows without one
+  /// What happens to a published row. `keep` is for replication only.
+  enum class completion : std::uint8_t { mark, remove, keep };
+  completion mode = completion::mark;
+  bool strict = false; ///< a row that cannot be published blocks later rows
+  std::chrono::milliseconds poll{200};
+  std::string slot; ///< for replication, as is `publication`
+  std::string publication;
+};
+
+} // namespace postrider

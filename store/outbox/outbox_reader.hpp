@@ -1,0 +1,76 @@
+#pragma once
+
+#include "core/source_settings.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace postrider::store {
+
+/// A row of an application's outbox as UTF-8 text. Absent values are null or
+/// have no column. A binary id is in UUID form or hexadecimal.
+struct outbox_row {
+  std::string id;
+  std::optional<std::string> type;
+  std::optional<std::string> payload; ///< the stored bytes
+  std::optional<std::string> tenant;
+  std::optional<std::string> ordering_key;
+  std::optional<std::string> kind;
+  std::optional<std::string> headers;
+  std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at;
+  /// Why the row could not be read whole, such as an oversized payload.
+  std::string error;
+};
+
+struct outbox_limits {
+  std::size_t rows = 1000;
+  /// A batch ends with the row that reaches this many payload bytes.
+  std::size_t bytes = std::size_t{8} << 20;
+  /// A larger payload is not transferred; its row has an `error`.
+  std::size_t payload = std::size_t{1} << 20;
+};
+
+struct outbox_backlog {
+  std::chrono::milliseconds lag{0}; ///< age of the oldest unpublished row
+  std::optional<std::int64_t> retained_wal_bytes;
+};
+
+/// One connection to an application's outbox. Blocking, with a timeout on every
+/// call; used by one thread. Any call may throw `store::error`, whose text
+/// names the cause and holds no password; the reader must then be discarded.
+class outbox_reader {
+public:
+  virtual ~outbox_reader() = default;
+
+  /// The first rows that are not acknowledged, in order. Rows that were read
+  /// but not acknowledged come again. A table reader leaves out the ids in
+  /// `failed`. Waits at most 100 ms for rows.
+  virtual std::vector<outbox_row> read(const outbox_limits& limits,
+                                       std::span<const std::string> failed) = 0;
+  /// Concerns the rows of the last `read`, or of `find`. `published` are marked
+  /// or deleted; `failed` are recorded by the caller and stay in the table. The
+  /// slot advances past the rows of both lists, which together are a prefix.
+  virtual void acknowledge(std::span<const std::string> published,
+                           std::span<const std::string> failed) = 0;
+  /// The current state of a row, for a retry; nothing if it was deleted.
+  virtual std::optional<outbox_row> find(const std::string& id,
+                                         const outbox_limits& limits) = 0;
+  virtual outbox_backlog backlog(std::span<const std::string> failed) = 0;
+  /// Makes a blocked call on another thread throw soon.
+  virtual void interrupt() = 0;
+};
+
+/// Connects, and creates a missing publication and slot. Throws `store::error`.
+std::unique_ptr<outbox_reader> open_outbox(const source_settings& source);
+
+/// One line for each problem with the connection, table, columns, grants or
+/// server settings, naming it and its fix. Changes nothing and does not throw.
+std::vector<std::string> check_outbox(const source_settings& source);
+
+} // namespace postrider::store
