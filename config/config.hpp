@@ -128,6 +128,8 @@ struct guard_config {
   std::vector<std::string> allow; ///< CIDR
   std::vector<std::string> deny;
   std::vector<std::uint16_t> ports;
+  std::vector<std::string> brokers; ///< CIDR
+  std::string broker_endpoints = "operators";
 };
 
 struct shutdown_config {

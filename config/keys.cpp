@@ -342,6 +342,14 @@ std::vector<key> keys_of(config& c) {
        "default: 80, 443 and ports above 1023, except database and broker "
        "ports.",
        ports_field{&c.guard.ports}, live},
+      {"guard", "brokers",
+       "SSRF protection: non-public networks that RabbitMQ, Kafka and SQS\n"
+       "endpoints may use. Opens nothing to HTTP endpoints.",
+       networks_field{&c.guard.brokers}, live},
+      {"guard", "broker_endpoints",
+       "Whose API keys may create and change broker endpoints. With tenants,\n"
+       "every tenant can reach the brokers in guard.brokers.",
+       choice_field{&c.guard.broker_endpoints, {"operators", "tenants"}}, live},
 
       {"shutdown", "delay",
        "How long the node keeps serving at shutdown after it reports not "

@@ -42,6 +42,16 @@ std::string_view to_string(attempt_error error) {
     return "local_resources";
   case attempt_error::proxy_failure:
     return "proxy_failure";
+  case attempt_error::broker_auth:
+    return "broker_auth";
+  case attempt_error::broker_unavailable:
+    return "broker_unavailable";
+  case attempt_error::broker_nack:
+    return "broker_nack";
+  case attempt_error::broker_unroutable:
+    return "broker_unroutable";
+  case attempt_error::broker_rejected:
+    return "broker_rejected";
   case attempt_error::internal:
     return "internal";
   }

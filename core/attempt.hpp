@@ -29,10 +29,15 @@ enum class attempt_error : std::uint8_t {
   connection_reset, ///< closed or reset before a complete status line
   malformed_response,
   headers_too_large,
-  token_failure,   ///< the token server gave none; nothing was sent
-  cancelled,       ///< stopped by us before it began; counts as no attempt
-  local_resources, ///< no descriptor or port left on this node; not theirs
-  proxy_failure,   ///< our own forward proxy can't be used; not theirs
+  token_failure,      ///< the token server gave none; nothing was sent
+  cancelled,          ///< stopped by us before it began; counts as no attempt
+  local_resources,    ///< no descriptor or port left on this node; not theirs
+  proxy_failure,      ///< our own forward proxy can't be used; not theirs
+  broker_auth,        ///< the broker refused our credentials or permissions
+  broker_unavailable, ///< blocked, throttled, or no such exchange or topic
+  broker_nack,        ///< the broker did not take this message; it may later
+  broker_unroutable,  ///< no queue is bound to the routing key
+  broker_rejected,    ///< the broker will never take it, as when too large
   internal,
 };
 
@@ -58,6 +63,7 @@ struct attempt_result {
   std::string body_excerpt;
   bool body_truncated = false;
   bool connection_reused = false;
+  bool confirmed = false; ///< a broker took the message; there is no status
   attempt_timings timings;
   /// More about `error`, in a line for people; shows no address and no secret.
   std::string detail;

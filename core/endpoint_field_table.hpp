@@ -23,7 +23,8 @@ enum class text_kind : std::uint8_t {
   retry,
   statuses,
   signature,
-  ordering_key
+  ordering_key,
+  members ///< an object of texts, stored as JSON
 };
 
 /// Lists (types, headers) have their own SQL; other fields are plain columns.
@@ -74,6 +75,13 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .kind = text_kind::url,
        .required = true},
       structs.url...);
+  row({.name = "target",
+       .option = "--target-setting",
+       .help = "Settings of a broker endpoint, such as its exchange",
+       .max = 4096,
+       .kind = text_kind::members,
+       .null_if = "the endpoint has none"},
+      structs.target...);
   row({.name = "types",
        .option = "--types",
        .help =

@@ -39,6 +39,7 @@ struct endpoint_values : endpoint_settings {
   std::vector<header> headers;
   std::string retry_statuses;
   std::string signature = "v1";
+  std::string target; ///< a JSON object of texts; empty: none
 };
 
 /// A client certificate for mutual TLS, in PEM.
@@ -72,6 +73,7 @@ struct endpoint_fields {
   std::optional<bool> stream_sequence = {};
   std::optional<std::string> format = {};
   std::optional<std::string> profile = {};
+  std::optional<std::string> target = {};
   /// JSON, if `health_policy` is not built in.
   std::optional<std::string> health_rules = {};
   // Only Svix routes change these two.

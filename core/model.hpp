@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/crypto/signature.hpp"
+#include "core/destination.hpp"
 #include "core/endpoint_extras.hpp"
 #include "core/endpoint_fields.hpp"
 #include "core/health/health.hpp"
@@ -29,9 +30,6 @@ enum class ordering : std::uint8_t {
   fifo,   ///< one at a time in each stream; a failed one leaves the line
   strict, ///< as `fifo`, but a failed one blocks its stream
 };
-
-/// The protocol of an endpoint: an index into `targets::all_targets`.
-enum class target_kind : std::uint8_t { http };
 
 /// The health of an endpoint as it stands in the database.
 struct health_record {
@@ -64,6 +62,7 @@ struct endpoint : endpoint_settings {
   /// Nothing when the row can't be sent to as it stands: a bad URL or header
   /// in it, or secrets of which none can be used.
   std::optional<url> target;
+  std::shared_ptr<const broker_settings> broker; ///< null for HTTP
   ordering order = ordering::fifo;
   retry_policy retry;
   std::vector<header> headers;
@@ -149,6 +148,10 @@ struct delivery {
     return stream_order != 0 ? stream_order : id * 16'384;
   }
 };
+
+/// Starts the key `outbox:SOURCE:ID` of an outbox row whose id is unique only
+/// in its table. Receivers see the id alone.
+inline constexpr std::string_view outbox_key_prefix = "outbox:";
 
 enum class event_kind : std::uint8_t { event, command };
 

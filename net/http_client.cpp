@@ -29,7 +29,8 @@ constexpr std::size_t look_every = 16;
 class http_client::impl {
 public:
   explicit impl(http_client_settings settings)
-      : pool_{io_, std::move(settings), meters_},
+      : latest_{settings},
+        pool_{io_, std::move(settings), meters_},
         work_{io_.get_executor()},
         clock_{io_} {
     tick();
@@ -80,11 +81,19 @@ public:
 
   void apply(http_client_settings settings) {
     const std::lock_guard lock{mutex_};
+    latest_ = settings;
     if (!stopped_)
       boost::asio::post(io_, [this, settings = std::move(settings)]() mutable {
         pool_.apply(std::move(settings));
       });
   }
+
+  std::shared_ptr<const http_client_options> options() {
+    const std::lock_guard lock{mutex_};
+    return {latest_, &latest_->options};
+  }
+
+  client::pool& connections() { return pool_; }
 
   bool on_loop() const {
     return std::this_thread::get_id() == thread_.get_id();
@@ -135,6 +144,7 @@ private:
 
   const std::shared_ptr<http_client_meters> meters_ =
       std::make_shared<http_client_meters>();
+  http_client_settings latest_; ///< guarded by `mutex_`
   boost::asio::io_context io_{1};
   client::pool pool_;
   client::token_desk tokens_{io_, pool_};
@@ -179,6 +189,19 @@ void http_client::send(
 
 void http_client::apply(http_client_settings settings) {
   impl_->apply(std::move(settings));
+}
+
+std::shared_ptr<const http_client_options> http_client::options() const {
+  return impl_->options();
+}
+
+std::shared_ptr<byte_stream>
+http_client::open_stream(const url& where,
+                         std::shared_ptr<const endpoint_extras> as,
+                         std::chrono::milliseconds connect_timeout,
+                         std::weak_ptr<stream_handler> handler) {
+  return impl_->connections().open_stream(where, std::move(as), connect_timeout,
+                                          std::move(handler));
 }
 
 bool http_client::on_loop() const {

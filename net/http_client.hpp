@@ -5,6 +5,7 @@
 #include "core/http/header_lines.hpp"
 #include "core/http/url.hpp"
 #include "core/model.hpp"
+#include "net/byte_stream.hpp"
 #include "net/client_meters.hpp"
 #include "net/name_server.hpp"
 
@@ -122,10 +123,22 @@ public:
   /// not used again. Callable from any thread.
   void apply(http_client_settings settings);
 
+  /// The options that were last applied; a new object after each `apply`.
+  /// Callable from any thread.
+  std::shared_ptr<const http_client_options> options() const;
+
+  /// Connects as for a request, with the same DNS, SSRF protection and TLS but
+  /// no proxy. Only on the loop's thread; null once the loop is stopping. The
+  /// caller bounds the number of streams.
+  std::shared_ptr<byte_stream>
+  open_stream(const url& where, std::shared_ptr<const endpoint_extras> as,
+              std::chrono::milliseconds connect_timeout,
+              std::weak_ptr<stream_handler> handler);
+
   /// The caller is on the loop's thread.
   bool on_loop() const;
-  /// Runs `job` when what is ready now has run. Only on the loop's thread;
-  /// what was handed over before the end of `stop` still runs.
+  /// Runs `job` on the loop when what is ready now has run. From any thread;
+  /// what the loop's thread handed over before the end of `stop` still runs.
   void later(std::function<void()> job);
 
   /// Ends every request as `cancelled` (or by the status it already has),

@@ -49,6 +49,8 @@ std::vector<ip_network> parse_networks(const std::vector<std::string>& texts) {
 address_guard make_guard(const config::config& from) {
   address_guard out{parse_networks(from.guard.allow),
                     parse_networks(from.guard.deny), from.guard.ports};
+  out.brokers = parse_networks(from.guard.brokers);
+  out.tenant_brokers = from.guard.broker_endpoints == "tenants";
   out.listeners = {from.admin.port};
   if (from.node.role != "worker")
     out.listeners.push_back(from.api.listen.port);

@@ -128,6 +128,10 @@ std::string producer_event_id(const event_content& event) {
     for (const auto& [name, value] : event.headers)
       if (name == "ce-id")
         return decode_attribute(value);
+  if (event.key.starts_with(outbox_key_prefix))
+    if (const auto end = event.key.find(':', outbox_key_prefix.size());
+        end != std::string::npos)
+      return event.key.substr(end + 1);
   return event.key;
 }
 

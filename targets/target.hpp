@@ -30,6 +30,8 @@ namespace targets {
 struct message {
   header_lines headers;
   bytes_ptr body;
+  /// For a broker: the routing key, record key or message group.
+  std::string route = {};
 };
 
 /// One attempt to send a message.

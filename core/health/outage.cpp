@@ -18,7 +18,7 @@ constexpr milliseconds longest_pause = 5s;
 } // namespace
 
 network_sign sign_of(const attempt_result& result) {
-  if (result.status)
+  if (result.status || result.confirmed)
     return network_sign::works;
   switch (result.error) {
   case attempt_error::connect_refused:

@@ -51,6 +51,11 @@ struct address_guard {
   std::vector<std::uint16_t> listeners = {};
   /// Of Postrider's own database: never called anywhere. (J-12)
   std::vector<std::uint16_t> databases = {};
+  std::vector<ip_network> brokers = {}; ///< replaces `allow` for brokers
+  bool tenant_brokers = false; ///< tenants' API keys may set up brokers
+
+  /// The rules for connections of broker endpoints.
+  address_guard for_brokers() const;
 
   /// Why it is refused, in a word that is safe to show to a tenant
   /// (`loopback`, `private`, `link_local`, `metadata`, `reserved`, `denied`);

@@ -146,6 +146,13 @@ address_guard::refuse(const destination& to) const {
   return to.here ? "loopback" : word;
 }
 
+address_guard address_guard::for_brokers() const {
+  auto out = *this;
+  out.allow = brokers;
+  out.ports.push_back(5672); // AMQP
+  return out;
+}
+
 std::optional<std::string_view>
 address_guard::refuse_port(std::uint16_t port) const {
   // Services that a forged request could harm or that could read one as

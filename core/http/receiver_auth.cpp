@@ -12,8 +12,8 @@ namespace postrider {
 namespace {
 
 constexpr std::size_t longest_member = 4096;
-constexpr std::array<std::string_view, 3> hidden{"client_secret", "password",
-                                                 "token"};
+constexpr std::array<std::string_view, 5> hidden{
+    "client_secret", "password", "token", "secret_access_key", "session_token"};
 
 struct auth_type {
   std::string_view name;
@@ -27,7 +27,11 @@ constexpr std::array<std::string_view, 3> of_oauth2{"token_url", "client_id",
                                                     "client_secret"};
 constexpr std::array<std::string_view, 3> beside_oauth2{"scope", "audience",
                                                         "client_auth"};
-const std::array<auth_type, 3> types{{{"basic", of_basic, {}},
+constexpr std::array<std::string_view, 2> of_aws{"access_key_id",
+                                                 "secret_access_key"};
+constexpr std::array<std::string_view, 1> beside_aws{"session_token"};
+const std::array<auth_type, 4> types{{{"aws", of_aws, beside_aws},
+                                      {"basic", of_basic, {}},
                                       {"bearer", of_bearer, {}},
                                       {"oauth2", of_oauth2, beside_oauth2}}};
 
@@ -84,7 +88,8 @@ std::optional<auth_fault> refuse_auth(const auth_members& given) {
     return std::nullopt;
   const auto* type = type_of(given);
   if (!type)
-    return auth_fault{"type", "must be basic, bearer or oauth2"};
+    return auth_fault{"type",
+                      "must be basic, bearer or oauth2, or aws for SQS"};
   const auto knows = [](auto& names, std::string_view name) {
     return std::ranges::find(names, name) != names.end();
   };

@@ -15,6 +15,7 @@ namespace postrider {
 ///               bearer    token
 ///               oauth2    token_url, client_id, client_secret, and where the
 ///                         server wants them scope, audience, client_auth
+///               aws       access_key_id, secret_access_key, session_token
 ///
 /// Empty: not at all.
 using auth_members = std::map<std::string, std::string, std::less<>>;

@@ -17,6 +17,8 @@ struct url {
   std::uint16_t port = 0; ///< never 0: the scheme's default is filled in
   /// Path and query exactly as written; `/` is put in front when absent.
   std::string target;
+  /// Of a broker endpoint, to which `address_guard::for_brokers` applies.
+  bool broker = false;
 
   /// The value of the `Host` header: brackets and a non-default port included.
   std::string authority() const;

@@ -17,6 +17,7 @@ struct origin {
   std::string host;
   std::uint16_t port = 0;
   std::string identity; ///< of the certificate that we have shown
+  bool broker = false;  ///< SSRF protection applied the rules for brokers
 };
 
 class pool;

@@ -93,13 +93,18 @@ std::chrono::milliseconds dial::lap(request_times& meter) {
   return std::chrono::duration_cast<std::chrono::milliseconds>(took);
 }
 
+const address_guard& dial::guard() const {
+  return where_.broker ? tools_.settings->broker_guard
+                       : tools_.settings->options.guard;
+}
+
 void dial::start() {
   look_up(where_, &dial::resolved);
 }
 
 void dial::look_up(const url& of, found_names then) {
   const auto address = parse_ip(of.host);
-  if (address || tools_.settings->options.guard.refuse_port(where_.port)) {
+  if (address || guard().refuse_port(where_.port)) {
     asio::post(tools_.io, [self = shared_from_this(), address, then] {
       std::vector<ip_address> found;
       if (address)
@@ -116,7 +121,7 @@ void dial::look_up(const url& of, found_names then) {
 void dial::resolved(const lookup_result& found) {
   if (phase_ != phase::resolving)
     return;
-  if (auto why = tools_.settings->options.guard.refuse_port(where_.port))
+  if (auto why = guard().refuse_port(where_.port))
     return refused(*why);
   result_.dns = lap(tools_.meters.dns);
   if (found.addresses.empty())
@@ -138,8 +143,7 @@ void dial::judge(const std::vector<ip_address>& found) {
     const auto here = is_this_machine(each);
     if (!here)
       return fail(attempt_error::local_resources, "out of file descriptors");
-    auto why =
-        tools_.settings->options.guard.refuse({each, where_.port, *here});
+    auto why = guard().refuse({each, where_.port, *here});
     POSTRIDER_IF_FAILS("defect.first_address",
                        if (&each != &found.front()) why.reset());
     POSTRIDER_IF_FAILS("defect.unguarded", why.reset());

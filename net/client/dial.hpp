@@ -50,6 +50,7 @@ public:
   dial(dial_tools tools, url where, std::shared_ptr<const endpoint_extras> as,
        steady::time_point deadline, callback done);
 
+  void bypass_proxy() { direct_ = true; } ///< before `start`
   void start();
   /// Called every few dozen milliseconds: deadline and next address.
   void tick(steady::time_point now);
@@ -78,6 +79,7 @@ private:
   void connected(int round, std::size_t index, const ip_address& address,
                  boost::system::error_code fault);
   void candidate_failed(attempt_error error, std::string detail);
+  const address_guard& guard() const;
   const std::optional<url>& proxy() const;
   bool reaches_for_proxy() const;
   void find_proxy(std::vector<ip_address> judged);
@@ -98,6 +100,7 @@ private:
   std::shared_ptr<const endpoint_extras> as_; ///< may be null
   steady::time_point deadline_;
   callback done_;
+  bool direct_ = false;
   phase phase_ = phase::resolving;
   steady::time_point lap_from_;
   steady::time_point next_at_;

@@ -8,7 +8,8 @@
 namespace postrider::net::client {
 
 const std::optional<url>& dial::proxy() const {
-  return tools_.settings->options.proxy;
+  static const std::optional<url> none;
+  return direct_ ? none : tools_.settings->options.proxy;
 }
 
 bool dial::reaches_for_proxy() const {

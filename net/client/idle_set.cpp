@@ -15,7 +15,8 @@ std::size_t hash(bool tls, std::string_view host, std::uint16_t port) {
 
 template <class A, class B>
 bool same(const A& a, const B& b) {
-  return a.port == b.port && a.tls == b.tls && a.host == b.host;
+  return a.port == b.port && a.tls == b.tls && a.broker == b.broker
+         && a.host == b.host;
 }
 
 } // namespace

@@ -32,6 +32,7 @@ const http_client_options& pool::options() const {
 
 void pool::apply(http_client_settings settings) {
   settings_ = std::move(settings);
+  streams_.mark_outdated();
   // Backwards: one that leaves is replaced by one that was looked at.
   for (auto i = connections_.size(); i-- > 0;)
     if (const auto each = connections_[i]; each->idle())
@@ -86,6 +87,17 @@ bool pool::reuse(exchange_ptr& work) {
   return false;
 }
 
+std::shared_ptr<byte_stream>
+pool::open_stream(const url& where, std::shared_ptr<const endpoint_extras> as,
+                  steady::duration timeout,
+                  std::weak_ptr<stream_handler> handler) {
+  if (stopped_)
+    return nullptr;
+  keep_time();
+  return streams_.open({io_, names_, settings_, *meters_}, where, std::move(as),
+                       steady::now() + timeout, std::move(handler));
+}
+
 void pool::begin_dial(exchange_ptr work) {
   const auto& request = work->request;
   const auto deadline =
@@ -117,7 +129,7 @@ void pool::dialled(std::list<dialling>::iterator which, dial_result result) {
   auto made = std::make_shared<connection>(
       *this, done->settings(), scratch_,
       origin{target.tls, target.host, target.port,
-             std::string{identity_of(work->request)}},
+             std::string{identity_of(work->request)}, target.broker},
       std::move(*result.link));
   if (!ready_.add(made)) {
     serve_waiting();

@@ -5,6 +5,7 @@
 #include "net/client/exchange.hpp"
 #include "net/client/idle_set.hpp"
 #include "net/client/readiness.hpp"
+#include "net/client/stream_set.hpp"
 
 #include <boost/asio/steady_timer.hpp>
 
@@ -26,6 +27,10 @@ public:
   void apply(http_client_settings settings);
 
   void submit(exchange_ptr work);
+  /// See `http_client::open_stream`.
+  std::shared_ptr<byte_stream>
+  open_stream(const url& where, std::shared_ptr<const endpoint_extras> as,
+              steady::duration timeout, std::weak_ptr<stream_handler> handler);
   /// Before many are submitted: hears what has come for those that are idle.
   void look() { ready_.poll(); }
   /// If the event loop is running late, extends the deadlines of requests that
@@ -80,6 +85,7 @@ private:
   readiness ready_;
   std::vector<connection_ptr> connections_;
   idle_set idles_;
+  stream_set streams_;
   std::list<dialling> dials_;
   std::deque<exchange_ptr> waiting_;
   std::size_t sweep_ = 0;

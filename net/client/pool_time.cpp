@@ -48,6 +48,7 @@ void pool::tick() {
     const auto connecting = (each++)->connecting;
     connecting->tick(now);
   }
+  streams_.tick(now);
   names_.tick();
   tick_waiting(now);
   // One that has just become idle is about to be used again under load:
@@ -57,7 +58,7 @@ void pool::tick() {
     retire(each);
   idles_.sweep();
   count();
-  if (open() > 0 || !waiting_.empty())
+  if (open() > 0 || !waiting_.empty() || !streams_.empty())
     keep_time();
 }
 
@@ -107,6 +108,7 @@ void pool::shut_down() {
     else
       each->cancel();
   }
+  streams_.shut_down();
   names_.cancel_all();
   ready_.stop();
   count();

@@ -18,6 +18,7 @@ struct settings {
   /// Throws `std::runtime_error` when the CA file can't be used.
   explicit settings(http_client_options given)
       : options{std::move(given)},
+        broker_guard{options.guard.for_brokers()},
         limits{options.header_limit, options.body_limit, options.excerpt_limit},
         whole{options.header_limit, whole_answer, whole_answer},
         tls{options.ca_file} {
@@ -26,6 +27,7 @@ struct settings {
   }
 
   http_client_options options;
+  address_guard broker_guard;
   response_limits limits;
   response_limits whole; ///< for `http_request::whole_answer`
   tls_context tls;

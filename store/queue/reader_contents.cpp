@@ -2,6 +2,7 @@
 #include "store/catalog/endpoint_columns.hpp"
 #include "store/catalog/health_rules.hpp"
 #include "store/pg/header_json.hpp"
+#include "store/pg/member_json.hpp"
 #include "store/queue/health_rows.hpp"
 #include "store/queue/reader.hpp"
 #include "store/queue/reader_impl.hpp"
@@ -75,10 +76,20 @@ std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
   out->version = from.int8(row, 3);
   out->partition = static_cast<std::uint16_t>(from.int2(row, 4));
   out->deleted = from.boolean(row, 5);
-  auto target = parse_url(values.url);
+  auto target = parse_destination(values.url);
   auto headers = parse_whole_headers(from.bytes(row, 6));
-  if (auto* good = std::get_if<url>(&target); good && headers)
-    out->target = std::move(*good);
+  if (auto* good = std::get_if<destination_url>(&target); good && headers) {
+    out->kind = good->kind;
+    out->target = good->servers.front();
+    if (good->kind != target_kind::http)
+      out->broker = std::make_shared<const broker_settings>(
+          broker_settings{std::move(good->servers),
+                          parse_members(values.target),
+                          {},
+                          values.ordering_key});
+    if (good->kind == target_kind::rabbitmq && out->timeout.count() == 0)
+      out->timeout = confirm_timeout;
+  }
   out->order = values.ordering == "none"     ? ordering::none
                : values.ordering == "strict" ? ordering::strict
                                              : ordering::fifo;

@@ -73,7 +73,13 @@ void endpoint_secrets::add_opened(std::string_view kind, std::string bytes,
       add_to(extras_->asymmetric, *std::move(key), until);
   } else if (const auto members = parse_members(bytes);
              kind == kinds::auth && !refuse_auth(members)) {
-    use_auth(members, of_->tenant, *extras_);
+    if (of_->broker) {
+      auto broker = std::make_shared<broker_settings>(*of_->broker);
+      broker->auth = members;
+      of_->broker = std::move(broker);
+    } else {
+      use_auth(members, of_->tenant, *extras_);
+    }
     for (const auto& [name, value] : members)
       if (hides_value(name))
         hide(value);
