@@ -18,3 +18,8 @@ target_link_libraries(postrider_test_postgres
   PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ)
 postrider_unite(postrider_test_support)
 postrider_unite(postrider_test_postgres)
+
+add_executable(outbox_probe outbox_probe.cpp)
+target_link_libraries(outbox_probe PRIVATE postrider_flags postrider_store
+  nlohmann_json::nlohmann_json)
+add_dependencies(e2e_tests outbox_probe)
