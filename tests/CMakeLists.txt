@@ -94,5 +94,5 @@ foreach(script IN LISTS scripts)
   string(REGEX REPLACE ".*/(.*)/(.*)_test.py" "\\1.\\2" name "${script}")
   add_test(NAME ${name} COMMAND "${PYTHON}" -B "${script}")
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 180
-    ENVIRONMENT "${environment}")
+    SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
 endforeach()

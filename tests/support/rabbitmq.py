@@ -1,0 +1,125 @@
+"""A private RabbitMQ server on loopback."""
+import os
+import signal
+import socket
+import subprocess
+import tempfile
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any
+
+import pika
+from harness import TIMEOUT, TLS_CERT, TLS_KEY, poll
+
+PROGRAMS = Path(__file__).resolve().parents[2] / "build/tools/rabbitmq/bin"
+AUTH = {"type": "basic", "username": "relay", "password": "s3cret pass"}
+LOOPBACK_ONLY = "-kernel inet_dist_use_interface {127,0,0,1}"
+
+
+def free_ports(count: int) -> list[int]:
+    """Below the ephemeral range, so that no client takes one in a restart."""
+    found: list[int] = []
+    port = 10_000 + os.getpid() * 8 % 10_000
+    while len(found) < count:
+        port += 1
+        with closing(socket.socket()) as probe:
+            try:
+                probe.bind(("127.0.0.1", port))
+                found.append(port)
+            except OSError:
+                pass
+    return found
+
+
+class RabbitMQ:
+    def __init__(self, folder: Path, settings: str) -> None:
+        self.folder = folder
+        self.port, self.tls_port, self.epmd_port, distribution = free_ports(4)
+        self.url = f"amqp://127.0.0.1:{self.port}"
+        (folder / "plugins").write_text("[].\n")
+        (folder / "server.conf").write_text(f"""
+listeners.tcp.1 = 127.0.0.1:{self.port}
+listeners.ssl.1 = 127.0.0.1:{self.tls_port}
+ssl_options.certfile = {TLS_CERT}
+ssl_options.keyfile = {TLS_KEY}
+default_user = {AUTH["username"]}
+default_pass = {AUTH["password"]}
+log.console = true
+{settings}
+""")
+        self.environment = os.environ | {
+            "HOME": str(folder), "ERL_EPMD_ADDRESS": "127.0.0.1",
+            "LC_ALL": "C.UTF-8", "ERL_EPMD_PORT": str(self.epmd_port),
+            "RABBITMQ_NODENAME": "test@localhost",
+            "RABBITMQ_DIST_PORT": str(distribution),
+            "RABBITMQ_CONF_ENV_FILE": str(folder / "none"),
+            "RABBITMQ_PID_FILE": str(folder / "pid"),
+            "RABBITMQ_CONFIG_FILE": str(folder / "server.conf"),
+            "RABBITMQ_ENABLED_PLUGINS_FILE": str(folder / "plugins"),
+            "RABBITMQ_MNESIA_BASE": str(folder / "db"),
+            "RABBITMQ_LOG_BASE": str(folder / "log"),
+            "RABBITMQ_CTL_ERL_ARGS": LOOPBACK_ONLY,
+            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS":
+                f"+sbwt none +sbwtdcpu none +sbwtdio none {LOOPBACK_ONLY}"}
+
+    def start(self) -> None:
+        output = self.folder / "output"
+        with output.open("w") as file:
+            self.process = subprocess.Popen(
+                [PROGRAMS / "rabbitmq-server"], env=self.environment,
+                cwd=self.folder, stdout=file, stderr=file,
+                start_new_session=True)
+        assert poll(lambda: self.process.poll() is not None
+                    or "completed with" in output.read_text())
+        assert self.process.poll() is None, output.read_text()
+
+    def signal(self, number: int) -> None:
+        os.killpg(self.process.pid, number)
+
+    def kill(self) -> None:
+        if self.process.poll() is None:
+            self.signal(signal.SIGKILL)
+        self.process.wait()
+
+    def ctl(self, *arguments: str) -> str:
+        return subprocess.check_output(
+            [PROGRAMS / "rabbitmqctl", "--silent", *arguments], text=True,
+            env=self.environment, cwd=self.folder, timeout=TIMEOUT)
+
+    @contextmanager
+    def channel(self) -> Iterator[Any]:
+        with pika.BlockingConnection(pika.ConnectionParameters(
+                "127.0.0.1", self.port, heartbeat=0,
+                credentials=pika.PlainCredentials(
+                    AUTH["username"], AUTH["password"]))) as connection:
+            yield connection.channel()
+
+    def declare(self, name: str, binding: str = "#", exchange: str = "",
+                **arguments: Any) -> None:
+        """Binds a durable queue to a topic exchange, by default its namesake."""
+        with self.channel() as channel:
+            channel.exchange_declare(exchange or name, "topic", durable=True)
+            channel.queue_declare(name, durable=True, arguments=arguments)
+            channel.queue_bind(name, exchange or name, binding)
+
+    def take(self, queue: str) -> list[tuple[str, Any, bytes]]:
+        """Removes the messages: routing key, properties and body of each."""
+        messages = []
+        with self.channel() as channel:
+            while (got := channel.basic_get(queue, auto_ack=True))[0]:
+                messages.append((got[0].routing_key, got[1], got[2]))
+        return messages
+
+
+@contextmanager
+def rabbitmq(settings: str = "") -> Iterator[RabbitMQ]:
+    with tempfile.TemporaryDirectory() as folder:
+        server = RabbitMQ(Path(folder), settings)
+        with subprocess.Popen(["epmd"], env=server.environment) as epmd:
+            try:
+                server.start()
+                yield server
+            finally:
+                server.kill()
+                epmd.kill()
