@@ -94,6 +94,17 @@ parse_destination(std::string_view text) {
   return out;
 }
 
+std::string origin_of(std::string_view text) {
+  const auto parsed = parse_destination(text);
+  const auto* where = std::get_if<destination_url>(&parsed);
+  if (!where)
+    return "";
+  if (where->kind != target_kind::http)
+    return std::string{text.substr(0, text.find('/', text.find("//") + 2))};
+  const auto& server = where->servers.front();
+  return (server.tls ? "https://" : "http://") + server.authority();
+}
+
 std::string member_or(const target_members& members, std::string_view name,
                       std::string_view fallback) {
   const auto found = members.find(name);

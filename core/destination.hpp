@@ -35,6 +35,10 @@ target_kind kind_of_url(std::string_view text);
 std::variant<destination_url, url_fault>
 parse_destination(std::string_view text);
 
+/// Scheme and hosts, without the path, which may hold a token. Empty if `text`
+/// is not a valid destination.
+std::string origin_of(std::string_view text);
+
 /// The endpoint field `target`: settings of one protocol, all text.
 using target_members = std::map<std::string, std::string, std::less<>>;
 

@@ -102,6 +102,8 @@ store::author author_of(const call& request) {
   out.address = to_string(address_of(request));
   out.request = request.id;
   out.tenant = request.who.tenant;
+  out.may_change_brokers =
+      !out.tenant || request.on->options.guard.tenant_brokers;
   return out;
 }
 
@@ -125,6 +127,8 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
           answer(*of, problem{409, "upgrade_in_progress", older.what()});
         } catch (const store::order_group_conflict& cause) {
           answer(*of, problem{409, "order_group_conflict", cause.what()});
+        } catch (const store::broker_change& cause) {
+          answer(*of, problem{403, "forbidden", cause.what()});
         } catch (const store::foreign_change&) {
           answer(*of, nothing_there());
         }

@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/rfc3339.hpp"
+#include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
@@ -36,7 +37,10 @@ void write_field(json_writer& out, const endpoint_field& field,
   } else if (field.is_null(value)) {
     out.key(field.name).null();
   } else if constexpr (std::is_same_v<T, std::string>) {
-    out.key(field.name).string(value);
+    if (field.kind == text_kind::members)
+      out.key(field.name).raw(value);
+    else
+      out.key(field.name).string(value);
   } else if constexpr (std::is_same_v<T, bool>) {
     out.key(field.name).boolean(value);
   } else if constexpr (std::is_same_v<T, std::chrono::milliseconds>) {
@@ -106,14 +110,6 @@ void write_members(json_writer& out, const store::delivery_row& row) {
 }
 
 } // namespace
-
-std::string origin_of(const std::string& text) {
-  const auto parsed = parse_url(text);
-  const auto* where = std::get_if<url>(&parsed);
-  if (!where)
-    return "";
-  return (where->tls ? "https://" : "http://") + where->authority();
-}
 
 void write_health_members(json_writer& out, const store::health_view& row) {
   out.key("state").string(to_string(row.state));

@@ -14,10 +14,6 @@
 
 namespace postrider::api {
 
-/// A URL without its path, which may hold a token of the receiver's (SIG-10);
-/// empty for what is none.
-std::string origin_of(const std::string& url);
-
 /// Each appends one object, as the API shows it.
 void write_endpoint(json_writer& out, const store::endpoint_row& row,
                     std::string_view secret = {});

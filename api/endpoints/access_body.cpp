@@ -11,8 +11,10 @@ namespace {
 
 constexpr std::size_t longest_pem = 32 * 1024;
 const std::vector<std::string> auth_names{
-    "type",      "username",      "password", "token",    "token_url",
-    "client_id", "client_secret", "scope",    "audience", "client_auth"};
+    "type",         "username",    "password",      "token",
+    "token_url",    "client_id",   "client_secret", "scope",
+    "audience",     "client_auth", "access_key_id", "secret_access_key",
+    "session_token"};
 const std::vector<std::string> certificate_names{"certificate", "key"};
 
 /// The member as an object, or a note that it is none.
@@ -29,7 +31,8 @@ std::optional<std::string> read_auth_field(object_reader& auth,
   constexpr std::size_t longest = 4096;
   if (name == "type" || name == "client_auth")
     return auth.keyword(name);
-  if (name == "token" || name == "token_url")
+  if (name == "token" || name == "token_url" || name == "access_key_id"
+      || name == "secret_access_key" || name == "session_token")
     return auth.token(name, longest);
   const auto* value = auth.present(name);
   if (!value

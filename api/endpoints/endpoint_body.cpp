@@ -2,11 +2,13 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
+#include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/public_id.hpp"
+#include "store/pg/member_json.hpp"
 
 #include <algorithm>
 
@@ -84,7 +86,13 @@ endpoint_draft read_endpoint(const json_value& value,
     if (field.required && !body.present(field.name))
       body.fail(field.name, "required", "is missing");
   });
+  const auto errors_before = found.count();
   draft.fields = read_fields(body, guard, found, policies);
+  if (found.count() == errors_before)
+    check_destination(draft.fields.url.value_or(""),
+                      draft.fields.target.value_or(""),
+                      value_or_zero(draft.fields.auth), found);
+  apply_broker_defaults(draft.fields);
   if (auto* headers = body.present("headers"))
     draft.fields.headers = read_headers(*headers, body.at("headers"), found);
   draft.key = read_secret(body);
@@ -107,6 +115,13 @@ endpoint_patch read_endpoint_patch(const json_value& value,
       patch.echo = value.text;
   patch.fields = read_given_fields(body, guard, found, policies);
   reset(body, patch.fields);
+  if (const auto* target = body.present("target");
+      target && patch.fields.target) {
+    patch.target_removals.emplace();
+    for (const auto& [name, value] : members_of(*target))
+      if (value.kind == json_kind::null)
+        patch.target_removals->push_back(name);
+  }
   if (auto* headers = body.present("headers"))
     patch_headers(body, *headers, patch, found);
   return patch;
@@ -129,6 +144,17 @@ void check_read_only(const endpoint_patch& patch,
   if (health && !same_health(*health, current.health))
     body.fail("health", "immutable",
               "can only be changed by pause, resume, disable and enable");
+}
+
+std::string merged_target(const std::string& stored,
+                          const endpoint_patch& patch) {
+  if (!patch.target_removals)
+    return "";
+  auto members = store::parse_members(patch.fields.target.value_or(""));
+  members.merge(store::parse_members(stored));
+  for (const auto& name : *patch.target_removals)
+    members.erase(name);
+  return members.empty() ? "" : store::format_members(members);
 }
 
 std::vector<header> merged(std::vector<header> headers,

@@ -28,6 +28,8 @@ struct endpoint_patch {
   endpoint_fields fields;
   /// Headers to set, or to take away where nothing stands.
   std::vector<std::pair<std::string, std::optional<std::string>>> headers;
+  /// Set if `target` is an object, which is merged: its null members.
+  std::optional<std::vector<std::string>> target_removals;
   /// The request body, if it has read-only fields for `check_read_only`.
   std::string echo;
 };
@@ -42,6 +44,10 @@ endpoint_patch read_endpoint_patch(const json_value& body,
 /// Records an error for each read-only field that the patch tries to change.
 void check_read_only(const endpoint_patch& patch,
                      const store::endpoint_row& current, faults& found);
+
+/// The `target` of an endpoint after a patch that has one.
+std::string merged_target(const std::string& stored,
+                          const endpoint_patch& patch);
 
 /// The headers of an endpoint after a patch.
 std::vector<header> merged(std::vector<header> headers,

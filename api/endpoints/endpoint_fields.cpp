@@ -2,6 +2,7 @@
 
 #include "api/common/names.hpp"
 #include "api/endpoints/access_body.hpp"
+#include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/retry_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "config/nearest.hpp"
@@ -93,6 +94,8 @@ std::optional<std::string> read_text_field(object_reader& body,
         return named->second;
     return read_retry(body, max_length, found);
   }
+  if (field.kind == text_kind::members)
+    return read_target(body, max_length, found);
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
   auto text = field.kind == text_kind::statuses || field.kind == text_kind::name

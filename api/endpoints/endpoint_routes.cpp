@@ -3,6 +3,7 @@
 #include "api/common/list.hpp"
 #include "api/common/views.hpp"
 #include "api/endpoints/access_body.hpp"
+#include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/endpoint_body.hpp"
 #include "api/endpoints/endpoint_schemas.hpp"
@@ -10,6 +11,7 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
+#include "core/destination.hpp"
 #include "core/profile.hpp"
 
 namespace postrider::api {
@@ -119,7 +121,10 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
   const bool profiled = patch.fields.profile || patch.fields.ordering;
-  if (patch.headers.empty() && !masks && patch.echo.empty() && !profiled)
+  const bool redirected =
+      patch.fields.url || patch.fields.target || patch.fields.auth;
+  if (patch.headers.empty() && !masks && patch.echo.empty() && !profiled
+      && !redirected)
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)
@@ -128,6 +133,12 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
     return precondition_failed();
   faults found;
   check_read_only(patch, *row, found);
+  if (patch.fields.target)
+    result.fields.target = merged_target(row->target, patch);
+  if (redirected)
+    check_destination(patch.fields.url.value_or(row->url),
+                      result.fields.target.value_or(row->target),
+                      patch.fields.auth.value_or(row->auth), found);
   if (!found.empty())
     return invalid_body(found);
   apply_profile(result.fields, row->profile, row->ordering);
@@ -140,7 +151,8 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
     return too_many_headers();
   // Concurrent changes of `ordering` alone need not conflict.
   if (!patch.headers.empty() || masks || !patch.echo.empty()
-      || patch.fields.profile || !row->profile.empty())
+      || patch.fields.profile || !row->profile.empty() || patch.fields.target
+      || kind_of_url(row->url) != target_kind::http)
     result.expected = row->version;
   return result;
 }

@@ -20,6 +20,9 @@ constexpr const char* ordering_key_text = R"({"anyOf":[
 {"type":"string","enum":["endpoint","event"]},
 {"type":"string","pattern":"^header:.|^json:/","maxLength":255}]})";
 
+constexpr const char* members_object =
+    R"({"type":"object","additionalProperties":{"type":["string","null"]}})";
+
 constexpr const char* secret_text =
     R"({"type":"string","minLength":1,"maxLength":256})";
 
@@ -28,7 +31,9 @@ constexpr const char* auth_object = R"({"type":["object","null"],"properties":{
 "password":{"type":"string"},"token":{"type":"string"},
 "token_url":{"type":"string"},"client_id":{"type":"string"},
 "client_secret":{"type":"string"},"scope":{"type":"string"},
-"audience":{"type":"string"},"client_auth":{"type":"string"}},
+"audience":{"type":"string"},"client_auth":{"type":"string"},
+"access_key_id":{"type":"string"},"secret_access_key":{"type":"string"},
+"session_token":{"type":"string"}},
 "additionalProperties":false})";
 
 constexpr const char* certificate_object =
@@ -66,6 +71,8 @@ member request_field(const endpoint_field& field) {
   else if (field.kind == text_kind::url)
     out.schema = R"({"type":"string","format":"uri","maxLength":)"
                  + std::to_string(max) + "}";
+  else if (field.kind == text_kind::members)
+    out.schema = members_object;
   else if (field.kind == text_kind::retry)
     out.schema = retry_text;
   else if (field.kind == text_kind::ordering_key)
@@ -87,6 +94,8 @@ member response_field(const endpoint_field& field) {
     out.schema = a_flag;
   else if (std::is_same_v<T, int> && field.min >= 0)
     out.schema = a_count;
+  else if (field.kind == text_kind::members)
+    out.schema = members_object;
   else if (field.kind == text_kind::ordering_key)
     out.schema = ordering_key_text;
   else if (std::is_same_v<T, std::string>)
@@ -118,14 +127,14 @@ std::vector<member> with_fields(direction use, std::vector<member> first,
 
 const shape endpoint_body{
     "NewEndpoint",
-    "A webhook URL with its subscriptions and delivery settings.",
+    "A webhook or broker URL with its subscriptions and delivery settings.",
     with_fields(
         direction::request,
         {{"tenant", an_own_id, "The tenant that owns the endpoint.", always},
          {"uid", an_own_id, "Client-assigned id, unique within the tenant."}},
         {{"auth", auth_object,
           "Authentication to the receiver: basic, bearer or OAuth2 client "
-          "credentials."},
+          "credentials; aws for SQS."},
          {"client_certificate", certificate_object,
           "PEM client certificate and key for mutual TLS."},
          {"secret", secret_text,

@@ -1,17 +1,16 @@
 #include "api/endpoints/target_url.hpp"
 
-#include "core/http/url.hpp"
+#include "core/destination.hpp"
 #include "net/this_machine.hpp"
 
 namespace postrider::api {
 
-std::optional<url_refusal> refuse_target(const std::string& text,
+namespace {
+
+std::optional<url_refusal> refuse_server(const url& target,
                                          const address_guard& guard) {
   constexpr std::string_view blocked = "address_blocked";
-  const auto parsed = parse_url(text);
-  if (const auto* fault = std::get_if<url_fault>(&parsed))
-    return url_refusal{"bad_url", fault->what};
-  const auto& target = std::get<url>(parsed);
+  const std::string allowlist = target.broker ? "guard.brokers" : "guard.allow";
   if (auto why = guard.refuse_port(target.port))
     return url_refusal{blocked, "port " + std::to_string(target.port)
                                     + " is blocked by SSRF protection"};
@@ -20,15 +19,31 @@ std::optional<url_refusal> refuse_target(const std::string& text,
       if (const auto why =
               guard.refuse({*address, target.port,
                             net::is_this_machine(*address).value_or(false)}))
-        return url_refusal{blocked, target.host
-                                        + " is blocked by SSRF protection: "
-                                        + std::string{*why}};
+        return url_refusal{blocked,
+                           target.host + " is blocked by SSRF protection: "
+                               + std::string{*why}
+                               + (target.broker ? " (" + allowlist + ")" : "")};
   // No network that is not public may be called: it could only be refused
   // later, at every delivery.
   if (target.local_name() && guard.allow.empty())
     return url_refusal{blocked, target.host
                                     + " is an internal host name, blocked by "
-                                      "SSRF protection (guard.allow)"};
+                                      "SSRF protection ("
+                                    + allowlist + ")"};
+  return std::nullopt;
+}
+
+} // namespace
+
+std::optional<url_refusal> refuse_target(const std::string& text,
+                                         const address_guard& guard) {
+  const auto parsed = parse_destination(text);
+  if (const auto* fault = std::get_if<url_fault>(&parsed))
+    return url_refusal{"bad_url", fault->what};
+  for (const auto& server : std::get<destination_url>(parsed).servers)
+    if (auto why =
+            refuse_server(server, server.broker ? guard.for_brokers() : guard))
+      return why;
   return std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include "api/common/header_body.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "core/destination.hpp"
 
 namespace postrider::api::svix {
 
@@ -35,6 +36,10 @@ endpoint_draft read_members(object_reader& body, body_use use,
   endpoint_draft out;
   // `url` and `description` have the names that they have under `/v1`.
   out.fields = read_fields(body, options.guard, found);
+  if (kind_of_url(out.fields.url.value_or("")) != target_kind::http)
+    body.fail(
+        "url", "bad_url",
+        "the scheme must be http or https; use /v1/endpoints for brokers");
   if (use != body_use::change)
     body.require("url");
   if (!out.fields.description && sets_field(body, "description", use))

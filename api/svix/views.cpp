@@ -4,6 +4,7 @@
 #include "api/common/views.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/destination.hpp"
 #include "core/json/json_text.hpp"
 #include "core/public_id.hpp"
 

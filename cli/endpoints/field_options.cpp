@@ -39,6 +39,21 @@ void write_headers(api::json_writer& out,
   out.end_object();
 }
 
+/// `NAME=VALUE` sets a member, and `NAME` alone removes it.
+void write_members(api::json_writer& out, std::string_view field,
+                   const std::vector<std::string>& members) {
+  out.key(field).begin_object();
+  for (const auto& one : members) {
+    const auto equals = one.find('=');
+    out.key(trim_whitespace(one.substr(0, equals)));
+    if (equals == std::string::npos)
+      out.null();
+    else
+      out.string(one.substr(equals + 1));
+  }
+  out.end_object();
+}
+
 /// An option's parsed value, in the member that suits the field's type.
 struct option_value {
   std::string text;
@@ -64,6 +79,11 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
         ->delimiter(',')
         ->allow_extra_args(false)
         ->type_name("TYPE");
+  if (field.kind == text_kind::members)
+    return command
+        .add_option(name, into.list, help + "; NAME alone removes one")
+        ->allow_extra_args(false)
+        ->type_name("NAME=VALUE");
   // A duration that may be 0 is sent as text.
   if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
     return field.min == 0
@@ -99,6 +119,8 @@ void write_option(api::json_writer& out, const endpoint_field& field,
                   const option_value& given) {
   if (std::is_same_v<T, std::vector<header>>) {
     write_headers(out, given.list);
+  } else if (field.kind == text_kind::members && !given.list.empty()) {
+    write_members(out, field.name, given.list);
   } else if (!given.list.empty()) {
     out.key(field.name).begin_array();
     for (const auto& item : given.list)

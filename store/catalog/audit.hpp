@@ -20,6 +20,7 @@ struct author {
   std::string request; ///< its id
   /// Whose things alone it may change, and see the secrets of; nothing: all.
   std::optional<std::string> tenant = {};
+  bool may_change_brokers = true;
 };
 
 struct audit_row {

@@ -1,5 +1,6 @@
 #include "store/catalog/audit_values.hpp"
 
+#include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
@@ -32,12 +33,8 @@ json number_or_null(const std::optional<Number>& number) {
 }
 
 value url_value(const std::string& text) {
-  const auto parsed = parse_url(text);
-  const auto* where = std::get_if<url>(&parsed);
-  if (!where)
-    return {text, "…"};
-  return {text,
-          (where->tls ? "https://" : "http://") + where->authority() + "/…"};
+  const auto origin = origin_of(text);
+  return {text, origin.empty() ? "…" : origin + "/…"};
 }
 
 value headers_value(const std::vector<header>& headers) {
@@ -70,7 +67,10 @@ members members_of(const tenant_row& row) {
 template <class T>
 value audit_value(const endpoint_field& field, const T& stored) {
   if constexpr (std::is_same_v<T, std::string>)
-    return field.kind == text_kind::url ? url_value(stored) : plain(stored);
+    return field.kind == text_kind::url ? url_value(stored)
+           : field.kind == text_kind::members && !stored.empty()
+               ? plain(json::parse(stored, nullptr, false))
+               : plain(stored);
   else if constexpr (std::is_same_v<T, std::vector<header>>)
     return headers_value(stored);
   else if constexpr (std::is_same_v<T, std::chrono::milliseconds>)

@@ -149,6 +149,8 @@ void note_endpoint(pqxx::work& work, const author& by, std::string_view action,
   const auto& row = before ? *before : after.value();
   // What changes nothing leaves no entry, but a new version.
   refuse_foreign(by, row.tenant);
+  refuse_broker_change(by, row.url);
+  refuse_broker_change(by, after ? after->url : "");
   if (!what.none())
     note(work, by, action, endpoint_public_id(row.id), row.tenant, what);
 }

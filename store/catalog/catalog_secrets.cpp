@@ -2,6 +2,7 @@
 
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/foreign.hpp"
 #include "store/secrets/endpoint_access.hpp"
 
 #include <fmt/core.h>
@@ -14,7 +15,7 @@ namespace {
 
 // Locked, so that of two rotations the second sees what the first has made.
 constexpr const char* lock_endpoint_sql = R"(
-select id, version, tenant, signature from postrider.endpoint
+select id, version, tenant, signature, url from postrider.endpoint
 where public_id = $1::uuid and deleted_at is null for update)";
 
 constexpr const char* forget_secrets_sql = R"(
@@ -104,6 +105,7 @@ secret_rotation rotate_secret(catalog& db, pqxx::work& work, const uuid& id,
     return out;
   }
   const auto key = found[0]["id"].as<std::int64_t>();
+  refuse_broker_change(db.state().by, text_of(found[0]["url"]));
   if (expected && *expected != found[0]["version"].as<std::int64_t>()) {
     out.what = verdict::other_version;
     return out;

@@ -1,5 +1,6 @@
 #include "store/catalog/endpoint_ordering.hpp"
 
+#include "core/destination.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/catalog/order_group_conflict.hpp"
 
@@ -13,7 +14,8 @@ namespace {
 
 constexpr const char* older_node_sql = R"(
 select name from postrider.node
-where migrations < 56 and -postrider.ms_until(heartbeat_at) < lease_ms limit 1)";
+where migrations < $1::int4 and -postrider.ms_until(heartbeat_at) < lease_ms
+limit 1)";
 
 // Two endpoints that create the same group take turns. The lock is the one that
 // every endpoint change takes anyway.
@@ -120,10 +122,13 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
 } // namespace
 
 void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields) {
-  const auto feature = newer_field(fields);
+  const bool broker = kind_of_url(fields.url.value_or("")) != target_kind::http;
+  const auto feature = broker ? "a broker URL" : newer_field(fields);
   if (feature.empty())
     return;
-  if (const auto older = work.exec(older_node_sql); !older.empty())
+  const int needed_migrations = broker ? 63 : 56;
+  if (const auto older = work.exec_params(older_node_sql, needed_migrations);
+      !older.empty())
     throw older_node_running{feature, older[0][0].c_str()};
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/destination.hpp"
 #include "store/catalog/audit.hpp"
 #include "store/error.hpp"
 
@@ -19,6 +20,22 @@ public:
 inline void refuse_foreign(const author& by, const std::string& tenant) {
   if (by.tenant && *by.tenant != tenant)
     throw foreign_change{};
+}
+
+/// A tenant's API key was about to create or change a broker endpoint.
+class broker_change : public error {
+public:
+  broker_change()
+      : error{kind::conflict,
+              "only an operator's API key can create or change a broker "
+              "endpoint (guard.broker_endpoints)",
+              error_class::other, remedy::refuse, "42501"} {}
+};
+
+/// Throws it when `by` may not change an endpoint with this URL.
+inline void refuse_broker_change(const author& by, std::string_view url) {
+  if (!by.may_change_brokers && kind_of_url(url) != target_kind::http)
+    throw broker_change{};
 }
 
 } // namespace postrider::store

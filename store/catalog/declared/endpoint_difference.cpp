@@ -1,5 +1,6 @@
 #include "store/catalog/declared/endpoint_difference.hpp"
 
+#include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/http/url.hpp"
 #include "store/catalog/declared/reconcile.hpp"
@@ -16,12 +17,8 @@ namespace {
 
 /// The path of a URL may hold a token.
 std::string url_without_path(const std::string& text) {
-  const auto parsed = parse_url(text);
-  const auto* target = std::get_if<url>(&parsed);
-  if (!target)
-    return "null";
-  return json_string(fmt::format("{}://{}/…", target->tls ? "https" : "http",
-                                 target->authority()));
+  const auto origin = origin_of(text);
+  return origin.empty() ? "null" : json_string(origin + "/…");
 }
 
 field_change url_change(const std::string& before, const std::string& after) {
@@ -38,7 +35,7 @@ std::string field_json(const endpoint_field& field, const T& value) {
   else if (field.is_null(value))
     return "null";
   else if constexpr (std::is_same_v<T, std::string>)
-    return json_string(value);
+    return field.kind == text_kind::members ? value : json_string(value);
   else if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
     return fmt::format("{}", std::chrono::duration<double>{value}.count());
   else
