@@ -1,13 +1,15 @@
 #include "targets/target.hpp"
 
 #include "targets/http/http_target.hpp"
+#include "targets/rabbitmq/rabbitmq_target.hpp"
 
 #include <array>
 
 namespace postrider::targets {
 
 std::span<const target* const> all_targets() {
-  static const std::array all{&http_target()};
+  static const auto all =
+      std::to_array<const target*>({&http_target(), &rabbitmq_target()});
   return all;
 }
 

@@ -1,0 +1,134 @@
+"""Who may set up a broker endpoint, with which fields, and what it may reach."""
+import json
+import socket
+import unittest
+from contextlib import ExitStack, closing
+
+from harness import API_KEY, database, node, postrider, sql
+
+AUTH = {"type": "basic", "username": "relay", "password": "hunter2-hunter2"}
+AMQP = {"tenant": "acme", "types": ["*"], "url": "amqp://127.0.0.2/shop",
+        "auth": AUTH, "target": {"exchange": "app.events"}}
+HTTP = {"tenant": "acme", "types": ["*"], "url": "https://127.0.0.1/"}
+
+
+class BrokerEndpointsTest(unittest.TestCase):
+    def start(self, *settings):
+        stack = ExitStack()
+        self.addCleanup(stack.close)
+        self.db = stack.enter_context(database())
+        postrider("migrate", "up", db=self.db)
+        self.api, _ = stack.enter_context(
+            node(self.db, "guard.brokers=127.0.0.2/32", *settings))
+        self.api.call("PUT", "/v1/tenants/acme", {})
+
+    def create(self, body):
+        made = self.api.call("POST", "/v1/endpoints", body)
+        return f"/v1/endpoints/{made['id']}"
+
+    def tenant_key(self):
+        return self.api.call("POST", "/v1/api-keys", {
+            "name": "acme", "scopes": ["manage"], "tenant": "acme"})["key"]
+
+    def test_names_the_field_that_is_wrong(self):
+        self.start()
+        for fields, pointer, detail in (
+                ({"url": "amqp://u:p@127.0.0.2/"}, "/url", "`auth`"),
+                ({"url": "amqp://127.0.0.2/?heartbeat=1"}, "/url", "`target`"),
+                ({"url": "amqp://127.0.0.2/a/b"}, "/url", "%2F"),
+                ({"url": "amqp://127.0.0.2,127.0.0.2"}, "/url", "several"),
+                ({"url": "amqp://127.0.0.1"}, "/url", "guard.brokers"),
+                ({"url": "amqp://127.0.0.2:5432"}, "/url", "port 5432"),
+                ({"url": "http://127.0.0.2/", "target": None}, "/url", "SSRF"),
+                ({"url": HTTP["url"]}, "/target", "broker endpoints"),
+                ({"target": None}, "/target", "exchange"),
+                ({"target": "app.events"}, "/target", "object"),
+                ({"target": {"exchange": True}}, "/target/exchange", "string"),
+                ({"target": {"exchange": "e", "cacert": "/etc/passwd"}},
+                 "/target", "no setting `cacert`"),
+                ({"target": {"exchange": "e", "routing_key": "{id}"}},
+                 "/target/routing_key", "{type}"),
+                ({"auth": None}, "/auth", "basic"),
+                ({"auth": {"type": "bearer", "token": "t"}}, "/auth", "basic")):
+            with self.subTest(fields):
+                response = self.api.request("POST", "/v1/endpoints",
+                                            AMQP | fields)
+                self.assertEqual(response.status, 422)
+                [error] = response.json()["errors"]
+                self.assertEqual(error["pointer"], pointer)
+                self.assertIn(detail, error["detail"])
+
+    def test_patch_merges_target_and_checks_the_result(self):
+        self.start()
+        path = self.create(AMQP)
+        shown = self.api.call("GET", path)
+        self.assertEqual(shown["max_in_flight"], 256)
+        self.assertEqual(self.api.call("PATCH", path, shown)["target"],
+                         AMQP["target"])
+        printed = postrider(
+            "endpoints", "update", shown["id"], "--json", "--target-setting",
+            "routing_key=a.{type}", "--token-file", str(API_KEY),
+            "--url", f"http://127.0.0.1:{self.api.port}")
+        self.assertEqual(json.loads(printed)["target"],
+                         {"exchange": "app.events", "routing_key": "a.{type}"})
+        logged = self.api.call("GET", "/v1/audit-log?limit=1")["data"][0]
+        self.assertEqual(logged["after"]["target"]["routing_key"], "a.{type}")
+        self.assertEqual(
+            self.api.call("PATCH", path,
+                          {"target": {"routing_key": None}})["target"],
+            AMQP["target"])
+        for patch in ({"target": {"exchange": None}}, {"target": None},
+                      {"auth": None}, {"url": HTTP["url"]}):
+            self.assertEqual(self.api.request("PATCH", path, patch).status, 422)
+        for table in ("endpoint", "endpoint_secret", "audit_log"):
+            self.assertNotIn("hunter2", str(sql(
+                self.db, f"select t::text from postrider.{table} t")))
+
+    def test_tenant_key_can_only_read_a_broker_endpoint(self):
+        self.start()
+        key, broker, own = self.tenant_key(), self.create(AMQP), self.create(HTTP)
+        svix = "/api/v1/app/acme/endpoint/" + broker.rpartition("/")[2]
+        before = self.api.call("GET", broker, key=key)
+        for method, path, body in (
+                ("POST", "/v1/endpoints", AMQP),
+                ("PATCH", own, {name: AMQP[name]
+                                for name in ("url", "auth", "target")}),
+                ("PATCH", broker, {"target": {"exchange": "other"}}),
+                ("PATCH", broker, {"url": HTTP["url"], "target": None}),
+                ("POST", broker + "/pause", {}),
+                ("POST", broker + "/disable", {}),
+                ("POST", broker + "/secret/rotate", {}),
+                ("DELETE", broker, None),
+                ("PATCH", svix, {"url": HTTP["url"]}),
+                ("DELETE", svix, None)):
+            with self.subTest(method=method, path=path, body=body):
+                self.assertEqual(
+                    self.api.request(method, path, body, key).status, 403)
+        self.assertEqual(self.api.call("GET", broker), before)
+
+    def test_operator_can_open_brokers_to_tenants(self):
+        self.start("guard.broker_endpoints=tenants")
+        self.api.call("POST", "/v1/endpoints", AMQP, key=self.tenant_key())
+
+    def test_name_is_checked_against_the_broker_allowlist_at_connect(self):
+        self.start()
+        with closing(socket.create_server(("127.0.0.1", 0))) as trap:
+            port = trap.getsockname()[1]
+            path = self.create(AMQP | {"url": f"amqp://localhost:{port}"})
+            result = self.api.call("POST", path + "/test", {})
+            self.assertEqual(result["error"], "address_blocked")
+            trap.setblocking(False)
+            self.assertRaises(BlockingIOError, trap.accept)
+
+    def test_refused_while_an_older_node_runs(self):
+        self.start()
+        sql(self.db, """
+            insert into postrider.node (id, name, lease_ms, migrations, role)
+            values (gen_random_uuid(), 'old', 600000, 62, 'api')""")
+        response = self.api.request("POST", "/v1/endpoints", AMQP)
+        self.assertEqual((response.status, response.json()["code"]),
+                         (409, "upgrade_in_progress"))
+
+
+if __name__ == "__main__":
+    unittest.main()
