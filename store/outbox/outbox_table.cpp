@@ -157,15 +157,12 @@ outbox_table::fetch(std::span<const std::string> ids,
             prefix.put(found->second, std::move(row));
         });
   } catch (const error& failure) {
-    // A data exception, such as a character that has no UTF-8 equivalent,
-    // concerns one row. Halving finds it.
-    if (!failure.sqlstate().starts_with("22"))
-      throw;
-    if (ids.size() > 1)
-      return fetch(ids.first(ids.size() / 2), limits, condition);
     outbox_row row;
     row.id = ids.front();
-    row.error = fmt::format("the row cannot be read: {}", failure.what());
+    record_data_error(row, failure);
+    // One row is at fault, and halving finds it.
+    if (ids.size() > 1)
+      return fetch(ids.first(ids.size() / 2), limits, condition);
     return {std::move(row)};
   }
   if (duplicate)
@@ -201,16 +198,29 @@ std::string outbox_table::pending_rows_sql(const outbox_limits& limits) const {
       limits);
 }
 
-outbox_row outbox_table::decode(sql_row values,
-                                const outbox_limits& limits) const {
-  auto row = row_with_id(id_, values[0].value_or(""));
+outbox_row outbox_table::decode(
+    sql_row values, const outbox_limits& limits,
+    const std::function<std::string(std::string_view)>& to_utf8) const {
+  std::string converted;
+  const auto bytes_at = [&](std::size_t index, const table_column& column) {
+    auto bytes = values[index].value_or("");
+    if (to_utf8 && column.holds != table_column::category::binary)
+      bytes = converted = to_utf8(bytes);
+    return bytes;
+  };
+  auto row = row_with_id(id_, bytes_at(0, id_));
   for (std::size_t i = 0; i < fields_.size(); ++i) {
     const auto& digits = values[2 * i + 1];
     if (!digits)
       continue;
     std::size_t size = 0;
     std::from_chars(digits->data(), digits->data() + digits->size(), size);
-    fields_[i].assign(row, values[2 * i + 2].value_or(""), size, limits);
+    try {
+      fields_[i].assign(row, bytes_at(2 * i + 2, fields_[i].column), size,
+                        limits);
+    } catch (const error& failure) {
+      record_data_error(row, failure);
+    }
   }
   return row;
 }

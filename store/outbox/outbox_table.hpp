@@ -33,7 +33,10 @@ public:
 
   /// A query for all pending rows in order, whose rows `decode` reads.
   std::string pending_rows_sql(const outbox_limits& limits) const;
-  outbox_row decode(sql_row values, const outbox_limits& limits) const;
+  /// `to_utf8` converts text that the server has not converted.
+  outbox_row decode(
+      sql_row values, const outbox_limits& limits,
+      const std::function<std::string(std::string_view)>& to_utf8 = {}) const;
 
   const table_layout& layout() const { return layout_; }
   const table_column& id() const { return id_; }

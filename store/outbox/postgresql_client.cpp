@@ -160,6 +160,11 @@ std::string postgresql_client::literal(std::string_view text) {
   return quoted.get();
 }
 
+std::string postgresql_client::server_encoding() const {
+  const char* name = PQparameterStatus(handle(), "server_encoding");
+  return name == nullptr ? "UTF8" : name;
+}
+
 void postgresql_client::fail_connection() const {
   throw error{error::kind::transient,
               "connection lost: " + first_error_line(handle()),

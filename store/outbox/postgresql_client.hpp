@@ -26,6 +26,7 @@ public:
   bool receive(std::chrono::steady_clock::time_point deadline);
 
   std::string literal(std::string_view text);
+  std::string server_encoding() const;
   PGconn* handle() const { return handle_.get(); }
   void interrupt() const { interrupter_.interrupt(); }
   [[noreturn]] void fail_connection() const;

@@ -67,9 +67,7 @@ public:
       : client_{source, postgresql_client::protocol::sql} {
     // Such a database holds any bytes, and one invalid value would fail a whole
     // query if the server validated it.
-    const char* encoding =
-        PQparameterStatus(client_.handle(), "server_encoding");
-    if (encoding != nullptr && std::string_view{encoding} == "SQL_ASCII")
+    if (client_.server_encoding() == "SQL_ASCII")
       extra_settings_ = "set local client_encoding = 'SQL_ASCII';";
   }
 
@@ -86,6 +84,7 @@ public:
     table_layout out;
     out.table = out.table_by_id = schema + "." + quote_name(name.name);
     out.user = found[3];
+    out.oid = static_cast<std::uint32_t>(std::stoul(found[0]));
     if (found[2] != "t")
       reject(out.table + " is not a table");
     if (found[4] != "t")
@@ -106,7 +105,7 @@ public:
     out.fallback_order =
         found[6] == "t" ? "pg_xact_commit_timestamp(xmin) nulls first, " : "";
     out.fallback_order += "age(xmin) desc, cmin::text::bigint, ctid";
-    for (const auto& row : select_all(fmt::format(columns_query, found[0])))
+    for (const auto& row : select_all(fmt::format(columns_query, out.oid)))
       out.columns.push_back(column_of(row));
     return out;
   }

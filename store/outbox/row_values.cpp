@@ -94,6 +94,12 @@ outbox_row row_with_id(const table_column& id, std::string_view bytes) {
   return row;
 }
 
+void record_data_error(outbox_row& row, const error& failure) {
+  if (!failure.sqlstate().starts_with("22"))
+    throw failure;
+  row.error = fmt::format("the row cannot be read: {}", failure.what());
+}
+
 std::size_t row_bytes(const outbox_row& row) {
   std::size_t sum = 0;
   for (const auto* value : {&row.type, &row.payload, &row.tenant,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "store/error.hpp"
 #include "store/outbox/outbox_reader.hpp"
 #include "store/outbox/table_layout.hpp"
 
@@ -33,6 +34,10 @@ std::vector<row_field> row_fields(const source_columns& names,
 /// A row that has only its id. An id that is not text is given in hexadecimal,
 /// with an error.
 outbox_row row_with_id(const table_column& id, std::string_view bytes);
+
+/// Sets the row's error if `failure` is a data exception, such as a character
+/// that has no UTF-8 equivalent. Throws any other failure.
+void record_data_error(outbox_row& row, const error& failure);
 
 /// What a row counts toward `outbox_limits::bytes`.
 std::size_t row_bytes(const outbox_row& row);

@@ -28,6 +28,7 @@ struct table_column {
 struct table_layout {
   std::string table; ///< quoted and qualified
   std::string user;  ///< quoted for GRANT
+  std::uint32_t oid = 0; ///< in PostgreSQL
   std::vector<table_column> columns;
   bool ignores_case = false; ///< in column names
 
