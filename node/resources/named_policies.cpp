@@ -42,7 +42,7 @@ std::string_view policy_name_error(const std::string& name, bool is_retry) {
   if (name.empty())
     return "is missing or not a string";
   // A retry text that starts with a digit is a delay.
-  if (!api::is_id(name) || name.size() > max_policy_name || name[0] < 'a')
+  if (!is_id(name) || name.size() > max_policy_name || name[0] < 'a')
     return "must start with a letter and have up to 64 characters from a-z "
            "0-9 _ -";
   if (is_retry ? find_retry_policy(name) != nullptr

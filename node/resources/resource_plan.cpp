@@ -128,7 +128,7 @@ private:
     const auto name = from.text("name");
     if (from.fields.erase("name") == 0)
       found.add("/name", "required", "is missing");
-    else if (!api::is_event_type(name))
+    else if (!is_event_type(name))
       found.add("/name", "bad_type",
                 "must be dot-separated segments of A-Z a-z 0-9 _");
     std::vector<api::fault> warnings;
