@@ -194,6 +194,7 @@ public:
         done_{std::move(done)} {
     for (const auto& event : events_)
       bytes_ += event.payload.size();
+    alone_ = count_ > 0 && events_[0].rule != batch_rule::independent;
   }
   ~ingest_call() { finish(ingest_status::unavailable, {}); }
   ingest_call(const ingest_call&) = delete;
@@ -203,6 +204,8 @@ public:
   std::size_t count() const noexcept { return count_; }
   /// The total size of their payloads.
   std::size_t bytes() const noexcept { return bytes_; }
+  /// Its events depend on each other, so it shares no commit with other calls.
+  bool alone() const noexcept { return alone_; }
   /// Since when it waits for its commit.
   time_point since() const noexcept { return since_; }
   /// It needs no other answer.
@@ -220,6 +223,7 @@ private:
   std::vector<new_event> events_;
   std::size_t count_;
   std::size_t bytes_ = 0;
+  bool alone_ = false;
   answer done_;
   time_point since_ = std::chrono::steady_clock::now();
   std::atomic<bool> answered_{false};

@@ -155,6 +155,13 @@ inline constexpr std::string_view outbox_key_prefix = "outbox:";
 
 enum class event_kind : std::uint8_t { event, command };
 
+/// How the events of one ingest call depend on each other; the same for all.
+enum class batch_rule : std::uint8_t {
+  independent,
+  ordered, ///< outbox rows: none overtakes one that waits for its quota
+  strict,  ///< as `ordered`, and none is stored after a rejected one
+};
+
 /// An event on its way in, checked for form by the caller of the store.
 struct new_event {
   std::string tenant;
@@ -173,6 +180,7 @@ struct new_event {
   std::string schema_version;
   std::string traceparent;
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at;
+  batch_rule rule = batch_rule::independent;
 };
 
 /// What became of one event of a batch.
@@ -185,6 +193,7 @@ struct ingest_result {
     not_one_receiver, ///< a command that matches none or several endpoints
     schema_mismatch,  ///< its type rejects what its schema does not allow
     over_quota,       ///< its tenant has sent all that it may in a day
+    deferred,         ///< not tried, because of its `batch_rule`
   } what = status::accepted;
   uuid id;
   int deliveries = 0;

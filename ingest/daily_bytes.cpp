@@ -28,6 +28,11 @@ counted count_all(daily_intake& days, std::vector<new_event> events) {
   counted out;
   const auto now = daily_intake::time_point::clock::now();
   for (auto& event : events) {
+    if (event.rule != batch_rule::independent
+        && out.taken.size() < out.results.size()) {
+      out.results.emplace_back().what = status::deferred;
+      continue;
+    }
     const auto bytes = std::ssize(event.payload);
     const auto got = days.take(event.tenant, bytes, now);
     auto& result = out.results.emplace_back();
@@ -56,7 +61,7 @@ void give_back(daily_intake& days, const std::vector<portion>& portions,
 void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
   auto next = stored.begin();
   for (auto& one : all)
-    if (one.what != status::over_quota)
+    if (one.what == status::accepted)
       one = std::move(*next++);
 }
 

@@ -44,6 +44,11 @@ sorted judge_all(const known_types& types, std::vector<new_event> events) {
   out.results.reserve(events.size());
   for (auto& event : events) {
     auto& result = out.results.emplace_back();
+    if (event.rule == batch_rule::strict
+        && out.taken.size() + 1 < out.results.size()) {
+      result.what = status::deferred;
+      continue;
+    }
     if (const auto type = types.find(event.type); type != types.end())
       if (auto found = judge(type->second, event)) {
         result.mismatch =
@@ -61,8 +66,7 @@ sorted judge_all(const known_types& types, std::vector<new_event> events) {
 void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
   auto next = stored.begin();
   for (auto& one : all) {
-    if (one.what == ingest_result::status::schema_mismatch
-        || next == stored.end())
+    if (one.what != ingest_result::status::accepted || next == stored.end())
       continue;
     next->mismatch = std::move(one.mismatch);
     one = std::move(*next++);

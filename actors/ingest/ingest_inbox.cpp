@@ -74,7 +74,7 @@ ingest_batch ingest_inbox::take(std::size_t most) {
     const auto& next = *waiting_.front();
     const bool fits =
         taken + next.count() <= most && bytes + next.bytes() <= max_batch_bytes;
-    if (!fits && !out.empty())
+    if (!out.empty() && (!fits || next.alone() || out.front()->alone()))
       break;
     taken += next.count();
     bytes += next.bytes();

@@ -62,6 +62,8 @@ std::optional<problem> refusal_of(const ingest_result& result,
         "the tenant has reached its daily payload quota (daily_bytes)",
         {},
         {{"Retry-After", std::to_string(result.wait.count())}}};
+  case status::deferred: // only for sources
+    break;
   }
   return problem{};
 }

@@ -31,6 +31,15 @@ constexpr pg::statement ingest_one{"ingest_one",
          ($12::text[])[1], ($13::text[])[1], ($14::timestamptz[])[1],
          $15::bool))"};
 
+constexpr pg::statement ingest_rows{"ingest_rows",
+                                    R"(select status, event, deliveries, made
+       from postrider.ingest_rows(
+         $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
+         $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
+         $11::text[], $12::text[], $13::text[], $14::timestamptz[],
+         $15::bool, $16::bool)
+       order by ordinal)"};
+
 constexpr int made_column = 3;
 
 ingest_result::status status_of(std::string_view word) {
@@ -40,7 +49,8 @@ ingest_result::status status_of(std::string_view word) {
       {"duplicate", status::duplicate},
       {"key_conflict", status::key_conflict},
       {"unknown_tenant", status::unknown_tenant},
-      {"not_one_receiver", status::not_one_receiver}};
+      {"not_one_receiver", status::not_one_receiver},
+      {"deferred", status::deferred}};
   for (const auto& [name, value] : words)
     if (name == word)
       return value;
@@ -90,8 +100,13 @@ public:
   ingested ingest(std::span<const new_event> batch, bool tell) {
     if (batch.empty())
       return {};
-    const auto rows = link_.run(batch.size() == 1 ? ingest_one : ingest_batch,
-                                ingest_parameters(batch).boolean(tell));
+    auto given = ingest_parameters(batch);
+    given.boolean(tell);
+    const auto rule = batch.front().rule;
+    const auto rows =
+        rule == batch_rule::independent
+            ? link_.run(batch.size() == 1 ? ingest_one : ingest_batch, given)
+            : link_.run(ingest_rows, given.boolean(rule == batch_rule::strict));
     if (rows.size() != static_cast<int>(batch.size()))
       throw error{
           error::kind::broken,
