@@ -88,8 +88,8 @@ add_custom_target(layers ALL
           -P ${CMAKE_SOURCE_DIR}/cmake/check_layers.cmake
   COMMENT "Checking that no include crosses a layer" VERBATIM)
 
-foreach(folder IN ITEMS core net store config ingest targets actors api node
-    bench/load cli app)
+foreach(folder IN ITEMS core net store config ingest targets sources actors api
+    node bench/load cli app)
   add_subdirectory(${folder})
 endforeach()
 if(POSTRIDER_TESTS)

@@ -1,7 +1,7 @@
 postrider_library(postrider_actors)
 target_link_libraries(postrider_actors
   PUBLIC postrider_flags postrider_core postrider_net postrider_store
-         postrider_targets
+         postrider_targets postrider_sources
   PRIVATE CAF::core)
 postrider_precompile(postrider_actors HEADERS
   <caf/actor_system.hpp> <caf/send.hpp> <caf/stateful_actor.hpp>

@@ -38,6 +38,7 @@ void add_event_types(CLI::App& root, action& chosen);
 void add_keys(CLI::App& root, action& chosen);
 void add_secrets(CLI::App& root, action& chosen);
 void add_audit_log(CLI::App& root, action& chosen);
+void add_sources(CLI::App& root, action& chosen);
 void add_nodes(CLI::App& root, action& chosen);
 void add_drain(CLI::App& root, action& chosen);
 void add_tail(CLI::App& root, action& chosen);

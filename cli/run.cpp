@@ -15,6 +15,21 @@
 #include <cstring>
 #include <exception>
 #include <string>
+#include <vector>
+
+namespace {
+
+/// `sources` alone, or with options, is short for `sources list`.
+std::vector<std::string> with_default_verb(std::vector<std::string> words) {
+  if (!words.empty() && words[0] == "sources"
+      && (words.size() == 1
+          || (words[1].starts_with('-') && words[1] != "-h"
+              && words[1] != "--help")))
+    words.insert(words.begin() + 1, "list");
+  return words;
+}
+
+} // namespace
 
 int postrider::app::run_command_line(int argc, char** argv) {
   // A peer that goes away is an error of the write, not the end of us.
@@ -49,6 +64,7 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_keys(root, chosen);
   add_secrets(root, chosen);
   add_audit_log(root, chosen);
+  add_sources(root, chosen);
   add_nodes(root, chosen);
   add_drain(root, chosen);
   add_tail(root, chosen);
@@ -60,7 +76,8 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_man(root, chosen);
   add_version(root, chosen);
   try {
-    warn_of_ineffective_options(parse_arguments(root, {argv + 1, argv + argc}));
+    warn_of_ineffective_options(
+        parse_arguments(root, with_default_verb({argv + 1, argv + argc})));
   } catch (const CLI::ParseError& found) {
     return explain(root, found);
   }

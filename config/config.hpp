@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/source_settings.hpp"
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -156,6 +158,7 @@ struct config {
   guard_config guard;
   shutdown_config shutdown;
   log_config log;
+  std::vector<source_settings> sources; ///< empty until `load_sources`
 };
 
 } // namespace postrider::config

@@ -3,6 +3,8 @@
 #include "config/keys.hpp"
 #include "config/render.hpp"
 
+#include <algorithm>
+
 namespace postrider::config {
 
 namespace {
@@ -19,6 +21,22 @@ void copy(const Field& from, const field& to) {
   *std::get<Field>(to).to = *from.to;
 }
 
+void add_source_changes(const std::vector<source_settings>& before,
+                        const std::vector<source_settings>& after,
+                        std::vector<change>& out) {
+  for (const auto& one : before)
+    if (std::ranges::count(after, one.name, &source_settings::name) == 0)
+      out.push_back({"source " + one.name, "running", "stopped", true});
+  for (const auto& one : after) {
+    const auto old =
+        std::ranges::find(before, one.name, &source_settings::name);
+    if (old == before.end())
+      out.push_back({"source " + one.name, "absent", "started", true});
+    else if (*old != one)
+      out.push_back({"source " + one.name, "running", "restarted", true});
+  }
+}
+
 } // namespace
 
 std::vector<change> difference(const config& before, const config& after) {
@@ -33,6 +51,7 @@ std::vector<change> difference(const config& before, const config& after) {
       out.push_back({left[i].path(), render(left[i].where),
                      render(right[i].where),
                      left[i].when == applies::on_reload});
+  add_source_changes(before.sources, after.sources, out);
   return out;
 }
 

@@ -42,6 +42,7 @@ struct reading {
   /// As written: commands that only need settings do not open their secrets.
   std::vector<resource> resources = {};
   std::vector<fault> missing_includes = {}; ///< see `document`
+  std::vector<resource> source_tables = {}; ///< as written, like `resources`
 
   /// What is wrong with a key, with the place where it was set.
   fault about(const std::string& key, const std::string& what) const;

@@ -1,8 +1,10 @@
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace postrider {
@@ -12,6 +14,8 @@ enum class source_kind : std::uint8_t {
   mysql_outbox,
   postgresql_replication
 };
+inline constexpr std::array<std::string_view, 3> source_kind_names{
+    "postgresql-outbox", "mysql-outbox", "postgresql-replication"};
 
 /// The column of an outbox table for each role; empty if it has none.
 struct source_columns {
@@ -26,6 +30,8 @@ struct source_columns {
   std::vector<std::string> order; ///< rows are read by these, ascending
   std::string published_at;       ///< null until the row is marked
   std::string skip_if;            ///< rows where it is not null are ignored
+
+  bool operator==(const source_columns&) const = default;
 };
 
 /// A `[[source]]` of the config file, with its preset applied.
@@ -43,6 +49,8 @@ struct source_settings {
   std::chrono::milliseconds poll{200};
   std::string slot; ///< for replication, as is `publication`
   std::string publication;
+
+  bool operator==(const source_settings&) const = default;
 };
 
 } // namespace postrider

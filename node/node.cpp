@@ -16,6 +16,7 @@
 #include "node/resources/named_policies.hpp"
 #include "node/resources/resource_sync.hpp"
 #include "node/server_settings.hpp"
+#include "node/source_options.hpp"
 #include "node/vitals.hpp"
 
 #include <algorithm>
@@ -49,6 +50,11 @@ public:
                      engine_.changed();
                      ingest_->types_changed();
                    }},
+        sources_{source_options(config_, ingest_, log_,
+                                [this] {
+                                  return engine_.state().migrated
+                                         && !resources_.readiness();
+                                })},
         reloader_{std::move(started),
                   {std::move(again),
                    [this](const auto& wanted, const auto& changes) {
@@ -69,6 +75,7 @@ public:
       calls_.apply(options_for(own));
     }
     engine_.start();
+    sources_.start();
     admin_.start();
     if (api_)
       api_->start();
@@ -92,6 +99,7 @@ public:
     log_(actors::level::info, "node", "draining");
     if (begun_)
       serve_on(reloader_.running().shutdown.delay);
+    sources_.stop();
     stopping_ = true;
     calls_.end_waits();
     clean_ = engine_.stop();
@@ -218,6 +226,7 @@ private:
             part = std::move(part)] {
       engine_.apply(part);
       calls_.apply(options_for(wanted));
+      sources_.apply(source_plan(wanted));
       if (api_)
         api_->apply(listener);
       lines_.use_level(wanted.log.level);
@@ -327,7 +336,8 @@ private:
                                      now.http.max_connections
                                          * engine_.loops().size(),
                                      now.delivery.window};
-            }};
+            },
+            [this] { return sources_.readings(); }};
   }
 
   config::config config_; ///< it was started with
@@ -354,6 +364,7 @@ private:
   vitals vitals_;
   std::string told_ = "nothing yet"; ///< what was missing when it was told last
   resource_sync resources_;
+  actors::source_supervisor sources_;
   reloader reloader_;                ///< the last: it uses all of them
 };
 

@@ -1,6 +1,7 @@
 #include "cli/arguments/values.hpp"
 #include "cli/command.hpp"
 #include "cli/config/connect_check.hpp"
+#include "cli/config/source_check.hpp"
 #include "cli/options.hpp"
 #include "config/show.hpp"
 #include "node/node_config.hpp"
@@ -33,9 +34,12 @@ struct check_options {
 };
 
 /// A line for each thing that is tried; the worst of them.
-grade try_connections(const config::config& with) {
+grade try_connections(const config::reading& read) {
+  auto findings = check_connections(read.whole);
+  for (auto& one : check_sources(read))
+    findings.push_back(std::move(one));
   auto worst = grade::good;
-  for (const auto& one : check_connections(with)) {
+  for (const auto& one : findings) {
     const auto* word = one.how == grade::good       ? "ok"
                        : one.how == grade::doubtful ? "warning"
                                                     : "error";
@@ -68,8 +72,7 @@ int check(const check_options& options) {
     return exit_config;
   if (options.effective)
     fmt::print("{}", config::show(read));
-  const auto tried =
-      options.connect ? try_connections(read.whole) : grade::good;
+  const auto tried = options.connect ? try_connections(read) : grade::good;
   if (tried == grade::bad)
     return exit_config;
   if (options.strict && (tried != grade::good || !read.warnings.empty()))
@@ -99,8 +102,9 @@ void add_check_config(CLI::App& root, action& chosen) {
       "Validate for serve --embedded, which needs no database URL or keys");
   command->add_flag("--effective", options->effective,
                     "Print every value and where it was set");
-  command->add_flag("--connect", options->connect,
-                    "Also test the database, CA file and listen addresses");
+  command->add_flag(
+      "--connect", options->connect,
+      "Also test the database, sources, CA file and listen addresses");
   command->add_flag("--strict", options->strict,
                     "Exit code 8 when there is a warning");
   command->footer(

@@ -29,6 +29,12 @@ bool is_encrypted(std::string_view parent, std::string_view name) {
   return name == (parent.empty() ? "secret" : "key");
 }
 
+bool has_password(std::string_view url) {
+  const auto at = url.rfind('@');
+  return url.find("password") != url.npos
+         || (at != url.npos && std::ranges::count(url.substr(0, at), ':') > 1);
+}
+
 class reference_resolver {
 public:
   reference_resolver(resource& in, const environment& variables)
@@ -56,6 +62,14 @@ private:
            && (name == "schema" || name == "sample");
   }
 
+  bool is_secret(std::string_view parent, std::string_view name,
+                 const nlohmann::json& content) const {
+    if (in_.kind != resource_kind::source)
+      return is_encrypted(parent, name);
+    return name == "url" && content.is_string()
+           && has_password(content.get<std::string>());
+  }
+
   std::string checked_json(const std::string& name, const std::string& text) {
     const auto read = api::read_json(text);
     const auto* wrong = std::get_if<api::json_fault>(&read);
@@ -77,7 +91,7 @@ private:
                && field.value().get<std::string>().starts_with("${"))
         warn(api::pointer_to(parent, key),
              fmt::format("variables are not expanded (use {}_env)", key));
-      else if (in_.world_readable && is_encrypted(parent, key))
+      else if (in_.world_readable && is_secret(parent, key, field.value()))
         warn(api::pointer_to(parent, key),
              fmt::format("this file is world-readable (move the secret to a "
                          "separate file with {}_file)",
@@ -105,7 +119,7 @@ private:
       return fail(pointer, content.fault);
     if (find_invalid_utf8(content.text) != std::string::npos)
       return fail(pointer, source + " is not valid UTF-8");
-    if (content.for_everyone && is_encrypted(parent, name))
+    if (content.for_everyone && is_secret(parent, name, content.text))
       warn(pointer,
            fmt::format("{0} is world-readable (fix: chmod o-r {0})", source));
     if (parent == "/headers" && !is_encrypted(parent, name))

@@ -19,9 +19,11 @@ enum class resource_kind : std::uint8_t {
   tenant,
   event_type,
   endpoint,
+  source, ///< stays in the node's configuration instead of the database
 };
-inline constexpr std::array<std::string_view, 5> resource_kind_names{
-    "retry_policy", "health_policy", "tenant", "event_type", "endpoint"};
+inline constexpr std::array<std::string_view, 6> resource_kind_names{
+    "retry_policy", "health_policy", "tenant",
+    "event_type",   "endpoint",      "source"};
 
 std::string_view to_string(resource_kind kind);
 std::optional<resource_kind> parse_resource_kind(std::string_view name);

@@ -19,6 +19,7 @@ public:
     add_node(to, from_);
     add_api(to, from_);
     add_ingest(to, from_);
+    add_sources(to, from_);
     add_deliveries(to, from_);
     add_attempts(to, from_);
     add_backlog(to, from_);

@@ -10,6 +10,7 @@ namespace postrider::app::metrics {
 void add_node(page& to, const sources& from);
 void add_api(page& to, const sources& from);
 void add_ingest(page& to, const sources& from);
+void add_sources(page& to, const sources& from);
 void add_deliveries(page& to, const sources& from);
 void add_attempts(page& to, const sources& from);
 void add_backlog(page& to, const sources& from);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/engine.hpp"
+#include "actors/sources/source_supervisor.hpp"
 #include "api/meters.hpp"
 #include "net/http_server.hpp"
 #include "node/log/log.hpp"
@@ -31,6 +32,7 @@ struct sources {
   const reload_status& reloads;
   std::function<node_state()> state;
   std::function<metrics::limits()> limits;
+  std::function<std::vector<actors::source_reading>()> outboxes;
 };
 
 } // namespace postrider::app::metrics

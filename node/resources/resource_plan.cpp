@@ -8,6 +8,7 @@
 #include "api/tenants/tenant_body.hpp"
 #include "config/nearest.hpp"
 #include "config/resources/references.hpp"
+#include "config/sources/load_sources.hpp"
 #include "core/crypto/hmac.hpp"
 #include "core/crypto/secret_box.hpp"
 #include "core/endpoint_field_table.hpp"
@@ -198,7 +199,10 @@ resource_plan plan_resources(const std::vector<config::resource>& resources,
 
 void load_resources(config::reading& read,
                     const config::environment& variables) {
-  if (!read.faults.empty() || read.resources.empty())
+  if (!read.faults.empty())
+    return;
+  config::load_sources(read, variables);
+  if (read.resources.empty())
     return;
   // Validating the others would only add that a field is missing.
   std::vector<config::resource> resolved;

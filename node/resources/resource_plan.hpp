@@ -20,8 +20,8 @@ resource_plan plan_resources(const std::vector<config::resource>& resources,
                              const config::config& settings);
 
 /// Reads the files and variables that `read.resources` refer to, validates the
-/// result, and adds errors and warnings to `read`. Does nothing if that already
-/// has errors.
+/// result, and adds errors and warnings to `read`. Loads the sources likewise.
+/// Does nothing if `read` already has errors.
 void load_resources(config::reading& read,
                     const config::environment& variables);
 

@@ -1,0 +1,250 @@
+#include "actors/sources/source_worker.hpp"
+
+#include <algorithm>
+#include <condition_variable>
+#include <exception>
+#include <future>
+#include <mutex>
+#include <utility>
+
+namespace postrider::actors {
+
+class source_worker::state {
+public:
+  using clock = std::chrono::steady_clock;
+  using milliseconds = std::chrono::milliseconds;
+
+  state(options with, time_point deadline)
+      : options_{std::move(with)}, deadline_{deadline} {
+    status_.state = source_state::starting;
+    options_.relay.on_failure = [this](const auto& id, const auto& reason) {
+      log(level::warn, "row " + id.substr(0, 255) + " failed: " + reason);
+    };
+  }
+
+  void run() {
+    while (may_continue()) {
+      try {
+        relay_until_stopped();
+      } catch (const std::exception& error) {
+        if (may_continue())
+          report(source_state::failing, error.what());
+      }
+      use_reader(nullptr);
+      const auto retry_at = clock::now() + backoff_;
+      while (may_continue() && clock::now() < retry_at)
+        sleep_until(retry_at, false);
+      backoff_ = std::min(2 * backoff_, max_backoff);
+    }
+    change([&] { finished_ = true; });
+  }
+
+  void extend(time_point deadline) {
+    const std::lock_guard lock{mutex_};
+    deadline_ = deadline;
+  }
+
+  void notify_of_requests() {
+    change([&] { has_requests_ = true; });
+  }
+
+  void stop() {
+    change([&] {
+      if (std::exchange(stopping_, true) && reader_)
+        reader_->interrupt();
+    });
+  }
+
+  /// Afterwards the thread uses nothing that belongs to the node.
+  void leave_node() {
+    const std::lock_guard lock{node_mutex_};
+    options_.ingest = nullptr;
+    options_.log = {};
+  }
+
+  bool stopping() {
+    const std::lock_guard lock{mutex_};
+    return stopping_;
+  }
+
+  bool finished(time_point until) {
+    std::unique_lock lock{mutex_};
+    return changed_.wait_until(lock, until, [&] { return finished_; });
+  }
+
+  source_status status() {
+    const std::lock_guard lock{mutex_};
+    return status_;
+  }
+
+private:
+  static constexpr milliseconds min_backoff{100};
+  static constexpr milliseconds max_backoff{5'000};
+  static constexpr milliseconds sample_interval{1'000};
+
+  void relay_until_stopped() {
+    const std::shared_ptr reader = store::open_outbox(options_.relay.source);
+    use_reader(reader);
+    if (!may_continue())
+      return;
+    sources::relay relay{options_.relay,
+                         *reader,
+                         *options_.failures,
+                         {std::bind_front(&state::admit, this),
+                          std::bind_front(&state::submit, this)},
+                         *options_.counts};
+    time_point next_step;
+    time_point next_sample;
+    while (may_continue()) {
+      if (take_requests()) {
+        relay.load_failures();
+        next_step = {};
+      }
+      if (clock::now() >= next_step) {
+        auto progress = relay.step();
+        next_step = clock::now() + progress.pause;
+        report(progress.state, progress.error);
+      }
+      if (clock::now() >= next_sample) {
+        next_sample = sample(relay);
+        backoff_ = min_backoff;
+      }
+      sleep_until(std::min(next_step, next_sample), true);
+    }
+  }
+
+  /// Returns when to do it again: at most a tenth of the time goes into this.
+  time_point sample(sources::relay& relay) {
+    const auto began = clock::now();
+    relay.forget_deleted_rows();
+    const auto backlog = relay.backlog();
+    const auto now = clock::now();
+    const std::lock_guard lock{mutex_};
+    status_.lag = backlog.lag;
+    status_.retained_wal_bytes = backlog.retained_wal_bytes;
+    return now + std::max<clock::duration>(sample_interval, 9 * (now - began));
+  }
+
+  bool admit(const std::string& tenant) {
+    const std::lock_guard lock{node_mutex_};
+    return !options_.ingest || options_.ingest->admit(tenant).granted;
+  }
+
+  ingest_answer submit(std::vector<new_event> events) {
+    auto promise = std::make_shared<std::promise<ingest_answer>>();
+    auto answer = promise->get_future();
+    {
+      const std::lock_guard lock{node_mutex_};
+      if (!options_.ingest || !may_continue())
+        return {ingest_status::draining, {}};
+      options_.ingest->submit(std::move(events), [promise = std::move(promise)](
+                                                     ingest_answer result) {
+        promise->set_value(std::move(result));
+      });
+    }
+    // The pipeline always responds, after `ingest.timeout` if it must.
+    return answer.get();
+  }
+
+  void report(source_state current, const std::string& error) {
+    std::unique_lock lock{mutex_};
+    const auto previous = std::exchange(status_.state, current);
+    const bool is_new_error = std::exchange(status_.error, error) != error;
+    lock.unlock();
+    const auto is_stuck = [](source_state of) {
+      return of == source_state::failing || of == source_state::blocked;
+    };
+    if (is_stuck(current) && is_new_error)
+      log(level::warn,
+          (current == source_state::blocked ? "blocked: " : "retrying: ")
+              + error);
+    else if (is_stuck(previous) && !is_stuck(current))
+      log(level::info, "resumed");
+  }
+
+  void log(level severity, const std::string& text) {
+    const std::lock_guard lock{node_mutex_};
+    options_.log(severity, "source", options_.relay.source.name + ": " + text);
+  }
+
+  bool may_continue() {
+    const std::lock_guard lock{mutex_};
+    return !stopping_ && clock::now() < deadline_;
+  }
+
+  bool take_requests() {
+    const std::lock_guard lock{mutex_};
+    return std::exchange(has_requests_, false);
+  }
+
+  void sleep_until(time_point when, bool wake_for_requests) {
+    std::unique_lock lock{mutex_};
+    changed_.wait_until(lock, when, [&] {
+      return stopping_ || (wake_for_requests && has_requests_);
+    });
+  }
+
+  /// The previous reader closes outside the lock, since that may block.
+  void use_reader(std::shared_ptr<store::outbox_reader> reader) {
+    const std::lock_guard lock{mutex_};
+    reader_.swap(reader);
+  }
+
+  template <class Change>
+  void change(Change apply) {
+    const std::lock_guard lock{mutex_};
+    apply();
+    changed_.notify_all();
+  }
+
+  std::mutex node_mutex_; ///< guards `options_.ingest` and `options_.log`
+  options options_;
+  milliseconds backoff_ = min_backoff;
+  std::mutex mutex_; ///< guards the members below; taken after `node_mutex_`
+  std::condition_variable changed_;
+  time_point deadline_;
+  source_status status_;
+  std::shared_ptr<store::outbox_reader> reader_;
+  bool has_requests_ = false;
+  bool stopping_ = false;
+  bool finished_ = false;
+};
+
+source_worker::source_worker(options with, time_point deadline)
+    : state_{std::make_shared<state>(std::move(with), deadline)},
+      thread_{[shared = state_] { shared->run(); }} {}
+
+source_worker::~source_worker() {
+  state_->stop();
+  state_->leave_node();
+  if (finished())
+    thread_.join();
+  else
+    thread_.detach();
+}
+
+void source_worker::extend(time_point deadline) {
+  state_->extend(deadline);
+}
+
+void source_worker::notify_of_requests() {
+  state_->notify_of_requests();
+}
+
+void source_worker::stop() {
+  state_->stop();
+}
+
+bool source_worker::stopping() const {
+  return state_->stopping();
+}
+
+bool source_worker::finished(time_point until) const {
+  return state_->finished(until);
+}
+
+source_status source_worker::status() const {
+  return state_->status();
+}
+
+} // namespace postrider::actors

@@ -1,0 +1,254 @@
+#include "api/common/list.hpp"
+#include "api/common/object_body.hpp"
+#include "api/routes.hpp"
+#include "core/names.hpp"
+#include "core/source_settings.hpp"
+#include "core/source_status.hpp"
+#include "store/catalog/sources.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+constexpr std::size_t max_row_ids = 1000;
+
+const shape row_selection{
+    "SourceRowSelection",
+    "Requires exactly one of `row_ids` and `all`.",
+    {{"row_ids", list_of(a_text), "The ids of up to 1,000 failed rows."},
+     {"all", a_flag, "Selects every failed row of the source."}}};
+
+problem no_source() {
+  return not_found("source not found; it is listed once a node has started it");
+}
+
+/// Calls `job` with the source that the path names.
+template <class Job>
+void with_source(call_ptr request, Job job) {
+  if (!is_id(request->parameter))
+    return answer(*request, no_source());
+  ask_store(
+      std::move(request), [job = std::move(job)](call& of, store::catalog& db) {
+        if (const auto row = store::find_source(db, std::string{of.parameter}))
+          job(of, db, *row);
+        else
+          answer(of, no_source());
+      });
+}
+
+void write_source(json_writer& out, const store::source_row& row) {
+  out.begin_object();
+  out.key("id").string(row.name);
+  out.key("kind").string(row.kind);
+  out.key("state").string(row.state);
+  out.text_if("owner", row.owner);
+  out.key("lag_seconds").seconds(row.lag_ms);
+  if (row.retained_wal_bytes)
+    out.key("retained_wal_bytes").number(*row.retained_wal_bytes);
+  out.key("failed_rows").number(row.failed_rows);
+  out.text_if("last_error", row.last_error);
+  if (row.last_error_at)
+    out.key("last_error_at").string(to_rfc3339(*row.last_error_at));
+  out.key("reported_at").string(to_rfc3339(row.reported_at));
+  out.end_object();
+}
+
+void write_source_failure(json_writer& out,
+                          const store::source_failure_row& row) {
+  out.begin_object();
+  out.key("row_id").string(row.row_id);
+  out.key("reason").string(row.reason);
+  out.key("failed_at").string(to_rfc3339(row.failed_at));
+  out.text_if("requested", row.requested);
+  out.end_object();
+}
+
+/// `rows` has one more than `limit` if another page follows.
+template <class Row, class Key>
+list_page<Row> page_from(std::vector<Row> rows, int limit, Key key_of_row) {
+  if (std::ssize(rows) <= limit)
+    return {std::move(rows), {}};
+  rows.pop_back();
+  auto next = key_of_row(rows.back());
+  return {std::move(rows), std::move(next)};
+}
+
+void get_sources(call_ptr request) {
+  answer_list(
+      std::move(request), {"sources", 0}, read_no_filter,
+      [](store::catalog& db, no_filter, const list_place& place) {
+        return page_from(store::list_sources(db, place.key, place.limit + 1),
+                         place.limit, [](const auto& row) { return row.name; });
+      },
+      write_source);
+}
+
+void get_source(call_ptr request) {
+  with_source(std::move(request),
+              [](call& of, store::catalog&, const store::source_row& row) {
+                answer_json(of, 200, render(write_source, row));
+              });
+}
+
+void delete_source(call_ptr request) {
+  with_source(std::move(request), [](call& of, store::catalog& db,
+                                     const store::source_row& row) {
+    if (!store::delete_source(db, row.name))
+      return answer(of, problem{409, "wrong_state",
+                                "a node runs this source; remove it from every "
+                                "node's configuration first"});
+    answer(of, net::server_response{.status = 204});
+  });
+}
+
+void get_source_failures(call_ptr request) {
+  constexpr std::string_view list = "source-failures";
+  auto query = read_query(*request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  auto asked = read_place(std::get<query_values>(query), list, 1);
+  if (auto* refused = std::get_if<problem>(&asked))
+    return answer(*request, std::move(*refused));
+  with_source(std::move(request), [list, place = std::get<list_place>(asked)](
+                                      call& of, store::catalog& db,
+                                      const store::source_row& source) {
+    const auto page = page_from(
+        store::list_source_failures(db, source.name, page_at(place).before,
+                                    place.limit + 1),
+        place.limit, [](const auto& row) { return key_after(row.number); });
+    json_writer out;
+    begin_page(out);
+    for (const auto& row : page.rows)
+      write_source_failure(out, row);
+    answer_page(of, std::move(out), list, place, page.next);
+  });
+}
+
+/// Nothing stands for all rows.
+std::optional<std::vector<std::string>> read_row_ids(object_reader& body,
+                                                     faults& found) {
+  const auto* given = body.present("row_ids");
+  if (body.flag("all").value_or(false) == (given != nullptr))
+    body.fail("row_ids", given ? "ambiguous" : "required",
+              "exactly one of row_ids and all is required");
+  if (!given)
+    return std::nullopt;
+  std::vector<std::string> out;
+  if (given->kind != json_kind::array) {
+    body.wrong_type("row_ids", "an array");
+    return out;
+  }
+  const auto ids = elements_of(*given);
+  if (ids.size() > max_row_ids)
+    body.fail("row_ids", "too_many", "must contain at most 1000 ids");
+  for (std::size_t i = 0; i < ids.size() && found.empty(); ++i)
+    if (is_integer_literal(ids[i]))
+      out.emplace_back(ids[i].text);
+    else if (auto id = plain_text(ids[i], ids[i].text.size(),
+                                  "/row_ids/" + std::to_string(i), found))
+      out.push_back(*std::move(id));
+  return out;
+}
+
+void request_for_rows(call_ptr request, std::string_view action) {
+  if (auto refused = refuse_media_type(*request, {"application/json"}))
+    return answer(*request, std::move(*refused));
+  auto read = read_object(*request, row_selection.names(), read_row_ids);
+  if (auto* refused = std::get_if<problem>(&read))
+    return answer(*request, std::move(*refused));
+  with_source(std::move(request), [action, ids = std::get<0>(std::move(read))](
+                                      call& of, store::catalog& db,
+                                      const store::source_row& source) {
+    json_writer out;
+    out.begin_object().key("requested");
+    out.number(store::request_for_failures(db, source.name, action, ids));
+    out.end_object();
+    answer_json(of, 202, std::move(out));
+  });
+}
+
+void retry_source_rows(call_ptr request) {
+  request_for_rows(std::move(request), "retry");
+}
+
+void discard_source_rows(call_ptr request) {
+  request_for_rows(std::move(request), "discard");
+}
+
+const shape source_shown{
+    "Source",
+    "A source declared in a node's configuration, as its owner last reported "
+    "it.",
+    {{"id", an_own_id, "The source's `name`.", always},
+     {"kind", one_of({source_kind_names.begin(), source_kind_names.end()}), "",
+      always},
+     {"state", one_of({source_state_names.begin(), source_state_names.end()}),
+      "", always},
+     {"owner", a_text, "Name of the node that runs it."},
+     {"lag_seconds", a_number, "Age of the oldest unpublished row.", always},
+     {"retained_wal_bytes", a_count, "WAL retained by its replication slot."},
+     {"failed_rows", a_count, "", always},
+     {"last_error", a_text, "The latest reason why it was not running."},
+     {"last_error_at", a_time, ""},
+     {"reported_at", a_time, "", always}}};
+
+const shape source_failure_shown{
+    "SourceFailure",
+    "An outbox row that could not be published.",
+    {{"row_id", a_text, "", always},
+     {"reason", a_text, "", always},
+     {"failed_at", a_time, "", always},
+     {"requested", one_of({"retry", "discard"}),
+      "A request that the source's owner has not carried out yet."}}};
+
+const shape rows_requested{
+    "SourceRowsRequested",
+    "The source's owner carries out the request in the background.",
+    {{"requested", a_count, "Number of failed rows that matched.", always}}};
+
+} // namespace
+
+std::vector<route> source_routes() {
+  constexpr auto admin = scope::admin;
+  constexpr auto platform = belongs::to_platform;
+  return {
+      {"GET", "/v1/sources", get_sources, admin, platform,
+       operation{.id = "list_sources",
+                 .summary = "List sources by name",
+                 .answer = &source_shown,
+                 .page = true}},
+      {"GET", "/v1/sources/{id}", get_source, admin, platform,
+       operation{.id = "get_source",
+                 .summary = "Get a source's status",
+                 .answer = &source_shown}},
+      {"DELETE", "/v1/sources/{id}", delete_source, admin, platform,
+       operation{.id = "delete_source",
+                 .summary = "Delete the status and failed rows of a source "
+                            "that no node runs",
+                 .statuses = {204},
+                 .refusals = {{409, "wrong_state"}}}},
+      {"GET", "/v1/sources/{id}/failures", get_source_failures, admin, platform,
+       operation{.id = "list_source_failures",
+                 .summary = "List a source's failed rows, oldest first",
+                 .answer = &source_failure_shown,
+                 .page = true}},
+      {"POST", "/v1/sources/{id}/retry", retry_source_rows, admin, platform,
+       operation{.id = "retry_source_rows",
+                 .summary = "Read failed rows again and publish them",
+                 .body = &row_selection,
+                 .example = R"({"all":true})",
+                 .statuses = {202},
+                 .answer = &rows_requested}},
+      {"POST", "/v1/sources/{id}/discard", discard_source_rows, admin, platform,
+       operation{.id = "discard_source_rows",
+                 .summary = "Give up on failed rows",
+                 .about = "Each row is marked or deleted like a published one, "
+                          "but no event is created.",
+                 .body = &row_selection,
+                 .example = R"({"row_ids":["17"]})",
+                 .statuses = {202},
+                 .answer = &rows_requested}},
+  };
+}
+
+} // namespace postrider::api

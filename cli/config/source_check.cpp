@@ -1,0 +1,49 @@
+#include "cli/config/source_check.hpp"
+
+#include "store/catalog/tenants.hpp"
+#include "store/error.hpp"
+#include "store/outbox/outbox_reader.hpp"
+
+#include <algorithm>
+
+namespace postrider::app {
+
+namespace {
+
+bool is_unknown_tenant(const std::string& tenant, const config::reading& read) {
+  const auto declares_it = [&](const config::resource& one) {
+    return one.kind == config::resource_kind::tenant
+           && one.text("id") == tenant;
+  };
+  if (tenant.empty() || read.whole.storage.url.empty()
+      || std::ranges::any_of(read.resources, declares_it))
+    return false;
+  try {
+    store::catalog db{read.whole.storage.url};
+    return !store::find_tenant(db, tenant);
+  } catch (const store::error&) {
+    return false; // the checks of our own database report it
+  }
+}
+
+} // namespace
+
+std::vector<store::finding> check_sources(const config::reading& read) {
+  using source_grade = store::finding::grade;
+  std::vector<store::finding> out;
+  for (const auto& source : read.whole.sources) {
+    const auto name = "source " + source.name;
+    auto problems = store::check_outbox(source);
+    if (is_unknown_tenant(source.tenant, read))
+      problems.push_back("tenant " + source.tenant
+                         + " does not exist (declare it with [[tenant]], or "
+                           "run postrider tenants create)");
+    if (problems.empty())
+      out.push_back({name, source_grade::good, source.table + " is usable"});
+    for (auto& problem : problems)
+      out.push_back({name, source_grade::bad, std::move(problem)});
+  }
+  return out;
+}
+
+} // namespace postrider::app

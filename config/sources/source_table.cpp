@@ -1,0 +1,263 @@
+#include "config/sources/source_table.hpp"
+
+#include "config/nearest.hpp"
+#include "config/size.hpp"
+#include "config/sources/presets.hpp"
+#include "core/json/faults.hpp"
+#include "core/names.hpp"
+#include "core/text/text_decoder.hpp"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <span>
+
+namespace postrider::config {
+
+namespace {
+
+using source_mode = source_settings::completion;
+
+/// Leaves room for the prefix of the default slot name.
+constexpr std::size_t max_source_name = 48;
+constexpr std::size_t max_order_columns = 4;
+constexpr std::array<std::string_view, 3> source_mode_names{"mark", "delete",
+                                                            "keep"};
+constexpr std::pair<const char*, std::string source_columns::*> column_roles[]{
+    {"id", &source_columns::id},
+    {"type", &source_columns::type},
+    {"payload", &source_columns::payload},
+    {"tenant", &source_columns::tenant},
+    {"ordering_key", &source_columns::ordering_key},
+    {"kind", &source_columns::kind},
+    {"headers", &source_columns::headers},
+    {"occurred_at", &source_columns::occurred_at},
+    {"published_at", &source_columns::published_at},
+    {"skip_if", &source_columns::skip_if}};
+
+class source_table_reader {
+public:
+  source_table_reader(const resource& table, std::vector<fault>& found)
+      : table_{table},
+        found_{found},
+        body_(nlohmann::json::parse(table.body())) {}
+
+  source_settings read() {
+    reject_unknown(body_, "",
+                   {"name", "kind", "url", "table", "preset", "columns",
+                    "tenant", "mode", "strict", "poll", "slot", "publication"});
+    read_name();
+    if (!body_.contains("kind"))
+      fail("/kind", fmt::format("is missing (use one of {})",
+                                fmt::join(source_kind_names, ", ")));
+    const auto kind = choice("kind", source_kind_names);
+    if (!kind)
+      return out_;
+    out_.kind = static_cast<source_kind>(*kind);
+    read_url();
+    out_.table = text("table").value_or("outbox");
+    if (out_.table.empty() || std::ranges::count(out_.table, '.') > 1
+        || out_.table.starts_with('.') || out_.table.ends_with('.'))
+      fail("/table", "must be NAME or SCHEMA.NAME");
+    read_mode();
+    read_columns();
+    read_tenant();
+    read_strict();
+    read_poll();
+    out_.slot = replication_name("slot");
+    out_.publication = replication_name("publication");
+    return out_;
+  }
+
+private:
+  bool is_replication() const {
+    return out_.kind == source_kind::postgresql_replication;
+  }
+
+  void read_name() {
+    out_.name = text("name").value_or("");
+    if (!body_.contains("name"))
+      fail("/name", "is missing");
+    else if (!is_id(out_.name) || out_.name.size() > max_source_name)
+      fail("/name", fmt::format("must be 1 to {} characters of A-Z a-z 0-9 _ -",
+                                max_source_name));
+  }
+
+  void read_url() {
+    out_.url = text("url").value_or("");
+    const bool is_mysql =
+        out_.url.starts_with("mysql://") || out_.url.starts_with("mariadb://");
+    const bool is_postgresql = out_.url.starts_with("postgresql://")
+                               || out_.url.starts_with("postgres://")
+                               || (out_.url.find("://") == std::string::npos
+                                   && out_.url.find('=') != std::string::npos);
+    if (out_.url.empty())
+      fail("/url", "is missing (set url, url_file or url_env)");
+    else if (out_.url.find_first_of("\r\n") != std::string::npos)
+      fail("/url", "must be one line");
+    else if (out_.kind == source_kind::mysql_outbox && !is_mysql)
+      fail("/url", "must start with mysql:// or mariadb:// for this kind");
+    else if (out_.kind != source_kind::mysql_outbox && !is_postgresql)
+      fail("/url", "must start with postgresql:// for this kind");
+  }
+
+  void read_mode() {
+    out_.mode = is_replication() ? source_mode::keep : source_mode::mark;
+    if (const auto mode = choice("mode", source_mode_names))
+      out_.mode = static_cast<source_mode>(*mode);
+    if (out_.mode == source_mode::keep && !is_replication())
+      fail("/mode", "keep is only for postgresql-replication, since a polled "
+                    "row would be read again (use mark or delete)");
+  }
+
+  void read_columns() {
+    const auto preset = choice("preset", source_preset_names).value_or(0);
+    auto& columns = out_.columns = preset_columns(source_preset_names[preset]);
+    // The default layout has this column only if it was added for marking.
+    if (preset == 0 && out_.mode != source_mode::mark)
+      columns.published_at.clear();
+    const auto given = body_.value("columns", nlohmann::json::object());
+    if (!given.is_object())
+      return fail("/columns", R"(must be a table such as { id = "event_id" })");
+    std::vector<std::string> roles{"order"};
+    for (const auto& [role, member] : column_roles) {
+      roles.emplace_back(role);
+      if (given.contains(role))
+        columns.*member =
+            string_at(given[role], std::string{"/columns/"} + role)
+                .value_or(columns.*member);
+    }
+    reject_unknown(given, "/columns", roles);
+    for (const auto& [role, member] : std::span{column_roles}.first(3))
+      if ((columns.*member).empty())
+        fail(std::string{"/columns/"} + role, "must name a column");
+    if (out_.mode == source_mode::mark && columns.published_at.empty())
+      fail("/columns/published_at",
+           R"(must name a column, unless mode = "delete")");
+    if (given.contains("order"))
+      read_order(given["order"]);
+    else if (!columns.occurred_at.empty())
+      columns.order = {columns.occurred_at, columns.id};
+  }
+
+  void read_order(const nlohmann::json& given) {
+    auto& order = out_.columns.order;
+    for (const auto& one :
+         given.is_array() ? given : nlohmann::json::array({given}))
+      if (auto name = string_at(one, "/columns/order"))
+        order.push_back(*std::move(name));
+      else
+        return;
+    if (order.empty() || order.size() > max_order_columns
+        || std::ranges::count(order, "") > 0)
+      fail("/columns/order",
+           fmt::format("must name 1 to {} columns", max_order_columns));
+  }
+
+  void read_tenant() {
+    const auto tenant = text("tenant");
+    out_.tenant = tenant.value_or("");
+    if (tenant && !is_id(*tenant))
+      fail("/tenant", "must be 1 to 128 characters of A-Z a-z 0-9 _ -");
+    else if (!body_.contains("tenant") && out_.columns.tenant.empty())
+      fail("/tenant", "is missing (set it, or name a column in "
+                      "columns.tenant)");
+  }
+
+  void read_strict() {
+    const auto given = body_.value("strict", nlohmann::json(false));
+    if (given.is_boolean())
+      out_.strict = given.get<bool>();
+    else
+      fail("/strict", "must be true or false, without quotes");
+  }
+
+  void read_poll() {
+    using namespace std::chrono_literals;
+    if (!body_.contains("poll"))
+      return;
+    const auto poll = parse_any_duration(table_.text("poll"));
+    if (poll && *poll >= 10ms && *poll <= 1min)
+      out_.poll = *poll;
+    else
+      fail("/poll", R"(must be a duration from 10ms to 1m, such as "200ms")");
+  }
+
+  std::string replication_name(const std::string& key) {
+    const auto given = text(key);
+    if (!is_replication()) {
+      if (given)
+        fail("/" + key, "is only for postgresql-replication");
+      return {};
+    }
+    auto normal = fold_case(given.value_or("postrider_" + out_.name));
+    std::ranges::replace(normal, '-', '_');
+    if (given && (*given != normal || !is_id(normal) || normal.size() > 63))
+      fail("/" + key, "must be 1 to 63 characters of a-z 0-9 _");
+    return normal;
+  }
+
+  std::optional<std::size_t> choice(const std::string& key,
+                                    std::span<const std::string_view> words) {
+    const auto given = text(key);
+    if (!given)
+      return std::nullopt;
+    const auto word = fold_case(*given);
+    if (const auto at = std::ranges::find(words, word); at != words.end())
+      return static_cast<std::size_t>(at - words.begin());
+    const std::vector<std::string> known{words.begin(), words.end()};
+    fail("/" + key, fmt::format("must be one of {}{}", fmt::join(known, ", "),
+                                did_you_mean(word, known)));
+    return std::nullopt;
+  }
+
+  std::optional<std::string> text(const std::string& key) {
+    return body_.contains(key) ? string_at(body_[key], "/" + key)
+                               : std::nullopt;
+  }
+
+  std::optional<std::string> string_at(const nlohmann::json& given,
+                                       const std::string& pointer) {
+    if (!given.is_string())
+      fail(pointer, "is not a string (put it in quotes)");
+    else if (const auto content = given.get<std::string>();
+             content.find('\0') != std::string::npos)
+      fail(pointer, "contains a NUL character");
+    else
+      return std::string{trim_whitespace(content)};
+    return std::nullopt;
+  }
+
+  void reject_unknown(const nlohmann::json& object, std::string_view parent,
+                      const std::vector<std::string>& known) {
+    for (const auto& field : object.items()) {
+      if (std::ranges::count(known, field.key()) > 0)
+        continue;
+      const auto hint = did_you_mean(field.key(), known);
+      fail(api::pointer_to(parent, field.key()),
+           "is an unknown field"
+               + (hint.empty()
+                      ? fmt::format(" (use one of {})", fmt::join(known, ", "))
+                      : hint));
+    }
+  }
+
+  void fail(const std::string& pointer, std::string_view what) {
+    found_.push_back(table_.error(pointer, what));
+  }
+
+  const resource& table_;
+  std::vector<fault>& found_;
+  const nlohmann::json body_;
+  source_settings out_;
+};
+
+} // namespace
+
+source_settings read_source_table(const resource& table,
+                                  std::vector<fault>& found) {
+  return source_table_reader{table, found}.read();
+}
+
+} // namespace postrider::config

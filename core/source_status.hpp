@@ -1,0 +1,31 @@
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace postrider {
+
+enum class source_state : std::uint8_t {
+  starting,
+  running,
+  throttled, ///< by a rate limit, a quota or a full ingest queue
+  blocked,   ///< by a failed row of a strict source, or by too many failed rows
+  failing,   ///< its database or ours returns errors
+  unowned,
+};
+inline constexpr std::array<std::string_view, 6> source_state_names{
+    "starting", "running", "throttled", "blocked", "failing", "unowned"};
+
+/// What the owner of a source reports about it.
+struct source_status {
+  source_state state = source_state::unowned;
+  std::string error; ///< why it is not running; holds no secret
+  std::chrono::milliseconds lag{0};
+  std::optional<std::int64_t> retained_wal_bytes;
+};
+
+} // namespace postrider

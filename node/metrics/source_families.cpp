@@ -1,0 +1,35 @@
+#include "node/metrics/families.hpp"
+
+namespace postrider::app::metrics {
+
+void add_sources(page& to, const sources& from) {
+  for (const auto& [name, status, failed_rows, counts] : from.outboxes()) {
+    const labels source{{"source", name}};
+    const bool is_up = status.state == source_state::running
+                       || status.state == source_state::throttled
+                       || status.state == source_state::blocked;
+    to.gauge("postrider_source_up",
+             "1 if this node owns the source and reaches its database.",
+             is_up ? 1 : 0, source);
+    to.gauge("postrider_source_lag_seconds",
+             "Age of the oldest unpublished row; reported by the owner.",
+             static_cast<double>(status.lag.count()) / 1e3, source);
+    to.gauge("postrider_source_failed_rows",
+             "Rows recorded as failed; reported by the owner.",
+             static_cast<double>(failed_rows), source);
+    to.gauge("postrider_source_retained_wal_bytes",
+             "WAL retained by the source's slot; reported by the owner.",
+             static_cast<double>(status.retained_wal_bytes.value_or(0)),
+             source);
+    for (const auto& [result, value] :
+         {std::pair{"published", &counts->published},
+          {"duplicate", &counts->duplicate},
+          {"failed", &counts->failed},
+          {"discarded", &counts->discarded}})
+      to.counter("postrider_source_rows_total",
+                 "Outbox rows handled by this node.", *value,
+                 {{"source", name}, {"result", result}});
+  }
+}
+
+} // namespace postrider::app::metrics

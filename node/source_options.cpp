@@ -1,0 +1,27 @@
+#include "node/source_options.hpp"
+
+#include <utility>
+
+namespace postrider::app {
+
+actors::source_plan source_plan(const config::config& from) {
+  if (from.node.role == "worker")
+    return {};
+  return {from.sources, {from.api.max_body, from.delivery.header_prefix}};
+}
+
+actors::source_supervisor_options
+source_options(const config::config& from,
+               std::shared_ptr<ingest_pipeline> ingest, actors::log_sink log,
+               std::function<bool()> is_ready) {
+  return {.database_url = from.storage.url,
+          .node_name = from.node.name,
+          .lease = from.delivery.lease,
+          .heartbeat = from.delivery.heartbeat,
+          .ingest = std::move(ingest),
+          .is_ready = std::move(is_ready),
+          .log = std::move(log),
+          .plan = source_plan(from)};
+}
+
+} // namespace postrider::app

@@ -1,0 +1,100 @@
+#include "sources/outbox/publish_rows.hpp"
+
+#include <utility>
+
+namespace postrider::sources {
+
+namespace {
+
+struct submitted_row {
+  std::size_t index;
+  std::string tenant;
+};
+
+void stop_at(batch_outcome& out, std::size_t index, source_state state,
+             std::string error) {
+  out.rows.resize(index);
+  out.state = state;
+  out.error = std::move(error);
+}
+
+void apply_results(std::span<const ingest_result> results,
+                   std::span<const submitted_row> submitted, bool strict,
+                   batch_outcome& out) {
+  using status = ingest_result::status;
+  for (std::size_t i = 0; i < submitted.size(); ++i) {
+    const auto& [index, tenant] = submitted[i];
+    if (results[i].what == status::over_quota)
+      return stop_at(out, index, source_state::throttled,
+                     "tenant " + tenant
+                         + " has reached its daily quota (daily_bytes)");
+    if (results[i].what == status::deferred)
+      return stop_at(out, index, source_state::running, {});
+    out.rows[index] = {rejection_reason(results[i], tenant),
+                       results[i].what == status::duplicate};
+    if (strict && !out.rows[index].failure.empty())
+      return stop_at(out, index + 1, source_state::running, {});
+  }
+}
+
+} // namespace
+
+batch_outcome publish_rows(std::span<const store::outbox_row> rows,
+                           const source_settings& source,
+                           const event_rules& rules,
+                           const ingest_port& ingest) {
+  batch_outcome out;
+  std::vector<new_event> events;
+  std::vector<submitted_row> submitted;
+  for (const auto& row : rows) {
+    auto converted = to_event(row, source, rules);
+    auto* event = std::get_if<new_event>(&converted);
+    if (!event) {
+      out.rows.push_back({std::get<std::string>(std::move(converted))});
+      if (source.strict)
+        break;
+    } else if (!ingest.admit(event->tenant)) {
+      stop_at(out, out.rows.size(), source_state::throttled,
+              "tenant " + event->tenant
+                  + " has reached its rate limit (ingest_rate)");
+      break;
+    } else {
+      submitted.push_back({out.rows.size(), event->tenant});
+      events.push_back(std::move(*event));
+      out.rows.emplace_back();
+    }
+  }
+  if (events.empty())
+    return out;
+  const auto answer = ingest.submit(std::move(events));
+  const auto first = submitted.front().index;
+  switch (answer.what) {
+  case ingest_status::stored:
+    apply_results(answer.results, submitted, source.strict, out);
+    break;
+  case ingest_status::overloaded:
+    stop_at(out, first, source_state::throttled,
+            "the ingest queue is full (api.queue_limit)");
+    break;
+  case ingest_status::draining:
+    stop_at(out, first, source_state::throttled, {});
+    break;
+  case ingest_status::unavailable:
+    stop_at(out, first, source_state::failing,
+            "Postrider's database is unavailable");
+    break;
+  case ingest_status::failed:
+    // The caller's next batches are smaller, which isolates the row at fault.
+    if (submitted.size() > 1) {
+      stop_at(out, first, source_state::running, {});
+    } else {
+      stop_at(out, first + 1, source_state::running, {});
+      out.rows[first].failure = "Postrider's database rejected the event; the "
+                                "node's log has the cause";
+    }
+    break;
+  }
+  return out;
+}
+
+} // namespace postrider::sources

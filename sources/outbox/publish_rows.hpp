@@ -1,0 +1,39 @@
+#pragma once
+
+#include "core/ingest.hpp"
+#include "core/source_status.hpp"
+#include "sources/outbox/row_event.hpp"
+
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace postrider::sources {
+
+/// The node's ingest pipeline, as blocking calls.
+struct ingest_port {
+  std::function<bool(const std::string& tenant)> admit;
+  std::function<ingest_answer(std::vector<new_event>)> submit;
+};
+
+struct row_outcome {
+  std::string failure; ///< the reason; empty if the row is published
+  bool duplicate = false;
+};
+
+struct batch_outcome {
+  /// For a prefix of the rows; the others have to be offered again. In a strict
+  /// source only the last one can be a failure.
+  std::vector<row_outcome> rows;
+  /// `throttled` or `failing` if the next row has to wait.
+  source_state state = source_state::running;
+  std::string error = {};
+};
+
+/// Publishes rows in their order, in one commit.
+batch_outcome publish_rows(std::span<const store::outbox_row> rows,
+                           const source_settings& source,
+                           const event_rules& rules, const ingest_port& ingest);
+
+} // namespace postrider::sources

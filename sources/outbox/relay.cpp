@@ -1,0 +1,250 @@
+#include "sources/outbox/relay.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace postrider::sources {
+
+namespace {
+
+using namespace std::chrono_literals;
+using store::failure_request;
+
+constexpr std::size_t requests_per_step = 50;
+constexpr std::size_t lookups_per_call = 10;
+constexpr std::chrono::milliseconds throttled_pause = 100ms;
+constexpr std::chrono::milliseconds blocked_pause = 500ms;
+
+std::size_t payload_bytes(std::span<const store::outbox_row> rows) {
+  std::size_t sum = 0;
+  for (const auto& row : rows)
+    sum += row.payload ? row.payload->size() : 0;
+  return sum;
+}
+
+} // namespace
+
+relay::relay(relay_options options, store::outbox_reader& reader,
+             store::failure_log& log, ingest_port ingest, row_counts& counts)
+    : options_{std::move(options)},
+      reader_{reader},
+      log_{log},
+      ingest_{std::move(ingest)},
+      counts_{counts} {
+  limits_.rows = options_.max_batch;
+  limits_.payload = options_.rules.max_payload;
+  load_failures();
+}
+
+relay_progress relay::step() {
+  auto progress = relay_batch();
+  if (serve_requests())
+    progress.pause = 0ms;
+  return progress;
+}
+
+void relay::load_failures() {
+  failures_.clear();
+  failed_ids_.clear();
+  for (auto& one : log_.list()) {
+    failed_ids_.push_back(one.id);
+    failures_.emplace(failed_ids_.back(), std::move(one));
+  }
+}
+
+void relay::forget_deleted_rows() {
+  // Applications delete replicated rows at once; the record is the only copy.
+  if (is_replication())
+    return;
+  for (auto left = std::min(lookups_per_call, failed_ids_.size()); left > 0;
+       --left) {
+    next_lookup_ %= failed_ids_.size();
+    const auto id = failed_ids_[next_lookup_];
+    if (reader_.find(id, limits_))
+      ++next_lookup_;
+    else
+      forget(id);
+  }
+}
+
+store::outbox_backlog relay::backlog() {
+  return reader_.backlog(skipped());
+}
+
+relay_progress relay::relay_batch() {
+  if (!options_.source.strict && failures_.size() >= options_.max_failures)
+    return {source_state::blocked,
+            "the limit of " + std::to_string(options_.max_failures)
+                + " failed rows is reached: retry or discard them",
+            blocked_pause};
+  const auto rows = read_batch();
+  blocked_by_.reset();
+  if (options_.source.strict && !rows.empty()
+      && request_for(rows[0].id) == failure_request::discard) {
+    discard(rows[0].id, true);
+    return {};
+  }
+  // Nothing is pending, so the failed rows were marked by someone else.
+  if (rows.empty() && rereads_failures())
+    while (!failed_ids_.empty())
+      forget(std::string{failed_ids_.back()});
+  const bool is_full =
+      rows.size() >= limits_.rows || payload_bytes(rows) >= limits_.bytes;
+  auto outcome = publish_rows(rows, options_.source, options_.rules, ingest_);
+  const auto done = acknowledge(rows, outcome.rows);
+  // Reading much more than can be published would only load the source.
+  limits_.rows = std::clamp<std::size_t>(
+      done < rows.size() ? 2 * done : 8 * limits_.rows, 1, options_.max_batch);
+  if (blocked_by_)
+    return {source_state::blocked,
+            "row " + *blocked_by_ + ": " + outcome.rows[done].failure,
+            blocked_pause};
+  if (outcome.state != source_state::running)
+    return {outcome.state, std::move(outcome.error),
+            outcome.state == source_state::throttled ? throttled_pause
+                                                     : blocked_pause};
+  // A replication reader waits for rows by itself.
+  const bool continues = is_full || done < rows.size() || is_replication();
+  return {.pause = continues ? 0ms : options_.source.poll};
+}
+
+std::vector<store::outbox_row> relay::read_batch() {
+  // The stream repeats a row as it was inserted, but it may have been fixed.
+  std::optional<store::outbox_row> current;
+  if (blocked_by_ && is_replication())
+    current = reader_.find(*blocked_by_, limits_);
+  auto rows = reader_.read(limits_, skipped());
+  if (current && !rows.empty() && rows[0].id == current->id)
+    rows[0] = *std::move(current);
+  return rows;
+}
+
+/// Records the failures first. Returns how many rows were acknowledged.
+std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
+                               std::span<const row_outcome> outcomes) {
+  std::vector<std::string> published;
+  std::vector<std::string> failed;
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    const auto& id = rows[i].id;
+    if (outcomes[i].failure.empty()) {
+      count_published(outcomes[i]);
+      published.push_back(id);
+      if (options_.source.strict)
+        forget(id);
+      continue;
+    }
+    const bool has_room =
+        failures_.size() < options_.max_failures || failures_.contains(id);
+    if (has_room)
+      record(rows[i], outcomes[i].failure);
+    if (options_.source.strict)
+      blocked_by_ = id;
+    if (options_.source.strict || !has_room)
+      break;
+    failed.push_back(id);
+  }
+  if (!published.empty() || !failed.empty())
+    reader_.acknowledge(published, failed);
+  return published.size() + failed.size();
+}
+
+/// True if any was served, so that more may be waiting.
+bool relay::serve_requests() {
+  std::vector<std::string> ids;
+  for (const auto& id : failed_ids_) {
+    const auto request = request_for(id);
+    if (request != failure_request::none && id != blocked_by_
+        && !(rereads_failures() && request == failure_request::retry)
+        && ids.size() < requests_per_step)
+      ids.push_back(id);
+  }
+  for (const auto& id : ids)
+    if (request_for(id) == failure_request::discard)
+      discard(id, reader_.find(id, limits_).has_value());
+    else if (!retry(id))
+      return false;
+  return !ids.empty();
+}
+
+/// False if the row has to wait.
+bool relay::retry(const std::string& id) {
+  auto row = reader_.find(id, limits_);
+  const bool in_table = row.has_value();
+  if (!in_table && is_replication())
+    row = log_.copy_of(id);
+  if (!row) {
+    forget(id);
+    return true;
+  }
+  const auto outcome =
+      publish_rows({&*row, 1}, options_.source, options_.rules, ingest_);
+  if (outcome.rows.empty())
+    return false;
+  if (!outcome.rows[0].failure.empty()) {
+    record(*row, outcome.rows[0].failure);
+    return true;
+  }
+  count_published(outcome.rows[0]);
+  if (in_table)
+    reader_.acknowledge({&id, 1}, {});
+  forget(id);
+  return true;
+}
+
+/// Treats the row as published, or it would be read and fail again.
+void relay::discard(const std::string& id, bool in_reader) {
+  if (in_reader)
+    reader_.acknowledge({&id, 1}, {});
+  forget(id);
+  counts_.discarded.add();
+}
+
+void relay::record(const store::outbox_row& row, const std::string& reason) {
+  const auto [entry, is_new] = failures_.try_emplace(row.id);
+  auto& known = entry->second;
+  const bool is_retry = known.requested == failure_request::retry;
+  const bool is_news = known.reason != reason;
+  if (!is_news && !is_retry)
+    return;
+  log_.record(row, reason, is_replication());
+  if (is_new)
+    failed_ids_.push_back(row.id);
+  known = {row.id, reason, is_retry ? failure_request::none : known.requested};
+  counts_.failed.add();
+  if (is_news && options_.on_failure)
+    options_.on_failure(row.id, reason);
+}
+
+void relay::forget(const std::string& id) {
+  if (failures_.erase(id) == 0)
+    return;
+  log_.remove(id);
+  std::erase(failed_ids_, id);
+}
+
+void relay::count_published(const row_outcome& outcome) {
+  (outcome.duplicate ? counts_.duplicate : counts_.published).add();
+}
+
+failure_request relay::request_for(const std::string& id) const {
+  const auto found = failures_.find(id);
+  return found == failures_.end() ? failure_request::none
+                                  : found->second.requested;
+}
+
+std::span<const std::string> relay::skipped() const {
+  if (options_.source.strict)
+    return {};
+  return failed_ids_;
+}
+
+/// Whether failed rows come again by themselves, in their order.
+bool relay::rereads_failures() const {
+  return options_.source.strict && !is_replication();
+}
+
+bool relay::is_replication() const {
+  return options_.source.kind == source_kind::postgresql_replication;
+}
+
+} // namespace postrider::sources

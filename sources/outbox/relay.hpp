@@ -1,0 +1,84 @@
+#pragma once
+
+#include "core/metering.hpp"
+#include "sources/outbox/publish_rows.hpp"
+#include "store/sources/failure_log.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+namespace postrider::sources {
+
+struct row_counts {
+  count published;
+  count duplicate;
+  count failed;
+  count discarded;
+};
+
+struct relay_options {
+  source_settings source;
+  event_rules rules;
+  std::size_t max_batch = 1000;
+  std::size_t max_failures = 1000; ///< the source stops while it has so many
+  /// Called when a row fails for the first time, or for another reason.
+  std::function<void(const std::string& id, const std::string& reason)>
+      on_failure = {};
+};
+
+struct relay_progress {
+  source_state state = source_state::running;
+  std::string error = {};
+  std::chrono::milliseconds pause{0}; ///< before the next step
+};
+
+/// Moves the rows of one outbox into the ingest pipeline. A row is acknowledged
+/// only after its event or its failure is committed. Blocking, for one thread.
+/// Any call may throw `store::error`; discard the relay and its reader then.
+class relay {
+public:
+  relay(relay_options options, store::outbox_reader& reader,
+        store::failure_log& log, ingest_port ingest, row_counts& counts);
+
+  /// Relays one batch, then retries or discards up to 50 failed rows.
+  relay_progress step();
+  /// Reads the failed rows again, with operators' requests.
+  void load_failures();
+  /// Looks up the next few failed rows, and forgets those that were deleted.
+  void forget_deleted_rows();
+  store::outbox_backlog backlog();
+
+private:
+  relay_progress relay_batch();
+  std::vector<store::outbox_row> read_batch();
+  std::size_t acknowledge(std::span<const store::outbox_row> rows,
+                          std::span<const row_outcome> outcomes);
+  bool serve_requests();
+  bool retry(const std::string& id);
+  void discard(const std::string& id, bool in_reader);
+  void record(const store::outbox_row& row, const std::string& reason);
+  void forget(const std::string& id);
+  void count_published(const row_outcome& outcome);
+  store::failure_request request_for(const std::string& id) const;
+  std::span<const std::string> skipped() const;
+  bool rereads_failures() const;
+  bool is_replication() const;
+
+  relay_options options_;
+  store::outbox_reader& reader_;
+  store::failure_log& log_;
+  ingest_port ingest_;
+  row_counts& counts_;
+  store::outbox_limits limits_;
+  std::unordered_map<std::string, store::failed_row> failures_;
+  std::vector<std::string> failed_ids_;   ///< their keys, oldest first
+  std::optional<std::string> blocked_by_; ///< the first row of a strict source
+  std::size_t next_lookup_ = 0;           ///< in `failed_ids_`
+};
+
+} // namespace postrider::sources

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "core/model.hpp"
+#include "core/source_settings.hpp"
+#include "store/outbox/outbox_reader.hpp"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <variant>
+
+namespace postrider::sources {
+
+/// The node's settings that every event has to satisfy.
+struct event_rules {
+  std::size_t max_payload = 256 * 1024;
+  std::string header_prefix = "X-Postrider-";
+
+  bool operator==(const event_rules&) const = default;
+};
+
+/// Holds a class name such as `App\OrderPlaced`, whose type is
+/// `App.OrderPlaced`.
+inline constexpr std::string_view original_type_header = "X-Message-Name";
+
+/// The event for a row, or the reason why it cannot be published. A reason
+/// never quotes the payload or a header's value.
+std::variant<new_event, std::string> to_event(const store::outbox_row& row,
+                                              const source_settings& source,
+                                              const event_rules& rules);
+
+/// Why the ingest pipeline rejected a row's event for good; otherwise empty.
+std::string rejection_reason(const ingest_result& result,
+                             const std::string& tenant);
+
+} // namespace postrider::sources

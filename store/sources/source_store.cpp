@@ -1,0 +1,244 @@
+#include "store/sources/source_store.hpp"
+
+#include "core/crypto/signature.hpp"
+#include "core/utf8.hpp"
+#include "store/error.hpp"
+#include "store/pg/pg.hpp"
+
+#include <algorithm>
+#include <mutex>
+#include <utility>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr pg::statement renew_source{"renew_source", R"(
+insert into postrider.source as s (
+  name, kind, owner, owner_name, expires_at, state, lag_ms, retained_wal, error,
+  error_at)
+values ($1::text, $2::text, $3::uuid, $4::text,
+        now() + $5::int8 * interval '1 ms', $6::text, $7::int8, $8::int8,
+        nullif($9::text, ''), case when $9::text <> '' then now() end)
+on conflict (name) do update
+set epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
+                       is not true)::int,
+    kind = excluded.kind, owner = excluded.owner,
+    owner_name = excluded.owner_name, expires_at = excluded.expires_at,
+    reported_at = now(), state = excluded.state, lag_ms = excluded.lag_ms,
+    retained_wal = excluded.retained_wal,
+    error = coalesce(excluded.error, s.error),
+    error_at = coalesce(excluded.error_at, s.error_at)
+where s.owner is null or s.owner = excluded.owner or s.expires_at <= now()
+returning epoch,
+  (select count(requested) from postrider.source_failure where source = s.name),
+  (select count(*) from postrider.source_failure where source = s.name))"};
+
+constexpr pg::statement release_source{"release_source", R"(
+update postrider.source set owner = null
+where name = $1::text and owner = $2::uuid)"};
+
+constexpr pg::statement list_failures{"list_failures", R"(
+select row_id, reason, requested from postrider.source_failure
+where source = $1::text order by number)"};
+
+constexpr pg::statement read_failure{"read_failure", R"(
+select type, payload, tenant, ordering_key, kind, headers, occurred_ms,
+       read_error
+from postrider.source_failure
+where source = $1::text and sha256(row_id) = sha256($2::bytea)
+  and read_error is not null)"};
+
+// These two return a row only if the lease is still ours.
+constexpr pg::statement record_failure{"record_failure", R"(
+insert into postrider.source_failure as f (
+  source, row_id, reason, type, payload, tenant, ordering_key, kind, headers,
+  occurred_ms, read_error)
+select name, $4::bytea, $5::text, $6::bytea, $7::bytea, $8::bytea, $9::bytea,
+       $10::bytea, $11::bytea, $12::int8, $13::bytea
+from postrider.source
+where name = $1::text and owner = $2::uuid and epoch = $3::int8 for share
+on conflict (source, sha256(row_id)) do update
+set reason = excluded.reason, failed_at = now(),
+    requested = nullif(f.requested, 'retry'), type = excluded.type,
+    payload = excluded.payload, tenant = excluded.tenant,
+    ordering_key = excluded.ordering_key, kind = excluded.kind,
+    headers = excluded.headers, occurred_ms = excluded.occurred_ms,
+    read_error = excluded.read_error
+returning true)"};
+
+constexpr pg::statement remove_failure{"remove_failure", R"(
+with owned as (
+  select name from postrider.source
+  where name = $1::text and owner = $2::uuid and epoch = $3::int8 for share
+), removed as (
+  delete from postrider.source_failure using owned
+  where source = name and sha256(row_id) = sha256($4::bytea))
+select true from owned)"};
+
+/// In the order of the statements' columns.
+constexpr std::optional<std::string> outbox_row::*copied_values[]{
+    &outbox_row::type,         &outbox_row::payload, &outbox_row::tenant,
+    &outbox_row::ordering_key, &outbox_row::kind,    &outbox_row::headers};
+
+/// At most 1,000 bytes that a text column accepts. A message may quote a row or
+/// another database.
+std::string storable_message(std::string_view text) {
+  std::string out;
+  while (!text.empty() && out.size() <= 996) {
+    const auto length = text[0] == '\0' ? 0 : utf8_length(text);
+    out += length == 0 ? "?" : text.substr(0, length);
+    text.remove_prefix(std::max<std::size_t>(length, 1));
+  }
+  return out;
+}
+
+uuid random_owner_id() {
+  uuid out;
+  std::ranges::copy(random_bytes(out.bytes.size()), out.bytes.begin());
+  return out;
+}
+
+struct shared_connection {
+  explicit shared_connection(const database& where)
+      : link{where, {.application_name = "postrider source failures"}} {}
+
+  std::mutex mutex;
+  pg::connection link;
+};
+
+class stored_failures : public failure_log {
+public:
+  stored_failures(std::shared_ptr<shared_connection> connection,
+                  std::string source, const uuid& owner, std::int64_t epoch)
+      : connection_{std::move(connection)},
+        source_{std::move(source)},
+        owner_{owner},
+        epoch_{epoch} {}
+
+  std::vector<failed_row> list() override {
+    const auto rows = run(list_failures, pg::params{}.bytes(source_));
+    std::vector<failed_row> out;
+    out.reserve(static_cast<std::size_t>(rows.size()));
+    for (int i = 0; i < rows.size(); ++i)
+      out.push_back({std::string{rows.bytes(i, 0)},
+                     std::string{rows.bytes(i, 1)},
+                     rows.null(i, 2)               ? failure_request::none
+                     : rows.bytes(i, 2) == "retry" ? failure_request::retry
+                                                   : failure_request::discard});
+    return out;
+  }
+
+  void record(const outbox_row& row, const std::string& reason,
+              bool keep_copy) override {
+    auto given = fenced(row.id);
+    given.bytes(storable_message(reason));
+    for (const auto value : copied_values)
+      (keep_copy && row.*value) ? given.bytes(*(row.*value)) : given.null();
+    (keep_copy && row.occurred_at)
+        ? given.int8(row.occurred_at->time_since_epoch().count())
+        : given.null();
+    keep_copy ? given.bytes(row.error) : given.null();
+    write(record_failure, given);
+  }
+
+  std::optional<outbox_row> copy_of(const std::string& id) override {
+    const auto rows = run(read_failure, pg::params{}.bytes(source_).bytes(id));
+    if (rows.size() == 0)
+      return std::nullopt;
+    outbox_row out;
+    out.id = id;
+    int column = 0;
+    for (const auto value : copied_values) {
+      if (!rows.null(0, column))
+        out.*value = rows.bytes(0, column);
+      ++column;
+    }
+    if (!rows.null(0, column))
+      out.occurred_at.emplace(std::chrono::milliseconds{rows.int8(0, column)});
+    out.error = rows.bytes(0, column + 1);
+    return out;
+  }
+
+  void remove(const std::string& id) override {
+    write(remove_failure, fenced(id));
+  }
+
+private:
+  pg::params fenced(const std::string& row_id) const {
+    pg::params out;
+    out.bytes(source_).id(owner_).int8(epoch_).bytes(row_id);
+    return out;
+  }
+
+  void write(const pg::statement& statement, const pg::params& given) {
+    if (run(statement, given).size() == 0)
+      throw error{error::kind::conflict, "the source's lease was lost"};
+  }
+
+  pg::rows run(const pg::statement& statement, const pg::params& given) {
+    const std::lock_guard lock{connection_->mutex};
+    try {
+      return connection_->link.run(statement, given);
+    } catch (const error& cause) {
+      throw error{cause.what_kind(),
+                  std::string{"Postrider's database: "} + cause.what()};
+    }
+  }
+
+  std::shared_ptr<shared_connection> connection_;
+  std::string source_;
+  uuid owner_;
+  std::int64_t epoch_;
+};
+
+} // namespace
+
+struct source_store::impl {
+  pg::connection leases;
+  std::shared_ptr<shared_connection> failures;
+  std::string node_name;
+  std::chrono::milliseconds lease;
+  uuid owner = random_owner_id();
+};
+
+source_store::source_store(const database& where, std::string node_name,
+                           std::chrono::milliseconds lease)
+    : impl_{new impl{{where, {.application_name = "postrider source leases"}},
+                     std::make_shared<shared_connection>(where),
+                     std::move(node_name),
+                     lease}} {}
+
+source_store::~source_store() = default;
+
+std::optional<source_lease> source_store::renew(const source_settings& source,
+                                                const source_status& status) {
+  pg::params given;
+  given.bytes(source.name)
+      .bytes(source_kind_names.at(static_cast<std::size_t>(source.kind)))
+      .id(impl_->owner)
+      .bytes(impl_->node_name)
+      .int8(impl_->lease.count())
+      .bytes(source_state_names.at(static_cast<std::size_t>(status.state)))
+      .int8(status.lag.count());
+  status.retained_wal_bytes ? given.int8(*status.retained_wal_bytes)
+                            : given.null();
+  given.bytes(storable_message(status.error));
+  const auto rows = impl_->leases.run(renew_source, given);
+  if (rows.size() == 0)
+    return std::nullopt;
+  return source_lease{rows.int8(0, 0), rows.int8(0, 1), rows.int8(0, 2)};
+}
+
+void source_store::release(const std::string& source) {
+  impl_->leases.run(release_source,
+                    pg::params{}.bytes(source).id(impl_->owner));
+}
+
+std::unique_ptr<failure_log> source_store::failures(const std::string& source,
+                                                    std::int64_t epoch) const {
+  return std::make_unique<stored_failures>(impl_->failures, source,
+                                           impl_->owner, epoch);
+}
+
+} // namespace postrider::store
