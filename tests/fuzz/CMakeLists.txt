@@ -57,6 +57,7 @@ set(sources
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
   net/server/request_reader.cpp
+  store/replication/pgoutput.cpp
   targets/format.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)

@@ -1,43 +1,21 @@
 """Column types, grants, plans and pooling of the PostgreSQL table reader."""
-import shutil
-import socket
+import runpy
 import unittest
 import uuid
 from contextlib import closing
+from pathlib import Path
 
 import psycopg2
 
 from harness import poll
 from outbox_probe import OutboxError, OutboxTest
 from postgres_server import PostgresServer
-from private_server import PrivateServer, free_port
+from private_server import free_port
 
 ID = "0190a1b2-c3d4-7e5f-8a6b-7c8d9e0f1a2b"
 MARK = {"mode": "mark", "columns": {"published_at": "done"}}
-PGBOUNCER = shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")
-
-
-class PgBouncer(PrivateServer):
-    """Shares one server connection between transactions."""
-
-    def __init__(self, server):
-        super().__init__()
-        self.server = server
-        self.url = f"postgresql://postgres@127.0.0.1:{self.port}/postgres"
-
-    def install(self):
-        (self.folder / "pooler.ini").write_text(
-            f"[databases]\n* = host=127.0.0.1 port={self.server.port} "
-            "user=postgres\n[pgbouncer]\nlisten_addr = 127.0.0.1\n"
-            f"listen_port = {self.port}\nunix_socket_dir =\nauth_type = any\n"
-            "pool_mode = transaction\ndefault_pool_size = 1\n")
-
-    def command(self):
-        return [PGBOUNCER, "pooler.ini"]
-
-    def is_ready(self):
-        with socket.socket() as client:
-            return client.connect_ex(("127.0.0.1", self.port)) == 0
+pgbouncer = runpy.run_path(
+    str(Path(__file__).parents[1] / "postgres/fixtures.py"))["pgbouncer"]
 
 
 class Schema(OutboxTest):
@@ -215,17 +193,16 @@ class Schema(OutboxTest):
         self.assert_problem('cannot connect.*"127.0.0.1".*refused',
                             url=f"postgresql://127.0.0.1:{free_port()}/x")
 
-    @unittest.skipUnless(PGBOUNCER, "pgbouncer is not installed")
     def test_leaves_no_state_behind_a_transaction_pooler(self):
         self.create("id int primary key, body text, done timestamptz")
         self.sql("insert into t values (1), (2)")
-        with PgBouncer(self.server) as pooler:
-            one, other = (self.open(url=pooler.url, **MARK) for _ in range(2))
+        with pgbouncer(self.server.url, "transaction", 1) as url:
+            one, other = (self.open(url=url, **MARK) for _ in range(2))
             self.assertEqual(one.take_ids(1) + other.take_ids(1), ["1", "2"])
-            with closing(psycopg2.connect(pooler.url)) as application:
+            with closing(psycopg2.connect(url)) as application:
                 cursor = application.cursor()
                 cursor.execute("select name from pg_settings where source = "
-                               "'session' and name <> 'application_name'")
+                               "'session' and setting <> reset_val")
                 self.assertEqual(cursor.fetchall(), [])
 
 
