@@ -1,3 +1,4 @@
+#include "cli/admin/drain_to.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/work_progress.hpp"
@@ -17,6 +18,7 @@ struct drain_options : client_options {
   std::string node;
   bool undo = false;
   bool no_wait = false;
+  drain_to_options handover;
 };
 
 constexpr std::chrono::milliseconds look_every{250};
@@ -84,6 +86,11 @@ int wait_until_drained(api_session& api, const drain_options& options,
 }
 
 int drain(const drain_options& options) {
+  if (options.given.contains("--to"))
+    return drain_to(options, options.handover);
+  if (!options.given.contains("--node"))
+    throw failure{exit_usage, "--node or --to is required\n"
+                              "try: postrider drain --help"};
   const bool waits = !options.undo && !options.no_wait;
   // Before there is a thread that could be hit by one.
   std::optional<stop_signals> signals;
@@ -105,19 +112,25 @@ int drain(const drain_options& options) {
 void add_drain(CLI::App& root, action& chosen) {
   const auto [command, options] = add_client_command<drain_options>(
       root, chosen, "drain",
-      "Make a node release all its leases and acquire none; waits until done",
+      "Make a node release its leases, or hand open deliveries to a broker",
       "  postrider drain --node worker-2\n"
-      "  postrider drain --node worker-2 --undo",
+      "  postrider drain --node worker-2 --undo\n"
+      "  postrider drain --config postrider.toml --to amqp://rabbit.internal "
+      "\\\n"
+      "    --target-setting exchange=app.events --auth-file rabbit.json",
       drain);
   command
-      ->add_option("--node", options->node,
-                   "Node name or ID (see postrider nodes)")
-      ->required()
+      ->add_option(
+          "--node", options->node,
+          "Node to drain, by name or ID; waits until it holds no lease")
       ->type_name("NAME|ID");
   command->add_flag("--undo", options->undo,
                     "Let the node acquire leases again");
   command->add_flag("--no-wait", options->no_wait,
                     "Do not wait for the drain to finish");
+  auto* to = add_drain_to_options(*command, options->handover);
+  for (const auto* name : {"--node", "--undo", "--no-wait"})
+    to->excludes(name);
 }
 
 } // namespace postrider::app

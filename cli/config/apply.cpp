@@ -1,9 +1,9 @@
 #include "cli/config/apply.hpp"
 
 #include "cli/client/failure.hpp"
+#include "cli/config/database_sources.hpp"
 #include "cli/options.hpp"
 #include "core/json/json_writer.hpp"
-#include "node/embedded/embedded_postgres.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
 #include "node/resources/apply_resources.hpp"
@@ -83,19 +83,6 @@ void print_applied_text(const resource_report& report, bool dry_run) {
                deleted);
 }
 
-node_sources sources_of(const apply_arguments& given) {
-  node_sources out{
-      {given.file, config::process_environment(), given.settings}, {}, {}};
-  if (given.embedded.empty())
-    return out;
-  if (!std::filesystem::exists(given.embedded + "/data/postmaster.pid"))
-    throw failure{exit_unreachable,
-                  "no node is running with --embedded " + given.embedded};
-  out.embedded = given.embedded;
-  out.embedded_url = embedded_url(given.embedded);
-  return out;
-}
-
 /// Pruning from a file that lost its content would delete the resources.
 void refuse_incomplete(const std::string& file, config::reading& read) {
   std::error_code not_a_file;
@@ -110,7 +97,8 @@ void refuse_incomplete(const std::string& file, config::reading& read) {
 }
 
 int apply_file(const apply_arguments& given) {
-  auto read = read_node_config(sources_of(given));
+  auto read = read_node_config(
+      database_sources(given.file, given.settings, given.embedded));
   if (given.prune)
     refuse_incomplete(given.file, read);
   resource_report report;

@@ -4,7 +4,6 @@
 #include "cli/client/problem_text.hpp"
 #include "cli/endpoints/field_options.hpp"
 #include "cli/listen/signing_secret.hpp"
-#include "config/secret.hpp"
 
 #include <tuple>
 
@@ -24,14 +23,6 @@ struct endpoint_options : client_options {
   std::string key_file;
 };
 
-std::string file_of(const std::string& option, const std::string& name) {
-  const auto content =
-      config::read_secret_file(name, config::process_environment());
-  if (!content.fault.empty())
-    throw failure{exit_usage, fmt::format("{} {}", option, content.fault)};
-  return content.text;
-}
-
 void write_certificate(api::json_writer& out, const endpoint_options& options) {
   const auto& [certificate, key] =
       std::tie(options.certificate_file, options.key_file);
@@ -50,22 +41,10 @@ void write_certificate(api::json_writer& out, const endpoint_options& options) {
   if (certificate.empty())
     return;
   out.key("client_certificate").begin_object();
-  out.key("certificate").string(file_of("--client-certificate", certificate));
-  out.key("key").string(file_of("--client-key", key));
+  out.key("certificate")
+      .string(read_option_file("--client-certificate", certificate));
+  out.key("key").string(read_option_file("--client-key", key));
   out.end_object();
-}
-
-/// Adds the JSON of the file as it stands to an object.
-std::string with_auth(std::string object, const std::string& file) {
-  if (file.empty())
-    return object;
-  const auto auth = file == "none" ? "null" : file_of("--auth-file", file);
-  if (const auto why = json_fault(auth); !why.empty())
-    throw failure{
-        exit_usage,
-        fmt::format("--auth-file: {} is not valid JSON: {}", file, why)};
-  object.pop_back();
-  return object + (object.size() > 1 ? "," : "") + "\"auth\":" + auth + "}";
 }
 
 std::string body_of(const endpoint_options& options) {
@@ -80,7 +59,7 @@ std::string body_of(const endpoint_options& options) {
         read_secret_line("--secret-file", options.secret_file));
   write_certificate(out, options);
   out.end_object();
-  return with_auth(out.take(), options.auth_file);
+  return with_auth_file(out.take(), options.auth_file);
 }
 
 int create(const endpoint_options& options) {

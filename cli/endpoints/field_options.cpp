@@ -1,6 +1,8 @@
 #include "cli/endpoints/field_options.hpp"
 
 #include "cli/client/client_command.hpp"
+#include "cli/client/json_text.hpp"
+#include "config/secret.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/ordering/ordering_key.hpp"
 #include "core/text/text_decoder.hpp"
@@ -35,21 +37,6 @@ void write_headers(api::json_writer& out,
       out.null();
     else
       out.string(one.substr(value));
-  }
-  out.end_object();
-}
-
-/// `NAME=VALUE` sets a member, and `NAME` alone removes it.
-void write_members(api::json_writer& out, std::string_view field,
-                   const std::vector<std::string>& members) {
-  out.key(field).begin_object();
-  for (const auto& one : members) {
-    const auto equals = one.find('=');
-    out.key(trim_whitespace(one.substr(0, equals)));
-    if (equals == std::string::npos)
-      out.null();
-    else
-      out.string(one.substr(equals + 1));
   }
   out.end_object();
 }
@@ -120,7 +107,7 @@ void write_option(api::json_writer& out, const endpoint_field& field,
   if (std::is_same_v<T, std::vector<header>>) {
     write_headers(out, given.list);
   } else if (field.kind == text_kind::members && !given.list.empty()) {
-    write_members(out, field.name, given.list);
+    write_member_options(out, field.name, given.list);
   } else if (!given.list.empty()) {
     out.key(field.name).begin_array();
     for (const auto& item : given.list)
@@ -145,6 +132,42 @@ void write_option(api::json_writer& out, const endpoint_field& field,
 }
 
 } // namespace
+
+void write_member_options(api::json_writer& out, std::string_view field,
+                          const std::vector<std::string>& members) {
+  out.key(field).begin_object();
+  for (const auto& one : members) {
+    const auto equals = one.find('=');
+    out.key(trim_whitespace(one.substr(0, equals)));
+    if (equals == std::string::npos)
+      out.null();
+    else
+      out.string(one.substr(equals + 1));
+  }
+  out.end_object();
+}
+
+std::string read_option_file(const std::string& option,
+                             const std::string& name) {
+  const auto content =
+      config::read_secret_file(name, config::process_environment());
+  if (!content.fault.empty())
+    throw failure{exit_usage, fmt::format("{} {}", option, content.fault)};
+  return content.text;
+}
+
+std::string with_auth_file(std::string object, const std::string& file) {
+  if (file.empty())
+    return object;
+  const auto auth =
+      file == "none" ? "null" : read_option_file("--auth-file", file);
+  if (const auto why = json_fault(auth); !why.empty())
+    throw failure{
+        exit_usage,
+        fmt::format("--auth-file: {} is not valid JSON: {}", file, why)};
+  object.pop_back();
+  return object + (object.size() > 1 ? "," : "") + "\"auth\":" + auth + "}";
+}
 
 std::vector<field_writer> add_field_options(CLI::App& command, bool creating) {
   std::vector<field_writer> writers;

@@ -13,7 +13,7 @@ using enum classification::action;
 constexpr std::array<std::string_view, 6> state_names{
     "queued", "retrying", "held", "succeeded", "failed", "cancelled"};
 
-constexpr std::array<std::string_view, 16> reason_names{"",
+constexpr std::array<std::string_view, 17> reason_names{"",
                                                         "exhausted",
                                                         "expired",
                                                         "rejected",
@@ -28,6 +28,7 @@ constexpr std::array<std::string_view, 16> reason_names{"",
                                                         "unusable",
                                                         "crashed",
                                                         "withdrawn",
+                                                        "drained",
                                                         "payload_erased"};
 static_assert(reason_names.size()
               == static_cast<std::size_t>(end_reason::payload_erased) + 1);

@@ -42,6 +42,7 @@ enum class end_reason : std::uint8_t {
   unusable,          ///< the row can't be sent (bad URL or header)
   crashed,           ///< its handling has ended a worker too often
   withdrawn,         ///< an operator took it back
+  drained,           ///< `drain --to` handed it to a broker
   payload_erased,    ///< an operator erased what it was to bring; the last
 };
 std::string_view to_string(end_reason reason);

@@ -11,7 +11,7 @@ delivery_state state_of(const dead_letter_filter& filter) {
   using enum end_reason;
   return reason == endpoint_disabled || reason == endpoint_deleted
                  || reason == shed || reason == evicted || reason == withdrawn
-                 || reason == payload_erased
+                 || reason == payload_erased || reason == drained
              ? delivery_state::cancelled
              : delivery_state::failed;
 }

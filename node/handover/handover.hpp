@@ -1,0 +1,42 @@
+#pragma once
+
+#include "config/config.hpp"
+#include "core/destination.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace postrider::app {
+
+struct handover_request {
+  target_kind kind = target_kind::rabbitmq;
+  broker_settings broker;
+  std::string tenant; ///< empty: all
+  bool dry_run = false;
+};
+
+struct handover_report {
+  std::int64_t open = 0; ///< when it began
+  std::int64_t handed_over = 0;
+  /// Ended without being sent: cancelled, erased, or of a deleted endpoint.
+  std::int64_t dropped = 0;
+  /// Not empty if nodes prevented the start, or stopped the run.
+  std::vector<std::string> blocking_nodes;
+  std::string error; ///< the first failure
+
+  std::int64_t remaining() const {
+    return std::max<std::int64_t>(0, open - handed_over - dropped);
+  }
+};
+
+/// Publishes the open deliveries to a broker, and records each as cancelled
+/// with the reason `drained` once the broker has confirmed it. `progress` is
+/// called often; returning false stops the run. Throws `store::error`.
+handover_report
+hand_over(const config::config& settings, const handover_request& request,
+          const std::function<bool(const handover_report&)>& progress);
+
+} // namespace postrider::app

@@ -1,0 +1,154 @@
+#include "store/maintenance/handover_queue.hpp"
+
+#include "store/catalog/catalog_impl.hpp"
+#include "store/error.hpp"
+#include "store/pg/session.hpp"
+
+#include <utility>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* handover_start_sql = R"(
+select coalesce(pg_sequence_last_value('postrider.delivery_id'), 0),
+       $1 = '' or exists (select from postrider.tenant where id = $1))";
+
+constexpr const char* blocking_nodes_sql = R"(
+select coalesce(n.name, p.owner::text)
+from postrider.partition p left join postrider.node n on n.id = p.owner
+where p.owner is not null and p.expires_at > now()
+union
+select name from postrider.node
+where migrations < 63 and -postrider.ms_until(heartbeat_at) < lease_ms
+order by 1)";
+
+constexpr const char* handover_count_sql = R"(
+select count(*) from postrider.delivery d
+where d.id <= $1::int8
+  and ($2 = '' or d.endpoint in (select id from postrider.endpoint
+                                 where tenant = $2)))";
+
+// A page comes from a range of 10,000 ids, so that each partition's index is
+// read only that far. This is the end of the next range that has a delivery.
+constexpr const char* handover_range_sql = R"(
+select min(first.id) + 9999
+from postrider.partition p
+cross join lateral (
+  select d.id from postrider.delivery d
+  where d.partition = p.id and d.id > $1::int8 and d.id <= $2::int8
+  order by d.id limit 1) first)";
+
+constexpr const char* handover_page_sql = R"(
+select d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts,
+       d.max_attempts, d.size, d.sequence, d.stream_order
+from postrider.partition p
+cross join lateral (
+  select * from postrider.delivery d
+  where d.partition = p.id and d.id > $1::int8 and d.id <= $2::int8
+  offset 0) d
+where $3 = '' or d.endpoint in (select id from postrider.endpoint
+                                where tenant = $3)
+order by d.id limit $4::int4)";
+constexpr int handover_page_rows = 1000;
+
+// Deliveries that stay may be blocked behind these.
+constexpr const char* handover_end_sql = R"(
+with ended as (
+  delete from postrider.delivery d
+  using unnest($1::int2[], $2::int8[], $3::text[]) as g(partition, id, reason)
+  where d.partition = any(array[g.partition]) and d.id = g.id
+  returning d.*, g.reason
+), noted as (
+  insert into postrider.attempt (
+    delivery, endpoint, event, duration_ms, partition, number, sent, final,
+    outcome, reason, started_at, sequence)
+  select id, endpoint, event, 0, partition, attempts, false, true,
+         case reason when 'unusable' then 'failed' else 'cancelled' end,
+         reason, now(), sequence
+  from ended
+)
+select distinct endpoint, stream from ended
+where due_at is not null
+  and (select ordering = 'strict' from postrider.endpoint where id = endpoint))";
+
+delivery handover_row(const pqxx::row& from) {
+  delivery out;
+  out.id = from["id"].as<std::int64_t>();
+  out.partition = static_cast<std::uint16_t>(from["partition"].as<int>());
+  out.endpoint = from["endpoint"].as<std::int64_t>();
+  out.event = id_of(from["event"]);
+  out.stream = from["stream"].as<std::int64_t>();
+  out.attempts = from["attempts"].as<int>();
+  out.max_attempts = from["max_attempts"].as<int>(0);
+  out.size = from["size"].as<std::int32_t>();
+  out.sequence = from["sequence"].as<std::int64_t>(0);
+  out.stream_order = from["stream_order"].as<std::int64_t>(0);
+  return out;
+}
+
+} // namespace
+
+handover_queue::handover_queue(database where, std::string tenant)
+    : link_{std::make_unique<session>(std::move(where), "postrider drain")},
+      tenant_{std::move(tenant)} {
+  const auto start = link_->run([&](pqxx::work& work) {
+    return work.exec_params(handover_start_sql, tenant_);
+  });
+  if (!start[0][1].as<bool>())
+    throw error{error::kind::conflict, "tenant " + tenant_ + " not found"};
+  highest_ = start[0][0].as<std::int64_t>();
+}
+
+handover_queue::~handover_queue() = default;
+
+std::vector<std::string> handover_queue::blocking_nodes() {
+  std::vector<std::string> out;
+  for (const auto& row : link_->execute(blocking_nodes_sql))
+    out.emplace_back(row[0].c_str());
+  return out;
+}
+
+std::int64_t handover_queue::count() {
+  return link_->run([&](pqxx::work& work) {
+    return work.exec_params1(handover_count_sql, highest_, tenant_)[0]
+        .as<std::int64_t>();
+  });
+}
+
+std::vector<delivery> handover_queue::next_page() {
+  std::vector<delivery> out;
+  while (out.empty() && cursor_ < highest_)
+    cursor_ = link_->run([&](pqxx::work& work) {
+      walk_only(work);
+      const auto upto = std::min(
+          highest_, work.exec_params1(handover_range_sql, cursor_, highest_)[0]
+                        .as<std::int64_t>(highest_));
+      for (const auto& row : work.exec_params(handover_page_sql, cursor_, upto,
+                                              tenant_, handover_page_rows))
+        out.push_back(handover_row(row));
+      return out.size() == handover_page_rows ? out.back().id : upto;
+    });
+  return out;
+}
+
+void handover_queue::end(std::span<const ending> ended) {
+  std::vector<std::int64_t> partitions;
+  std::vector<std::int64_t> ids;
+  std::vector<std::string> reasons;
+  for (const auto& [row, reason] : ended) {
+    partitions.push_back(row.home());
+    ids.push_back(row.id);
+    reasons.emplace_back(to_string(reason));
+  }
+  link_->run([&](pqxx::work& work) {
+    walk_only(work);
+    for (const auto& stream :
+         work.exec_params(handover_end_sql, number_array(partitions),
+                          number_array(ids), text_array(reasons)))
+      work.exec_params("select postrider.wake_streams($1::int8, $2::int8)",
+                       stream[0].c_str(), stream[1].c_str());
+  });
+}
+
+} // namespace postrider::store
