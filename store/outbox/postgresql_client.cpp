@@ -4,6 +4,8 @@
 #include "store/pg/hosts.hpp"
 #include "store/pg/sqlstate.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <poll.h>
@@ -32,8 +34,8 @@ std::string first_error_line(const PGconn* connection) {
 
 connection_ptr connect_to_source(const source_settings& source,
                                  postgresql_client::protocol speaks) {
-  auto settings =
-      connection_settings(source.url, "postrider source " + source.name);
+  auto settings = connection_settings(source.url, "");
+  settings.erase("fallback_application_name");
   reject_misplaced_password(source.url, settings);
   settings.erase("replication");
   if (speaks == postgresql_client::protocol::replication)
@@ -63,7 +65,16 @@ connection_ptr connect_to_source(const source_settings& source,
 postgresql_client::postgresql_client(const source_settings& source,
                                      protocol speaks)
     : handle_{connect_to_source(source, speaks)},
-      interrupter_{PQsocket(handle())} {}
+      interrupter_{PQsocket(handle())} {
+  // Behind a pooler, which reports another process id, the name would stay on a
+  // backend that the application shares.
+  run(fmt::format("select set_config('application_name', {}, false) "
+                  "where pg_backend_pid() = {} "
+                  "and current_setting('application_name') = ''",
+                  literal("postrider source " + source.name),
+                  PQbackendPID(handle())),
+      outbox_statement_timeout);
+}
 
 std::uint64_t postgresql_client::run(const std::string& sql,
                                      std::chrono::seconds timeout,
