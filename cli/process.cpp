@@ -141,6 +141,7 @@ void add_process(CLI::App& root, action& chosen) {
   command->footer(
       "Opens no listener and leaves the work to serving nodes if any are "
       "running.\n"
+      "Rows of configured sources are published first.\n"
       "SIGTERM and SIGINT finish the current batch first.\n\n"
       "EXAMPLES\n"
       "  postrider process --config /etc/postrider/postrider.toml\n"

@@ -9,6 +9,7 @@
 #include "node/process/own_memory.hpp"
 #include "node/process/stop_signals.hpp"
 #include "node/resources/resource_sync.hpp"
+#include "node/source_options.hpp"
 #include "store/maintenance/due_work.hpp"
 #include "store/migrator.hpp"
 
@@ -52,6 +53,7 @@ public:
         lines_{config_.log.level, config_.node.name, STDERR_FILENO},
         engine_{settings()},
         resources_{started, lines_.sink(), [this] { engine_.changed(); }},
+        sources_{supervisor_options()},
         due_{config_.storage.url} {}
 
   processor_report run() {
@@ -61,7 +63,9 @@ public:
     refill();
     due_.begin_pass();
     engine_.start();
-    const auto pass_end = complete_pass();
+    const bool relayed = config_.sources.empty() || relay_sources();
+    const auto pass_end =
+        stopped_by_.empty() || finish_by_ ? complete_pass() : "";
     if (options_.watch && stopped_by_.empty())
       watch();
     const bool clean = stop();
@@ -73,7 +77,8 @@ public:
             done.retried,
             done.failed,
             stopped_by_.empty() ? pass_end : stopped_by_,
-            clean && stopped_by_ != "error" ? exit_done : exit_failed};
+            clean && relayed && stopped_by_ != "error" ? exit_done
+                                                       : exit_failed};
   }
 
 private:
@@ -81,7 +86,44 @@ private:
     auto out = engine_options(config_, lines_.sink());
     out.role = "process";
     out.budget = budget_;
+    if (!config_.sources.empty())
+      out.ingest_connections = out.query_connections = 1;
     return out;
+  }
+
+  actors::source_supervisor_options supervisor_options() {
+    auto accepting = config_;
+    accepting.node.role = "all";
+    ingest_->configure(
+        config_.limits.tenant_ingest_rate,
+        static_cast<std::int64_t>(config_.limits.tenant_daily_bytes));
+    return source_options(accepting, ingest_, lines_.sink(), [this] {
+      return engine_.state().migrated && !resources_.readiness();
+    });
+  }
+
+  /// Waits until no source has rows that it could publish now, so that the pass
+  /// includes their deliveries. False if one failed.
+  bool relay_sources() {
+    const auto is_busy = [](const actors::source_reading& one) {
+      return one.status.state == source_state::starting
+             || (one.status.state == source_state::running
+                 && !one.status.caught_up);
+    };
+    const auto start_by = steady_clock::now() + 10s;
+    sources_.start();
+    auto all = sources_.readings();
+    while ((all.empty() ? steady_clock::now() < start_by
+                        : std::ranges::any_of(all, is_busy))
+           && tick() && !finish_by_)
+      all = sources_.readings();
+    if (!options_.watch)
+      sources_.stop();
+    due_.begin_pass();
+    return options_.watch || !stopped_by_.empty()
+           || (!all.empty() && std::ranges::none_of(all, [](const auto& one) {
+                return one.status.state == source_state::failing;
+              }));
   }
 
   void refill() {
@@ -99,6 +141,8 @@ private:
   bool tick() {
     const bool signalled = signals_.wait_for(check_every);
     const auto now = steady_clock::now();
+    if (!config_.sources.empty())
+      ingest_->share_counts();
     if (!engine_.gave_up().empty()) {
       stopped_by_ = "error";
     } else if (signalled) {
@@ -205,6 +249,7 @@ private:
   /// A further signal aborts the requests in flight.
   bool stop() {
     budget_->refill(0);
+    sources_.stop();
     if (hurry_)
       engine_.stop_now();
     const std::jthread listener{[this](const std::stop_token& done) {
@@ -223,7 +268,11 @@ private:
   std::shared_ptr<attempt_budget> budget_ = std::make_shared<attempt_budget>();
   log lines_;
   actors::engine engine_;
+  std::shared_ptr<ingest_pipeline> ingest_ = std::make_shared<ingest_pipeline>(
+      std::bind_front(&actors::engine::ingest, &engine_),
+      std::bind_front(&actors::engine::query, &engine_));
   resource_sync resources_;
+  actors::source_supervisor sources_;
   store::due_work due_;
   std::string_view stopped_by_;
   /// Set while a signal waits for the end of a limited pass.

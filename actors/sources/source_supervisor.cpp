@@ -71,9 +71,10 @@ void source_supervisor::run() {
     plan_changed_ = false;
     lock.unlock();
     const bool awaits_node = !supervise(plan);
-    publish_readings(plan);
+    if (!awaits_node)
+      publish_readings(plan);
     lock.lock();
-    if (entries_.empty())
+    if (entries_.empty() && plan.sources.empty())
       wake_.wait(lock, is_woken);
     else
       wake_.wait_for(lock, awaits_node ? 50ms : interval, is_woken);
@@ -85,7 +86,7 @@ void source_supervisor::run() {
 /// One heartbeat. False if the node is not ready for it.
 bool source_supervisor::supervise(const source_plan& plan) {
   stop_outdated_workers(plan);
-  if (!options_.is_ready())
+  if (!plan.sources.empty() && !options_.is_ready())
     return false;
   try {
     for (const auto& source : plan.sources)

@@ -54,7 +54,7 @@ public:
   void apply(source_plan plan);
   /// Gives batches in progress a second, then releases the leases. Idempotent.
   void stop();
-  /// As of the last heartbeat.
+  /// Empty before the first heartbeat, and then as of the last one.
   std::vector<source_reading> readings() const;
 
 private:

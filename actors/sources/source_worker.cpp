@@ -28,7 +28,7 @@ public:
         relay_until_stopped();
       } catch (const std::exception& error) {
         if (may_continue())
-          report(source_state::failing, error.what());
+          report({source_state::failing, error.what()});
       }
       use_reader(nullptr);
       const auto retry_at = clock::now() + backoff_;
@@ -103,7 +103,7 @@ private:
       if (clock::now() >= next_step) {
         auto progress = relay.step();
         next_step = clock::now() + progress.pause;
-        report(progress.state, progress.error);
+        report(progress);
       }
       if (clock::now() >= next_sample) {
         next_sample = sample(relay);
@@ -146,8 +146,11 @@ private:
     return answer.get();
   }
 
-  void report(source_state current, const std::string& error) {
+  void report(const sources::relay_progress& progress) {
+    const auto current = progress.state;
+    const auto& error = progress.error;
     std::unique_lock lock{mutex_};
+    status_.caught_up = progress.caught_up;
     const auto previous = std::exchange(status_.state, current);
     const bool is_new_error = std::exchange(status_.error, error) != error;
     lock.unlock();

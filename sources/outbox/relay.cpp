@@ -104,8 +104,9 @@ relay_progress relay::relay_batch() {
             outcome.state == source_state::throttled ? throttled_pause
                                                      : blocked_pause};
   // A replication reader waits for rows by itself.
-  const bool continues = is_full || done < rows.size() || is_replication();
-  return {.pause = continues ? 0ms : options_.source.poll};
+  if (is_replication() || is_full || done < rows.size())
+    return {.caught_up = rows.empty()};
+  return {.pause = options_.source.poll, .caught_up = true};
 }
 
 std::vector<store::outbox_row> relay::read_batch() {

@@ -35,6 +35,7 @@ struct relay_progress {
   source_state state = source_state::running;
   std::string error = {};
   std::chrono::milliseconds pause{0}; ///< before the next step
+  bool caught_up = false;             ///< no further rows were waiting
 };
 
 /// Moves the rows of one outbox into the ingest pipeline. A row is acknowledged

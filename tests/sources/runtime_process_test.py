@@ -1,0 +1,42 @@
+"""`postrider process` with a source."""
+import json
+import subprocess
+import unittest
+
+import harness
+from harness import sql
+from runtime_case import SourceCase, table
+
+
+class Process(SourceCase):
+    def process(self):
+        file = self.folder / "process.toml"
+        file.write_text(table("tenant", id="acme") + self.endpoint("order.*")
+                        + self.source())
+        return subprocess.run(
+            [harness.BINARY, "process", "--json", "--config", str(file),
+             "--set", "guard.allow=127.0.0.1/32",
+             "--set", f"http.ca_file={harness.TLS_CERT}",
+             "--set", f"storage.secret_key_file={harness.MASTER_KEY}"],
+            env=harness.environment(self.db), capture_output=True, text=True,
+            timeout=harness.TIMEOUT, check=False)
+
+    def test_one_run_relays_and_delivers_the_waiting_rows(self):
+        self.insert(*({"id": f"u{n}", "type": "unwanted"} for n in range(2500)))
+        self.insert_numbered(1, 5)
+        done = self.process()
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(json.loads(done.stdout)["succeeded"], 5)
+        self.assertEqual(self.pending(), [])
+        self.assertEqual(sql(self.db, "select owner from postrider.source"),
+                         [(None,)])
+
+    def test_a_failing_source_fails_the_run(self):
+        sql(self.app, "drop table outbox")
+        done = self.process()
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("outbox", done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
