@@ -7,6 +7,7 @@ std::string_view resources_manual() {
 
 The file and its includes can declare up to 2,000 tenants, endpoints, event types
 and policies. [config/examples](../config/examples) has a file for each profile.
+`[[source]]` has [its own page](sources.md).
 
 ```toml
 [[tenant]]

@@ -438,3 +438,79 @@ tests:
             exp_annotations:
               summary: "The database rejects statements of a"
               runbook: docs/runbook.md#statements-rejected
+
+  - name: a source loses its connection
+    interval: 1m
+    input_series:
+      - series: 'postrider_source_up{job="postrider",instance="a",source="shop"}'
+        values: '1x10 0x20'
+      - series: 'postrider_source_up{job="postrider",instance="b",source="shop"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: PostriderSourceDown
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: PostriderSourceDown
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: critical, source: shop}
+            exp_annotations:
+              summary: "Source shop has no owner or cannot connect"
+              runbook: docs/runbook.md#source-down
+
+  - name: a source falls behind
+    interval: 1m
+    input_series:
+      - series: 'postrider_source_lag_seconds{job="postrider",instance="a",source="shop"}'
+        values: '1x10 120x20'
+      - series: 'postrider_source_lag_seconds{job="postrider",instance="b",source="shop"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: PostriderSourceLagging
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: PostriderSourceLagging
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning, source: shop}
+            exp_annotations:
+              summary: "Source shop is 2m 0s behind"
+              runbook: docs/runbook.md#source-lagging
+
+  - name: rows of a source fail
+    interval: 1m
+    input_series:
+      - series: 'postrider_source_failed_rows{job="postrider",instance="a",source="shop"}'
+        values: '0x10 3x20'
+      - series: 'postrider_source_failed_rows{job="postrider",instance="b",source="shop"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: PostriderSourceRowsFailed
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: PostriderSourceRowsFailed
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning, source: shop}
+            exp_annotations:
+              summary: "Source shop has 3 failed rows"
+              runbook: docs/runbook.md#source-rows-failed
+
+  - name: the slot of a source does not advance
+    interval: 1m
+    input_series:
+      - series: 'postrider_source_retained_wal_bytes{job="postrider",instance="a",source="shop"}'
+        values: '1000000x10 3221225472x20'
+      - series: 'postrider_source_retained_wal_bytes{job="postrider",instance="b",source="shop"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: PostriderSourceWalRetained
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: PostriderSourceWalRetained
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: critical, source: shop}
+            exp_annotations:
+              summary: "Source shop retains 3GiB of WAL"
+              runbook: docs/runbook.md#source-wal-retained

@@ -256,6 +256,42 @@ groups:
         annotations:
           summary: "The database rejects statements of {{ $labels.instance }}"
           runbook: docs/runbook.md#statements-rejected
+      - alert: PostriderSourceDown
+        expr: |
+            max by (job, source) (postrider_source_up) == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Source {{ $labels.source }} has no owner or cannot connect"
+          runbook: docs/runbook.md#source-down
+      - alert: PostriderSourceLagging
+        expr: |
+            max by (job, source) (postrider_source_lag_seconds) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Source {{ $labels.source }} is {{ $value | humanizeDuration }} behind"
+          runbook: docs/runbook.md#source-lagging
+      - alert: PostriderSourceRowsFailed
+        expr: |
+            max by (job, source) (postrider_source_failed_rows) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Source {{ $labels.source }} has {{ $value }} failed rows"
+          runbook: docs/runbook.md#source-rows-failed
+      - alert: PostriderSourceWalRetained
+        expr: |
+            max by (job, source) (postrider_source_retained_wal_bytes) > 2 * 1024 * 1024 * 1024
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Source {{ $labels.source }} retains {{ $value | humanize1024 }}B of WAL"
+          runbook: docs/runbook.md#source-wal-retained
       - alert: PostriderFdsNearLimit
         expr: |
             process_open_fds / process_max_fds > 0.8 and on (job, instance) postrider_build_info
