@@ -48,6 +48,10 @@ std::vector<api_audit::change> api_audit::own_changes() {
   const std::string node = "0199aaaa-0000-7000-8000-000000000001";
   db("insert into postrider.node (id, name, version, migrations) values ('"
      + node + "', 'n1', '1', 1000)");
+  db("insert into postrider.source (name, kind, owner_name, expires_at, state) "
+     "values ('shop', 'mysql-outbox', 'n1', now(), 'running')");
+  db("insert into postrider.source_failure (source, row_id, reason) "
+     "values ('shop', '17', 'the payload is null')");
   return {
       {"POST /v1/endpoints", "/v1/endpoints",
        R"({"tenant":"acme","types":["none"],"url":"https://h.example/"})",
@@ -91,6 +95,11 @@ std::vector<api_audit::change> api_audit::own_changes() {
        "node.drained"},
       {"POST /v1/nodes/{id}/undrain", "/v1/nodes/" + node + "/undrain", "",
        "node.undrained"},
+      {"POST /v1/sources/{id}/retry", "/v1/sources/shop/retry",
+       R"({"all":true})", "source.rows_retried"},
+      {"POST /v1/sources/{id}/discard", "/v1/sources/shop/discard",
+       R"({"row_ids":["17"]})", "source.rows_discarded"},
+      {"DELETE /v1/sources/{id}", "/v1/sources/shop", "", "source.deleted"},
       {"POST /v1/deliveries/{id}/cancel",
        "/v1/deliveries/" + own_.delivery + "/cancel", "", "delivery.cancelled"},
       {"POST /v1/replays", "/v1/replays", R"({"filter":{"tenant":"acme"}})",

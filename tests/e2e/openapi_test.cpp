@@ -40,6 +40,16 @@ protected:
     platform_.endpoint(refusing_.url());
     platform_.send("order.paid", "1");
     ASSERT_TRUE(platform_.settled());
+    platform_.sql(R"(
+      with added as (
+        insert into postrider.source (name, kind, owner_name, expires_at, state,
+                                      retained_wal, error, error_at)
+        values ('shop', 'postgresql-replication', 'a', now(), 'blocked', 1,
+                'row 17 failed', now())
+        returning name)
+      insert into postrider.source_failure (source, row_id, reason, requested)
+      select name, '17', 'the payload is null', 'retry' from added
+      returning source)");
     const auto served = platform_.call("GET", "/openapi.json");
     ASSERT_EQ(served.status, 200);
     document_ = json::parse(served.body);
