@@ -32,7 +32,9 @@ class Examples(DeclaredTest):
 
     def test_every_example_has_a_test(self):
         for file in EXAMPLES.iterdir():
-            self.assertIn("test_" + file.stem.replace("-", "_"), dir(self))
+            name = file.stem.replace("-", "_")
+            relays = Path(__file__).parents[1] / f"sources/{name}_test.py"
+            self.assertTrue(relays.exists() or f"test_{name}" in dir(self), name)
 
     def test_shop(self):
         with self.example("shop"):

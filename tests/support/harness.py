@@ -86,6 +86,14 @@ class Response:
 class Client:
     port: int
     log: Path | None = None
+    process: subprocess.Popen[bytes] | None = None
+
+    def kill(self) -> None:
+        """Ends the node with SIGKILL."""
+        assert self.process
+        self.process.kill()
+        self.process.wait()
+        self.process = None
 
     def request(self, method: str, path: str, body: Any = None, key: str = "",
                 idempotency_key: str = "") -> Response:
@@ -137,11 +145,13 @@ def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
         try:
             ports = poll(find_ports)
             assert ports, "the node did not log its ports"
-            api, admin = (Client(int(port), log) for port in ports.groups())
+            api, admin = (Client(int(port), log, process)
+                          for port in ports.groups())
             assert poll(lambda: admin.request("GET", "/readyz").status == 200)
             yield api, admin
-            process.terminate()
-            assert process.wait(TIMEOUT) == 0, "the node did not exit cleanly"
+            if api.process:
+                process.terminate()
+                assert process.wait(TIMEOUT) == 0, "the node exited uncleanly"
         except BaseException:
             process.kill()
             print(log.read_text())
