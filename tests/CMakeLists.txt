@@ -76,8 +76,8 @@ if(POSTRIDER_SANITIZE)
   postrider_precompile(postrider_test_findings LIKE postrider_test_headers)
 endif()
 
-foreach(folder IN ITEMS support core net store config targets actors api node
-    bench cli e2e faults simulation clients)
+foreach(folder IN ITEMS support core net store config targets sources actors api
+    node bench cli e2e faults simulation clients)
   add_subdirectory(${folder})
 endforeach()
 
