@@ -97,7 +97,7 @@ void delete_source(call_ptr request) {
       return answer(of, problem{409, "wrong_state",
                                 "a node runs this source; remove it from every "
                                 "node's configuration first"});
-    answer(of, net::server_response{.status = 204});
+    answer(of, net::server_response{204, {}, {}});
   });
 }
 

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t max_headers = 50;
 constexpr std::size_t max_ordering_key = 255;
 
-std::string quoted(std::string_view value) {
+std::string in_quotes(std::string_view value) {
   constexpr std::size_t shown = 80;
   return '"' + std::string{value.substr(0, shown)}
          + (value.size() > shown ? "...\"" : "\"");
@@ -62,7 +62,7 @@ struct row_converter {
     if (event.tenant.empty())
       return "the row has no tenant, and the source has no default";
     if (!is_id(event.tenant))
-      return "the tenant " + quoted(event.tenant)
+      return "the tenant " + in_quotes(event.tenant)
              + " must be 1 to 128 characters of A-Z a-z 0-9 _ -";
     return {};
   }
@@ -72,7 +72,7 @@ struct row_converter {
     event.type = name.substr(name.starts_with('\\') ? 1 : 0);
     std::ranges::replace(event.type, '\\', '.');
     if (!is_event_type(event.type))
-      return "the type " + quoted(name)
+      return "the type " + in_quotes(name)
              + " must be dot-separated segments of A-Z a-z 0-9 _, at most 255 "
                "bytes";
     if (event.type != name && !has_header(original_type_header))
@@ -86,7 +86,7 @@ struct row_converter {
     if (kind == "command")
       event.kind = event_kind::command;
     else if (!kind.empty() && kind != "event")
-      return "the kind " + quoted(kind) + " must be event or command";
+      return "the kind " + in_quotes(kind) + " must be event or command";
     return {};
   }
 
@@ -136,7 +136,7 @@ struct row_converter {
       return "the row has more than 50 headers";
     for (const auto& [name, value] : members)
       if (auto error = add_header(name, value); !error.empty())
-        return "header " + quoted(name) + ": " + error;
+        return "header " + in_quotes(name) + ": " + error;
     return {};
   }
 
@@ -199,7 +199,7 @@ std::string rejection_reason(const ingest_result& result,
   case status::key_conflict:
     return "the id belongs to an event with another type or payload";
   case status::unknown_tenant:
-    return "the tenant " + quoted(tenant) + " does not exist";
+    return "the tenant " + in_quotes(tenant) + " does not exist";
   case status::not_one_receiver:
     return "the command matches " + std::to_string(result.deliveries)
            + " endpoints instead of exactly one";

@@ -36,6 +36,7 @@ set(sources
   core/json/json_text.cpp
   core/json/json_tree.cpp
   core/json/json_writer.cpp
+  core/names.cpp
   core/public_id.cpp
   core/text/text_decoder.cpp
   core/text_encoding.cpp
