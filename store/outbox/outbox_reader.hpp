@@ -30,7 +30,8 @@ struct outbox_row {
 
 struct outbox_limits {
   std::size_t rows = 1000;
-  /// A batch ends with the row that reaches this many bytes of values.
+  /// A batch ends with the row that reaches this many payload bytes. Other
+  /// values count if they exceed 1 KiB.
   std::size_t bytes = std::size_t{8} << 20;
   /// A larger payload is not transferred; its row has an `error`.
   std::size_t payload = std::size_t{1} << 20;

@@ -173,12 +173,16 @@ outbox_table::fetch(std::span<const std::string> ids,
 std::uint64_t outbox_table::complete(std::span<const std::string> ids) {
   if (ids.empty() || mode_ == completion::keep)
     return 0;
-  const auto condition = id_condition(ids) + " and " + pending_by_id_;
-  const auto changed = database_->begin_change(complete_sql(condition));
-  // The count proves nothing: the application may have deleted a row, and a
-  // trigger may have undone a change.
-  const auto unchanged = database_->select_all(fmt::format(
-      "select 1 from {} where {} limit 1", layout_.table_by_id, condition));
+  const auto pending_among = [&](std::span<const std::string> some) {
+    return id_condition(some) + " and " + pending_by_id_;
+  };
+  const auto changed =
+      database_->begin_change(complete_sql(pending_among(ids)));
+  // A low count is fine if the application deleted a row. A full count misses a
+  // change that a trigger undid, but such a row comes first in the next scan.
+  const auto unchanged = database_->select_all(
+      fmt::format("select 1 from {} where {} limit 1", layout_.table_by_id,
+                  pending_among(changed == ids.size() ? ids.first(1) : ids)));
   database_->end_change(unchanged.empty() && changed <= ids.size());
   if (changed > ids.size())
     reject_duplicate_ids();

@@ -101,10 +101,11 @@ void record_data_error(outbox_row& row, const error& failure) {
 }
 
 std::size_t row_bytes(const outbox_row& row) {
-  std::size_t sum = 0;
-  for (const auto* value : {&row.type, &row.payload, &row.tenant,
-                            &row.ordering_key, &row.kind, &row.headers})
-    sum += *value ? (*value)->size() : 0;
+  std::size_t sum = row.payload ? row.payload->size() : 0;
+  for (const auto* value :
+       {&row.type, &row.tenant, &row.ordering_key, &row.kind, &row.headers})
+    if (*value && (*value)->size() > 1024)
+      sum += (*value)->size();
   return sum;
 }
 

@@ -109,6 +109,15 @@ class Schema(OutboxTest):
         self.assertEqual([int(row["payload"]) for row in self.open().read()],
                          list(range(13)))
 
+    def test_commit_timestamps_give_commit_order(self):
+        with PostgresServer("track_commit_timestamp=on") as server, \
+                closing(server.connect()) as slow:
+            server.sql("create table t (id int primary key, body text)")
+            slow.cursor().execute("begin; insert into t values (1)")
+            server.sql("insert into t values (2)")
+            slow.cursor().execute("commit")
+            self.assertEqual(self.open(url=server.url).ids(), ["2", "1"])
+
     def test_a_serial_column_gives_insertion_order(self):
         self.create("id text primary key, body text, n bigserial")
         self.sql("insert into t values ('b'), ('a'); "
