@@ -1,4 +1,5 @@
-// Shared by the queues. services.sh exports the ports.
+// Shared by the queues. services.sh exports the ports; `postrider bench relay`
+// sets the URLs of its own database and receiver instead.
 import { Pool } from "undici";
 
 /**
@@ -14,17 +15,20 @@ import { Pool } from "undici";
 
 const host = "127.0.0.1";
 export const postgres = {
-  connectionString: `postgres://postgres@${host}:${process.env.PEERS_PGPORT}/postgres`,
+  connectionString:
+    process.env.PEERS_PGURL ??
+    `postgres://postgres@${host}:${process.env.PEERS_PGPORT}/postgres`,
 };
 export const redis = { host, port: Number(process.env.PEERS_REDISPORT) };
 export const sinkUrl = `http://${host}:${process.env.PEERS_SINKPORT}`;
-const http = new Pool(sinkUrl, { connections: 64, pipelining: 1 });
+const hook = new URL(process.env.PEERS_HOOKURL ?? `${sinkUrl}/hook`);
+const http = new Pool(hook.origin, { connections: 64, pipelining: 1 });
 
 /** @param {unknown} payload An Event, as the queue returns it. */
 export async function deliver(payload) {
   const event = /** @type {Event} */ (payload);
   const { body, statusCode } = await http.request({
-    path: "/hook",
+    path: hook.pathname,
     method: "POST",
     body: JSON.stringify(event),
     headers: {

@@ -6,9 +6,9 @@ import { countRows, deliver, postgres } from "../common.mjs";
 
 const batchSize = 400;
 const connection = { ...postgres, max: 30 };
-const logger = { ...outbox.getDisabledLogger(), error: console.error };
+export const logger = { ...outbox.getDisabledLogger(), error: console.error };
 /** @type {import("pg-transactional-outbox").PollingListenerConfig} */
-const config = {
+export const config = {
   outboxOrInbox: "outbox",
   dbListenerConfig: connection,
   dbHandlerConfig: connection,
@@ -25,7 +25,7 @@ const config = {
     nextMessagesPollingIntervalInMs: 20,
   },
 };
-const layout = {
+export const layout = {
   outboxOrInbox: config.outboxOrInbox,
   database: "postgres",
   schema: "outbox",
@@ -37,10 +37,16 @@ const layout = {
 
 /** @type {import("../common.mjs").Queue["setup"]} */
 export async function setup(pool) {
-  await pool.query("drop schema if exists outbox cascade");
-  await pool.query(outbox.DatabaseSetup.dropAndCreateTable(layout));
+  const producer = await createTable(pool);
   await pool.query(outbox.DatabaseSetup.createPollingFunction(layout));
   await pool.query(outbox.DatabaseSetup.setupPollingIndexes(layout));
+  return producer;
+}
+
+/** @type {import("../common.mjs").Queue["setup"]} */
+export async function createTable(pool) {
+  await pool.query("drop schema if exists outbox cascade");
+  await pool.query(outbox.DatabaseSetup.dropAndCreateTable(layout));
   const store = outbox.initializeMessageStorage(config, logger);
   /** @param {import("../common.mjs").Event[]} events */
   async function enqueue(events) {
