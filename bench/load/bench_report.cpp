@@ -6,8 +6,9 @@ namespace postrider::app {
 
 bool bench_report::good() const {
   return faults.empty()
-         && std::all_of(verdicts.begin(), verdicts.end(),
-                        [](const auto& one) { return one.met; });
+         && std::all_of(verdicts.begin(), verdicts.end(), [](const auto& one) {
+              return one.met || !one.required;
+            });
 }
 
 } // namespace postrider::app

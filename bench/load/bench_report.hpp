@@ -38,6 +38,7 @@ struct bench_verdict {
   std::string phase;
   double value = 0; ///< in the unit of the metric
   bool met = false;
+  bool required = true; ///< false: a miss does not fail the run
 };
 
 /// A figure of an earlier run beside that of this one.
@@ -58,6 +59,7 @@ struct bench_report {
   /// What makes the run a failure: losses, duplicates, inversions, ….
   std::vector<std::string> faults;
   std::vector<bench_verdict> verdicts;
+  std::vector<std::string> skipped;     ///< what was not measured, and why
   std::vector<bench_compared> compared; ///< empty without `--compare`
 
   bool good() const;

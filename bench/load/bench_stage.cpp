@@ -11,6 +11,7 @@
 #include "store/migrator.hpp"
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <cstddef>
@@ -71,6 +72,7 @@ bench_stage::bench_stage(const stage_options& options)
   receiver.fault = options_.fault;
   receiver.seed = options_.seed;
   receiver.fan_out = options_.fan_out;
+  receiver.streams = options_.streams;
   receiver_ = std::make_unique<receiver_handle>(
       receiver, (folder_.path() / "receiver.log").string());
   remove_endpoints();
@@ -102,7 +104,8 @@ bench_stage::~bench_stage() {
 void bench_stage::open_database() {
   if (options_.database_url_file.empty()) {
     say("starting a private PostgreSQL");
-    postgres_ = std::make_unique<embedded_postgres>(folder_.path());
+    postgres_ = std::make_unique<embedded_postgres>(folder_.path(), false,
+                                                    options_.wal_level);
     url_ = postgres_->url();
   } else {
     std::filesystem::create_directories(folder_.path());
@@ -155,13 +158,14 @@ void bench_stage::make_endpoint(store::catalog& catalog,
                                          ? fmt::format("bench.order.{}", number)
                                          : group.type};
   const auto key = *signing_key::from_bytes(random_bytes(32));
-  endpoint_fields fields;
+  auto fields = group.fields;
   fields.url = group.black_hole ? receiver_->black_hole_url(number)
                                 : receiver_->url(number);
   if (!group.url.empty())
     fields.url = group.url;
   fields.types = {to.type};
-  fields.ordering = group.fifo ? "fifo" : "none";
+  if (!fields.ordering)
+    fields.ordering = group.fifo ? "fifo" : "none";
   if (group.rate > 0)
     fields.rate = group.rate;
   if (!group.retry.empty())
@@ -192,8 +196,19 @@ void bench_stage::remove_endpoints() {
   }
 }
 
-void bench_stage::start_node() {
-  node_ = std::make_unique<node_handle>(options_.config_file, options_.settings,
+void bench_stage::start_node(const std::string& extra_config) {
+  auto config_file = options_.config_file;
+  if (!extra_config.empty()) {
+    const auto includes =
+        config_file.empty()
+            ? nlohmann::json::array()
+            : nlohmann::json::array(
+                {std::filesystem::absolute(config_file).string()});
+    config_file = folder_.path() / "node.toml";
+    std::ofstream{config_file} << "include = " << includes << '\n'
+                               << extra_config;
+  }
+  node_ = std::make_unique<node_handle>(config_file, options_.settings,
                                         folder_.path());
   say(fmt::format("the node is process {}, the receiver {}", node_->pid(),
                   receiver_->pid()));
@@ -239,7 +254,7 @@ void bench_stage::settle() {
         "during the measurement");
 }
 
-meter bench_stage::start_meter() {
+meter bench_stage::start_meter(const std::vector<metered>& others) {
   std::vector<metered> processes;
   if (node_)
     processes.push_back({"node", node_->pid(), false});
@@ -252,6 +267,11 @@ meter bench_stage::start_meter() {
     processes.push_back({"postgresql", server, true});
   processes.push_back({"receiver", receiver_->pid(), false});
   processes.push_back({"load", ::getpid(), false});
+  for (const auto& other : others) {
+    std::erase_if(processes,
+                  [&](const metered& one) { return one.name == other.name; });
+    processes.push_back(other);
+  }
   return meter{std::move(processes), *database_};
 }
 

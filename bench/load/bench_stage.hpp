@@ -7,6 +7,7 @@
 #include "bench/load/node_handle.hpp"
 #include "bench/load/receiver_handle.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/endpoint_fields.hpp"
 #include "node/embedded/embedded_postgres.hpp"
 #include "node/process/stop_signals.hpp"
 #include "node/process/work_folder.hpp"
@@ -16,6 +17,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <stdexcept>
@@ -34,6 +36,7 @@ struct endpoint_group {
   std::string retry = {};  ///< policy; empty: the usual one
   std::string url = {};    ///< empty: the stage's receiver
   bool fifo = true;
+  endpoint_fields fields = {}; ///< settings that the members above do not cover
 };
 
 struct stage_options {
@@ -51,6 +54,8 @@ struct stage_options {
   arrival_fault fault = arrival_fault::none;
   std::uint64_t seed = 1;
   bool fan_out = false; ///< each event goes to every endpoint
+  std::size_t streams = 0; ///< as in `bench_receiver_options`
+  std::string wal_level;   ///< of a private database; empty: its default
 };
 
 /// The work was ended by Ctrl-C or SIGTERM.
@@ -80,6 +85,9 @@ public:
 
   const stage_options& options() const noexcept { return options_; }
   const std::string& database_url() const noexcept { return url_; }
+  const std::filesystem::path& folder() const noexcept {
+    return folder_.path();
+  }
   const std::string& api_key() const noexcept { return api_key_; }
   /// That the endpoints' secrets are sealed with.
   const std::string& secret_key() const noexcept { return secret_key_; }
@@ -104,8 +112,9 @@ public:
     return keys_;
   }
 
-  /// Builds the node; it waits for its `go`.
-  void start_node();
+  /// Builds the node; it waits for its `go`. `extra_config` is TOML that it
+  /// reads in addition to the config file.
+  void start_node(const std::string& extra_config = {});
   /// Lets it end politely, with what is under way, and the others too; throws
   /// when one can't.
   void stop_node();
@@ -116,7 +125,8 @@ public:
   void start_at_work(std::size_t nodes = 1);
   /// Vacuums, analyses, writes a checkpoint.
   void settle();
-  meter start_meter();
+  /// Also measures `others`, which replace processes of the same name.
+  meter start_meter(const std::vector<metered>& others = {});
 
   /// Waits so long; throws `interrupted` when told to end, and what it said
   /// when the node has ended.

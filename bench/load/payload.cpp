@@ -20,10 +20,24 @@ constexpr std::size_t time_digits = 16;
 constexpr auto number_at = first.size();
 constexpr auto time_at = number_at + number_digits + second.size();
 
+/// Consumes `literal`, with the spaces that a `jsonb` column adds to it.
+bool skip_literal(std::string_view& text, std::string_view literal) {
+  for (const char expected : literal) {
+    text.remove_prefix(text.starts_with(' ') ? 1 : 0);
+    if (!text.starts_with(expected))
+      return false;
+    text.remove_prefix(1);
+  }
+  return true;
+}
+
 template <class Number>
-bool read(std::string_view digits, Number& into) {
-  const auto* end = digits.data() + digits.size();
-  const auto [stop, fault] = std::from_chars(digits.data(), end, into);
+bool read_digits(std::string_view& text, std::size_t count, Number& into) {
+  if (text.size() < count)
+    return false;
+  const auto* end = text.data() + count;
+  const auto [stop, fault] = std::from_chars(text.data(), end, into);
+  text.remove_prefix(count);
   return fault == std::errc{} && stop == end;
 }
 
@@ -67,10 +81,10 @@ payload_maker::parts payload_maker::taken_apart() const {
 
 std::optional<payload_mark> read_payload(std::string_view body) {
   payload_mark mark;
-  if (body.size() < time_at + time_digits || !body.starts_with(first)
-      || body.substr(number_at + number_digits, second.size()) != second
-      || !read(body.substr(number_at, number_digits), mark.number)
-      || !read(body.substr(time_at, time_digits), mark.intended))
+  if (!skip_literal(body, first)
+      || !read_digits(body, number_digits, mark.number)
+      || !skip_literal(body, second)
+      || !read_digits(body, time_digits, mark.intended))
     return std::nullopt;
   return mark;
 }

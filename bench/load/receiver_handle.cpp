@@ -23,7 +23,9 @@ std::vector<std::string> command_line(const bench_receiver_options& options) {
                                  "--fault",
                                  to_string(options.fault),
                                  "--seed",
-                                 std::to_string(options.seed)};
+                                 std::to_string(options.seed),
+                                 "--streams",
+                                 std::to_string(options.streams)};
   if (options.fan_out)
     words.emplace_back("--fan-out");
   return words;

@@ -44,9 +44,10 @@ public:
   explicit bench_receiver(const bench_receiver_options& options)
       : verify_every_{options.verify_every},
         fan_out_{options.fan_out},
+        streams_{options.streams},
         sequence_name_{lower(options.header_prefix) + "sequence"},
         attempt_name_{lower(options.header_prefix) + "attempt"},
-        ledger_{options.endpoints},
+        ledger_{streams_ != 0 ? streams_ : options.endpoints},
         keys_(options.endpoints),
         faults_{options.fault, options.seed},
         sink_{"127.0.0.1",
@@ -73,6 +74,7 @@ private:
 
   std::uint64_t verify_every_;
   bool fan_out_;
+  std::size_t streams_;
   std::string sequence_name_;
   std::string attempt_name_;
   std::mutex mutex_; ///< guards all that follows
@@ -108,6 +110,10 @@ net::sink_answer bench_receiver::take(const net::sink_request& request,
       answer == net::sink_answer::done || answer == net::sink_answer::later;
   if (verify_every_ != 0 && ++seen_ % verify_every_ == 0)
     check_signature(request, one.endpoint);
+  if (streams_ != 0) {
+    one.endpoint = one.number % streams_;
+    one.sequence = static_cast<std::int64_t>(one.number);
+  }
   faults_.pass(one,
                [this](const bench_arrival& each) { ledger_.arrived(each); });
   return answer;

@@ -17,6 +17,9 @@ struct bench_receiver_options {
   std::uint64_t seed = 1;
   /// Each event goes to every endpoint, and has to come to each once.
   bool fan_out = false;
+  /// If not 0, event n belongs to stream n modulo this number, whatever its
+  /// endpoint, and the events of a stream must arrive in the order of n.
+  std::size_t streams = 0;
 };
 
 /// The receiver of a benchmark, in a process of its own: takes what comes to

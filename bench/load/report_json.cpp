@@ -80,7 +80,8 @@ std::string to_json(const bench_report& report) {
     verdicts.push_back({{"assert", one.text},
                         {"phase", one.phase},
                         {"value", one.value},
-                        {"met", one.met}});
+                        {"met", one.met},
+                        {"required", one.required}});
   json compared = json::array();
   for (const auto& one : report.compared)
     compared.push_back({{"phase", one.phase},
@@ -97,6 +98,7 @@ std::string to_json(const bench_report& report) {
       {"ended_at", fmt::format("{:%Y-%m-%dT%H:%M:%SZ}", fmt::gmtime(now))},
       {"good", report.good()},
       {"faults", report.faults},
+      {"skipped", report.skipped},
       {"asserts", verdicts},
       {"compared", compared},
       {"machine",

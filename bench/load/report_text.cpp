@@ -106,8 +106,11 @@ std::string to_text(const bench_report& report) {
                     one.base, one.now, 100 * one.ratio, one.phase);
   text += '\n';
   for (const auto& one : report.verdicts)
-    text += fmt::format("{}: {} ({}: {:.6g})\n", one.met ? "met" : "NOT MET",
-                        one.text, one.phase, one.value);
+    text += fmt::format("{}{}: {} ({}: {:.6g})\n", one.met ? "met" : "NOT MET",
+                        one.required ? "" : " (not required)", one.text,
+                        one.phase, one.value);
+  for (const auto& one : report.skipped)
+    text += fmt::format("SKIPPED: {}\n", one);
   for (const auto& one : report.faults)
     text += fmt::format("FAULT: {}\n", one);
   if (report.faults.empty())

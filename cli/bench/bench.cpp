@@ -115,6 +115,7 @@ void add_bench(CLI::App& root, action& chosen) {
   add_bench_realistic(*command, chosen);
   add_bench_isolation(*command, chosen);
   add_bench_extremes(*command, chosen);
+  add_bench_relay(*command, chosen);
   add_bench_parts(*command, chosen);
   command->footer(
       "Runs a database, a node and a receiver as separate processes. A lost,\n"

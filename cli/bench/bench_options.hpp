@@ -24,6 +24,9 @@ void add_bench_isolation(CLI::App& bench, action& chosen);
 /// Much of one thing: `fanout`, `slow-receiver`, `retry-storm`, `idle`, `deep`.
 void add_bench_extremes(CLI::App& bench, action& chosen);
 
+/// Outbox tables and RabbitMQ: `relay`.
+void add_bench_relay(CLI::App& bench, action& chosen);
+
 /// Runs a benchmark as `run_bench` does, once the node's configuration has been
 /// found right; prints what is wrong with it otherwise (exit code 3).
 int run_checked_bench(const bench_options& options, const scenario& work);

@@ -1,6 +1,7 @@
 #include "cli/bench/node_process.hpp"
 
 #include "cli/options.hpp"
+#include "config/sources/load_sources.hpp"
 #include "node/embedded/local_keys.hpp"
 #include "node/node.hpp"
 #include "node/process/exit_code.hpp"
@@ -29,6 +30,7 @@ config::config prepare(config::config from, const std::string& folder) {
   from.storage.secret_key.clear();
   use_local_keys(folder, from);
   from.guard.allow.push_back("127.0.0.0/8");
+  from.guard.brokers.emplace_back("127.0.0.0/8");
   return from;
 }
 
@@ -46,8 +48,9 @@ bool has_input(int limit) {
 int run_bench_node(const std::string& config_file,
                    const std::vector<std::string>& settings,
                    const std::string& folder) {
-  const auto read =
-      config::read({config_file, config::process_environment(), settings});
+  const auto variables = config::process_environment();
+  auto read = config::read({config_file, variables, settings});
+  config::load_sources(read, variables);
   print_faults(read, "the node was not started");
   if (!read.faults.empty())
     return exit_config;

@@ -9,7 +9,7 @@ namespace postrider::app {
 /// file, the environment and `settings` (each `section.key=value`), but for
 /// what a benchmark decides itself: the database (the file `database-url` in
 /// `folder`), the keys (files there), free ports on the loopback, and receivers
-/// allowed there.
+/// and brokers allowed there.
 ///
 /// Writes `api PORT` to standard output once it is built, starts at the word
 /// `go` on standard input, and stops politely when its input ends. Returns the

@@ -62,10 +62,12 @@ void give_to(const fs::path& path, const std::optional<unix_user>& user) {
 
 } // namespace
 
-embedded_postgres::embedded_postgres(fs::path folder, bool temporary)
+embedded_postgres::embedded_postgres(fs::path folder, bool temporary,
+                                     std::string wal_level)
     : folder_{fs::absolute(std::move(folder))},
       data_{folder_ / "data"},
       socket_folder_{folder_ / "run"},
+      wal_level_{std::move(wal_level)},
       user_{service_user()} {
   if ((socket_folder_ / socket_name).string().size()
       >= sizeof(sockaddr_un::sun_path))
@@ -214,7 +216,7 @@ void embedded_postgres::start() {
 }
 
 void embedded_postgres::launch(const fs::path& log) {
-  server_ = std::make_unique<child>(child_options{
+  child_options options{
       .arguments = {(programs_ / "postgres").string(), "-D", data_.string(),
                     "-c", "listen_addresses=", "-c",
                     fmt::format("unix_socket_directories={}",
@@ -224,7 +226,10 @@ void embedded_postgres::launch(const fs::path& log) {
                     "full_page_writes=on"},
       .user = user_,
       .folder = {},
-      .log = log.string()});
+      .log = log.string()};
+  if (!wal_level_.empty())
+    options.arguments.push_back("--wal_level=" + wal_level_);
+  server_ = std::make_unique<child>(options);
   const bool decided = wait_until(120s, [this] {
     const auto file = read_postmaster_file(data_);
     return server_->status()

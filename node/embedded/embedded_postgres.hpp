@@ -20,8 +20,10 @@ public:
   /// Throws `std::runtime_error` that says what to do. Call it on the main
   /// thread.
   /// A `temporary` cluster is created without syncing its files to disk.
+  /// A nonempty `wal_level` overrides the cluster's own.
   explicit embedded_postgres(std::filesystem::path folder,
-                             bool temporary = false);
+                             bool temporary = false,
+                             std::string wal_level = {});
   /// Stops it.
   ~embedded_postgres();
   embedded_postgres(const embedded_postgres&) = delete;
@@ -53,6 +55,7 @@ private:
   std::filesystem::path folder_;
   std::filesystem::path data_;
   std::filesystem::path socket_folder_;
+  std::string wal_level_;
   std::optional<unix_user> user_;
   std::filesystem::path programs_;
   int lock_ = -1;

@@ -24,6 +24,14 @@ TEST(BenchPayload, IsJsonOfTheWantedSizeAndTellsItsMark) {
   }
 }
 
+TEST(BenchPayload, KeepsItsMarkInAJsonbColumn) {
+  const auto mark =
+      read_payload(R"({"n": "000000000017", "at": "0000000000000042"})");
+  ASSERT_TRUE(mark);
+  EXPECT_EQ(mark->number, 17U);
+  EXPECT_EQ(mark->intended, 42);
+}
+
 TEST(BenchPayload, OfSomebodyElseHasNoMark) {
   for (const auto* body : {"", "{}", "{\"n\":\"12\"}",
                            "{\"n\":\"00000000012x\",\"at\":\"0000000000000000"
