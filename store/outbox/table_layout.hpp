@@ -26,8 +26,8 @@ struct table_column {
 /// An outbox table as its database describes it, with the fragments of SQL
 /// that differ between databases.
 struct table_layout {
-  std::string table; ///< quoted and qualified
-  std::string user;  ///< quoted for GRANT
+  std::string table;     ///< quoted and qualified
+  std::string user;      ///< quoted for GRANT
   std::uint32_t oid = 0; ///< in PostgreSQL
   std::vector<table_column> columns;
   bool ignores_case = false; ///< in column names

@@ -67,7 +67,7 @@ class Probe:
 
 
 class OutboxTest(unittest.TestCase):
-    """`source` holds the default settings; `columns` are merged into its own."""
+    """`source` holds the default settings; `columns` override its own."""
 
     source: dict[str, Any]
 
