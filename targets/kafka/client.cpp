@@ -1,0 +1,129 @@
+#include "targets/kafka/client.hpp"
+
+#include "targets/broker_target.hpp"
+
+#include <array>
+#include <stdexcept>
+
+namespace postrider::targets::kafka {
+
+client::client(const producer_settings& settings,
+               const std::function<void()>& wake)
+    : wake_{wake},
+      connections_{settings.node.options->guard.for_brokers(), wake} {
+  owned<rd_kafka_conf_t> config{rd_kafka_conf_new()};
+  std::array<char, 512> error{}; // not shown: it may quote a value
+  for (const auto& [name, value] : settings.properties())
+    if (rd_kafka_conf_set(config.get(), name, value.c_str(), error.data(),
+                          error.size())
+        != RD_KAFKA_CONF_OK)
+      throw std::runtime_error{std::string{"librdkafka refused "} + name};
+  rd_kafka_conf_set_log_cb(config.get(), nullptr);
+  rd_kafka_conf_set_events(config.get(),
+                           RD_KAFKA_EVENT_DR | RD_KAFKA_EVENT_ERROR);
+  connections_.attach(config.get());
+  auto* given = config.release(); // the handle owns it, if there is one
+  handle_.reset(
+      rd_kafka_new(RD_KAFKA_PRODUCER, given, error.data(), error.size()));
+  if (!handle_) {
+    config.reset(given);
+    throw std::runtime_error{
+        std::string_view{error.data()}.starts_with("ssl.")
+            ? "could not load http.ca_file or the client certificate"
+            : "could not create a Kafka producer"};
+  }
+  events_.reset(rd_kafka_queue_get_main(handle_.get()));
+  rd_kafka_queue_cb_event_enable(
+      events_.get(),
+      [](rd_kafka_t*, void* self) { static_cast<client*>(self)->wake_(); },
+      this);
+}
+
+client::~client() {
+  rd_kafka_queue_cb_event_enable(events_.get(), nullptr, nullptr);
+}
+
+outcome client::produce(const std::string& topic, const message& record,
+                        void* tag) {
+  auto& known = topics_[topic];
+  if (!known)
+    known.reset(rd_kafka_topic_new(handle_.get(), topic.c_str(), nullptr));
+  if (!known)
+    return record_outcome(rd_kafka_last_error());
+
+  // Not VTYPE_HEADER: librdkafka 2.0 frees those twice if the topic is missing.
+  const auto given = broker_headers(record);
+  owned<rd_kafka_headers_t> headers{rd_kafka_headers_new(given.size())};
+  for (const auto& [name, value] : given)
+    rd_kafka_header_add(headers.get(), name.data(), std::ssize(name),
+                        value.data(), std::ssize(value));
+  std::vector<rd_kafka_vu_t> fields;
+  const auto add = [&fields](rd_kafka_vtype_t type) -> auto& {
+    auto& field = fields.emplace_back();
+    field.vtype = type;
+    return field.u;
+  };
+  // librdkafka changes neither the key nor the value.
+  const auto add_bytes = [&add](rd_kafka_vtype_t type, const std::string& it) {
+    add(type).mem = {const_cast<char*>(it.data()), it.size()};
+  };
+  add(RD_KAFKA_VTYPE_RKT).rkt = known.get();
+  add(RD_KAFKA_VTYPE_OPAQUE).ptr = tag;
+  add_bytes(RD_KAFKA_VTYPE_VALUE, *record.body);
+  if (!record.route.empty())
+    add_bytes(RD_KAFKA_VTYPE_KEY, record.route);
+  auto* passed = add(RD_KAFKA_VTYPE_HEADERS).headers = headers.release();
+  auto* error = rd_kafka_produceva(handle_.get(), fields.data(), fields.size());
+  if (!error)
+    return {};
+  headers.reset(passed); // librdkafka owns them only on success
+  const auto code = rd_kafka_error_code(error);
+  rd_kafka_error_destroy(error);
+  return failure().value_or(record_outcome(code));
+}
+
+std::vector<delivery_report> client::poll() {
+  std::vector<delivery_report> out;
+  // The first test keeps us from waiting for a lock that is being held up.
+  while (!connections_.has_too_many_brokers()) {
+    const owned<rd_kafka_event_t> event{rd_kafka_queue_poll(events_.get(), 0)};
+    if (!event)
+      break;
+    if (rd_kafka_event_type(event.get()) == RD_KAFKA_EVENT_ERROR)
+      connections_.note_error(rd_kafka_event_error(event.get()),
+                              rd_kafka_event_error_string(event.get()));
+    else if (rd_kafka_event_type(event.get()) == RD_KAFKA_EVENT_DR)
+      while (const auto* report = rd_kafka_event_message_next(event.get()))
+        out.push_back({report->_private, outcome_of(*report)});
+  }
+  return out;
+}
+
+outcome client::outcome_of(const rd_kafka_message_t& report) const {
+  if (report.err == RD_KAFKA_RESP_ERR_NO_ERROR)
+    return {};
+  if (auto fatal = failure())
+    return std::move(*fatal);
+  if (report.err == RD_KAFKA_RESP_ERR__MSG_TIMED_OUT
+      && rd_kafka_message_status(&report) == RD_KAFKA_MSG_STATUS_NOT_PERSISTED)
+    return connections_.recent_error().value_or(
+        outcome{attempt_error::broker_unavailable,
+                "the partition has no leader or too few in-sync replicas"});
+  return record_outcome(report.err);
+}
+
+std::optional<outcome> client::failure() const {
+  if (connections_.has_too_many_brokers())
+    return outcome{attempt_error::broker_unavailable,
+                   "the cluster advertises more than "
+                       + std::to_string(max_brokers) + " brokers"};
+  const auto code = rd_kafka_fatal_error(handle_.get(), nullptr, 0);
+  if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
+    return std::nullopt;
+  auto out = record_outcome(code);
+  if (out.error == attempt_error::broker_rejected) // not one record's doing
+    out.error = attempt_error::broker_nack;
+  return out;
+}
+
+} // namespace postrider::targets::kafka

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "targets/kafka/connections.hpp"
+#include "targets/kafka/settings.hpp"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace postrider::targets::kafka {
+
+struct delivery_report {
+  void* tag = nullptr;
+  outcome result;
+};
+
+/// One librdkafka producer handle, for one thread. Creating and destroying it
+/// can block; destroying it discards what it has not sent.
+class client {
+public:
+  /// `wake` is called on any thread when `poll` or `failure` has news. Throws
+  /// `std::runtime_error`, whose message holds no secret.
+  client(const producer_settings& settings, const std::function<void()>& wake);
+  client(const client&) = delete;
+  client& operator=(const client&) = delete;
+  ~client();
+
+  /// If this succeeds, `poll` later returns a report with `tag`. The body must
+  /// live until then, or as long as the client.
+  outcome produce(const std::string& topic, const message& record, void* tag);
+  std::vector<delivery_report> poll();
+
+  /// Why the client must be replaced, if it must.
+  std::optional<outcome> failure() const;
+  const connections& brokers() const { return connections_; }
+
+private:
+  struct deleter {
+    void operator()(rd_kafka_conf_t* it) const { rd_kafka_conf_destroy(it); }
+    void operator()(rd_kafka_t* it) const { rd_kafka_destroy(it); }
+    void operator()(rd_kafka_queue_t* it) const { rd_kafka_queue_destroy(it); }
+    void operator()(rd_kafka_topic_t* it) const { rd_kafka_topic_destroy(it); }
+    void operator()(rd_kafka_event_t* it) const { rd_kafka_event_destroy(it); }
+    void operator()(rd_kafka_headers_t* it) const {
+      rd_kafka_headers_destroy(it);
+    }
+  };
+  template <class T>
+  using owned = std::unique_ptr<T, deleter>;
+
+  outcome outcome_of(const rd_kafka_message_t& report) const;
+
+  std::function<void()> wake_;
+  connections connections_;
+  owned<rd_kafka_t> handle_;
+  owned<rd_kafka_queue_t> events_;
+  std::map<std::string, owned<rd_kafka_topic_t>> topics_;
+};
+
+} // namespace postrider::targets::kafka

@@ -1,0 +1,125 @@
+#include "targets/kafka/settings.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace postrider::targets::kafka {
+
+namespace {
+
+bool same_networks(const std::vector<ip_network>& a,
+                   const std::vector<ip_network>& b) {
+  return std::ranges::equal(a, b, [](const auto& x, const auto& y) {
+    return x.base == y.base && x.prefix == y.prefix;
+  });
+}
+
+bool same_node_settings(const node_settings& a, const node_settings& b) {
+  // A reload may have changed the contents of the CA file.
+  if (a.reloaded || b.reloaded)
+    return a.options == b.options;
+  const auto& x = a.options->guard;
+  const auto& y = b.options->guard;
+  return a.options->ca_file == b.options->ca_file
+         && same_networks(x.brokers, y.brokers) && same_networks(x.deny, y.deny)
+         && std::tie(x.ports, x.listeners, x.databases)
+                == std::tie(y.ports, y.listeners, y.databases);
+}
+
+bool same_server(const url& a, const url& b) {
+  return std::tie(a.host, a.port, a.tls) == std::tie(b.host, b.port, b.tls);
+}
+
+const client_identity* identity_of(const endpoint& to) {
+  return to.extras ? to.extras->identity.get() : nullptr;
+}
+
+bool same_identity(const client_identity* a, const client_identity* b) {
+  return a && b ? a->certificate == b->certificate && a->key == b->key : a == b;
+}
+
+std::string bootstrap_list(const std::vector<url>& servers) {
+  std::string out;
+  for (const auto& server : servers) {
+    const bool v6 = server.host.find(':') != std::string::npos;
+    out.append(out.empty() ? "" : ",")
+        .append(v6 ? "[" + server.host + "]" : server.host)
+        .append(":" + std::to_string(server.port));
+  }
+  return out;
+}
+
+} // namespace
+
+bool node_settings::is_outdated() const {
+  const auto worker = loop.lock();
+  return !worker || worker->options() != options;
+}
+
+std::string sasl_mechanism(const broker_settings& settings) {
+  return member_or(settings.target, "sasl_mechanism", "PLAIN");
+}
+
+bool producer_settings::can_share_with(const producer_settings& other) const {
+  const auto& mine = *to->broker;
+  const auto& theirs = *other.to->broker;
+  return timeout == other.timeout && connect_timeout == other.connect_timeout
+         && std::ranges::equal(mine.servers, theirs.servers, same_server)
+         && mine.auth == theirs.auth
+         && sasl_mechanism(mine) == sasl_mechanism(theirs)
+         && same_identity(identity_of(*to), identity_of(*other.to))
+         && same_node_settings(node, other.node);
+}
+
+std::vector<std::pair<const char*, std::string>>
+producer_settings::properties() const {
+  using namespace std::chrono_literals;
+  const auto in_range = [](std::chrono::milliseconds time) {
+    return std::to_string(
+        std::clamp<std::chrono::milliseconds>(time, 1s, 15min).count());
+  };
+  const auto& broker = *to->broker;
+  const bool tls = broker.servers.front().tls;
+  const bool sasl = !broker.auth.empty();
+  std::vector<std::pair<const char*, std::string>> out{
+      {"client.id", "postrider"},
+      {"bootstrap.servers", bootstrap_list(broker.servers)},
+      {"security.protocol",
+       std::string{sasl ? "sasl_" : ""} + (tls ? "ssl" : "plaintext")},
+      {"acks", "all"},
+      {"enable.idempotence", "true"},
+      {"partitioner", "murmur2_random"},
+      {"allow.auto.create.topics", "false"},
+      {"topic.metadata.propagation.max.ms", "0"},
+      {"linger.ms", "0"},
+      {"socket.nagle.disable", "true"},
+      {"batch.size", "131072"},
+      // The broker's limit decides which records are too large.
+      {"message.max.bytes", std::to_string(max_topic_bytes)},
+      {"receive.message.max.bytes", "16777216"},
+      {"queue.buffering.max.messages", std::to_string(max_queued_records)},
+      {"queue.buffering.max.kbytes", std::to_string(max_queued_bytes / 1024)},
+      {"request.timeout.ms", in_range(timeout)},
+      // The second half is for late acknowledgements.
+      {"message.timeout.ms", in_range(2 * timeout)},
+      {"socket.connection.setup.timeout.ms", in_range(connect_timeout)},
+      {"reconnect.backoff.max.ms", "1000"},
+  };
+  if (sasl) {
+    out.emplace_back("sasl.mechanism", sasl_mechanism(broker));
+    out.emplace_back("sasl.username", member_or(broker.auth, "username"));
+    out.emplace_back("sasl.password", member_or(broker.auth, "password"));
+  }
+  if (!tls)
+    return out;
+  out.emplace_back("ssl.endpoint.identification.algorithm", "https");
+  if (!node.options->ca_file.empty())
+    out.emplace_back("ssl.ca.location", node.options->ca_file);
+  if (const auto* identity = identity_of(*to)) {
+    out.emplace_back("ssl.certificate.pem", identity->certificate);
+    out.emplace_back("ssl.key.pem", identity->key);
+  }
+  return out;
+}
+
+} // namespace postrider::targets::kafka
