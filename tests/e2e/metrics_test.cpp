@@ -2,13 +2,14 @@
 #include "tests/e2e/platform.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/metrics_page.hpp"
-#include "tests/support/program.hpp"
 #include "tests/support/shell.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <atomic>
+#include <cstdio>
 #include <fstream>
 #include <regex>
 #include <set>
@@ -73,14 +74,15 @@ private:
         [&](const arrival&) { return answer(calls++ < 2 ? 503 : 200); }};
     receiver bad{[](const arrival&) { return answer(400); }};
     // It never connects, which is enough to export the source metrics.
-    const temporary_folder folder;
-    const auto config =
-        folder.write("source.toml", "[[source]]\n"
-                                    "name = 'shop'\n"
-                                    "kind = 'postgresql-outbox'\n"
-                                    "url = 'postgresql:///?host=/nonexistent'\n"
-                                    "tenant = 'acme'\n");
+    const auto config = fmt::format("{}/postrider-source-{}.toml",
+                                    ::testing::TempDir(), getpid());
+    std::ofstream{config} << "[[source]]\n"
+                             "name = 'shop'\n"
+                             "kind = 'postgresql-outbox'\n"
+                             "url = 'postgresql:///?host=/nonexistent'\n"
+                             "tenant = 'acme'\n";
     here_->start({}, true, {"--config", config});
+    std::remove(config.c_str());
     here_->tenant();
     here_->endpoint(good.url(), "good.*");
     here_->endpoint(late.url(), "late", R"("retry":"20ms 20ms 20ms")");

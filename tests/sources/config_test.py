@@ -21,7 +21,8 @@ class Config(SourceCase):
              "--set", "admin.listen=127.0.0.1:0"],
             env=harness.environment(self.db)
             | {"CREDENTIALS_DIRECTORY": str(self.folder)},
-            capture_output=True, text=True, timeout=harness.TIMEOUT, check=False)
+            capture_output=True, text=True, timeout=harness.TIMEOUT,
+            check=False)
         self.assertNotIn("hunter2", done.stdout + done.stderr)
         return done.returncode, done.stdout + done.stderr
 
@@ -67,11 +68,11 @@ class Config(SourceCase):
                 self.assertIn(expected, output)
 
     def test_rejects_sources_that_would_collide(self):
-        replicated = {"kind": "postgresql-replication", "slot": "s"}
+        stream = {"kind": "postgresql-replication", "slot": "s"}
         for text, expected in (
                 (self.source() * 2, "shop is declared twice"),
                 (self.source() + self.source(name="b"), "also reads outbox"),
-                (self.source(**replicated) + self.source(name="b", **replicated),
+                (self.source(**stream) + self.source(name="b", **stream),
                  "also the slot of source shop"),
                 (self.source() * 33, "limit of 32 sources"),
                 (f'[source]\nurl = "{URL}"', "in double brackets"),

@@ -6,7 +6,8 @@ import unittest
 from harness import poll, sql
 from runtime_case import SourceCase, table
 
-SHORT_LEASE = ("delivery.lease=2s", "http.timeout=1s", "http.connect_timeout=1s")
+SHORT_LEASE = ("delivery.lease=2s", "http.timeout=1s",
+               "http.connect_timeout=1s")
 ACME = table("tenant", id="acme")
 
 
@@ -82,13 +83,15 @@ class Ownership(SourceCase):
         self.eventually(self.pending, [])
         for db in self.app, self.db:
             sql(db, "select pg_terminate_backend(pid) from pg_stat_activity "
-                "where datname = current_database() and pid <> pg_backend_pid()")
+                "where datname = current_database() "
+                "and pid <> pg_backend_pid()")
         self.insert({"id": "2"})
         self.eventually(self.pending, [])
         self.assertCountEqual(self.events(), ["1", "2"])
 
     def test_a_silent_database_delays_neither_other_sources_nor_shutdown(self):
-        silent = self.stack.enter_context(socket.create_server(("127.0.0.1", 0)))
+        silent = self.stack.enter_context(
+            socket.create_server(("127.0.0.1", 0)))
         url = (f"postgresql://app:hunter2@127.0.0.1:{silent.getsockname()[1]}"
                "/app?connect_timeout=600")
         node = self.start(self.source(name="hung", url=url) + self.source())

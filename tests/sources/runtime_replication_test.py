@@ -24,8 +24,8 @@ class Replication(SourceCase):
 
     def insert_and_delete(self, id, tenant):
         sql(self.app, "insert into outbox (id, tenant, type, payload) "
-            "values (%s, %s, 'a.b', '[1, 2]'); delete from outbox where id = %s",
-            id, tenant, id)
+            "values (%s, %s, 'a.b', '[1, 2]'); "
+            "delete from outbox where id = %s", id, tenant, id)
 
     def test_a_deleted_row_is_retried_from_its_copy_after_a_crash(self):
         self.insert({"id": "1"})
@@ -45,7 +45,7 @@ class Replication(SourceCase):
                          [("[1, 2]",)])
         self.assertEqual(self.pending(), ["1", "3"])
 
-    def test_a_strict_stream_resumes_with_the_fixed_row_or_after_a_discard(self):
+    def test_a_strict_stream_resumes_after_a_fix_or_a_discard(self):
         node = self.start_stream(strict=True)
         self.insert({"id": "1", "payload": "{"}, {"id": "2"})
         self.insert_and_delete("3", "nobody")

@@ -38,7 +38,8 @@ class Rows(SourceCase):
                 ('a', 'command', 'App\Order\Ship', '2', '2026-01-02'),
                 ('b', 'event', 'App\Order\Placed', '1', '2026-01-01');
             insert into messages values
-                ('c', 'event', 'App\Dead', '0', '2025-01-01', 6, null, now())""")
+                ('c', 'event', 'App\Dead', '0', '2025-01-01', 6, null, now())
+            """)
         self.start(self.endpoint("App.*") + self.source(
             table="messages", preset="messages", columns=None, mode="delete"))
         self.eventually(
@@ -120,7 +121,8 @@ class Rows(SourceCase):
                     {"id": "6", "kind": "command"}, {"id": "7"},
                     {"id": "8", "payload": "{"}, {"id": "9"})
         for blocker, published, fix in (
-                ("2", "1", lambda: node.api.call("PUT", "/v1/tenants/late", {})),
+                ("2", "1",
+                 lambda: node.api.call("PUT", "/v1/tenants/late", {})),
                 ("4", "123", lambda: sql(self.app, """update outbox
                     set payload = '{"total": 1}' where id = '4'""")),
                 ("6", "12345",
