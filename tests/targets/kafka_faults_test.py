@@ -39,9 +39,9 @@ class KafkaFaults(BrokerCase):
 
     def test_acknowledgement_after_the_timeout_counts(self):
         self.start()
-        endpoint = self.endpoint(timeout_seconds=3)
+        endpoint = self.endpoint(timeout_seconds=4)
         self.assertEqual(self.probe(endpoint)[0], "succeeded")
-        self.cluster.delay_next_acknowledgement(3300)
+        self.cluster.delay_next_acknowledgement(5500)
         self.send("late")
         self.wait_for("succeeded")
         self.assertEqual(self.errors(), ["succeeded"])

@@ -119,7 +119,8 @@ class SqsFaults(BrokerCase):
             return 200, answer | {"Failed": [
                 {"Id": each["Id"], "Code": failure[0], "Message": "why",
                  "SenderFault": failure[1]}
-                for each in entries if (failure := failures.get(text_of(each)))]}
+                for each in entries
+                if (failure := failures.get(text_of(each)))]}
         self.server.script = script
         self.endpoint(retry="1h attempts=2")
         self.send_together(["good", *failures, "omitted"])
