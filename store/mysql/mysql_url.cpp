@@ -1,7 +1,7 @@
 #include "store/mysql/mysql_url.hpp"
 
+#include "core/http/percent_encoding.hpp"
 #include "store/error.hpp"
-#include "store/outbox/row_values.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -24,19 +24,10 @@ std::string_view take_until(std::string_view& text, char separator) {
 }
 
 std::string percent_decoded(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      out += text[i];
-      continue;
-    }
-    const auto byte = bytes_of_hex(text.substr(i + 1, 2));
-    if (!byte || byte->size() != 1 || byte->front() == '\0')
-      reject_mysql_url("a % must be written as %25");
-    out += *byte;
-    i += 2;
-  }
-  return out;
+  auto out = percent_decode(text);
+  if (!out)
+    reject_mysql_url("it must be UTF-8, and a % must be written as %25");
+  return *std::move(out);
 }
 
 void read_mysql_address(std::string_view text, mysql_url& url) {

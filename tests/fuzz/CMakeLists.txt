@@ -20,6 +20,7 @@ set(sources
   core/crypto/hmac.cpp
   core/crypto/pem.cpp
   core/crypto/signature.cpp
+  core/destination.cpp
   core/http/address.cpp
   core/http/address_guard.cpp
   core/http/client_address.cpp
@@ -58,8 +59,10 @@ set(sources
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
   net/server/request_reader.cpp
+  store/mysql/mysql_url.cpp
   store/replication/pgoutput.cpp
-  targets/format.cpp)
+  targets/format.cpp
+  targets/rabbitmq/frame_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)
 file(GLOB schema_sources CONFIGURE_DEPENDS
