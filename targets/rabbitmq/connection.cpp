@@ -62,6 +62,8 @@ channel* connection::channel_for(std::int64_t endpoint) {
 void connection::publish(attempt_job job, steady::time_point now) {
   if (closed())
     return finish(job, now, attempt_error::cancelled);
+  if (!job.headers.fault().empty())
+    return finish(job, now, attempt_error::internal, job.headers.fault());
   used_at_ = now;
   auto* own = channel_for(job.to->id);
   if (!own)
