@@ -14,7 +14,7 @@ struct relay_options {
   std::vector<std::string> parts{"sources", "rabbitmq", "memory"};
   std::size_t streams = 256;
   std::uint64_t events = 100'000;
-  std::uint64_t serial_events = 3'000; ///< where one is in flight at a time
+  std::uint64_t serial_events = 10'000; ///< where one is in flight at a time
   std::uint64_t peer_events = 10'000;
   std::size_t rounds = 1;
   std::uint64_t waiting = 1'000'000;       ///< rows, for the memory part
