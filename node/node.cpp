@@ -94,13 +94,16 @@ public:
   const reload_status& reloads() const { return reloader_.status(); }
 
   bool stop() {
+    // Without a delay, a node that reports not ready must accept no event.
+    if (reloader_.running().shutdown.delay.count() == 0)
+      stopping_ = true;
     if (leaving_.exchange(true))
       return clean_;
     log_(actors::level::info, "node", "draining");
     if (begun_)
       serve_on(reloader_.running().shutdown.delay);
-    sources_.stop();
     stopping_ = true;
+    sources_.stop();
     calls_.end_waits();
     clean_ = engine_.stop();
     if (api_)
