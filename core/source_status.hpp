@@ -23,7 +23,7 @@ inline constexpr std::array<std::string_view, 6> source_state_names{
 /// What the owner of a source reports about it.
 struct source_status {
   source_state state = source_state::unowned;
-  std::string error; ///< why it is not running; holds no secret
+  std::string error;      ///< why it is not running; holds no secret
   bool caught_up = false; ///< its last batch left no rows waiting
   std::chrono::milliseconds lag{0};
   std::optional<std::int64_t> retained_wal_bytes;

@@ -51,11 +51,10 @@ unknown_setting(const target_members& target,
   for (const auto& [name, value] : target) {
     if (std::ranges::find(known, name) != known.end())
       continue;
-    std::string list;
+    auto what = "has no setting `" + name + "`; valid:";
     for (const auto each : known)
-      list.append(list.empty() ? "" : ", ").append(each);
-    return settings_error{"/target",
-                          "has no setting `" + name + "`; valid: " + list};
+      what.append(what.ends_with(':') ? " " : ", ").append(each);
+    return settings_error{"/target", std::move(what)};
   }
   return std::nullopt;
 }

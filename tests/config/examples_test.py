@@ -33,8 +33,8 @@ class Examples(DeclaredTest):
     def test_every_example_has_a_test(self):
         for file in EXAMPLES.iterdir():
             name = file.stem.replace("-", "_")
-            relays = Path(__file__).parents[1] / f"sources/{name}_test.py"
-            self.assertTrue(relays.exists() or f"test_{name}" in dir(self), name)
+            relay = Path(__file__).parents[1] / f"sources/{name}_test.py"
+            self.assertTrue(relay.exists() or f"test_{name}" in dir(self), name)
 
     def test_shop(self):
         with self.example("shop"):

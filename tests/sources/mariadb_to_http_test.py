@@ -17,7 +17,7 @@ create table outbox (
 
 
 class MariaDbToHttp(RelayCase):
-    def test_survives_the_death_of_node_and_database_and_a_failing_receiver(self):
+    def test_survives_node_receiver_and_database_failures(self):
         app = self.enterContext(MariaDB())
         app.sql(MESSAGES_TABLE)
         statuses = {}
@@ -28,8 +28,8 @@ class MariaDbToHttp(RelayCase):
                 "https://receiver.example", origin))
 
         def insert(row_id, number):
-            app.sql("insert into outbox (id, message_type, message_name, payload)"
-                    " values (%s, %s, %s, %s)", row_id,
+            app.sql("insert into outbox (id, message_type, message_name, "
+                    "payload) values (%s, %s, %s, %s)", row_id,
                     "event" if number % 3 else "command", r"App\Order\Placed",
                     json.dumps({"number": number}))
 

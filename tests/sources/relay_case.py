@@ -41,7 +41,7 @@ class RelayCase(unittest.TestCase):
 
     @contextmanager
     def writing(self, insert):
-        """Calls `insert` with a new id and a rising number, up to 5,000 times."""
+        """Calls `insert` with an id and a rising number, 5,000 at most."""
         done = threading.Event()
 
         def write():

@@ -27,6 +27,7 @@ COLUMNS = """
     join information_schema.tables using (table_schema, table_name)
     where table_schema = 'postrider' and table_type = 'BASE TABLE'
       and table_name !~ '[0-9]$|^migration$' and is_generated = 'NEVER'
+      and is_identity = 'NO'
       and column_name not in ('id', 'tenant', 'endpoint', 'deleted_at',
                               'erased_at')"""
 LISTS = ("tenants", "endpoints", "events", "deliveries", "attempts", "series",

@@ -97,7 +97,7 @@ log.console = true
 
     def declare(self, name: str, binding: str = "#", exchange: str = "",
                 **arguments: Any) -> None:
-        """Binds a durable queue to a topic exchange, by default its namesake."""
+        """Binds a durable queue to `exchange`, or to one of its own name."""
         with self.channel() as channel:
             channel.exchange_declare(exchange or name, "topic", durable=True)
             channel.queue_declare(name, durable=True, arguments=arguments)

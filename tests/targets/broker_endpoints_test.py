@@ -1,4 +1,4 @@
-"""Who may set up a broker endpoint, with which fields, and what it may reach."""
+"""The fields, permissions and SSRF protection of broker endpoints."""
 import json
 import socket
 import unittest
@@ -86,7 +86,8 @@ class BrokerEndpointsTest(unittest.TestCase):
 
     def test_tenant_key_can_only_read_a_broker_endpoint(self):
         self.start()
-        key, broker, own = self.tenant_key(), self.create(AMQP), self.create(HTTP)
+        key = self.tenant_key()
+        broker, own = self.create(AMQP), self.create(HTTP)
         svix = "/api/v1/app/acme/endpoint/" + broker.rpartition("/")[2]
         before = self.api.call("GET", broker, key=key)
         for method, path, body in (

@@ -48,9 +48,9 @@ TEST(ReceiverAuth, KeepsTheTokensOfTwoTenantsApart) {
 TEST(ReceiverAuth, RefusesWithTheMemberThatIsWrong) {
   EXPECT_EQ(auth_refusal({}), "");
   EXPECT_EQ(auth_refusal({{"type", "digest"}}),
-            "type: must be basic, bearer or oauth2");
+            "type: must be basic, bearer or oauth2, or aws for SQS");
   EXPECT_EQ(auth_refusal({{"token", "x"}}),
-            "type: must be basic, bearer or oauth2");
+            "type: must be basic, bearer or oauth2, or aws for SQS");
   EXPECT_EQ(auth_refusal({{"type", "basic"}, {"username", "u"}}),
             "password: is missing");
   EXPECT_EQ(
