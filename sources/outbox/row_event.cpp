@@ -4,6 +4,7 @@
 #include "core/cloud_event.hpp"
 #include "core/json/json_text.hpp"
 #include "core/names.hpp"
+#include "core/original_type.hpp"
 #include "core/text/text_decoder.hpp"
 #include "core/utf8.hpp"
 
@@ -71,9 +72,13 @@ struct row_converter {
     const auto name = unpadded(row.type);
     event.type = name.substr(name.starts_with('\\') ? 1 : 0);
     std::ranges::replace(event.type, '\\', '.');
+    std::ranges::replace_if(
+        event.type, [](char c) { return c == '-' || c == ':' || c == '/'; },
+        '_');
     if (!is_event_type(event.type))
       return "the type " + in_quotes(name)
-             + " must be dot-separated segments of A-Z a-z 0-9 _, at most 255 "
+             + " must be dot-separated segments of A-Z a-z 0-9 _ - : /, at "
+               "most 255 "
                "bytes";
     if (event.type != name && !has_header(original_type_header))
       event.headers.push_back(

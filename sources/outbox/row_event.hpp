@@ -19,10 +19,6 @@ struct event_rules {
   bool operator==(const event_rules&) const = default;
 };
 
-/// Holds a class name such as `App\OrderPlaced`, whose type is
-/// `App.OrderPlaced`.
-inline constexpr std::string_view original_type_header = "X-Message-Name";
-
 /// The event for a row, or the reason why it cannot be published. A reason
 /// never quotes the payload or a header's value.
 std::variant<new_event, std::string> to_event(const store::outbox_row& row,

@@ -32,9 +32,27 @@ std::string first_error_line(const PGconn* connection) {
   return one_line(text.substr(0, text.find("\n\t")).c_str());
 }
 
+/// A Doctrine application's own URL usually has two that libpq rejects.
+std::string without_doctrine_parameters(const std::string& url) {
+  const auto query = url.find('?', url.rfind('@') + 1);
+  if (query == std::string::npos || url.find("://") == std::string::npos)
+    return url;
+  auto out = url.substr(0, query);
+  for (auto at = query; at != std::string::npos;) {
+    const auto end = url.find('&', at + 1);
+    const auto parameter = url.substr(at + 1, end - at - 1);
+    if (!parameter.starts_with("serverVersion=")
+        && !parameter.starts_with("charset="))
+      out.append(1, out.size() == query ? '?' : '&').append(parameter);
+    at = end;
+  }
+  return out;
+}
+
 connection_ptr connect_to_source(const source_settings& source,
                                  postgresql_client::protocol speaks) {
-  auto settings = connection_settings(source.url, "");
+  auto settings =
+      connection_settings(without_doctrine_parameters(source.url), "");
   settings.erase("fallback_application_name");
   reject_misplaced_password(source.url, settings);
   settings.erase("replication");

@@ -1,5 +1,6 @@
 #include "targets/rabbitmq/rabbitmq_target.hpp"
 
+#include "core/original_type.hpp"
 #include "targets/rabbitmq/connection.hpp"
 
 #include <mutex>
@@ -136,6 +137,17 @@ std::optional<std::string> fill_routing_key(std::string_view pattern,
   return out;
 }
 
+/// An outbox row's `order.line-item` has the type `order.line_item`, but queues
+/// are bound to the former.
+std::string_view type_as_written(const event_content& event) {
+  const auto name = find_header(event.headers, original_type_header);
+  const auto maps_to = [](char written, char mapped) {
+    return written == mapped || mapped == '_';
+  };
+  return name && std::ranges::equal(*name, event.type, maps_to) ? *name
+                                                                : event.type;
+}
+
 class amqp_target final : public broker_target {
 public:
   std::optional<settings_error>
@@ -180,7 +192,7 @@ private:
                     const event_content& event) const override {
     return fill_routing_key(
                member_or(attempt.to.broker->target, "routing_key", "{type}"),
-               event.type, attempt.to.tenant)
+               type_as_written(event), attempt.to.tenant)
         .value_or(event.type);
   }
 };

@@ -26,8 +26,10 @@ class OutboxToRabbitMq(RelayCase):
         self.orders.sql("drop table if exists outbox;" + ORDERS_TABLE)
         self.broker.declare("stock", "order.#", "app.events")
         self.broker.take("stock")
-        self.variables = {"ORDERS_DATABASE_URL": self.orders.url,
-                          "RABBITMQ_PASSWORD": AUTH["password"]}
+        self.variables = {
+            "ORDERS_DATABASE_URL": self.orders.url
+            + "?serverVersion=15&sslmode=disable&charset=utf8",
+            "RABBITMQ_PASSWORD": AUTH["password"]}
         self.config.write_text(
             (EXAMPLES / "outbox-to-rabbitmq.toml").read_text().replace(
                 ":5672", f":{self.broker.port}"))
@@ -57,7 +59,7 @@ class OutboxToRabbitMq(RelayCase):
             self.assertTrue(poll(lambda: self.unpublished() == 0))
             self.assertTrue(poll(lambda: self.count("postrider.delivery") == 0))
         messages = self.broker.take("stock")
-        self.assertEqual({key for key, _, _ in messages}, {"order.placed.v1"})
+        self.assertEqual({key for key, _, _ in messages}, {"order.paid-up"})
         self.assert_relayed(self.rows(), [
             (sent.message_id, json.loads(body)["number"],
              sent.headers["webhook-id"]) for _, sent, body in messages])

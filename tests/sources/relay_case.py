@@ -27,7 +27,7 @@ create index outbox_unpublished_idx on outbox (occurred_at)
 def insert_order(server, row_id, number):
     server.sql("""
         insert into outbox (id, event_name, routing_key, envelope, occurred_at)
-        values (%s, 'order.placed.v1', 'order.placed.v1', %s, clock_timestamp())
+        values (%s, 'order.paid-up', 'order.paid-up', %s, clock_timestamp())
         """, row_id, json.dumps({"event_id": row_id, "number": number}))
 
 
