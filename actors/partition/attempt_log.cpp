@@ -41,6 +41,8 @@ std::string failure_text(const settlement_plan& plan,
   auto text = "attempt failed: "
               + (result->status ? "status " + std::to_string(*result->status)
                                 : std::string{to_string(result->error)});
+  if (to_string(result->error).starts_with("broker_"))
+    text += " (" + result->detail + ")";
   if (plan.state == delivery_state::failed)
     return text + "; dead-lettered as " + reason;
   if (plan.state == delivery_state::retrying)

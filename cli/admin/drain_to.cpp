@@ -34,6 +34,9 @@ handover_request read_destination(const drain_to_options& given,
   if (kind_of_url(given.to) == target_kind::http)
     throw failure{exit_usage, "--to must be the URL of a broker: amqp://, "
                               "amqps://, kafka://, kafkas:// or sqs://"};
+  if (given.to.find('@') != std::string::npos)
+    throw failure{exit_usage, "--to must not contain credentials, which other "
+                              "users could read\ntry: --auth-file FILE"};
   api::json_writer out;
   out.begin_object().key("tenant").string("drain").key("types").raw(R"(["*"])");
   out.key("url").string(given.to);
@@ -83,7 +86,8 @@ int conclude_handover(const handover_report& report) {
   if (!report.blocking_nodes.empty())
     throw failure{began ? exit_partly : exit_refused,
                   fmt::format("these nodes hold leases or need an upgrade: {}\n"
-                              "try: stop them, or postrider drain --node {}",
+                              "try: stop them; or remove their sources and run "
+                              "postrider drain --node {}",
                               fmt::join(report.blocking_nodes, ", "),
                               report.blocking_nodes.front())};
   if (!report.error.empty())

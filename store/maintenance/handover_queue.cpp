@@ -19,6 +19,9 @@ select coalesce(n.name, p.owner::text)
 from postrider.partition p left join postrider.node n on n.id = p.owner
 where p.owner is not null and p.expires_at > now()
 union
+select owner_name from postrider.source
+where owner is not null and expires_at > now()
+union
 select name from postrider.node
 where migrations < 63 and -postrider.ms_until(heartbeat_at) < lease_ms
 order by 1)";

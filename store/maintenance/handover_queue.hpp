@@ -22,7 +22,8 @@ public:
   handover_queue(database where, std::string tenant);
   ~handover_queue();
 
-  /// The nodes that hold a lease, or are too old to know the reason `drained`.
+  /// The nodes that hold the lease of a partition or a source, or are too old
+  /// to know the reason `drained`.
   std::vector<std::string> blocking_nodes();
   std::int64_t count();
   /// The next ones by id, in any state; at most 1,000.

@@ -73,7 +73,8 @@ entry_result describe_failure(const std::string& code, const json_value& from,
   // A signature error quotes the request, session token included.
   if (out.error != attempt_error::broker_auth)
     for (const auto* name : {"Message", "message"})
-      if (const auto text = text_field(from, name); !text.empty())
+      if (const auto text = text_field(from, name);
+          !text.empty() && !out.detail.ends_with(text))
         out.detail += ": " + text;
   for (const auto& [name, value] : auth)
     if (hides_value(name))

@@ -82,6 +82,10 @@ class OutboxToRabbitMq(RelayCase):
     def test_moves_to_postrider_and_back_under_live_traffic(self):
         auth = self.folder / "auth.json"
         auth.write_text(json.dumps(AUTH))
+        drain = [BINARY, "drain", "--json", "--to", self.broker.url,
+                 "--auth-file", auth, "--target-setting", "exchange=app.events",
+                 "--target-setting", "message_id=event_key",
+                 "--set", f"storage.secret_key_file={MASTER_KEY}"]
         insert_order(self.orders, str(uuid.uuid4()), -1)
         with self.writing(partial(insert_order, self.orders)):
             self.old_relay()
@@ -91,12 +95,15 @@ class OutboxToRabbitMq(RelayCase):
                 bus = api.call("GET", "/v1/endpoints")["data"][0]["id"]
                 api.call("POST", f"/v1/endpoints/{bus}/pause", {})
                 self.wait_for_more("postrider.delivery")
+                own = api.call("GET", "/v1/nodes")["data"][0]["id"]
+                api.call("POST", f"/v1/nodes/{own}/drain")
+                self.assertTrue(poll(lambda: not self.count(
+                    "postrider.partition where owner is not null")))
+                refused = subprocess.run(drain, env=self.environment(),
+                                         capture_output=True, timeout=TIMEOUT)
+                self.assertEqual(refused.returncode, 6, "the source still runs")
             report = json.loads(subprocess.check_output(
-                [BINARY, "drain", "--json", "--to", self.broker.url,
-                 "--auth-file", auth, "--target-setting", "exchange=app.events",
-                 "--target-setting", "message_id=event_key",
-                 "--set", f"storage.secret_key_file={MASTER_KEY}"],
-                env=self.environment(), timeout=TIMEOUT))
+                drain, env=self.environment(), timeout=TIMEOUT))
             self.assertGreaterEqual(report["handed_over"], 20)
             self.assertTrue(poll(lambda: self.unpublished() >= 20))
             self.old_relay()
