@@ -161,6 +161,10 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
     const auto event = got.events.find(row.event);
     auto to = cache.find(row.endpoint);
     if (to) {
+      // A window of confirms stays full only if successors are at hand too.
+      window.widen(row.endpoint,
+                   to->broker ? 4 * static_cast<std::size_t>(to->max_in_flight)
+                              : 0);
       const auto keep =
           window.assign(row.endpoint, std::hash<std::string>{}(to->tenant));
       auto& left = may.try_emplace(row.endpoint, keep).first->second;

@@ -148,6 +148,14 @@ public:
   /// of its rows the endpoint may keep: what was taken before its group was
   /// known may be more than its share, and is then to be given back.
   std::size_t assign(std::int64_t endpoint, std::uint64_t group);
+  /// Raises an endpoint's share above `per_endpoint`, to a quarter of the
+  /// window at most; 0 ends that.
+  void widen(std::int64_t endpoint, std::size_t rows) {
+    if (rows > 0)
+      widened_[endpoint] = rows;
+    else if (!widened_.empty())
+      widened_.erase(endpoint);
+  }
 
   /// Of rows that were taken and not handed on yet those that may go, by id.
   /// The rows of one transaction become visible together, in part behind the
@@ -296,7 +304,8 @@ private:
   int share_batch() const;
   bool is_parked(std::int64_t endpoint) const;
   void reread_due(std::int64_t endpoint, std::int64_t due);
-  std::size_t share(std::size_t coming) const;
+  std::size_t share(std::int64_t endpoint, std::size_t coming) const;
+  std::size_t whole_share(std::int64_t endpoint) const;
   std::size_t share_of(std::int64_t endpoint, const total& has,
                        std::size_t coming = 0) const;
   int wanted(std::int64_t endpoint, std::size_t coming, int most) const;
@@ -341,6 +350,7 @@ private:
   std::size_t reopened_ = 0; ///< of `lagging_`
   std::uint64_t gates_ = 0;  ///< that were set so far
   std::unordered_map<std::int64_t, std::uint64_t> groups_;
+  std::unordered_map<std::int64_t, std::size_t> widened_;
   std::unordered_map<std::uint64_t, std::size_t> group_rows_;
   std::unordered_map<std::uint64_t, std::size_t> group_bytes_;
   /// The size of the payload that did not fit, per endpoint, until it does.

@@ -110,9 +110,13 @@ void read_window::disowned(std::int64_t id) {
 }
 
 std::size_t read_window::assign(std::int64_t endpoint, std::uint64_t group) {
-  if (groups_.size() > most_groups)
-    std::erase_if(
-        groups_, [&](const auto& one) { return !totals_.contains(one.first); });
+  if (groups_.size() > most_groups) {
+    const auto is_idle = [&](const auto& one) {
+      return !totals_.contains(one.first);
+    };
+    std::erase_if(groups_, is_idle);
+    std::erase_if(widened_, is_idle);
+  }
   if (!groups_.try_emplace(endpoint, group).second)
     return std::numeric_limits<std::size_t>::max();
   const auto has = held_by(endpoint);
@@ -131,7 +135,7 @@ std::size_t read_window::group_share(std::int64_t endpoint,
                                      std::size_t coming) const {
   const auto place = groups_.find(endpoint);
   if (place == groups_.end())
-    return limits_.per_endpoint;
+    return whole_share(endpoint);
   const auto part = limits_.rows * 3 / 4;
   const auto rows = group_rows_.find(place->second);
   const auto taken = coming + (rows == group_rows_.end() ? 0 : rows->second);
@@ -139,7 +143,7 @@ std::size_t read_window::group_share(std::int64_t endpoint,
     return 0;
   const auto free = std::min(1.0, static_cast<double>(part - taken) * 4
                                       / static_cast<double>(part));
-  const auto whole = static_cast<double>(limits_.per_endpoint);
+  const auto whole = static_cast<double>(whole_share(endpoint));
   return std::max<std::size_t>(
       1, static_cast<std::size_t>(whole * free * free * free));
 }

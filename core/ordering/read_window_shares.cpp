@@ -227,13 +227,22 @@ bool read_window::has_room(const delivery& row) {
   return room() > 0 && !fills_share(row.endpoint) && admit_payload(row);
 }
 
+std::size_t read_window::whole_share(std::int64_t endpoint) const {
+  if (widened_.empty())
+    return limits_.per_endpoint;
+  const auto found = widened_.find(endpoint);
+  const auto wanted = found == widened_.end() ? 0 : found->second;
+  return std::max(limits_.per_endpoint, std::min(wanted, limits_.rows / 4));
+}
+
 /// The whole share while half of the window is free; then less, with the cube
 /// of what is left, but never nothing.
-std::size_t read_window::share(std::size_t coming) const {
+std::size_t read_window::share(std::int64_t endpoint,
+                               std::size_t coming) const {
   const auto half = std::max(1.0, static_cast<double>(limits_.rows) / 2);
   const auto left = std::max(0.0, room() - static_cast<double>(coming));
   const auto free = std::min(1.0, left / half);
-  const auto whole = static_cast<double>(limits_.per_endpoint);
+  const auto whole = static_cast<double>(whole_share(endpoint));
   return std::max<std::size_t>(
       1, static_cast<std::size_t>(whole * free * free * free));
 }
@@ -243,7 +252,7 @@ std::size_t read_window::share_of(std::int64_t endpoint, const total& has,
                                   std::size_t coming) const {
   if (awaits_bytes(endpoint))
     return 0;
-  return std::min({share(coming), group_share(endpoint, coming),
+  return std::min({share(endpoint, coming), group_share(endpoint, coming),
                    first_share + 2 * has.left});
 }
 
