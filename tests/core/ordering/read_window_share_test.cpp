@@ -57,6 +57,19 @@ TEST(ReadWindowShare, IsWholeForThoseThatGoOnWhileHalfOfTheWindowIsFree) {
   EXPECT_EQ(window.size(), 160u);
 }
 
+TEST(ReadWindowShare, CanBeWidenedUpToAQuarterOfTheWindow) {
+  auto window = started({80, 1'000'000, 10}, 10'000);
+  window.widen(1, 1'000);
+  const auto first = take(window, backlog(1, 2, 8, 1));
+  for (std::size_t i = 0; i < 14; ++i)
+    window.leave(first.at(i).id);
+  std::map<std::int64_t, int> taken;
+  for (const auto& one : take(window, backlog(1, 2, 30, 101)))
+    ++taken[one.endpoint];
+  EXPECT_EQ(taken[1], 19);
+  EXPECT_EQ(taken[2], 9);
+}
+
 TEST(ReadWindowShare, OfManyTogetherNeverFillsTheWindow) {
   auto window = started({400, 1'000'000, 16}, 100'000);
   take(window, backlog(1, 200, 20, 1));
