@@ -95,4 +95,9 @@ foreach(script IN LISTS scripts)
   add_test(NAME ${name} COMMAND "${PYTHON}" -B "${script}")
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 180
     SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
+  # Starting RabbitMQ takes both cores for several seconds, each time.
+  file(STRINGS "${script}" starts_broker REGEX "^from rabbitmq import")
+  if(starts_broker)
+    set_tests_properties(${name} PROPERTIES RESOURCE_LOCK rabbitmq TIMEOUT 360)
+  endif()
 endforeach()

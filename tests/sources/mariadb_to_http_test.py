@@ -53,12 +53,14 @@ class MariaDbToHttp(RelayCase):
             self.assertTrue(poll(lambda: self.count("postrider.delivery") == 0))
         self.assertEqual(self.count(
             "postrider.attempt where final and outcome <> 'succeeded'"), 0)
-        self.assert_relayed(
-            [(row_id, json.loads(payload)["number"]) for row_id, payload
-             in app.sql("select id, payload from outbox order by created_at")],
-            [(each.headers["X-Postrider-Event-Key"],
-              json.loads(each.body)["number"], each.headers["webhook-id"])
-             for each in received])
+        rows = [(row_id, json.loads(payload)["number"]) for row_id, payload in
+                app.sql("select id, payload from outbox order by created_at")]
+        arrivals = [(each.headers["X-Postrider-Event-Key"],
+                     json.loads(each.body)["number"],
+                     each.headers["webhook-id"]) for each in received]
+        self.assert_relayed(rows, arrivals)
+        # A first arrival may have been refused, so the last ones count too.
+        self.assert_relayed(rows[::-1], arrivals[::-1])
 
 
 if __name__ == "__main__":
