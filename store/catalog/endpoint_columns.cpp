@@ -1,6 +1,7 @@
 #include "store/catalog/endpoint_columns.hpp"
 
 #include "core/endpoint_field_table.hpp"
+#include "store/pg/member_json.hpp"
 
 #include <charconv>
 
@@ -44,6 +45,11 @@ void read_endpoint_columns(
       value = parse_column<T>(text_at(index++));
   };
   for_each_endpoint_field(read, out);
+  // It is copied into responses as JSON, and SQL can store any text.
+  if (!out.target.empty()) {
+    const auto members = parse_members(out.target);
+    out.target = members.empty() ? "" : format_members(members);
+  }
 }
 
 } // namespace postrider::store
