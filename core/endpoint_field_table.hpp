@@ -24,7 +24,9 @@ enum class text_kind : std::uint8_t {
   statuses,
   signature,
   ordering_key,
-  members ///< an object of texts, stored as JSON
+  members, ///< an object of texts
+  filter,
+  batch
 };
 
 /// Lists (types, headers) have their own SQL; other fields are plain columns.
@@ -49,6 +51,11 @@ struct endpoint_field {
   bool required = false;
 
   bool nullable() const { return !null_if.empty(); }
+  /// Whether the text is that of a JSON object.
+  bool is_object() const {
+    return kind == text_kind::members || kind == text_kind::filter
+           || kind == text_kind::batch;
+  }
   template <scalar_field T>
   bool is_null(const T& value) const {
     return nullable() && value == T{};
@@ -88,6 +95,13 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
            "Event types, such as order.paid, order.* or *; required on create",
        .required = true},
       structs.types...);
+  row({.name = "filter",
+       .option = "--filter",
+       .help = "EventBridge event pattern over payload, headers and type that "
+               "an event must match",
+       .kind = text_kind::filter,
+       .null_if = "every event of the endpoint's types is delivered"},
+      structs.filter...);
   row({.name = "description",
        .option = "--description",
        .help = "Human-readable label",
@@ -136,6 +150,13 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .choices = {"raw", "envelope", "standard", "cloudevents",
                    "cloudevents-binary"}},
       structs.format...);
+  row({.name = "batch",
+       .option = "--batch",
+       .help = "Send several events per request, limited by max_events, "
+               "max_bytes and max_wait_ms",
+       .kind = text_kind::batch,
+       .null_if = "each request has one event"},
+      structs.batch...);
   row({.name = "profile",
        .option = "--profile",
        .help = "Use another system's header names, and its defaults for the "

@@ -40,6 +40,8 @@ struct endpoint_values : endpoint_settings {
   std::string retry_statuses;
   std::string signature = "v1";
   std::string target; ///< a JSON object of texts; empty: none
+  std::string filter; ///< an event pattern; empty: none
+  std::string batch;  ///< `batch_limits` as JSON; empty: none
 };
 
 /// A client certificate for mutual TLS, in PEM.
@@ -74,6 +76,8 @@ struct endpoint_fields {
   std::optional<std::string> format = {};
   std::optional<std::string> profile = {};
   std::optional<std::string> target = {};
+  std::optional<std::string> filter = {};
+  std::optional<std::string> batch = {};
   /// JSON, if `health_policy` is not built in.
   std::optional<std::string> health_rules = {};
   // Only Svix routes change these two.

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/batch_limits.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_extras.hpp"
@@ -85,6 +86,7 @@ struct endpoint : endpoint_settings {
   std::shared_ptr<const postrider::health_policy> custom_health;
   std::int64_t group = 0;            ///< its order group; 0: none
   std::vector<std::int64_t> members; ///< of that group, when this was loaded
+  std::optional<batch_limits> batch; ///< nothing: one delivery per request
 
   /// Names the streams of its group, or its own.
   std::int64_t scope() const { return group != 0 ? group : id; }
@@ -181,6 +183,10 @@ struct new_event {
   std::string traceparent;
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at;
   batch_rule rule = batch_rule::independent;
+  std::optional<std::chrono::sys_time<std::chrono::milliseconds>> deliver_at =
+      {};
+  std::optional<std::chrono::sys_time<std::chrono::milliseconds>> expires_at =
+      {};
 };
 
 /// What became of one event of a batch.

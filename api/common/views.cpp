@@ -37,7 +37,7 @@ void write_field(json_writer& out, const endpoint_field& field,
   } else if (field.is_null(value)) {
     out.key(field.name).null();
   } else if constexpr (std::is_same_v<T, std::string>) {
-    if (field.kind == text_kind::members)
+    if (field.is_object())
       out.key(field.name).raw(value);
     else
       out.key(field.name).string(value);

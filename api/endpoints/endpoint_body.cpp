@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
+#include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/secret_body.hpp"
@@ -92,6 +93,8 @@ endpoint_draft read_endpoint(const json_value& value,
     check_destination(draft.fields.url.value_or(""),
                       draft.fields.target.value_or(""),
                       value_or_zero(draft.fields.auth), found);
+  check_batching(draft.fields.batch.value_or(""), draft.fields.url.value_or(""),
+                 draft.fields.format.value_or(""), found);
   apply_broker_defaults(draft.fields);
   if (auto* headers = body.present("headers"))
     draft.fields.headers = read_headers(*headers, body.at("headers"), found);
@@ -122,6 +125,8 @@ endpoint_patch read_endpoint_patch(const json_value& value,
       if (value.kind == json_kind::null)
         patch.target_removals->push_back(name);
   }
+  if (const auto* batch = body.present("batch"))
+    patch.batch = batch->text;
   if (auto* headers = body.present("headers"))
     patch_headers(body, *headers, patch, found);
   return patch;

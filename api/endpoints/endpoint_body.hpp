@@ -30,6 +30,7 @@ struct endpoint_patch {
   std::vector<std::pair<std::string, std::optional<std::string>>> headers;
   /// Set if `target` is an object, which is merged: its null members.
   std::optional<std::vector<std::string>> target_removals;
+  std::string batch; ///< as given, if it is an object; it is merged too
   /// The request body, if it has read-only fields for `check_read_only`.
   std::string echo;
 };

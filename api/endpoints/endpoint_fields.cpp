@@ -2,7 +2,9 @@
 
 #include "api/common/names.hpp"
 #include "api/endpoints/access_body.hpp"
+#include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
+#include "api/endpoints/filter_body.hpp"
 #include "api/endpoints/retry_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "config/nearest.hpp"
@@ -96,6 +98,15 @@ std::optional<std::string> read_text_field(object_reader& body,
   }
   if (field.kind == text_kind::members)
     return read_target(body, max_length, found);
+  if (field.kind == text_kind::filter) {
+    auto read = read_filter(body, found);
+    return read ? std::optional{std::move(read->pattern)} : std::nullopt;
+  }
+  if (field.kind == text_kind::batch) {
+    const auto* value = body.present(field.name);
+    return value ? std::optional{read_batch_limits(*value, {}, found)}
+                 : std::nullopt;
+  }
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
   auto text = field.kind == text_kind::statuses || field.kind == text_kind::name

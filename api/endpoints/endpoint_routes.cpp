@@ -3,6 +3,7 @@
 #include "api/common/list.hpp"
 #include "api/common/views.hpp"
 #include "api/endpoints/access_body.hpp"
+#include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/endpoint_body.hpp"
@@ -124,7 +125,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   const bool redirected =
       patch.fields.url || patch.fields.target || patch.fields.auth;
   if (patch.headers.empty() && !masks && patch.echo.empty() && !profiled
-      && !redirected)
+      && !redirected && !patch.fields.batch && !patch.fields.format)
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)
@@ -139,6 +140,13 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
     check_destination(patch.fields.url.value_or(row->url),
                       result.fields.target.value_or(row->target),
                       patch.fields.auth.value_or(row->auth), found);
+  if (!patch.batch.empty())
+    result.fields.batch = read_batch_limits(
+        {json_kind::object, patch.batch},
+        parse_batch(row->batch).value_or(batch_limits{}), found);
+  check_batching(result.fields.batch.value_or(row->batch),
+                 patch.fields.url.value_or(row->url),
+                 patch.fields.format.value_or(row->format), found);
   if (!found.empty())
     return invalid_body(found);
   apply_profile(result.fields, row->profile, row->ordering);
@@ -152,6 +160,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   // Concurrent changes of `ordering` alone need not conflict.
   if (!patch.headers.empty() || masks || !patch.echo.empty()
       || patch.fields.profile || !row->profile.empty() || patch.fields.target
+      || patch.fields.batch || !row->batch.empty()
       || kind_of_url(row->url) != target_kind::http)
     result.expected = row->version;
   return result;

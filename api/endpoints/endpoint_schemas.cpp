@@ -23,6 +23,18 @@ constexpr const char* ordering_key_text = R"({"anyOf":[
 constexpr const char* members_object =
     R"({"type":"object","additionalProperties":{"type":["string","null"]}})";
 
+constexpr const char* batch_object = R"({"type":"object","properties":{
+"max_events":{"type":["integer","null"],"minimum":1,"maximum":1000},
+"max_bytes":{"type":["integer","null"],"minimum":1024,"maximum":16777216},
+"max_wait_ms":{"type":["integer","null"],"minimum":0,"maximum":60000}},
+"additionalProperties":false})";
+
+const char* object_schema(text_kind kind) {
+  return kind == text_kind::members ? members_object
+         : kind == text_kind::batch ? batch_object
+                                    : R"({"type":"object"})";
+}
+
 constexpr const char* secret_text =
     R"({"type":"string","minLength":1,"maxLength":256})";
 
@@ -71,8 +83,8 @@ member request_field(const endpoint_field& field) {
   else if (field.kind == text_kind::url)
     out.schema = R"({"type":"string","format":"uri","maxLength":)"
                  + std::to_string(max) + "}";
-  else if (field.kind == text_kind::members)
-    out.schema = members_object;
+  else if (field.is_object())
+    out.schema = object_schema(field.kind);
   else if (field.kind == text_kind::retry)
     out.schema = retry_text;
   else if (field.kind == text_kind::ordering_key)
@@ -94,8 +106,8 @@ member response_field(const endpoint_field& field) {
     out.schema = a_flag;
   else if (std::is_same_v<T, int> && field.min >= 0)
     out.schema = a_count;
-  else if (field.kind == text_kind::members)
-    out.schema = members_object;
+  else if (field.is_object())
+    out.schema = object_schema(field.kind);
   else if (field.kind == text_kind::ordering_key)
     out.schema = ordering_key_text;
   else if (std::is_same_v<T, std::string>)

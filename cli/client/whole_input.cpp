@@ -67,9 +67,14 @@ std::string binary_data(const std::string& argument) {
 }
 
 std::string json_data(const std::string& argument, const std::string& advice) {
+  return json_option("--data", argument, advice);
+}
+
+std::string json_option(const std::string& option, const std::string& argument,
+                        const std::string& advice) {
   const auto file = data_file(argument);
   auto text =
-      file ? whole_input("--data", *file) : remove_byte_order_marks(argument);
+      file ? whole_input(option, *file) : remove_byte_order_marks(argument);
   const auto error = json_fault(text);
   if (error.empty())
     return text;
@@ -77,7 +82,7 @@ std::string json_data(const std::string& argument, const std::string& advice) {
   const bool is_path = std::filesystem::is_regular_file(argument, ignored);
   throw failure{
       exit_usage,
-      fmt::format("--data is not JSON ({}){}", error,
+      fmt::format("{} is not JSON ({}){}", option, error,
                   is_path ? ": to read the file, write @" + argument : advice)};
 }
 

@@ -27,4 +27,8 @@ std::string binary_data(const std::string& argument);
 std::string json_data(const std::string& argument,
                       const std::string& advice = {});
 
+/// The same for another option.
+std::string json_option(const std::string& option, const std::string& argument,
+                        const std::string& advice = {});
+
 } // namespace postrider::app

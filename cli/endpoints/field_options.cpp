@@ -2,6 +2,7 @@
 
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/whole_input.hpp"
 #include "config/secret.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/ordering/ordering_key.hpp"
@@ -71,6 +72,15 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
         .add_option(name, into.list, help + "; NAME alone removes one")
         ->allow_extra_args(false)
         ->type_name("NAME=VALUE");
+  if (field.kind == text_kind::batch)
+    return command.add_option(name, into.list, help + "; none resets it")
+        ->delimiter(',')
+        ->allow_extra_args(false)
+        ->type_name("NAME=VALUE");
+  if (field.kind == text_kind::filter)
+    return command
+        .add_option(name, into.text, help + ": JSON or @FILE; none resets it")
+        ->type_name("JSON");
   // A duration that may be 0 is sent as text.
   if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
     return field.min == 0
@@ -101,6 +111,21 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
   return option->type_name(field.kind == text_kind::url ? "URL" : "TEXT");
 }
 
+/// Takes NAME=VALUE pairs, a number of events, JSON or `none`.
+void write_batch_option(api::json_writer& out, std::vector<std::string> parts) {
+  const auto whole = fmt::format("{}", fmt::join(parts, ","));
+  if (fold_case(whole) == "none") {
+    out.key("batch").null();
+  } else if (trim_whitespace(whole).starts_with('{')) {
+    out.key("batch").raw(json_option("--batch", whole));
+  } else {
+    for (auto& part : parts)
+      if (part.find_first_not_of(" 0123456789") == std::string::npos)
+        part.insert(0, "max_events=");
+    write_member_options(out, "batch", parts);
+  }
+}
+
 template <class T>
 void write_option(api::json_writer& out, const endpoint_field& field,
                   const option_value& given) {
@@ -108,6 +133,8 @@ void write_option(api::json_writer& out, const endpoint_field& field,
     write_headers(out, given.list);
   } else if (field.kind == text_kind::members && !given.list.empty()) {
     write_member_options(out, field.name, given.list);
+  } else if (field.kind == text_kind::batch && !given.list.empty()) {
+    write_batch_option(out, given.list);
   } else if (!given.list.empty()) {
     out.key(field.name).begin_array();
     for (const auto& item : given.list)
@@ -121,6 +148,8 @@ void write_option(api::json_writer& out, const endpoint_field& field,
     out.key(field.name).raw(given.text);
   } else if (field.nullable() && fold_case(given.text) == "none") {
     out.key(field.name).null();
+  } else if (field.kind == text_kind::filter && given.option->count() > 0) {
+    out.key(field.name).raw(json_option("--filter", given.text));
   } else if (std::is_arithmetic_v<T>) {
     write_number_or_none(out, field.name, given.text);
   } else if (std::is_same_v<T, std::string> && field.kind == text_kind::plain

@@ -68,7 +68,7 @@ template <class T>
 value audit_value(const endpoint_field& field, const T& stored) {
   if constexpr (std::is_same_v<T, std::string>)
     return field.kind == text_kind::url ? url_value(stored)
-           : field.kind == text_kind::members && !stored.empty()
+           : field.is_object() && !stored.empty()
                ? plain(json::parse(stored, nullptr, false))
                : plain(stored);
   else if constexpr (std::is_same_v<T, std::vector<header>>)

@@ -1,4 +1,5 @@
 #include "core/endpoint_field_table.hpp"
+#include "core/filter/filter.hpp"
 #include "core/retry/retry.hpp"
 #include "core/uuid.hpp"
 #include "store/catalog/catalog_audit.hpp"
@@ -91,11 +92,19 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
     }
   };
   for_each_endpoint_field(assign, to);
-  assign({.name = "health_rules",
-          .option = {},
-          .help = {},
-          .null_if = "the policy is built in"},
-         to.health_rules);
+  const auto assign_derived = [&](std::string_view column,
+                                  const std::optional<std::string>& value) {
+    assign({.name = column, .option = {}, .help = {}, .null_if = "empty"},
+           value);
+  };
+  assign_derived("health_rules", to.health_rules);
+  if (to.filter) {
+    const auto compiled = filter::compile(*to.filter);
+    if (!compiled)
+      throw error{error::kind::conflict, "filter: is not a valid pattern"};
+    assign_derived("filter_predicate", compiled->predicate);
+    assign_derived("filter_cost", compiled->cost);
+  }
   work.exec_params0(fmt::format(change_sql, assignments), key, or_null(max_age),
                     or_null(headers), or_null(to.uid), or_null(to.metadata),
                     pqxx::prepare::make_dynamic_params(values));

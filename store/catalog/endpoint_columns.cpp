@@ -1,6 +1,8 @@
 #include "store/catalog/endpoint_columns.hpp"
 
+#include "core/batch_limits.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/json/json_text.hpp"
 #include "store/pg/member_json.hpp"
 
 #include <charconv>
@@ -45,11 +47,16 @@ void read_endpoint_columns(
       value = parse_column<T>(text_at(index++));
   };
   for_each_endpoint_field(read, out);
-  // It is copied into responses as JSON, and SQL can store any text.
+  // These are copied into responses as JSON, and SQL can store any text.
   if (!out.target.empty()) {
     const auto members = parse_members(out.target);
     out.target = members.empty() ? "" : format_members(members);
   }
+  const auto batch = parse_batch(out.batch);
+  out.batch = batch ? format_batch(*batch) : "";
+  if (!out.filter.starts_with('{')
+      || std::holds_alternative<api::json_fault>(api::read_json(out.filter)))
+    out.filter.clear();
 }
 
 } // namespace postrider::store

@@ -98,6 +98,17 @@ std::string newer_field(const endpoint_fields& to) {
   return to.profile.value_or("").empty() ? "" : "profile";
 }
 
+/// The most recent feature in use, and the migration that came with it.
+std::pair<std::string, int> newest_feature(const endpoint_fields& to) {
+  if (!to.filter.value_or("").empty())
+    return {"filter", 66};
+  if (!to.batch.value_or("").empty())
+    return {"batch", 66};
+  if (kind_of_url(to.url.value_or("")) != target_kind::http)
+    return {"a broker URL", 63};
+  return {newer_field(to), 56};
+}
+
 void join_order_group(pqxx::work& work, std::int64_t endpoint,
                       const std::string& name) {
   work.exec(group_lock_sql);
@@ -122,11 +133,9 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
 } // namespace
 
 void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields) {
-  const bool broker = kind_of_url(fields.url.value_or("")) != target_kind::http;
-  const auto feature = broker ? "a broker URL" : newer_field(fields);
+  const auto [feature, needed_migrations] = newest_feature(fields);
   if (feature.empty())
     return;
-  const int needed_migrations = broker ? 63 : 56;
   if (const auto older = work.exec_params(older_node_sql, needed_migrations);
       !older.empty())
     throw older_node_running{feature, older[0][0].c_str()};

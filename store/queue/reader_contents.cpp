@@ -97,6 +97,8 @@ std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
     out->group = from.int8(row, group_column);
     out->members = from.int8s(row, members_column);
   }
+  if (out->kind == target_kind::http)
+    out->batch = parse_batch(values.batch);
   out->retry = policy_of(values.retry);
   if (headers)
     out->headers = *std::move(headers);

@@ -76,8 +76,8 @@ field_case case_for(const endpoint_field& field, const T& initial) {
 std::vector<field_case> field_cases() {
   std::vector<field_case> out;
   const auto add = [&](const endpoint_field& field, const auto& initial) {
-    // It needs a broker's URL: see tests/targets/broker_endpoints_test.py.
-    if (field.kind != text_kind::members)
+    // See tests/targets/broker_endpoints_test.py and object_fields_test.py.
+    if (!field.is_object())
       out.push_back(case_for(field, value_or_zero(initial)));
   };
   for_each_endpoint_field(add, endpoint_values{});

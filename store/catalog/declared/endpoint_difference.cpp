@@ -35,7 +35,7 @@ std::string field_json(const endpoint_field& field, const T& value) {
   else if (field.is_null(value))
     return "null";
   else if constexpr (std::is_same_v<T, std::string>)
-    return field.kind == text_kind::members ? value : json_string(value);
+    return field.is_object() ? value : json_string(value);
   else if constexpr (std::is_same_v<T, std::chrono::milliseconds>)
     return fmt::format("{}", std::chrono::duration<double>{value}.count());
   else

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "core/json/faults.hpp"
+#include "core/json/json_text.hpp"
+
+#include <string>
+
+namespace postrider::filter {
+
+/// The array at a leaf of an event pattern: alternatives for one field.
+struct conditions {
+  /// An SQL/JSON path predicate on `@`; empty if only absence matches.
+  std::string predicate;
+  bool or_absent = false; ///< has `{"exists": false}`
+  int comparisons = 0;
+};
+
+/// Compiles the array at `pointer`, and adds its errors to `found`.
+conditions compile_conditions(const api::json_value& array,
+                              const std::string& pointer, api::faults& found);
+
+/// A predicate on `@` that holds for everything but objects and arrays.
+std::string scalar_predicate();
+
+/// A string literal of JSON and of SQL/JSON paths.
+std::string quote(std::string_view text);
+
+/// Appends `term` to a list joined by `separator`.
+void append_term(std::string& list, std::string_view separator,
+                 std::string_view term);
+
+} // namespace postrider::filter

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "core/json/faults.hpp"
+#include "core/json/json_text.hpp"
+
+#include <optional>
+#include <string>
+
+// An endpoint's filter is compiled here and evaluated only by PostgreSQL, in
+// store/functions/filter_matches.sql.
+namespace postrider::filter {
+
+inline constexpr std::size_t max_bytes = 8192; ///< without white space
+inline constexpr int max_depth = 16;
+inline constexpr int max_comparisons = 256;
+
+/// All three are empty for `{}`, which matches every event.
+struct compiled {
+  std::string pattern; ///< the JSON without white space
+  /// An SQL/JSON path predicate on the payload `$`, `$headers` and `$type`.
+  std::string predicate;
+  /// A JSON object: for each path, the comparisons made per value found there.
+  std::string cost;
+};
+
+/// Compiles an EventBridge event pattern. On failure, adds each error to
+/// `found` with its JSON Pointer below `pointer`.
+std::optional<compiled> compile(const api::json_value& pattern,
+                                const std::string& pointer, api::faults& found);
+
+/// The same for a stored pattern; nothing if it is invalid.
+std::optional<compiled> compile(std::string_view json);
+
+} // namespace postrider::filter
