@@ -27,6 +27,14 @@ std::chrono::nanoseconds age_of(std::chrono::microseconds then,
   return at - std::clamp(then, at - std::chrono::years{100}, at);
 }
 
+/// A scheduled delivery is not late before its due time.
+std::chrono::microseconds start_of(const uuid& event,
+                                   std::int64_t scheduled_for) {
+  if (scheduled_for != 0)
+    return std::chrono::microseconds{scheduled_for};
+  return time_of(event).time_since_epoch();
+}
+
 } // namespace
 
 void settle_meters::record(const store::settlement& what, bool hit,
@@ -63,14 +71,14 @@ void settle_meters::record(const store::settlement& what, bool hit,
   if (ending == 1)
     failed[static_cast<std::size_t>(what.reason)].add();
   lifetime[ending][what.attempts == 0 ? 1 : 0].observe(
-      age_of(time_of(what.event).time_since_epoch(), now));
+      age_of(start_of(what.event, what.scheduled_for), now));
 }
 
 void read_meters::claimed(const std::vector<delivery>& rows,
                           std::chrono::system_clock::time_point now) noexcept {
   batch.observe(rows.size());
   for (const auto& row : rows)
-    lag.observe(age_of(row.due == 0 ? time_of(row.event).time_since_epoch()
+    lag.observe(age_of(row.due == 0 ? start_of(row.event, row.scheduled_for)
                                     : std::chrono::microseconds{row.due},
                        now));
 }

@@ -8,6 +8,7 @@
 #include "core/health/health.hpp"
 #include "core/http/header.hpp"
 #include "core/http/url.hpp"
+#include "core/public_id.hpp"
 #include "core/retry/outcome.hpp"
 #include "core/retry/retry.hpp"
 #include "core/retry/retry_statuses.hpp"
@@ -141,7 +142,16 @@ struct delivery {
   std::optional<std::uint16_t> moved_from = {};
   bool was_blocked = false; ///< waited in the database for a predecessor
   bool overtaken = false;   ///< the gap timeout passed; it blocks nothing
+  /// If it was scheduled: its id and partition then (see `scheduled_ref`), and
+  /// its due time in microseconds since 1970. Otherwise 0.
+  std::int64_t scheduled_as = 0;
+  std::int64_t scheduled_for = 0;
 
+  /// What its public id is made of.
+  delivery_ref ref() const {
+    return scheduled_as != 0 ? scheduled_ref(scheduled_as, event)
+                             : delivery_ref{id, home(), salt_of(event)};
+  }
   /// The partition in its public id and its row's key.
   std::uint16_t home() const { return moved_from.value_or(partition); }
   /// Its place in its stream. The room between two ids is for late commits that
@@ -200,6 +210,7 @@ struct ingest_result {
     schema_mismatch,  ///< its type rejects what its schema does not allow
     over_quota,       ///< its tenant has sent all that it may in a day
     deferred,         ///< not tried, because of its `batch_rule`
+    older_node,       ///< it has a schedule, and an earlier release is running
   } what = status::accepted;
   uuid id;
   int deliveries = 0;

@@ -23,6 +23,14 @@ struct delivery_ref {
 /// The salt that `delivery_ref` takes from its event.
 std::uint64_t salt_of(const uuid& event);
 
+/// A scheduled delivery gets a new row id when it joins its stream, and keeps
+/// its public id. `scheduled_as` is its first id times 256 plus its partition.
+inline delivery_ref scheduled_ref(std::int64_t scheduled_as,
+                                  const uuid& event) {
+  return {scheduled_as / 256, static_cast<std::uint16_t>(scheduled_as % 256),
+          salt_of(event)};
+}
+
 /// `evt_` and 26 characters of lower-case Crockford base32.
 std::string event_public_id(const uuid& id);
 /// `ep_` and 26 characters.

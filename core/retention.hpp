@@ -43,6 +43,7 @@ enum class day_need {
   none,
   open,         ///< a delivery that has not ended
   dead_letters, ///< one that ended undelivered and may still be retried
+  scheduled,    ///< only deliveries that are not due yet
 };
 
 } // namespace postrider

@@ -20,6 +20,10 @@ std::optional<problem> refusal_of(store::retry_answer said) {
     return problem{409, "event_dropped",
                    "the event is past retention (retention.events, "
                    "retention.dead_letters) or its payload was erased"};
+  case store::retry_answer::not_due:
+    return problem{409, "not_due",
+                   "the event cannot be sent before its deliver_at; publish "
+                   "a new event instead"};
   }
   return std::nullopt;
 }

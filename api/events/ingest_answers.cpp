@@ -62,6 +62,10 @@ std::optional<problem> refusal_of(const ingest_result& result,
         "the tenant has reached its daily payload quota (daily_bytes)",
         {},
         {{"Retry-After", std::to_string(result.wait.count())}}};
+  case status::older_node:
+    return problem{409, "upgrade_in_progress",
+                   "deliver_at and expires_at cannot be used until every node "
+                   "has been upgraded or stopped"};
   case status::deferred: // only for sources
     break;
   }

@@ -10,8 +10,9 @@ namespace {
 using std::chrono::milliseconds;
 using enum classification::action;
 
-constexpr std::array<std::string_view, 6> state_names{
-    "queued", "retrying", "held", "succeeded", "failed", "cancelled"};
+constexpr std::array<std::string_view, 7> state_names{
+    "queued", "retrying",  "held",     "succeeded",
+    "failed", "cancelled", "scheduled"};
 
 constexpr std::array<std::string_view, 17> reason_names{"",
                                                         "exhausted",

@@ -20,6 +20,7 @@ enum class delivery_state : std::uint8_t {
   succeeded,
   failed,
   cancelled,
+  scheduled, ///< not due yet; only the catalog sees such deliveries
 };
 std::string_view to_string(delivery_state state);
 std::optional<delivery_state> parse_delivery_state(std::string_view text);

@@ -215,6 +215,7 @@ std::string rejection_reason(const ingest_result& result,
   case status::duplicate:
   case status::over_quota:
   case status::deferred:
+  case status::older_node:
     break;
   }
   return {};

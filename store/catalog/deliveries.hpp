@@ -23,7 +23,7 @@ struct delivery_row {
   delivery_state state = delivery_state::queued;
   end_reason reason = end_reason::none;
   int attempts = 0;
-  std::optional<time_ms> due_at;   ///< of a retrying one
+  std::optional<time_ms> due_at;   ///< of a retrying or scheduled one
   std::optional<time_ms> ended_at; ///< of an ended one
   std::optional<int> last_status;
   std::string last_error;
@@ -33,6 +33,12 @@ struct delivery_row {
   /// attempts, the latest last.
   std::optional<event_row> brings = {};
   std::optional<std::vector<attempt_row>> tried = {};
+  std::int64_t scheduled_as = 0; ///< see `scheduled_ref`; 0: none
+
+  /// What its public id is made of; `id` is the key of its row.
+  delivery_ref name() const {
+    return scheduled_as != 0 ? scheduled_ref(scheduled_as, event) : id;
+  }
 };
 
 enum class withdrawal_answer {
@@ -48,6 +54,7 @@ enum class retry_answer {
   wrong_state,
   endpoint_disabled,
   event_dropped, ///< by retention, or its payload was erased
+  not_due,       ///< its event's `deliver_at` has not come
 };
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id);

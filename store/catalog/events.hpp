@@ -30,6 +30,8 @@ struct event_row {
   std::int64_t size = 0;
   int deliveries = 0;
   std::optional<time_ms> erased_at; ///< its payload and its headers
+  std::optional<time_ms> deliver_at = {};
+  std::optional<time_ms> expires_at = {};
 };
 
 struct payload_row {

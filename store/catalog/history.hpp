@@ -39,6 +39,12 @@ struct attempt_row {
   std::string node;
   /// What the endpoint's URL was then; empty when nothing was sent.
   std::string url;
+  std::int64_t scheduled_as = 0; ///< see `scheduled_ref`; 0: none
+
+  /// What its delivery's public id is made of.
+  delivery_ref delivery_name() const {
+    return scheduled_as != 0 ? scheduled_ref(scheduled_as, event) : delivery;
+  }
 };
 
 /// Which attempts: all that is set has to hold.

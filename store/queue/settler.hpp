@@ -58,6 +58,7 @@ struct settlement {
   /// Since its stream last could not send, if that was recently.
   std::optional<std::chrono::milliseconds> since_outage = {};
   std::optional<std::uint16_t> moved_from = {}; ///< see `delivery`
+  std::int64_t scheduled_for = 0;               ///< see `delivery`
 };
 
 struct settled {

@@ -247,13 +247,14 @@ RC_GTEST_PROP(Classification, GivesAReasonExactlyWhenItFails, ()) {
 
 TEST(DeliveryState, IsReadByTheNameItTells) {
   std::set<std::string_view> names;
-  for (auto state : {delivery_state::queued, delivery_state::retrying,
-                     delivery_state::held, delivery_state::succeeded,
-                     delivery_state::failed, delivery_state::cancelled}) {
+  for (auto state :
+       {delivery_state::queued, delivery_state::retrying, delivery_state::held,
+        delivery_state::succeeded, delivery_state::failed,
+        delivery_state::cancelled, delivery_state::scheduled}) {
     EXPECT_EQ(parse_delivery_state(to_string(state)), state);
     names.insert(to_string(state));
   }
-  EXPECT_EQ(names.size(), 6u);
+  EXPECT_EQ(names.size(), 7u);
   for (auto text : {"", "running", "Queued", "failed "})
     EXPECT_FALSE(parse_delivery_state(text)) << text;
 }
