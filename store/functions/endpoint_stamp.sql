@@ -3,7 +3,8 @@ language plpgsql set search_path = postrider, pg_temp as $$
 begin
   -- Held until the writer commits: versions become visible in their order.
   perform pg_advisory_xact_lock(7305452001);
-  if tg_op = 'INSERT' or new is distinct from old then
+  -- Compares the rows' bytes, since jsonpath has no equality operator.
+  if tg_op = 'INSERT' or new *<> old then
     new.updated_at := now();
   end if;
   new.version := nextval('postrider.endpoint_version');
