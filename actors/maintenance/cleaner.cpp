@@ -37,6 +37,8 @@ std::int64_t seconds_of(const std::vector<day>& days) {
 }
 
 std::string reason_of(day_need need) {
+  if (need == day_need::scheduled)
+    return "a scheduled delivery";
   return need == day_need::open ? "a pending delivery"
                                 : "a retryable dead letter";
 }
@@ -104,6 +106,9 @@ milliseconds cleaner::drop(const task& what) {
     log_(level::info, name, "dropped the " + which);
     break;
   case answer::needed:
+    // Waiting for a due time is not falling behind.
+    if (store_.need() == day_need::scheduled)
+      --meters().overdue_event_days;
     log_(level::info, name,
          "keeping the " + which + " for " + reason_of(store_.need()));
     break;

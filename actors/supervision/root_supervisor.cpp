@@ -3,6 +3,7 @@
 #include "actors/keeper.hpp"
 #include "actors/maintenance/replay_store.hpp"
 #include "actors/maintenance/sampler.hpp"
+#include "actors/maintenance/schedule_store.hpp"
 #include "actors/reader/listener.hpp"
 #include "actors/settle/tally_store.hpp"
 #include "actors/supervision/ending.hpp"
@@ -160,12 +161,13 @@ struct root_state {
     tallies = watch(spawn_tally_store(system, store, options.settler.tallies),
                     part::service);
     const root_supervisor_actor here = self;
-    replays = watch(spawn_replay_store(system, store,
-                                       [here, ring = options.ingester.ring] {
-                                         caf::anon_send(here, atom::wake_v);
-                                         ring();
-                                       }),
-                    part::service);
+    const auto wake_readers = [here, ring = options.ingester.ring] {
+      caf::anon_send(here, atom::wake_v);
+      ring();
+    };
+    replays =
+        watch(spawn_replay_store(system, store, wake_readers), part::service);
+    watch(spawn_schedule_store(system, store, wake_readers), part::service);
   }
 
   void spawn_bell() {

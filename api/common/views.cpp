@@ -83,7 +83,7 @@ void write_rate(json_writer& out, std::string_view name,
 }
 
 void write_members(json_writer& out, const store::delivery_row& row) {
-  out.key("id").string(delivery_public_id(row.id));
+  out.key("id").string(delivery_public_id(row.name()));
   out.key("event").string(event_public_id(row.event));
   out.key("endpoint").string(endpoint_public_id(row.endpoint));
   out.owner(row.tenant);
@@ -167,6 +167,8 @@ void write_event(json_writer& out, const store::event_row& row) {
   out.text_if("schema_version", row.schema_version);
   write_time(out, "occurred_at", row.occurred_at);
   write_time(out, "accepted_at", row.accepted_at);
+  write_time(out, "deliver_at", row.deliver_at);
+  write_time(out, "expires_at", row.expires_at);
   out.key("size").number(row.size);
   out.key("deliveries").number(row.deliveries);
   write_time(out, "payload_erased_at", row.erased_at);
@@ -189,7 +191,7 @@ void write_dead_letter(json_writer& out, const store::delivery_row& row) {
 void write_attempt(json_writer& out, const store::attempt_row& row) {
   out.begin_object();
   out.key("id").string(attempt_public_id(row.delivery, row.number));
-  out.key("delivery").string(delivery_public_id(row.delivery));
+  out.key("delivery").string(delivery_public_id(row.delivery_name()));
   out.key("event").string(event_public_id(row.event));
   out.key("endpoint").string(endpoint_public_id(row.endpoint));
   out.owner(row.tenant);

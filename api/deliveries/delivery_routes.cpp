@@ -27,8 +27,8 @@ read_delivery_filter(const query_values& query) {
   if (auto text = query.find("state")) {
     filter.state = parse_delivery_state(*text);
     if (!filter.state)
-      return bad_query("state must be queued, retrying, held, succeeded, "
-                       "failed or cancelled");
+      return bad_query("state must be scheduled, queued, retrying, held, "
+                       "succeeded, failed or cancelled");
   }
   if (auto refused = read_end_reason(query, filter.dead.reason))
     return *std::move(refused);
@@ -217,7 +217,8 @@ std::vector<route> delivery_routes() {
            .answer = &scheduled,
            .refusals = {{409, "wrong_state"},
                         {409, "endpoint_disabled"},
-                        {409, "event_dropped"}}}},
+                        {409, "event_dropped"},
+                        {409, "not_due"}}}},
       {"POST", "/v1/deliveries/{id}/reset", reset_delivery, scope::manage,
        belongs::to_delivery,
        operation{.id = "reset_delivery",
@@ -230,6 +231,7 @@ std::vector<route> delivery_routes() {
                  .refusals = {{409, "wrong_state"},
                               {409, "endpoint_disabled"},
                               {409, "event_dropped"},
+                              {409, "not_due"},
                               {409, "upgrade_in_progress"}}}},
       {"POST", "/v1/deliveries/{id}/cancel", cancel_delivery, scope::manage,
        belongs::to_delivery,

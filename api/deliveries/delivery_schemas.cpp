@@ -8,7 +8,8 @@ namespace postrider::api {
 std::vector<std::string_view> delivery_states() {
   using enum delivery_state;
   return {to_string(queued),    to_string(retrying), to_string(held),
-          to_string(succeeded), to_string(failed),   to_string(cancelled)};
+          to_string(succeeded), to_string(failed),   to_string(cancelled),
+          to_string(scheduled)};
 }
 
 std::vector<std::string_view> end_reasons() {
@@ -29,7 +30,7 @@ std::vector<member> delivery_members() {
       {"attempts", a_count, "Number of attempts so far.", always},
       {"accepted_at", a_time, "When the event was accepted.", always},
       {"due_at", a_time,
-       "Time of the next attempt, if the delivery is retrying."},
+       "Time of the next attempt, if the delivery is retrying or scheduled."},
       {"ended_at", a_time, ""},
       {"last_status_code", a_count, ""},
       {"last_error", a_text, ""},

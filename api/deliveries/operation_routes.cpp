@@ -2,6 +2,7 @@
 #include "api/common/views.hpp"
 #include "api/deliveries/begin_operation.hpp"
 #include "api/deliveries/replay_body.hpp"
+#include "api/deliveries/retry_answers.hpp"
 #include "api/events/event_name.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
@@ -69,6 +70,8 @@ void replay_event(call_ptr request) {
       return answer(of, no_event());
     if (event->erased_at)
       return answer(of, payload_erased(*event));
+    if (auto refused = refuse_early(*event))
+      return answer(of, *std::move(refused));
     wish.of.event = event->id;
     wish.of.tenant = event->tenant;
     begin(of, db, wish);
@@ -233,6 +236,7 @@ std::vector<route> operation_routes() {
            .statuses = {202},
            .answer = &operation_shown,
            .refusals = {{409, "too_many_operations"},
+                        {409, "not_due"},
                         {410, "payload_erased"}}}},
       {"GET", "/v1/operations", get_operations, scope::read, belongs::to_filter,
        operation{

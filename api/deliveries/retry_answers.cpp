@@ -28,4 +28,12 @@ std::optional<problem> refusal_of(store::retry_answer said) {
   return std::nullopt;
 }
 
+std::optional<problem> refuse_early(const store::event_row& event) {
+  const auto now = std::chrono::floor<std::chrono::milliseconds>(
+      std::chrono::system_clock::now());
+  if (event.deliver_at && *event.deliver_at > now)
+    return refusal_of(store::retry_answer::not_due);
+  return std::nullopt;
+}
+
 } // namespace postrider::api

@@ -6,6 +6,7 @@
 #include "core/cloud_event.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/http/header_names.hpp"
+#include "core/schedule.hpp"
 #include "core/text_encoding.hpp"
 #include "core/timestamp.hpp"
 
@@ -85,6 +86,7 @@ public:
     read_identity(event);
     read_tenant(event);
     read_time(event);
+    read_schedule(event);
     read_labels(event);
     // SDKs may fill these in again when they resend an event.
     std::vector<header> varying;
@@ -152,6 +154,26 @@ private:
       fail("time", "bad_time", std::string{timestamp_error(text)});
     else if (!is_attribute_time(text))
       attributes_["time"] = format_time(*event.occurred_at);
+  }
+
+  std::optional<time_ms> take_time(const std::string& name) {
+    const auto text = take(name);
+    if (text.empty())
+      return std::nullopt;
+    const auto time = parse_time(text);
+    if (!time)
+      fail(name, "bad_time", std::string{timestamp_error(text)});
+    return time;
+  }
+
+  /// These extensions are not passed on: they are meant for this hop.
+  void read_schedule(new_event& event) {
+    event.deliver_at = take_time("deliverat");
+    event.expires_at = take_time("expiresat");
+    if (const auto fault = check_schedule(event.deliver_at, event.expires_at,
+                                          std::chrono::system_clock::now()))
+      fail(fault->in_expiry ? "expiresat" : "deliverat", "out_of_range",
+           std::string{fault->detail});
   }
 
   void read_labels(new_event& event) const {

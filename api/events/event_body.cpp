@@ -7,6 +7,7 @@
 #include "api/openapi/bodies.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/schedule.hpp"
 #include "core/text_encoding.hpp"
 
 #include <algorithm>
@@ -84,6 +85,15 @@ void read_traceparent(object_reader& body, new_event& event) {
               "must be a W3C traceparent of version 00");
 }
 
+void read_schedule(object_reader& body, new_event& event) {
+  event.deliver_at = body.time("deliver_at");
+  event.expires_at = body.time("expires_at");
+  if (const auto fault = check_schedule(event.deliver_at, event.expires_at,
+                                        std::chrono::system_clock::now()))
+    body.fail(fault->in_expiry ? "expires_at" : "deliver_at", "out_of_range",
+              std::string{fault->detail});
+}
+
 /// The length in front keeps `a`,`bc` apart from `ab`,`c`.
 void append(std::string& out, std::string_view part) {
   out += std::to_string(part.size());
@@ -144,6 +154,7 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   read_content_type(body, event);
   read_kind(body, event);
   event.occurred_at = body.time("occurred_at");
+  read_schedule(body, event);
   if (auto* headers = body.present("headers"))
     event.headers = read_headers(*headers, body.at("headers"), found);
   read_traceparent(body, event);
@@ -186,6 +197,11 @@ const shape new_event_body{
      {"producer", free_text_up_to(255), ""},
      {"schema_version", free_text_up_to(255), ""},
      {"occurred_at", a_time, "When the event occurred, if not at publication."},
+     {"deliver_at", a_time,
+      "Keeps the deliveries `scheduled` until this time, at most 730 days "
+      "ahead. A past time means now."},
+     {"expires_at", a_time,
+      "Deliveries that have not succeeded by this time fail as `expired`."},
      {"traceparent", a_text,
       "W3C trace context sent with each delivery. Defaults to the request's "
       "`traceparent` header."}}};

@@ -100,6 +100,8 @@ const shape event_shown{
      {"schema_version", a_text, ""},
      {"occurred_at", a_time, ""},
      {"accepted_at", a_time, "", always},
+     {"deliver_at", a_time, "When its deliveries are due, if scheduled."},
+     {"expires_at", a_time, "When its unfinished deliveries fail."},
      {"size", a_count, "Payload size in bytes.", always},
      {"deliveries", a_count, "Number of endpoints the event was routed to.",
       always},

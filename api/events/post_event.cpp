@@ -196,6 +196,7 @@ std::vector<route> publish_routes() {
            .statuses = {200, 201},
            .answer = &accepted_event,
            .refusals = {{409, "event_id_conflict"},
+                        {409, "upgrade_in_progress"},
                         {422, "idempotency_key_reused"},
                         {422, "unknown_tenant"},
                         {422, "not_one_receiver"},

@@ -26,7 +26,8 @@ using waiting_ptr = std::shared_ptr<waiting_call>;
 bool is_open(const store::delivery_row& row) {
   return row.state == delivery_state::queued
          || row.state == delivery_state::retrying
-         || row.state == delivery_state::held;
+         || row.state == delivery_state::held
+         || row.state == delivery_state::scheduled;
 }
 
 std::string_view word_for(const std::vector<store::delivery_row>& rows) {

@@ -17,7 +17,7 @@ std::vector<delivery_state> states_of(message_status status) {
   case message_status::success:
     return {succeeded};
   case message_status::pending:
-    return {queued, retrying, held};
+    return {scheduled, queued, retrying, held};
   case message_status::fail:
     return {failed};
   case message_status::canceled:
@@ -106,6 +106,8 @@ void resend(call& request, store::catalog& db, const store::event_row& event) {
   const auto endpoint = endpoint_named(request, db, request.below[1]);
   if (!endpoint)
     return answer(request, no_endpoint());
+  if (auto refused = refuse_early(event))
+    return answer(request, *std::move(refused));
   store::delivery_filter filter;
   filter.event = event.id;
   filter.endpoint = endpoint->id;
@@ -114,8 +116,9 @@ void resend(call& request, store::catalog& db, const store::event_row& event) {
   if (!found.empty()) {
     // One that waits for its first attempt is on its way.
     if (found[0].state != delivery_state::queued
-        && found[0].state != delivery_state::held)
-      result = store::retry_delivery(db, found[0].id, true);
+        && found[0].state != delivery_state::held
+        && found[0].state != delivery_state::scheduled)
+      result = store::retry_delivery(db, found[0].name(), true);
   } else if (event.erased_at) {
     result = store::retry_answer::event_dropped;
   } else if (endpoint->health.state == health_state::disabled) {

@@ -118,8 +118,8 @@ void add_deliveries(CLI::App& root, action& chosen) {
   listing->add_option("--event", list_given->event, "Filter by event")
       ->type_name("ID");
   listing->add_option("--state", list_given->state, "Filter by state")
-      ->check(one_of(
-          {"queued", "retrying", "held", "succeeded", "failed", "cancelled"}))
+      ->check(one_of({"scheduled", "queued", "retrying", "held", "succeeded",
+                      "failed", "cancelled"}))
       ->type_name("STATE");
   add_type_option(*listing, list_given->type);
   add_reason_option(*listing, list_given->reason);

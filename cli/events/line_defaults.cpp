@@ -25,6 +25,8 @@ line_defaults::line_defaults(const send_options& options) : options_{options} {
   add("--tenant", "tenant", options.tenant);
   add("type", "type", options.type);
   add("--ordering-key", "ordering_key", options.ordering_key);
+  add("--deliver-at", "deliver_at", options.deliver_at);
+  add("--expires-at", "expires_at", options.expires_at);
   add("--content-type", "content_type", options.content_type);
   if (options.given.contains("--data"))
     fields_.push_back({"--data", "payload", payload_field(options)});

@@ -5,7 +5,10 @@
 #include "cli/events/send_options.hpp"
 #include "core/ascii.hpp"
 #include "core/crypto/base64.hpp"
+#include "core/retry/retry.hpp"
+#include "core/schedule.hpp"
 #include "core/text/text_decoder.hpp"
+#include "core/timestamp.hpp"
 
 namespace postrider::app {
 
@@ -32,6 +35,8 @@ std::string event_of(const send_options& options) {
   };
   add("id", options.id);
   add("ordering_key", options.ordering_key);
+  add("deliver_at", options.deliver_at);
+  add("expires_at", options.expires_at);
   add("content_type", options.content_type);
   return event + ',' + payload_field(options) + '}';
 }
@@ -54,7 +59,27 @@ int send_one(const send_options& options) {
   }
 }
 
-int send(const send_options& options) {
+/// A time, or a duration from now, as RFC 3339. Empty stays empty.
+std::string future_time(const char* option, const std::string& text) {
+  if (text.empty())
+    return {};
+  if (const auto time = parse_time(text))
+    return format_time(*time);
+  const auto ahead = parse_duration(text, schedule_horizon);
+  if (!ahead)
+    throw failure{exit_usage,
+                  fmt::format("{}: \"{}\" is not a valid time: it {}; or use a "
+                              "duration up to 730d (15m, 24h)",
+                              option, text, timestamp_error(text))};
+  return format_time(std::chrono::floor<std::chrono::milliseconds>(
+                         std::chrono::system_clock::now())
+                     + *ahead);
+}
+
+int send(const send_options& given) {
+  auto options = given;
+  options.deliver_at = future_time("--deliver-at", given.deliver_at);
+  options.expires_at = future_time("--expires-at", given.expires_at);
   if (!options.lines.empty())
     return send_lines(options);
   if (options.type.empty())
@@ -73,6 +98,7 @@ void add_send(CLI::App& root, action& chosen) {
       "  postrider send order.paid --tenant acme --data '{\"order\": 17}'\n"
       "  postrider send order.paid --tenant acme --data @order.json --id "
       "order-17\n"
+      "  postrider send cart.reminder --tenant acme --deliver-at 2h\n"
       "  postrider send ping --tenant acme --wait\n"
       "  postrider send ping --tenant acme --repeat 1000 --rate 100\n"
       "  postrider send --ndjson events.ndjson --tenant acme",
@@ -93,11 +119,17 @@ void add_send(CLI::App& root, action& chosen) {
   verb->add_option("--ordering-key", given->ordering_key,
                    "Stream, for endpoints with --ordering-key event")
       ->type_name("KEY");
+  verb->add_option("--deliver-at", given->deliver_at,
+                   "Deliver at this time, or this long from now")
+      ->type_name("TIME");
+  verb->add_option("--expires-at", given->expires_at,
+                   "Give up at this time, or this long from now")
+      ->type_name("TIME");
   auto* lines =
       verb->add_option("--ndjson", given->lines,
                        "File of events in API format, one per line; - for "
-                       "standard input. TYPE, --tenant, --data, --content-type "
-                       "and --ordering-key are defaults")
+                       "standard input. TYPE and the options that set the "
+                       "event's fields are defaults")
           ->type_name("FILE");
   verb->add_option("--skip", given->skip, "Number of lines to skip")
       ->needs(lines)

@@ -16,6 +16,8 @@ struct send_options : client_options {
   std::string content_type;
   std::string id;
   std::string ordering_key;
+  std::string deliver_at;
+  std::string expires_at;
   std::string lines; ///< a file of events, one a line
   std::uint64_t skip = 0;
   std::uint64_t repeat = 1;

@@ -27,7 +27,8 @@ standing look(api_session& api, const std::string& event) {
   api.each("/v1/deliveries" + query.text(), 0, [&](std::string_view row) {
     const auto state = json_member(row, "state");
     out.ids.push_back(json_member(row, "id"));
-    out.open += state == "queued" || state == "retrying" || state == "held";
+    out.open += state == "queued" || state == "retrying" || state == "held"
+                || state == "scheduled";
     out.succeeded += state == "succeeded";
   });
   return out;

@@ -1,6 +1,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/operations.hpp"
+#include "store/catalog/scheduled.hpp"
 #include "store/catalog/type_pattern.hpp"
 
 #include <fmt/core.h>
@@ -17,7 +18,7 @@ constexpr std::chrono::milliseconds attempts_patience{250};
 // Far above what any policy and any number of retries by hand come to.
 constexpr int most_attempts = 1'000;
 
-constexpr const char* columns =
+const std::string columns =
     "x.delivery, x.partition, x.event, e.public_id as endpoint, e.tenant, "
     "x.number, x.sent, x.outcome, x.status, x.error, x.final, x.reason, "
     "x.response, x.node, x.duration_ms, "
@@ -26,7 +27,8 @@ constexpr const char* columns =
     "order by u.version desc limit 1) as url, "
     "postrider.epoch_ms(x.started_at) as started_at, "
     "postrider.epoch_ms(x.at) as ended_at, "
-    "(extract(epoch from x.at) * 1000000)::int8 as at";
+    "(extract(epoch from x.at) * 1000000)::int8 as at, "
+    + scheduled_as_of("x", "delivery") + " as scheduled_as";
 
 attempt_row read_attempt(const pqxx::row& row) {
   attempt_row out;
@@ -50,6 +52,7 @@ attempt_row read_attempt(const pqxx::row& row) {
   out.response = text_of(row["response"]);
   out.node = text_of(row["node"]);
   out.url = text_of(row["url"]);
+  out.scheduled_as = row["scheduled_as"].as<std::int64_t>(0);
   return out;
 }
 
@@ -196,17 +199,18 @@ private:
 
 std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
   const auto rows = db.state().link.run([&](pqxx::work& work) {
+    const auto key = current_ref(work, id);
     return work.exec_params(
         fmt::format("select {} from postrider.attempt x "
                     "join postrider.endpoint e on e.id = x.endpoint "
                     "where x.delivery = $1::int8 and x.partition = $2::int2 "
                     "order by x.number, x.at limit $3",
                     columns),
-        id.id, int{id.partition}, most_attempts);
+        key.id, int{key.partition}, most_attempts);
   });
   std::vector<attempt_row> out;
   for (const auto& row : rows) {
-    if (auto one = read_attempt(row); one.delivery == id)
+    if (auto one = read_attempt(row); one.delivery.salt == id.salt)
       out.push_back(std::move(one));
   }
   return out;

@@ -1,19 +1,23 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/delivery_query.hpp"
 #include "store/catalog/delivery_walk.hpp"
+#include "store/catalog/scheduled.hpp"
 
 #include <unordered_map>
 
 namespace postrider::store {
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
-  const auto rows = db.state().link.run(
-      [&](pqxx::work& work) { return delivery_query{id}.run(work); });
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    const auto found = delivery_query{id}.run(work);
+    const auto key = found.empty() ? current_ref(work, id) : id;
+    return key == id ? found : delivery_query{key}.run(work);
+  });
   if (rows.empty())
     return std::nullopt;
   auto out = read_delivery_row(rows[0]);
   // The salt tells a guess, or an id from before a backup was restored.
-  if (out.id != id)
+  if (out.name() != id)
     return std::nullopt;
   return out;
 }

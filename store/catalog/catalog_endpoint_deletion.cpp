@@ -1,5 +1,6 @@
 #include "store/catalog/catalog_endpoints.hpp"
 #include "store/catalog/operations.hpp"
+#include "store/catalog/scheduled.hpp"
 #include "store/error.hpp"
 
 #include <chrono>
@@ -78,6 +79,11 @@ where endpoint = any($1::int8[]) and not releasing)";
 void cancel_all(session& link, const deleted_endpoint& of) {
   // Each chunk commits, so that a long backlog holds no locks for long.
   std::int64_t last = 0;
+  do {
+    last = link.run([&](pqxx::work& work) {
+      return cancel_scheduled_of(work, of.key, last, chunk);
+    });
+  } while (last > 0);
   do {
     last = link.run([&](pqxx::work& work) {
       return work.exec_params1(cancel_sql, of.partition, of.key, last, chunk)[0]

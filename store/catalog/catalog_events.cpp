@@ -14,7 +14,9 @@ const std::string select_event = std::string{"select "} + event_owner + R"(
        correlation_id, producer, schema_version,
        postrider.epoch_ms(occurred_at) as occurred_at,
        octet_length(payload) as size, deliveries,
-       postrider.epoch_ms(erased_at) as erased_at
+       postrider.epoch_ms(erased_at) as erased_at,
+       postrider.epoch_ms(deliver_at) as deliver_at,
+       postrider.epoch_ms(expires_at) as expires_at
 from postrider.event v )";
 
 // There is no index by tenant or type, which each event would pay for: a page
@@ -41,15 +43,20 @@ select array(select id from looked v
        (select count(*) from looked) as looked,
        (select id from looked order by id limit 1) as last)";
 
-// By the range of ids that an event's deliveries lie in; each has ended once at
-// least.
+// By the range of ids that an event's deliveries lie in, and the new ids of
+// those that were scheduled; each has ended once at least.
 constexpr const char* ended_sql = R"(
 select v.id
 from unnest($1::uuid[]) as w(id)
 join postrider.event v on v.id = w.id
 where (select count(distinct a.delivery) from postrider.attempt a
        where a.delivery between v.first_delivery and v.last_delivery
-         and a.final and a.event = v.id) >= v.deliveries)";
+         and a.final and a.event = v.id)
+      + (select count(*) from postrider.replayed r
+         where r.event = v.id and r.scheduled_as + 0 is not null
+           and exists (select from postrider.attempt a
+                       where a.delivery = r.delivery and a.final))
+      >= v.deliveries)";
 
 event_row read_event(const pqxx::row& row) {
   event_row out;
@@ -71,6 +78,8 @@ event_row read_event(const pqxx::row& row) {
   out.size = row["size"].as<std::int64_t>();
   out.deliveries = row["deliveries"].as<int>();
   out.erased_at = optional_time_of(row["erased_at"]);
+  out.deliver_at = optional_time_of(row["deliver_at"]);
+  out.expires_at = optional_time_of(row["expires_at"]);
   return out;
 }
 

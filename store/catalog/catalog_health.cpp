@@ -24,14 +24,16 @@ where public_id = $1::uuid and deleted_at is null )";
 constexpr const char* operate_sql =
     "select postrider.operate_health($1::int8, $2, $3, $4)";
 
-// Each walks an index and ends at the limit.
+// Each walks an index and ends at the limit. Event ids serve as times here, and
+// a delivery that was scheduled counts from its due time.
 constexpr const char* count_sql = R"(
 select (select count(*) from (select from postrider.delivery d
         where d.endpoint = e.id limit $2::int4) o)::int4 as open,
        (select count(*) from (select from postrider.delivery d
         where d.endpoint = e.id and d.due_at = 'infinity'
         limit $2::int4) h)::int4 as held,
-       (select d.event from postrider.delivery d
+       (select coalesce(postrider.uuid_at(d.scheduled_for), d.event)
+        from postrider.delivery d
         where d.endpoint = e.id and d.due_at = 'infinity'
         order by d.id + 0 limit 1) as oldest,
        (extract(epoch from now()) * 1000)::int8 as now_ms,
@@ -50,7 +52,9 @@ select (select count(*) from (select from postrider.delivery d
          as bottleneck
 from postrider.endpoint e
 left join lateral (
-  select d.event, d.deadline from postrider.delivery d
+  select coalesce(postrider.uuid_at(d.scheduled_for), d.event) as event,
+         d.deadline
+  from postrider.delivery d
   where d.endpoint = e.id and d.state <> 'retrying' and isfinite(d.deadline)
   order by d.id + 0 limit 1) head on true
 where e.public_id = $1::uuid and e.deleted_at is null)";
@@ -58,7 +62,9 @@ where e.public_id = $1::uuid and e.deleted_at is null)";
 // The longest wait in a strict stream, and the first delivery of that stream.
 // A row that waits for its gap timeout is looked for among the next retries.
 constexpr const char* blocked_sql = R"(
-select -postrider.ms_until(w.blocked_at) as wait_ms, b.id, b.partition, b.event,
+select -postrider.ms_until(w.blocked_at) as wait_ms, b.event,
+       coalesce(b.scheduled_as / 256, b.id) as id,
+       coalesce(b.scheduled_as % 256, b.partition) as partition,
        b.state = 'held' as held
 from postrider.endpoint e
 cross join lateral (
@@ -74,7 +80,7 @@ cross join lateral (
 cross join lateral (
   select d.* from postrider.strict_members(e.id) m
   cross join lateral (
-    select d.id, d.partition, d.event, d.state,
+    select d.id, d.partition, d.event, d.state, d.scheduled_as,
            coalesce(d.stream_order, d.id * 16384) as place
     from postrider.delivery d
     where -d.endpoint = -m.member and d.stream = w.stream

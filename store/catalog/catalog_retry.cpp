@@ -2,6 +2,7 @@
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/put_back.hpp"
 #include "store/catalog/reset.hpp"
+#include "store/catalog/scheduled.hpp"
 #include "store/maintenance/retention_lock.hpp"
 
 namespace postrider::store {
@@ -26,7 +27,9 @@ where partition = $1::int2 and id = $2::int8 and due_at > now())";
 constexpr const char* how_ended_sql = R"(
 select event, endpoint, outcome,
        exists (select from postrider.event e
-               where e.id = event and e.erased_at is null) as kept
+               where e.id = event and e.erased_at is null) as kept,
+       exists (select from postrider.event e
+               where e.id = event and e.deliver_at > now()) as early
 from postrider.attempt
 where delivery = $2::int8 and partition = $1::int2 and final
 order by number desc limit 1)";
@@ -57,11 +60,14 @@ void note_retry(pqxx::work& work, const author& by, const delivery_ref& id,
        {"", reset ? R"({"reset":true})" : ""});
 }
 
-retry_answer requeue(catalog& db, const delivery_ref& id, bool arrived,
+retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
                      bool reset) {
   return db.state().link.run([&](pqxx::work& work) {
     if (reset)
       require_reset_support(work);
+    if (is_scheduled(work, name))
+      return retry_answer::not_due;
+    const auto id = current_ref(work, name);
     const int partition = id.partition;
     work.exec_params(turn_sql, id.id & 0x7fff'ffff);
     work.exec(share_retention_lock);
@@ -75,7 +81,7 @@ retry_answer requeue(catalog& db, const delivery_ref& id, bool arrived,
       if (disabled(work, open[0]))
         return retry_answer::endpoint_disabled;
       work.exec_params0(hasten_sql, partition, id.id);
-      note_retry(work, db.state().by, id, open[0], false);
+      note_retry(work, db.state().by, name, open[0], false);
       return retry_answer::scheduled;
     }
     const auto ended = work.exec_params(how_ended_sql, partition, id.id);
@@ -87,11 +93,13 @@ retry_answer requeue(catalog& db, const delivery_ref& id, bool arrived,
       return retry_answer::endpoint_disabled;
     if (!ended[0]["kept"].as<bool>())
       return retry_answer::event_dropped;
+    if (ended[0]["early"].as<bool>())
+      return retry_answer::not_due;
     const auto put =
         work.exec_params(put_back(last_attempt_sql, reset), partition, id.id);
     if (put.affected_rows() != 1)
       return retry_answer::wrong_state;
-    note_retry(work, db.state().by, id, ended[0], reset);
+    note_retry(work, db.state().by, name, ended[0], reset);
     return retry_answer::scheduled;
   });
 }

@@ -58,8 +58,9 @@ constexpr const char* find_sql =
     "and deleted_at is null and ($2::text is null or tenant = $2::text)";
 
 constexpr const char* oldest_sql = R"(
-select d.event from postrider.endpoint e
-join lateral (select event from postrider.delivery
+select coalesce(postrider.uuid_at(d.scheduled_for), d.event)
+from postrider.endpoint e
+join lateral (select event, scheduled_for from postrider.delivery
               where endpoint = e.id order by id + 0 limit 1) d on true
 where e.public_id = $1::uuid)";
 

@@ -5,19 +5,24 @@
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/erase_event.hpp"
 #include "store/catalog/events.hpp"
+#include "store/catalog/scheduled.hpp"
 #include "store/error.hpp"
 
 namespace postrider::store {
 
 namespace {
 
-// Open, ended, or not there.
+// Scheduled, open, ended, or not there.
 constexpr const char* find_delivery_sql = R"(
-select f.event, f.open, e.tenant from (
-  select event, endpoint, true as open from postrider.delivery
+select f.event, f.open, f.scheduled, e.tenant from (
+  select event, endpoint, true as open, true as scheduled
+  from postrider.scheduled_delivery
   where partition = $1::int2 and id = $2::int8
   union all
-  select event, endpoint, false from postrider.attempt
+  select event, endpoint, true, false from postrider.delivery
+  where partition = $1::int2 and id = $2::int8
+  union all
+  select event, endpoint, false, false from postrider.attempt
   where partition = $1::int2 and delivery = $2::int8 and final
   order by open desc limit 1) f
 left join postrider.endpoint e on e.id = f.endpoint)";
@@ -63,24 +68,38 @@ set withdrawn = case when 0 > any(withdrawn) then withdrawn
                      else $2::int8 || withdrawn end
 where id = $1::int8)";
 
+/// Cancels the delivery with the public id `id`, whose row has the key `key`.
+withdrawal_answer cancel_row(pqxx::work& work, const author& by,
+                             const delivery_ref& id, const delivery_ref& key) {
+  const auto found =
+      work.exec_params(find_delivery_sql, int{key.partition}, key.id);
+  if (found.empty() || salt_of(id_of(found[0]["event"])) != id.salt)
+    return withdrawal_answer::not_found;
+  if (!found[0]["open"].as<bool>())
+    return withdrawal_answer::wrong_state;
+  withdrawn done;
+  if (found[0]["scheduled"].as<bool>())
+    done.ended = cancel_scheduled(work, text_of(found[0]["event"]), key.id,
+                                  key.id, end_reason::withdrawn);
+  else
+    done = withdraw(work, {key.partition}, {key.id}, end_reason::withdrawn);
+  if (done.ended + done.told == 0)
+    return withdrawal_answer::wrong_state;
+  note(work, by, "delivery.cancelled", delivery_public_id(id),
+       text_of(found[0]["tenant"]), {});
+  return done.ended > 0 ? withdrawal_answer::done : withdrawal_answer::told;
+}
+
 } // namespace
 
 withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
   return db.state().link.run([&](pqxx::work& work) {
-    const auto found =
-        work.exec_params(find_delivery_sql, int{id.partition}, id.id);
-    if (found.empty() || salt_of(id_of(found[0]["event"])) != id.salt)
-      return withdrawal_answer::not_found;
-    if (!found[0]["open"].as<bool>())
-      return withdrawal_answer::wrong_state;
-    const auto done =
-        withdraw(work, {id.partition}, {id.id}, end_reason::withdrawn);
-    if (done.ended + done.told > 0)
-      note(work, db.state().by, "delivery.cancelled", delivery_public_id(id),
-           text_of(found[0]["tenant"]), {});
-    return done.ended > 0  ? withdrawal_answer::done
-           : done.told > 0 ? withdrawal_answer::told
-                           : withdrawal_answer::wrong_state;
+    const auto answer = cancel_row(work, db.state().by, id, id);
+    if (answer == withdrawal_answer::done || answer == withdrawal_answer::told)
+      return answer;
+    // It may have been scheduled, and released a moment ago or earlier.
+    const auto key = current_ref(work, id);
+    return key == id ? answer : cancel_row(work, db.state().by, id, key);
   });
 }
 
@@ -92,6 +111,7 @@ std::optional<std::string> erase_event(pqxx::work& work,
     return std::nullopt;
   const auto first = erased[0]["first"].as<std::int64_t>();
   const auto last = erased[0]["last"].as<std::int64_t>();
+  cancel_scheduled(work, id, first, last, end_reason::payload_erased);
   std::vector<std::int64_t> partitions;
   std::vector<std::int64_t> open;
   for (const auto& row : work.exec_params(open_sql, id, first, last)) {

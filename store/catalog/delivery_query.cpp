@@ -1,6 +1,7 @@
 #include "store/catalog/delivery_query.hpp"
 
 #include "core/retry/outcome.hpp"
+#include "store/catalog/scheduled.hpp"
 #include "store/error.hpp"
 
 #include <fmt/core.h>
@@ -87,6 +88,19 @@ std::string delivery_query::open_rows(const std::string& scope,
       also, open_key(scope), rows);
 }
 
+std::string delivery_query::scheduled_rows(const std::string& scope,
+                                           const std::string& also,
+                                           const std::string& rows) const {
+  return fmt::format(
+      "select q.* from {} (select d.id, d.partition, d.event, d.endpoint, "
+      "'scheduled' as state, null::text as reason, 0 as attempts, d.due_at, "
+      "null::timestamptz as ended_at from postrider.scheduled_delivery d "
+      "where {} {} order by {} desc limit {}) q",
+      scope.empty() ? "" : scope + " cross join lateral",
+      scope.empty() ? "true" : "d.endpoint = s.endpoint", also, open_key(scope),
+      rows);
+}
+
 std::string delivery_query::ended_rows(const std::string& scope,
                                        const std::string& also,
                                        const std::string& rows) const {
@@ -113,14 +127,15 @@ void delivery_query::finish(const std::string& source, const std::string& also,
       "x.state, x.reason, {} as attempts, l.status, l.error, "
       "postrider.failure(l.status, l.error, x.reason) as failure, "
       "postrider.epoch_ms(x.due_at) as due_at, "
-      "postrider.epoch_ms(x.ended_at) as ended_at "
+      "postrider.epoch_ms(x.ended_at) as ended_at, {} as scheduled_as "
       "from (select u.* from ({}) u join postrider.endpoint t "
       "on t.id = u.endpoint {} order by u.id desc limit {}) x "
       "join postrider.endpoint e on e.id = x.endpoint "
       "left join lateral (select a.status, a.error from postrider.attempt a "
       "where a.delivery = x.id order by a.number desc limit 1) l on true "
       "order by x.id desc",
-      requests_made("x.id", "x.attempts"), source, also, rows);
+      requests_made("x.id", "x.attempts"), scheduled_as_of("x", "id"), source,
+      also, rows);
 }
 
 delivery_query::delivery_query(const delivery_filter& filter, const page& where,
@@ -180,6 +195,13 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
   const auto by_id = [](const std::string& column, const std::string& range) {
     return range.empty() ? "" : " and " + column + range;
   };
+  const bool only_scheduled = filter.state == delivery_state::scheduled;
+  if (only_scheduled || !filter.state) {
+    // They have neither attempts nor a reason.
+    const auto* none =
+        was_tried(filter) || filter.dead.reason ? " and false" : "";
+    add(scheduled_rows(scope, open + by_id(key, ids.front()) + none, rows));
+  }
   if (!filter.state || is_open(*filter.state)) {
     if (filter.state == delivery_state::held)
       open += " and d.due_at = 'infinity'";
@@ -194,7 +216,7 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
     for (const auto& range : ids)
       add(open_rows(where_open, open + by_id(key, range), rows));
   }
-  if (!filter.state || !is_open(*filter.state)) {
+  if (!filter.state || (!is_open(*filter.state) && !only_scheduled)) {
     if (filter.state)
       ended +=
           " and d.outcome = " + bind(std::string{to_string(*filter.state)});
@@ -210,7 +232,9 @@ delivery_query::delivery_query(const delivery_ref& ref) {
   const auto id = bind(std::to_string(ref.id)) + "::int8";
   const auto open = open_rows("(select " + partition + " as partition) s",
                               "and d.id = " + id, "1");
-  finish(open + " union all "
+  const auto scheduled = scheduled_rows(
+      "", "and d.id = " + id + " and d.partition = " + partition, "1");
+  finish(scheduled + " union all " + open + " union all "
              + ended_rows("",
                           " and d.delivery = " + id
                               + " and d.partition = " + partition,
@@ -244,6 +268,7 @@ delivery_row read_delivery_row(const pqxx::row& row) {
   if (!row["reason"].is_null())
     out.reason = reason_of(row["reason"]);
   out.attempts = row["attempts"].as<int>();
+  out.scheduled_as = row["scheduled_as"].as<std::int64_t>(0);
   out.due_at = optional_time_of(row["due_at"]);
   out.ended_at = optional_time_of(row["ended_at"]);
   out.last_status = optional_int_of(row["status"]);

@@ -42,6 +42,8 @@ private:
   std::string of_ended(const delivery_filter& filter);
   std::string open_rows(const std::string& scope, const std::string& also,
                         const std::string& rows) const;
+  std::string scheduled_rows(const std::string& scope, const std::string& also,
+                             const std::string& rows) const;
   std::string ended_rows(const std::string& scope, const std::string& also,
                          const std::string& rows) const;
   void finish(const std::string& source, const std::string& also,

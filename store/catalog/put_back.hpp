@@ -14,6 +14,9 @@ namespace postrider::store {
 /// A cancellation that was left to a node is revoked. That delivery is due
 /// after the node has reread the endpoint, or it would be cancelled again.
 ///
+/// Nothing is put back before its event's `deliver_at`. An `expires_at` that
+/// has passed no longer applies.
+///
 /// With `reset` they get their whole schedule instead (core/retry/reset.hpp).
 inline std::string put_back(std::string_view which, bool reset = false) {
   const std::string limit =
@@ -23,21 +26,29 @@ inline std::string put_back(std::string_view which, bool reset = false) {
 with restored as (
 insert into postrider.delivery (
   id, endpoint, stream, deadline, due_at, event, size, partition, attempts,
-  max_attempts, state, sequence)
+  max_attempts, state, sequence, scheduled_as, scheduled_for, expires)
 select a.delivery, a.endpoint,
        postrider.stream_of(e.ordering_key, v.ordering_key, v.headers, v.payload),
-       now() + e.max_age,
+       least(now() + e.max_age,
+             case when v.expires_at > now() then v.expires_at end),
        case when a.delivery = any(e.withdrawn) then now() + interval '2 s'
             else now() end,
        a.event, octet_length(v.payload), a.partition,
        greatest(a.number + 1, 1), )"
          + limit + R"(, 'retrying',
-       a.sequence
+       a.sequence, s.scheduled_as,
+       case when s.scheduled_as is not null then v.deliver_at end,
+       case when v.expires_at > now() then true end
 from postrider.attempt a
+left join lateral (
+  select r.scheduled_as from postrider.replayed r
+  where r.event = a.event and r.endpoint = a.endpoint
+    and r.delivery = a.delivery offset 0) s on true
 join postrider.endpoint e on e.id = a.endpoint and e.deleted_at is null
   and not exists (select from postrider.endpoint_health h
                   where h.endpoint = e.id and h.state = 'disabled')
 join postrider.event v on v.id = a.event and v.erased_at is null
+  and (v.deliver_at > now()) is not true
   -- What a delivery row cannot hold is skipped, so that it fails no batch.
   and a.number < )"
          + highest + R"( and a.partition between 0 and 255

@@ -199,3 +199,155 @@ begin
                kind, ordering_key, headers, content_type, correlation_id,
                producer, schema_version, traceparent, occurred_at);
 end $$;
+
+-- The overloads below add `deliver_at` and `expires_at`. Their `type` is of a
+-- domain, which makes each a worse match than its counterpart above, so a call
+-- without those arguments is never ambiguous. Likewise, the last one's `tenant`
+-- makes it a worse match than the first.
+
+create or replace function postrider.publish(
+  tenant text, type postrider.argument, payload anycompatible,
+  key text default null, kind text default 'event',
+  ordering_key text default null, headers jsonb default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant, type::text, payload_bytes(payload), key,
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;
+
+create or replace function postrider.publish(
+  tenant text, type postrider.argument, payload anycompatible,
+  key anyelement, kind text default 'event',
+  ordering_key text default null, headers jsonb default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant, type::text, payload_bytes(payload), key_text(key),
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;
+
+create or replace function postrider.publish(
+  tenant bigint, type postrider.argument, payload anycompatible,
+  key text default null, kind text default 'event',
+  ordering_key text default null, headers jsonb default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type::text, payload_bytes(payload), key,
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;
+
+create or replace function postrider.publish(
+  tenant bigint, type postrider.argument, payload anycompatible,
+  key anyelement, kind text default 'event',
+  ordering_key text default null, headers jsonb default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type::text, payload_bytes(payload), key_text(key),
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;
+
+create or replace function postrider.publish(
+  tenant uuid, type postrider.argument, payload anycompatible,
+  key text default null, kind text default 'event',
+  ordering_key text default null, headers jsonb default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type::text, payload_bytes(payload), key,
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;
+
+create or replace function postrider.publish(
+  tenant uuid, type postrider.argument, payload anycompatible,
+  key anyelement, kind text default 'event',
+  ordering_key text default null, headers jsonb default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type::text, payload_bytes(payload), key_text(key),
+               kind, ordering_key, headers, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;
+
+create or replace function postrider.publish(
+  tenant postrider.argument, type postrider.argument, payload anycompatible,
+  key text default null, kind text default 'event',
+  ordering_key text default null, headers json default null,
+  content_type text default 'application/json',
+  correlation_id text default null, producer text default null,
+  schema_version text default null, traceparent text default null,
+  occurred_at timestamptz default null, deliver_at timestamptz default null,
+  expires_at timestamptz default null,
+  out event uuid, out duplicate boolean, out deliveries int)
+language plpgsql security definer
+set search_path = postrider, pg_temp as $$
+begin
+  select * into event, duplicate, deliveries
+  from publish(tenant::text, type::text, payload_bytes(payload), key,
+               kind, ordering_key, headers::jsonb, content_type, correlation_id,
+               producer, schema_version, traceparent, occurred_at);
+  perform schedule_published(array[case when not duplicate then event end],
+                             array[deliver_at], array[expires_at]);
+end $$;

@@ -87,22 +87,32 @@ begin
 end $$;
 
 -- Takes an untyped `payloads` as an unparsed array literal. A `text[]` overload
--- could not: PostgreSQL has no preference between two array types.
+-- could not: PostgreSQL has no preference between two array types. This overload
+-- and the next also take the calls that have `deliver_ats` or `expires_ats`.
 create or replace function postrider.publish_batch(
   tenants text[], types text[], payloads text, keys text[] default null,
   kinds text[] default null, ordering_keys text[] default null,
   headers jsonb[] default null, content_types text[] default null,
   correlation_ids text[] default null, producers text[] default null,
   schema_versions text[] default null, traceparents text[] default null,
-  occurred_ats timestamptz[] default null)
+  occurred_ats timestamptz[] default null,
+  deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null)
 returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  events uuid[] := '{}';
 begin
-  return query select * from publish_batch(
-    tenants, types, payload_array(payloads), keys, kinds, ordering_keys,
-    headers, content_types, correlation_ids, producers, schema_versions,
-    traceparents, occurred_ats);
+  for ordinal, event, duplicate, deliveries in
+    select * from publish_batch(
+      tenants, types, payload_array(payloads), keys, kinds, ordering_keys,
+      headers, content_types, correlation_ids, producers, schema_versions,
+      traceparents, occurred_ats)
+  loop
+    events := events || case when not duplicate then event end;
+    return next;
+  end loop;
+  perform schedule_published(events, deliver_ats, expires_ats);
 end $$;
 
 -- Takes every other combination of types; see create_casts.sql.
@@ -115,14 +125,23 @@ create or replace function postrider.publish_batch(
   correlation_ids postrider.argument[] default null,
   producers text[] default null,
   schema_versions postrider.argument[] default null,
-  traceparents text[] default null, occurred_ats timestamptz[] default null)
+  traceparents text[] default null, occurred_ats timestamptz[] default null,
+  deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null)
 returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  events uuid[] := '{}';
 begin
-  return query select * from publish_batch(
-    tenants::text[], types, payload_array(payloads), keys::text[], kinds,
-    ordering_keys::text[], headers::jsonb[], content_types,
-    correlation_ids::text[], producers, schema_versions::text[], traceparents,
-    occurred_ats);
+  for ordinal, event, duplicate, deliveries in
+    select * from publish_batch(
+      tenants::text[], types, payload_array(payloads), keys::text[], kinds,
+      ordering_keys::text[], headers::jsonb[], content_types,
+      correlation_ids::text[], producers, schema_versions::text[], traceparents,
+      occurred_ats)
+  loop
+    events := events || case when not duplicate then event end;
+    return next;
+  end loop;
+  perform schedule_published(events, deliver_ats, expires_ats);
 end $$;

@@ -59,13 +59,14 @@ begin
              case when expired then 'failed' else 'cancelled' end,
              case when expired then 'expired' else 'evicted' end, now()
       from gone
-      returning delivery, partition, event, reason
     )
-    select count(*), array_agg(delivery) filter (where reason = 'expired'),
-           array_agg(delivery_public_id(delivery, partition, event))
-             filter (where reason = 'expired'),
-           array_agg(event) filter (where reason = 'expired')
-    into many, expired_ids, expired_names, expired_events from noted;
+    select count(*), array_agg(id) filter (where expired),
+           array_agg(delivery_public_id(
+                       coalesce(scheduled_as / 256, id),
+                       coalesce(scheduled_as % 256, partition)::int, event))
+             filter (where expired),
+           array_agg(event) filter (where expired)
+    into many, expired_ids, expired_names, expired_events from gone;
     if expired_ids is not null then
       perform tell_exhausted(
         expired_ids, expired_names,

@@ -73,4 +73,15 @@ pg::params ingest_parameters(std::span<const new_event> batch) {
   return out;
 }
 
+void add_schedule_parameters(pg::params& to, std::span<const new_event> batch) {
+  for (const auto field : {&new_event::deliver_at, &new_event::expires_at}) {
+    array times{type::timestamptz};
+    for (const auto& each : batch) {
+      const auto& time = each.*field;
+      time ? times.micros(micros_of(*time)) : times.null();
+    }
+    to.add(std::move(times));
+  }
+}
+
 } // namespace postrider::store

@@ -11,4 +11,7 @@ namespace postrider::store {
 /// order of its parameters.
 pg::params ingest_parameters(std::span<const new_event> batch);
 
+/// Appends `deliver_ats` and `expires_ats`, for `postrider.ingest_scheduled`.
+void add_schedule_parameters(pg::params& to, std::span<const new_event> batch);
+
 } // namespace postrider::store

@@ -40,7 +40,20 @@ constexpr pg::statement ingest_rows{"ingest_rows",
          $15::bool, $16::bool)
        order by ordinal)"};
 
+constexpr pg::statement ingest_scheduled{
+    "ingest_scheduled", R"(select status, event, deliveries, made
+       from postrider.ingest_scheduled(
+         $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
+         $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
+         $11::text[], $12::text[], $13::text[], $14::timestamptz[],
+         $15::timestamptz[], $16::timestamptz[])
+       order by ordinal)"};
+
 constexpr int made_column = 3;
+
+bool has_schedule(const new_event& event) {
+  return event.deliver_at || event.expires_at;
+}
 
 ingest_result::status status_of(std::string_view word) {
   using status = ingest_result::status;
@@ -50,7 +63,8 @@ ingest_result::status status_of(std::string_view word) {
       {"key_conflict", status::key_conflict},
       {"unknown_tenant", status::unknown_tenant},
       {"not_one_receiver", status::not_one_receiver},
-      {"deferred", status::deferred}};
+      {"deferred", status::deferred},
+      {"older_node", status::older_node}};
   for (const auto& [name, value] : words)
     if (name == word)
       return value;
@@ -100,13 +114,7 @@ public:
   ingested ingest(std::span<const new_event> batch, bool tell) {
     if (batch.empty())
       return {};
-    auto given = ingest_parameters(batch);
-    given.boolean(tell);
-    const auto rule = batch.front().rule;
-    const auto rows =
-        rule == batch_rule::independent
-            ? link_.run(batch.size() == 1 ? ingest_one : ingest_batch, given)
-            : link_.run(ingest_rows, given.boolean(rule == batch_rule::strict));
+    const auto rows = write(batch, tell);
     if (rows.size() != static_cast<int>(batch.size()))
       throw error{
           error::kind::broken,
@@ -133,6 +141,19 @@ public:
   std::uint32_t timeline() const { return link_.timeline(); }
 
 private:
+  pg::rows write(std::span<const new_event> batch, bool tell) {
+    auto given = ingest_parameters(batch);
+    if (const auto rule = batch.front().rule; rule != batch_rule::independent)
+      return link_.run(ingest_rows,
+                       given.boolean(tell).boolean(rule == batch_rule::strict));
+    if (std::ranges::any_of(batch, has_schedule)) {
+      add_schedule_parameters(given, batch);
+      return link_.run(ingest_scheduled, given);
+    }
+    return link_.run(batch.size() == 1 ? ingest_one : ingest_batch,
+                     given.boolean(tell));
+  }
+
   pg::connection link_;
 };
 

@@ -14,7 +14,8 @@ select coalesce(pg_sequence_last_value('postrider.delivery_id'), 0),
 
 // A held delivery counts while its endpoint releases, or awaits a probe that
 // was due at the start or follows a successful one. With $3, so does a blocked
-// delivery whose predecessor has ended.
+// delivery whose predecessor has ended. A scheduled delivery that was due at
+// the start counts, before and after it gets its new id.
 constexpr const char* remainder_sql = R"(
 with pass as (
   select timestamptz 'epoch' + $2::int8 * interval '1 us' as began
@@ -24,8 +25,13 @@ with pass as (
            and n.heartbeat_at > now() - n.lease_ms / 3 * interval '1 ms'
            and n.standing <> 'stalled' as alive
   from postrider.partition p left join postrider.node n on n.id = p.owner
+), unreleased as materialized (
+  select id from postrider.scheduled_delivery
+  where due_at <= (select began from pass) order by due_at, id limit 1
 )
-select count(*), coalesce(sum(d.id + d.attempts), 0)::text,
+select count(*) + (select count(*) from unreleased),
+       (coalesce(sum(d.id + d.attempts), 0)
+        + coalesce((select id from unreleased), 0))::text,
        coalesce(bool_or(d.partition in (select id from owned
                                         where leased and alive is not true)),
                 false)
@@ -35,7 +41,7 @@ where d.partition = any(array(
         select id from owned
         where (leased and alive and role <> 'api' and standing = 'working'
                and not drain) is not true))
-  and d.id <= $1::int8
+  and (d.id <= $1::int8 or d.scheduled_for <= (select began from pass))
   and (d.due_at is null or d.due_at <= now()
        or d.state = 'held' and (h.releasing or h.state <> 'healthy')
        or $3::bool and d.blocked_at is not null

@@ -3,6 +3,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/error.hpp"
 #include "store/pg/session.hpp"
+#include "store/queue/scheduler.hpp"
 
 #include <utility>
 
@@ -28,9 +29,14 @@ order by 1)";
 
 constexpr const char* handover_count_sql = R"(
 select count(*) from postrider.delivery d
-where d.id <= $1::int8
+where d.id <= $1::int8 and (d.expires and d.deadline <= now()) is not true
   and ($2 = '' or d.endpoint in (select id from postrider.endpoint
                                  where tenant = $2)))";
+
+constexpr const char* handover_scheduled_sql = R"(
+select count(*) from postrider.scheduled_delivery d
+where $1 = '' or d.endpoint in (select id from postrider.endpoint
+                                where tenant = $1))";
 
 // A page comes from a range of 10,000 ids, so that each partition's index is
 // read only that far. This is the end of the next range that has a delivery.
@@ -44,11 +50,12 @@ cross join lateral (
 
 constexpr const char* handover_page_sql = R"(
 select d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts,
-       d.max_attempts, d.size, d.sequence, d.stream_order
+       d.max_attempts, d.size, d.sequence, d.stream_order, d.scheduled_as
 from postrider.partition p
 cross join lateral (
   select * from postrider.delivery d
   where d.partition = p.id and d.id > $1::int8 and d.id <= $2::int8
+    and (d.expires and d.deadline <= now()) is not true
   offset 0) d
 where $3 = '' or d.endpoint in (select id from postrider.endpoint
                                 where tenant = $3)
@@ -87,14 +94,18 @@ delivery handover_row(const pqxx::row& from) {
   out.size = from["size"].as<std::int32_t>();
   out.sequence = from["sequence"].as<std::int64_t>(0);
   out.stream_order = from["stream_order"].as<std::int64_t>(0);
+  out.scheduled_as = from["scheduled_as"].as<std::int64_t>(0);
   return out;
 }
 
 } // namespace
 
 handover_queue::handover_queue(database where, std::string tenant)
-    : link_{std::make_unique<session>(std::move(where), "postrider drain")},
+    : link_{std::make_unique<session>(where, "postrider drain")},
       tenant_{std::move(tenant)} {
+  // No node may be running to queue what has fallen due.
+  for (scheduler due{std::move(where)}; due.release() == scheduler::chunk;) {
+  }
   const auto start = link_->run([&](pqxx::work& work) {
     return work.exec_params(handover_start_sql, tenant_);
   });
@@ -115,6 +126,13 @@ std::vector<std::string> handover_queue::blocking_nodes() {
 std::int64_t handover_queue::count() {
   return link_->run([&](pqxx::work& work) {
     return work.exec_params1(handover_count_sql, highest_, tenant_)[0]
+        .as<std::int64_t>();
+  });
+}
+
+std::int64_t handover_queue::count_scheduled() {
+  return link_->run([&](pqxx::work& work) {
+    return work.exec_params1(handover_scheduled_sql, tenant_)[0]
         .as<std::int64_t>();
   });
 }

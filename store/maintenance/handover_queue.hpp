@@ -26,6 +26,8 @@ public:
   /// to know the reason `drained`.
   std::vector<std::string> blocking_nodes();
   std::int64_t count();
+  /// Deliveries that are not due yet. They stay, as do those that have expired.
+  std::int64_t count_scheduled();
   /// The next ones by id, in any state; at most 1,000.
   std::vector<delivery> next_page();
 

@@ -58,6 +58,30 @@ select exists (select from postrider.delivery d
                where d.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
                  and d.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')))";
 
+constexpr const char* scheduled_need_sql = R"(
+select exists (select from postrider.scheduled_delivery d
+               where d.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
+                 and d.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')))";
+
+// The events of a day that have scheduled deliveries. No row if they are too
+// many to copy while the table is locked, or if the day has no others.
+constexpr const char* scheduled_events_sql = R"(
+with span as (
+  select postrider.uuid_at($1::date::timestamp at time zone 'UTC') as first,
+         postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC') as stop
+), kept as materialized (
+  select distinct d.event from postrider.scheduled_delivery d
+  where d.event >= (select first from span) and d.event < (select stop from span)
+  limit 10001)
+select array(table kept)
+where (select count(*) from kept) <= 10000
+  and (select sum((select octet_length(v.payload) from postrider.event v
+                   where v.id = k.event)) from kept k) <= 16777216
+  and exists (select from postrider.event v
+              where v.id >= (select first from span)
+                and v.id < (select stop from span)
+                and v.id not in (table kept)))";
+
 // By the index of what was not delivered. One that was retried and ended again
 // later is judged by that end, and one that was replayed by the new delivery.
 constexpr const char* letters_sql = R"(
@@ -205,6 +229,9 @@ public:
   day_need need_of(pqxx::work& work, day which, std::optional<day> from) {
     POSTRIDER_IF_FAILS("defect.cleaner_by_age", return day_need::none);
     const auto date = date_text(which);
+    // In the order in which a delivery moves on, so that none is missed.
+    const bool scheduled =
+        work.exec_params1(scheduled_need_sql, date)[0].as<bool>();
     if (work.exec_params1(open_sql, date)[0].as<bool>())
       return day_need::open;
     // Attempts are many, and those that are looked for have an index.
@@ -213,9 +240,32 @@ public:
     std::optional<std::string> since;
     if (from)
       since = date_text(*from);
-    return work.exec_params1(letters_sql, date, since)[0].as<bool>()
-               ? day_need::dead_letters
-               : day_need::none;
+    if (work.exec_params1(letters_sql, date, since)[0].as<bool>())
+      return day_need::dead_letters;
+    return scheduled ? day_need::scheduled : day_need::none;
+  }
+
+  /// Removes the other events of a day that only scheduled deliveries need.
+  /// Those are listed before the need is checked again, so that a delivery
+  /// which is released in between keeps its event.
+  void shrink(day which, std::optional<day> letters_from) {
+    const auto date = date_text(which);
+    const auto kept = link_.run([&](pqxx::work& work) {
+      work.exec0("set local jit = off");
+      return work.exec_params(scheduled_events_sql, date);
+    });
+    if (kept.empty())
+      return;
+    alone([&](pqxx::work& work) {
+      if (need_of(work, which, letters_from) != day_need::scheduled)
+        return answer::needed;
+      // As for a drop, the commit is in the same message.
+      work.exec(fmt::format("set local statement_timeout = 700; "
+                            "select postrider.shrink_day({}, {}); "
+                            "commit; begin",
+                            work.quote(date), work.quote(kept[0][0].c_str())));
+      return answer::needed;
+    });
   }
 
   day_need need = day_need::none;
@@ -293,6 +343,8 @@ retention::answer retention::drop_events(day which,
     return is_attached(work, table) ? impl_->need_of(work, which, letters_from)
                                     : day_need::none;
   });
+  if (impl_->need == day_need::scheduled)
+    impl_->shrink(which, letters_from);
   if (impl_->need != day_need::none)
     return answer::needed;
   return impl_->drop("event", which, [&](pqxx::work& work) {

@@ -40,7 +40,9 @@ public:
   /// Drops a day of events unless an open delivery is for one of them, or a
   /// dead letter that ended on `letters_from` or later (nothing: whenever).
   /// Waits 100 ms for each lock. If the table is in use, the day is detached
-  /// instead, which hides it from new queries, and a later call drops it.
+  /// instead, which hides it from new queries, and a later call drops it. A day
+  /// that only scheduled deliveries need is reduced to their events, if these
+  /// are at most 10,000 with 16 MiB of payloads.
   answer drop_events(day which, std::optional<day> letters_from);
   /// What kept the last day that was needed.
   day_need need() const;

@@ -49,7 +49,7 @@ public:
       return out;
     if (samples_++ % forget_after == 0)
       forget();
-    out.oldest_queued = oldest_queued();
+    out.oldest_queued = std::max(oldest_queued(), overdue_);
     return out;
   }
 
@@ -89,6 +89,9 @@ private:
     }
     if (!rows.null(0, 14))
       out.oldest_blocked = as_milliseconds(now_ - rows.micros(0, 14));
+    overdue_.reset();
+    if (!rows.null(0, 15) && rows.micros(0, 15) < now_)
+      overdue_ = as_milliseconds(now_ - rows.micros(0, 15));
     out.event_days = rows.null(0, 5) ? 0 : rows.int4(0, 5);
     out.retained_wal = rows.int8(0, 13);
     out.attempt_days = rows.null(0, 6) ? 0 : rows.int4(0, 6);
@@ -162,6 +165,8 @@ private:
   pg::connection link_;
   std::map<std::int16_t, std::int64_t> after_;
   std::map<std::string, std::int64_t> snapshots_; ///< holder to start time
+  /// How long the first scheduled delivery has been due without being queued.
+  std::optional<milliseconds> overdue_;
   std::int64_t due_after_ = 0;
   std::int64_t now_ = 0;
   int samples_ = 0;

@@ -34,26 +34,31 @@ select greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0),
         from pg_replication_slots),
        (select blocked_at from postrider.delivery
         where due_at > '6000-01-01' and due_at < 'infinity'
-        order by due_at limit 1)
+        order by due_at limit 1),
+       (select due_at from postrider.scheduled_delivery order by due_at limit 1)
 from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where state = 'suspended') as suspended,
              count(*) filter (where state = 'disabled') as disabled,
              count(*) filter (where paused) as paused
       from postrider.endpoint_health) as sick)"};
 
-/// The oldest event that is first in line among an endpoint's held deliveries.
+// A delivery's `start` is its event's id, or for one that was scheduled an id
+// with its due time: it is not late before that.
+
+/// The earliest start among the first held deliveries of endpoints.
 /// One index lookup for each of at most 10 000 failing or recovering endpoints,
 /// those longest in their state first.
 inline constexpr pg::statement backlog_held{"backlog_held", R"(
-select head.event
+select head.start
 from (select endpoint from postrider.endpoint_health
       where not paused and (intake = 'held' or state = 'suspended' or releasing)
       order by since limit 10000) h
 cross join lateral (
-  select d.event from postrider.delivery d
+  select coalesce(postrider.uuid_at(d.scheduled_for), d.event) as start
+  from postrider.delivery d
   where d.endpoint = h.endpoint and d.due_at = 'infinity'
   order by d.id + 0 limit 1) head
-order by head.event limit 1)"};
+order by head.start limit 1)"};
 
 /// Everything that holds back vacuum in this database: a key that lasts as long
 /// as the hold, and its start if known. Only members of pg_read_all_stats see
@@ -79,11 +84,13 @@ where xmin is not null)"};
 inline constexpr pg::statement backlog_heads{"backlog_heads", R"(
 select w.partition,
        (array_agg(d.id order by d.id) filter (where d.due_at is null))[1],
-       (array_agg(d.event order by d.id) filter (where d.due_at is null))[1],
+       (array_agg(d.start order by d.id) filter (where d.due_at is null))[1],
        max(d.id), count(*) = $3::int4
 from unnest($1::int2[], $2::int8[]) as w(partition, after)
 cross join lateral (
-  select q.id, q.event, q.due_at from postrider.delivery q
+  select q.id, q.due_at,
+         coalesce(postrider.uuid_at(q.scheduled_for), q.event) as start
+  from postrider.delivery q
   where q.partition = w.partition and q.id > w.after
   order by q.id limit $3::int4) d
 group by w.partition)"};

@@ -72,6 +72,11 @@ delivery read_delivery(const pg::rows& from, int row) {
   out.remaining = std::min<std::chrono::milliseconds>(
       std::chrono::milliseconds{(from.micros(row, 8) - now) / 1000},
       std::chrono::years{100}); // the deadline may be 'infinity'
+  const auto rare = from.int8s(row, 12);
+  if (!rare.empty()) {
+    out.scheduled_as = rare[5];
+    out.scheduled_for = rare[6];
+  }
   if (from.null(row, 9))
     return out;
   const auto due = from.micros(row, 9);
@@ -79,7 +84,7 @@ delivery read_delivery(const pg::rows& from, int row) {
   if (!out.held)
     out.due = due;
   out.auth_retried = from.boolean(row, 11);
-  if (const auto rare = from.int8s(row, 12); !rare.empty()) {
+  if (!rare.empty()) {
     set_owner(out, rare[0]);
     out.was_blocked = rare[1] != 0;
     out.overtaken = rare[2] != 0;

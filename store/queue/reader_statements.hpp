@@ -15,11 +15,13 @@
 #define POSTRIDER_DELIVERY_COLUMNS                                             \
   "d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts, "             \
   "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried, "      \
-  "case when d.due_at is not null and num_nonnulls(d.moved_to, "               \
-  "d.blocked_at, d.overtaken, d.sequence) > 0 then array["                     \
+  "case when d.scheduled_as is not null or d.due_at is not null "              \
+  "and num_nonnulls(d.moved_to, d.blocked_at, d.overtaken, d.sequence) > 0 "   \
+  "then array["                                                                \
   "coalesce(d.moved_to, d.partition), (d.blocked_at is not null)::int, "       \
   "(d.overtaken is true)::int, coalesce(d.sequence, 0), "                      \
-  "coalesce(d.stream_order, 0)] end"
+  "coalesce(d.stream_order, 0), coalesce(d.scheduled_as, 0), "                 \
+  "coalesce(postrider.epoch_ms(d.scheduled_for), 0) * 1000] end"
 #define POSTRIDER_NO_DELIVERY                                                  \
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
   "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \

@@ -21,7 +21,9 @@ select 'tenant', id, id from postrider.tenant where managed
 order by 1, 3)";
 
 constexpr const char* open_deliveries_sql = R"(
-select count(*) from postrider.delivery
+select count(*)
+from (select endpoint from postrider.delivery
+      union all select endpoint from postrider.scheduled_delivery) d
 where endpoint = (select id from postrider.endpoint where public_id = $1::uuid))";
 
 void prune_endpoint(catalog& db, pqxx::work& work, const uuid& id,

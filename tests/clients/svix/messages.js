@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { future, idsOf, past, refusal, walk } from "./fixture.js";
+import { idsOf, past, refusal, walk } from "./fixture.js";
 
 const withContent = true;
 
@@ -46,9 +46,7 @@ export default {
   async "unsupported message options are named"({ svix, start }) {
     const { app, send } = await start();
     for (const [name, value] of Object.entries({
-      channels: ["a"],
       tags: ["a"],
-      deliverAt: future,
       transformationsParams: { a: 1 },
     })) {
       const { detail } = await refusal(422, send("a.b", { [name]: value }));

@@ -1,0 +1,84 @@
+#include "actors/maintenance/schedule_store.hpp"
+
+#include "actors/store_watch.hpp"
+#include "actors/supervision/metered.hpp"
+#include "store/queue/scheduler.hpp"
+
+#include <caf/actor_system.hpp>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace postrider::actors {
+
+namespace {
+
+struct schedule_store_state;
+using schedule_store_ptr =
+    metered_pointer<schedule_store_actor, schedule_store_state>;
+
+struct schedule_store_state {
+  static constexpr const char* name = "schedule_store";
+  static constexpr std::chrono::milliseconds longest_pause{500};
+  // Deliveries that fall due close together are released in one transaction.
+  static constexpr std::chrono::milliseconds shortest_pause{20};
+
+  explicit schedule_store_state(schedule_store_ptr owner) : self{owner} {}
+
+  void round() {
+    auto pause = longest_pause;
+    // The watch logs a failure, and the next round tries again.
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      pause = step();
+      return true;
+    }));
+    self->delayed_send(self, pause, atom::tick_v);
+  }
+
+  /// Returns the time until the next step.
+  std::chrono::milliseconds step() {
+    const auto outlook = scheduler->look();
+    int most = 0;
+    if (outlook.next_due == std::chrono::milliseconds{0})
+      most = scheduler->release();
+    if (most > 0)
+      released();
+    if (outlook.has_expired)
+      most = std::max(most, scheduler->expire());
+    if (most == store::scheduler::chunk)
+      return {};
+    return std::clamp(outlook.next_due.value_or(longest_pause), shortest_pause,
+                      longest_pause);
+  }
+
+  schedule_store_ptr self;
+  store_watch watch;
+  std::function<void()> released;
+  std::unique_ptr<store::scheduler> scheduler;
+};
+
+schedule_store_actor::behavior_type
+schedule_store(schedule_store_ptr self, store_options options,
+               std::function<void()> released) {
+  auto& st = self->state;
+  st.scheduler = std::make_unique<store::scheduler>(options.database);
+  st.watch = {schedule_store_state::name, std::move(options.log),
+              options.counters};
+  st.released = std::move(released);
+  self->send(self, atom::tick_v);
+  return {
+      [&st](atom::tick) { st.round(); },
+  };
+}
+
+} // namespace
+
+schedule_store_actor spawn_schedule_store(caf::actor_system& system,
+                                          store_options options,
+                                          std::function<void()> released) {
+  return system.spawn<caf::detached>(schedule_store, std::move(options),
+                                     std::move(released));
+}
+
+} // namespace postrider::actors

@@ -1,0 +1,69 @@
+-- Moves up to `chunk` due deliveries to the queue, by due time and then in the
+-- order of publishing, and returns how many. Each gets a new id, which puts it
+-- at the end of its stream, and is routed as a new event's would be. One caller
+-- works at a time, so that ids follow due times; the others get 0.
+create or replace function postrider.release_scheduled(chunk int) returns int
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set enable_bitmapscan = off
+set enable_hashjoin = off
+set enable_mergejoin = off
+set jit = off as $$
+#variable_conflict use_column
+declare
+  released int;
+begin
+  if not pg_try_advisory_xact_lock(7305452060) then
+    return 0;
+  end if;
+  -- As in ingest: the transaction's id comes before the deliveries' ids.
+  perform pg_current_xact_id();
+  with taken as (
+    -- A locked row is being cancelled.
+    delete from scheduled_delivery as s
+    where s.id = any(array(
+      select id from scheduled_delivery where due_at <= now()
+      order by due_at, id limit chunk for update skip locked))
+    returning s.*
+  ), routed as materialized (
+    select t.*, e.partition as new_partition, v.expires_at,
+           coalesce(octet_length(v.payload), 0) as size,
+           least(t.due_at + e.max_age, v.expires_at) as deadline,
+           stream_of(e.ordering_key, v.ordering_key, v.headers, v.payload)
+             as stream,
+           coalesce(h.intake, 'queued') as intake,
+           case when e.id is null or e.deleted_at is not null
+                then 'endpoint_deleted'
+                when h.intake = 'cancelled' then cancel_reason(e.id) end
+             as refusal
+    from taken as t
+    left join endpoint as e on e.id = t.endpoint
+    left join endpoint_health as h on h.endpoint = t.endpoint
+    left join event as v on v.id = t.event
+  ), numbered as materialized (
+    select nextval('delivery_id') as new_id, r.*
+    from (select * from routed where refusal is null order by due_at, id) as r
+  ), queued as (
+    insert into delivery (id, endpoint, stream, deadline, event, size, partition,
+                          state, due_at, scheduled_as, scheduled_for, expires)
+    select new_id, endpoint, stream, deadline, event, size, new_partition,
+           intake, case when intake = 'held' then 'infinity'::timestamptz end,
+           id * 256 + partition, due_at,
+           case when expires_at is not null then true end
+    from numbered
+  ), noted as (
+    insert into replayed (event, endpoint, delivery, partition, scheduled_as)
+    select event, endpoint, new_id, new_partition, id * 256 + partition
+    from numbered
+  ), refused as (
+    insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                         number, sent, final, outcome, reason, started_at)
+    select id, endpoint, event, 0, partition, 0, false, true, 'cancelled',
+           refusal, now()
+    from routed where refusal is not null
+  )
+  select count(*) into released from routed;
+  return released;
+end $$;

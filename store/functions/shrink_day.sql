@@ -1,0 +1,15 @@
+-- Removes all events of a day but `kept`, and frees their space at once. The
+-- kept ones are held in memory meanwhile.
+create or replace function postrider.shrink_day(day date, kept uuid[])
+returns void
+language plpgsql
+set search_path = postrider, pg_temp as $$
+declare
+  child text := partition_name('event', day);
+  saved event[];
+begin
+  execute format('lock table %I', child);
+  saved := array(select e from event as e where e.id = any(kept));
+  execute format('truncate %I', child);
+  insert into event select * from unnest(saved);
+end $$;

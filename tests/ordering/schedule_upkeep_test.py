@@ -1,0 +1,73 @@
+"""Events that were scheduled long ago: retention, lag and `postrider process`."""
+import unittest
+
+from harness import MASTER_KEY, postrider, sql
+from schedule_case import ScheduleCase
+
+
+class ScheduleUpkeep(ScheduleCase):
+    def make_old(self):
+        """Moves every event 100 days back, to a day of its own."""
+        sql(self.db, """
+            select postrider.make_partition('event', postrider.utc_day() - 100);
+            create function pg_temp.aged(id uuid) returns uuid
+            return (left(postrider.uuid_at(now() - interval '2400 h')::text, 13)
+                    || substr(id::text, 14))::uuid;
+            update postrider.event set id = pg_temp.aged(id);
+            update postrider.scheduled_delivery set event = pg_temp.aged(event)
+            """)
+
+    def payloads(self):
+        return [bytes(payload) for payload, in sql(
+            self.db, "select payload from postrider.event")]
+
+    def test_retention_keeps_only_the_scheduled_events_of_a_day(self):
+        self.endpoint()
+        self.send(1, 2, 3)
+        delivery = self.schedule(4, 3600, payload={"n": 4, "x": "x" * 50_000})
+        self.wait_empty()
+        kept = [p for p in self.payloads() if len(p) > 50_000]
+        self.make_old()
+        self.settings = ("retention.events=7d", "retention.every=1s")
+        self.restart()
+        self.wait(lambda: self.payloads() == kept)
+        self.wait(lambda: "for a scheduled delivery" in self.api.log.read_text())
+        self.wait(lambda: 0 == self.metric(
+            'postrider_retention_overdue_seconds{table="event"}'))
+        self.assertEqual(self.standing(delivery), "scheduled")
+        self.fall_due()
+        self.wait(lambda: self.numbers() == [1, 2, 3, 4])
+        self.wait(lambda: not self.payloads())
+
+    def test_age_and_lag_count_from_the_due_time(self):
+        endpoint = self.endpoint()
+        delivery = self.schedule(1, 3600)
+        self.make_old()
+        self.post(endpoint + "/pause")
+        self.fall_due()
+        self.reach("held", delivery)
+        self.assertEqual(self.count("deadline > now()"), 1)
+        self.assertLess(self.get(endpoint + "/health")["lag_seconds"], 600)
+        self.post(endpoint + "/resume")
+        self.reach("succeeded", delivery)
+        page = self.admin.request("GET", "/metrics").body.decode()
+        sums = [line for line in page.splitlines() if "_seconds_sum" in line]
+        self.assertTrue(sums)
+        for line in sums:
+            self.assertLess(float(line.split()[-1]), 600, line)
+
+    def test_process_sends_what_is_due_and_leaves_the_rest(self):
+        self.endpoint()
+        self.schedule(1, 3600)
+        self.schedule(2, 3600)
+        self.running.close()
+        self.fall_due()
+        sql(self.db, """select postrider.publish('acme', 'a', '{"n":3}',
+                          deliver_at => now() + interval '1 h')""")
+        postrider("process", "--set=guard.allow=127.0.0.1/32",
+                  f"--set=storage.secret_key_file={MASTER_KEY}", db=self.db)
+        self.assertEqual(self.numbers(), [1, 2])
+
+
+if __name__ == "__main__":
+    unittest.main()
