@@ -94,5 +94,9 @@ begin
       and d.due_at < 'infinity';
     is_moving := true;
   end loop;
+  -- A failed batch can be longer than what was read: look past it.
+  if cardinality(failed_ids) = batch and batch < 1024 then
+    return advance_stream(endpoint, stream, batch, outage_end, timeout);
+  end if;
   return overtook;
 end $$;
