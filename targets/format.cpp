@@ -10,6 +10,7 @@
 #include "core/public_id.hpp"
 #include "core/timestamp.hpp"
 #include "core/utf8.hpp"
+#include "targets/http/wire.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -106,9 +107,9 @@ cloud_attributes all_attributes(const endpoint& to,
   return out;
 }
 
-void write_cloud_event(json_writer& out, const endpoint& to,
+void write_cloud_event(json_writer& out, const cloud_attributes& attributes,
                        const event_content& event) {
-  for (const auto& [name, value] : all_attributes(to, event))
+  for (const auto& [name, value] : attributes)
     out.key(name).string(value);
   if (event.payload->empty())
     return;
@@ -119,6 +120,59 @@ void write_cloud_event(json_writer& out, const endpoint& to,
     out.key("data").string(*event.payload);
   else
     out.key("data_base64").string(encode_base64(*event.payload));
+}
+
+bool is_cloud_format(const endpoint& to) {
+  return to.format.starts_with("cloudevents");
+}
+
+/// The event's own headers as a JSON object; empty if there are none.
+std::string headers_object(const endpoint& to, const event_content& event) {
+  json_writer out;
+  out.begin_object();
+  bool any = false;
+  for (const auto& [name, value] : event.headers)
+    if (is_raw(to) || !has_header_prefix(name, attribute_prefix)) {
+      out.key(name).string(value);
+      any = true;
+    }
+  return any ? out.end_object().take() : std::string{};
+}
+
+cloud_attributes item_attributes(const endpoint& to, const delivery& row,
+                                 const event_content& event) {
+  auto out = all_attributes(to, event);
+  // These four are always ours, even if the producer used the same names.
+  const auto set = [&out](const char* name, std::string value) {
+    if (value.empty())
+      out.erase(name);
+    else
+      out[name] = std::move(value);
+  };
+  set("webhookid", webhook_id(row));
+  set("webhooksequence", std::to_string(row.id));
+  set("streamsequence", row.sequence != 0 ? std::to_string(row.sequence) : "");
+  set("webhookheaders", headers_object(to, event));
+  if (!event.traceparent.empty())
+    out.emplace("traceparent", event.traceparent);
+  return out;
+}
+
+void write_item(json_writer& out, const endpoint& to, const delivery& row,
+                const event_content& event) {
+  out.key("id").string(webhook_id(row));
+  out.key("sequence").number(row.id);
+  if (row.sequence != 0)
+    out.key("stream_sequence").number(row.sequence);
+  out.text_if("traceparent", event.traceparent);
+  if (const auto headers = headers_object(to, event); !headers.empty())
+    out.key("headers").raw(headers);
+  if (to.format == "envelope")
+    return write_envelope(out, event);
+  out.key("event_id").string(event_public_id(event.id));
+  out.text_if("event_key", producer_event_id(event));
+  out.text_if("correlation_id", event.correlation_id);
+  write_standard(out, event);
 }
 
 } // namespace
@@ -155,11 +209,28 @@ event_content in_format(const endpoint& to, const event_content& event) {
   } else if (to.format == "standard") {
     write_standard(body, event);
   } else {
-    write_cloud_event(body, to, event);
+    write_cloud_event(body, all_attributes(to, event), event);
     out.content_type = "application/cloudevents+json; charset=utf-8";
   }
   out.payload = std::make_shared<const std::string>(body.end_object().take());
   return out;
+}
+
+std::string batch_item(const endpoint& to, const delivery& row,
+                       const event_content& event) {
+  json_writer out;
+  out.begin_object();
+  if (is_cloud_format(to))
+    write_cloud_event(out, item_attributes(to, row, event), event);
+  else
+    write_item(out, to, row, event);
+  return out.end_object().take();
+}
+
+std::string_view batch_content_type(const endpoint& to) {
+  return is_cloud_format(to)
+             ? "application/cloudevents-batch+json; charset=utf-8"
+             : "application/json";
 }
 
 } // namespace postrider::targets

@@ -3,6 +3,7 @@
 #include "core/model.hpp"
 
 #include <string>
+#include <string_view>
 
 namespace postrider::targets {
 
@@ -21,5 +22,12 @@ std::string producer_event_id(const event_content& event);
 /// A payload that is JSON, by its content type and its bytes, is embedded
 /// unchanged. An empty one is left out and any other is encoded.
 event_content in_format(const endpoint& to, const event_content& event);
+
+/// A delivery as an element of a batch: a JSON object in the endpoint's format,
+/// with what the headers of a request of its own would say. The same on every
+/// attempt.
+std::string batch_item(const endpoint& to, const delivery& row,
+                       const event_content& event);
+std::string_view batch_content_type(const endpoint& to);
 
 } // namespace postrider::targets

@@ -3,6 +3,7 @@
 #include "actors/protocol.hpp"
 #include "core/health/success_rate.hpp"
 #include "core/limits/tenant_limits.hpp"
+#include "core/ordering/batch_splitter.hpp"
 #include "core/ordering/lines.hpp"
 
 #include <optional>
@@ -56,6 +57,7 @@ struct endpoint_gate {
   bool stalling = false; ///< its last request timed out or was throttled
   bool skipped = false;  ///< its order group does not wait for it
   std::int64_t outage_scope = 0; ///< its entry in `stream_outages`; 0: none
+  batch_splitter splitter;
 };
 
 /// The endpoints of a partition and the reasons they may not send, which it

@@ -15,13 +15,13 @@ bool partition_state::is_adaptive(const endpoint& to) const {
 }
 
 settlement_plan partition_state::plan_for(const open_attempt& open,
-                                          const attempt_result& result) {
+                                          const attempt_result& result,
+                                          double random) {
   const auto& to = *open.what.to;
   const auto& row = open.what.row;
   auto policy = to.retry;
   policy.max_attempts = limit_of(open.what);
   const auto left = remaining(open.what);
-  const auto random = options.around.chance();
   const auto verdict = targets::target_of(to).classify(
       {to, row, options.around.wall_clock(), open.probe || row.trial}, result);
   const int made = attempts_since_reset(row) + 1;
@@ -38,26 +38,30 @@ settlement_plan partition_state::plan_for(const open_attempt& open,
   return plan;
 }
 
-void partition_state::judge(guard& of, const open_attempt& open,
-                            const attempt_result& result,
-                            settlement_plan& plan) {
+void partition_state::follow_permit(const guard& of,
+                                    settlement_plan& plan) const {
+  if (plan.state != delivery_state::retrying)
+    return;
+  const auto mode = of.word.what;
+  if (mode == permit::mode::stop) {
+    plan.state = delivery_state::cancelled;
+    plan.reason = end_reason::endpoint_disabled;
+    plan.wait = {};
+  } else if ((mode == permit::mode::hold || mode == permit::mode::trial)
+             && !is_adaptive(*of.to)) {
+    // Holding discards the due time, so adaptive policies hold a retry only
+    // once it is due.
+    plan.state = delivery_state::held;
+  }
+}
+
+void partition_state::report_health(guard& of, const open_attempt& open,
+                                    const attempt_result& result,
+                                    const settlement_plan& plan) {
   // False for the probe of a breaker that has been restarted since.
   const bool trial = of.trying == open.what.row.id;
   if (trial)
     of.trying = 0;
-  if (plan.state == delivery_state::retrying) {
-    const auto mode = of.word.what;
-    if (mode == permit::mode::stop) {
-      plan.state = delivery_state::cancelled;
-      plan.reason = end_reason::endpoint_disabled;
-      plan.wait = {};
-    } else if ((mode == permit::mode::hold || mode == permit::mode::trial)
-               && !is_adaptive(*of.to)) {
-      // Holding discards the due time, so adaptive policies hold a retry only
-      // once it is due.
-      plan.state = delivery_state::held;
-    }
-  }
   const bool succeeded = plan.effect == health_effect::clears;
   of.failing = plan.effect == health_effect::transient;
   const bool timed_out = !result.status
@@ -75,9 +79,13 @@ void partition_state::judge(guard& of, const open_attempt& open,
     if (plan.effect == health_effect::none && plan.pause.count() == 0)
       return;
   }
+  // Retries do not open the circuit, except those of a split batch: they follow
+  // each other without a backoff.
+  const bool first =
+      open.what.row.attempts == 0 || of.splitter.current(open.batch.part) != 0;
   self->send(of.breaker, atom::report_v,
              health_report{.sign = {.effect = plan.effect,
-                                    .first = open.what.row.attempts == 0,
+                                    .first = first,
                                     .trial = trial,
                                     .asked = plan.asked,
                                     .probe = open.probe,

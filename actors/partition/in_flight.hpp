@@ -19,7 +19,7 @@ public:
     by_id_.emplace(what.row.id, open_attempt{what});
   }
   void erase(std::int64_t id) {
-    if (const auto node = by_id_.extract(id); node && node.mapped().running)
+    if (const auto node = by_id_.extract(id); node && has_ticket(node.mapped()))
       by_ticket_.erase(node.mapped().ticket);
   }
   auto begin() { return by_id_.begin(); }
@@ -33,9 +33,33 @@ public:
     by_ticket_.emplace(open.ticket, &open);
   }
 
+  /// Starts `open` as part of the leader's request.
+  static void join(open_attempt& open, const open_attempt& leader) {
+    open.started = leader.started;
+    open.version = leader.version;
+    open.running = open.batch.is_companion = true;
+    open.ticket = leader.ticket;
+  }
+
   void stop(open_attempt& open) {
-    open.running = false;
-    by_ticket_.erase(open.ticket);
+    if (has_ticket(open))
+      by_ticket_.erase(open.ticket);
+    open.running = open.batch.is_companion = false;
+  }
+
+  static bool has_ticket(const open_attempt& open) {
+    return open.running && !open.batch.is_companion;
+  }
+
+  /// The deliveries of a batch that are still in its request, in order.
+  batch_members members_of(const open_attempt& leader) {
+    batch_members out;
+    for (const auto id : leader.batch.members)
+      if (const auto found = by_id_.find(id);
+          found != by_id_.end() && found->second.running
+          && found->second.ticket == leader.ticket)
+        out.push_back(&found->second);
+    return out;
   }
 
   /// Null once the attempt has stopped.
@@ -51,9 +75,9 @@ public:
 
   std::vector<std::int64_t> running_of(std::int64_t endpoint) const {
     std::vector<std::int64_t> ids;
-    for (const auto& [ticket, open] : by_ticket_)
-      if (open->what.row.endpoint == endpoint)
-        ids.push_back(open->what.row.id);
+    for (const auto& [id, open] : by_id_)
+      if (open.running && open.what.row.endpoint == endpoint)
+        ids.push_back(id);
     return ids;
   }
 
@@ -63,7 +87,8 @@ public:
   void adopt(const std::vector<open_attempt>& running, std::int64_t ticket) {
     last_ticket_ = ticket;
     for (const auto& open : running)
-      by_ticket_.emplace(open.ticket, &(by_id_[open.what.row.id] = open));
+      if (auto& kept = by_id_[open.what.row.id] = open; has_ticket(kept))
+        by_ticket_.emplace(open.ticket, &kept);
   }
 
 private:

@@ -2,21 +2,38 @@
 
 #include "actors/messages.hpp"
 
+#include <cstddef>
 #include <cstdint>
+#include <string>
+#include <vector>
 
 namespace postrider::actors {
+
+/// A delivery's place in the requests of an endpoint with `batch`.
+struct batch_place {
+  std::string item;      ///< encoded, until its request starts
+  std::int64_t part = 0; ///< see `batch_splitter`
+  /// In flight under the ticket of another delivery, the leader.
+  bool is_companion = false;
+  /// Of a leader: all deliveries of its request in order, and the body's size.
+  std::vector<std::int64_t> members;
+  std::size_t bytes = 0;
+};
 
 /// A delivery that the driver of a partition has, waiting or in flight.
 struct open_attempt {
   work what;
   time_point started{};     ///< not yet: the epoch
-  std::int64_t version = 0; ///< of the endpoint, when it was started
+  std::int64_t version = 0; ///< of the endpoint, when it was encoded
   bool running = false;
   std::int64_t ticket = 0; ///< of the attempt that runs
   bool overdue = false;    ///< had no answer at the last look either
   bool seated = false;     ///< takes a place of its tenant's in flight
   bool probe = false;      ///< of a circuit that is open in memory
   int concurrency = 1;     ///< see `health_sign`
+  batch_place batch = {};
 };
+
+using batch_members = std::vector<open_attempt*>;
 
 } // namespace postrider::actors

@@ -5,6 +5,7 @@
 #include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
 #include "core/retry/reset.hpp"
+#include "targets/http/batch.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -122,23 +123,32 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
     waiting.put_back(row);
     return true;
   }
+  if (targets::is_batched(*open.what.to)) {
+    begin_batch(of, open, jobs);
+    return true;
+  }
   if (!opens(*open.what.to) || !tenant_lets(of, open)) {
     waiting.put_back(row);
     return true;
   }
   POSTRIDER_FAILPOINT("partition.begin." + open.what.event->type);
   // May fail, and nothing has begun then.
-  auto encoded = encode(open.what);
+  start_request(of, open, encode(open.what), jobs);
+  return true;
+}
+
+void partition_state::start_request(guard& of, open_attempt& open,
+                                    targets::message&& request,
+                                    http_job_list& jobs) {
   attempts.start(open, now());
   open.concurrency = ++of.running;
   open.probe = of.word.circuit_open;
   if (open.probe)
     of.probed = of.word.probe;
   const auto& to = open.what.to;
-  jobs.push_back({{std::move(encoded), to, connect_timeout_of(*to),
+  jobs.push_back({{std::move(request), to, connect_timeout_of(*to),
                    timeout_of(*to), options.begin_before, options.abort_after},
                   std::make_shared<attempt_ticket>(inbox, open.ticket)});
-  return true;
 }
 
 targets::message partition_state::encode(const work& what) {

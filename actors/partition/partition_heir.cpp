@@ -43,14 +43,18 @@ void partition_state::inherit(const flights& left) {
   for (const auto& one : left.open) {
     const auto& to = one.what.to;
     auto& of = guard_of(to);
-    ++of.running;
     if (one.what.row.trial)
       of.trying = one.what.row.id;
     if (!waiting.knows(to->id)) {
       waiting.configure(to->id, to->order, to->max_in_flight);
       gates.set_lane(of);
     }
-    waiting.adopt(one.what.row);
+    if (one.batch.is_companion) {
+      waiting.adopt_companion(one.what.row);
+    } else {
+      ++of.running;
+      waiting.adopt(one.what.row);
+    }
     restart.inherit(one.what.row.id);
   }
   options.log(level::info, name,

@@ -18,7 +18,8 @@ void partition_state::ask_for_tokens() {
       continue;
     if (const auto many = waiting.wanted(endpoint); many > 0) {
       of.asked = true;
-      self->send(of.breaker, atom::want_v, many);
+      // One batch may take all that waits, and spare tokens would add up.
+      self->send(of.breaker, atom::want_v, of.to->batch ? 1 : many);
     }
   }
 }

@@ -42,6 +42,7 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
   // finds the result still to be dealt with.
   if (options.flights->convicted(id)) {
     options.flights->forget(id);
+    requeue_companions(open);
     settle(open, {delivery_state::failed, end_reason::crashed, {}}, {});
     leave_stream(open.what, true);
     stop_running(open);
@@ -49,7 +50,12 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
     handling = 0;
     return true;
   }
-  auto plan = plan_for(open, result);
+  if (!open.batch.members.empty()) {
+    const bool moves_on = finish_batch(open, result);
+    handling = 0;
+    return moves_on;
+  }
+  auto plan = plan_for(open, result, options.around.chance());
   if (is_ours(open, result, plan)) {
     note_stalling(guard_of(open.what.to), true);
     stop_running(open);
@@ -58,19 +64,24 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
     return false;
   }
   auto& of = guard_of(open.what.to);
-  judge(of, open, result, plan);
+  follow_permit(of, plan);
+  report_health(of, open, result, plan);
   if (const auto why = withdrawal_of(*of.to, id))
     end_for_good(*why, plan, result);
   settle(open, plan, std::move(result));
   leave_stream(open.what, plan.state != delivery_state::retrying
                               && plan.state != delivery_state::held);
+  end_request(of, open);
+  handling = 0;
+  return true;
+}
+
+void partition_state::end_request(guard& of, open_attempt& open) {
   // The search for the next probe must not find this delivery again.
   if ((open.probe || open.what.row.trial) && is_adaptive(*of.to))
     of.held_upto = options.outcomes->came();
   stop_running(open);
-  drop(id);
-  handling = 0;
-  return true;
+  drop(open.what.row.id);
 }
 
 /// What was taken back while it was in flight is not tried again.
@@ -133,6 +144,7 @@ void partition_state::pump_in(nanoseconds after) {
 void partition_state::again() {
   timer.reset();
   gates.timer_fired();
+  waiting.stop_awaiting();
   for (const auto endpoint : gates.take_postponed())
     if (auto* of = gates.find(endpoint))
       send_gate(*of);
@@ -208,12 +220,12 @@ partition_state::settlement_of(const work& what,
   out.reason = plan.reason;
   out.wait = plan.wait;
   out.moved_from = what.row.moved_from;
+  out.scheduled_for = what.row.scheduled_for;
   describe_stream(what, out);
   // Operators are told of it by this name.
   if (plan.reason == end_reason::exhausted
       || plan.reason == end_reason::expired)
-    out.name = delivery_public_id(
-        {what.row.id, what.row.home(), salt_of(what.row.event)});
+    out.name = delivery_public_id(what.row.ref());
   return out;
 }
 

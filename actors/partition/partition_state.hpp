@@ -67,6 +67,8 @@ struct partition_state {
   void begin_all(http_job_list& jobs);
   /// False when nothing at all may begin.
   bool begin(const delivery& row, http_job_list& jobs);
+  void start_request(guard& of, open_attempt& open, targets::message&& request,
+                     http_job_list& jobs);
   targets::message encode(const work& what);
   std::chrono::milliseconds timeout_of(const endpoint& to) const;
   std::chrono::milliseconds connect_timeout_of(const endpoint& to) const;
@@ -97,6 +99,25 @@ struct partition_state {
   /// The delivery leaves the line it was taken from.
   void drop(std::int64_t id);
   void stop_running(open_attempt& open);
+  /// Call once its outcome is kept.
+  void end_request(guard& of, open_attempt& open);
+
+  // -- batches (partition_batches.cpp, partition_batch_outcomes.cpp) ---------
+  void begin_batch(guard& of, open_attempt& leader, http_job_list& jobs);
+  /// Until a delivery arrives or a request of the endpoint ends.
+  void postpone_batch(const delivery& leader, std::chrono::nanoseconds at_most);
+  void send_batch(guard& of, open_attempt& leader, batch_members members,
+                  http_job_list& jobs);
+  /// As `finished`.
+  bool finish_batch(open_attempt& leader, attempt_result& result);
+  /// `plans` are in the order of the leader's members.
+  void record_batch(guard& of, open_attempt& leader, attempt_result& result,
+                    std::vector<settlement_plan>& plans);
+  void split_batch(guard& of, open_attempt& leader,
+                   const attempt_result& result, const settlement_plan& plan);
+  /// Afterwards the leader's request is that of a single delivery.
+  void requeue_companions(open_attempt& leader);
+  void drop_companion(const open_attempt& open);
 
   // -- strict streams and order groups (partition_streams.cpp) ---------------
   void expire_recent(time_point read_at);
@@ -160,12 +181,14 @@ struct partition_state {
   /// Whether its secrets are open; what is the operator's to mend costs no
   /// attempt, and its line waits until the key is there.
   bool opens(const endpoint& to);
-  /// What the endpoint's health makes of the plan, and the word to its breaker.
-  void judge(guard& of, const open_attempt& open, const attempt_result& result,
-             settlement_plan& plan);
+  /// Holds or cancels a retry if the endpoint's permit says so.
+  void follow_permit(const guard& of, settlement_plan& plan) const;
+  /// Tells the circuit breaker of one request.
+  void report_health(guard& of, const open_attempt& open,
+                     const attempt_result& result, const settlement_plan& plan);
   bool is_adaptive(const endpoint& to) const;
   settlement_plan plan_for(const open_attempt& open,
-                           const attempt_result& result);
+                           const attempt_result& result, double random);
   void trial_is_void(const work& what);
   bottleneck bottleneck_of(const guard& of) const;
   void publish_bottlenecks();

@@ -39,7 +39,7 @@ void partition_state::watch_silence() {
   std::vector<std::int64_t> silent;
   for (auto& [id, open] : attempts) {
     const bool late =
-        open.running
+        in_flight::has_ticket(open)
         && now() > open.started + timeout_of(*open.what.to) + options.patience;
     if (std::exchange(open.overdue, late) && late)
       silent.push_back(open.ticket);

@@ -12,6 +12,15 @@ namespace {
 // what may be out of order is read again.
 constexpr int most_rounds = 16;
 
+/// Confirms and batches keep flowing only if their successors are at hand too.
+void size_share(read_window& window, const endpoint& to) {
+  const auto in_flight = static_cast<std::size_t>(to.max_in_flight);
+  if (to.broker || !to.batch)
+    return window.widen(to.id, to.broker ? 4 * in_flight : 0);
+  const auto batch = static_cast<std::size_t>(to.batch->max_events);
+  window.widen(to.id, (in_flight + 3) * batch, batch);
+}
+
 } // namespace
 
 void reader_state::look_and_follow(delivery_list rows) {
@@ -161,10 +170,7 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
     const auto event = got.events.find(row.event);
     auto to = cache.find(row.endpoint);
     if (to) {
-      // A window of confirms stays full only if successors are at hand too.
-      window.widen(row.endpoint,
-                   to->broker ? 4 * static_cast<std::size_t>(to->max_in_flight)
-                              : 0);
+      size_share(window, *to);
       const auto keep =
           window.assign(row.endpoint, std::hash<std::string>{}(to->tenant));
       auto& left = may.try_emplace(row.endpoint, keep).first->second;
@@ -181,9 +187,10 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
     }
     if (i >= screened && !place_in_stream(row, to, got, screen))
       continue;
+    const auto mark = to && to->batch ? window.prefetch_mark(row) : 0;
     shares[row.partition].push_back(
         {row, event == got.events.end() ? nullptr : event->second,
-         std::move(to), read_at});
+         std::move(to), read_at, mark});
   }
   regated.clear();
   for (auto& [partition, share] : shares)

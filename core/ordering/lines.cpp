@@ -10,6 +10,8 @@ void lines::configure(std::int64_t endpoint, ordering order,
                       int max_in_flight) {
   auto& of = lanes_[endpoint];
   of.order = order;
+  if (of.filling)
+    stop_awaiting(endpoint);
   of.limit = std::max(1, max_in_flight);
   // A line that was held back by `fifo` may go on under `none`.
   for (auto& [stream, in] : of.streams) {
@@ -108,6 +110,12 @@ bottleneck lines::bottleneck_of(std::int64_t endpoint) const {
 }
 
 void lines::add(const delivery& waiting) {
+  insert(waiting);
+  if (!filling_.empty())
+    note_arrival(waiting.endpoint);
+}
+
+void lines::insert(const delivery& waiting) {
   auto& of = lanes_[waiting.endpoint];
   auto& in = of.streams[waiting.stream];
   auto place = in.waiting.end();
@@ -175,7 +183,7 @@ void lines::adopt(const delivery& taken) {
   auto& in = of.streams[taken.stream];
   ++in.out;
   if (keeps_order(of, taken))
-    in.sending = taken.position();
+    in.sending = std::max(in.sending, taken.position());
   ++of.in_flight;
   ++in_flight_;
 }
@@ -185,7 +193,7 @@ void lines::put_back(const delivery& taken) {
       found != lanes_.end() && found->second.allowed >= 0)
     ++found->second.allowed;
   // First the delivery, so that its line is never empty and its lane stays.
-  add(taken);
+  insert(taken);
   finish(taken.endpoint, taken.stream);
 }
 
@@ -255,6 +263,8 @@ void lines::offer(std::int64_t endpoint, lane& of, std::int64_t stream,
     return;
   in.ready = true;
   of.ready.push_back(stream);
+  if (of.filling)
+    stop_awaiting(endpoint);
   queue(endpoint, of);
 }
 

@@ -6,11 +6,17 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <optional>
+#include <set>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace postrider {
+
+/// Whether a delivery joins a batch. After `full` no other is offered.
+enum class batch_fit : std::uint8_t { yes, no, full };
 
 /// The lines in which the deliveries of one partition wait: one line for each
 /// stream of each endpoint, in the order of their ids, one attempt at a time
@@ -71,6 +77,30 @@ public:
   /// moves on.
   void finish(std::int64_t endpoint, std::int64_t stream);
 
+  /// Deliveries that may share the request of a taken one.
+  struct companions {
+    /// Streams, and how many from the head of each.
+    std::vector<std::pair<std::int64_t, std::size_t>> heads;
+    /// Some delivery cannot join, and goes only after this request.
+    bool keeps_others_waiting = false;
+  };
+  /// Offers `fits` the followers of the delivery that was just taken, then the
+  /// heads of its endpoint's other streams that may start. Each stream is
+  /// offered in order, up to the first refusal or another member's delivery.
+  companions
+  find_companions(const delivery& taken,
+                  const std::function<batch_fit(const delivery&)>& fits) const;
+  /// Puts them in flight. They use neither concurrency nor allowance.
+  void take_companions(std::int64_t endpoint, const companions& found);
+  /// As `adopt` and `finish`. Companions finish before the taken delivery.
+  void adopt_companion(const delivery& row);
+  void finish_companion(std::int64_t endpoint, std::int64_t stream);
+  /// Nothing of the endpoint is taken until it or its group has another
+  /// delivery to send, or until `stop_awaiting`.
+  void await_companions(std::int64_t endpoint);
+  void stop_awaiting(std::int64_t endpoint);
+  void stop_awaiting();
+
   /// Whether a delivery of the row's strict stream from `row.after` on, and
   /// before the row, waits or is in flight.
   bool has_predecessor(const delivery& row, std::int64_t group) const;
@@ -86,9 +116,9 @@ public:
 
 private:
   struct line {
-    int out = 0;        ///< attempts in flight; at most one in `fifo`
+    int out = 0;        ///< attempts in flight; of one request in `fifo`
     bool ready = false; ///< stands in its lane's `ready`
-    /// The position of the delivery in flight, if others must follow it.
+    /// The position of the last delivery in flight, if others must follow it.
     std::int64_t sending = 0;
     std::deque<delivery> waiting;
   };
@@ -100,6 +130,7 @@ private:
     int allowed = unlimited;
     pick next = pick::by_id;
     bool blocked = false;
+    bool filling = false; ///< awaits companions
     int in_flight = 0;
     bool in_turn = false;
     std::unordered_map<std::int64_t, line> streams;
@@ -107,8 +138,10 @@ private:
   };
 
   static bool may_start(const lane& of) {
-    return of.in_flight < of.limit && of.allowed != 0 && !of.blocked;
+    return of.in_flight < of.limit && of.allowed != 0 && !of.blocked
+           && !of.filling;
   }
+  void insert(const delivery& waiting);
   void offer(std::int64_t endpoint, lane& of, std::int64_t stream, line& in);
   std::deque<delivery>::iterator probe_in(const lane& of, line& in) const;
   bool promote_unattempted(lane& of) const;
@@ -121,6 +154,9 @@ private:
   }
   std::int64_t next_member(std::int64_t group, std::int64_t stream) const;
   void offer_group(std::int64_t group, std::int64_t stream);
+  std::int64_t end_of_turn(std::int64_t group, std::int64_t stream,
+                           std::int64_t endpoint) const;
+  void note_arrival(std::int64_t endpoint);
   void unlink(std::int64_t endpoint, const lane& of);
   std::vector<std::int64_t> strict_members(std::int64_t endpoint,
                                            std::int64_t group) const;
@@ -130,6 +166,7 @@ private:
   std::unordered_map<std::int64_t, lane> lanes_;
   std::unordered_map<std::int64_t, std::vector<std::int64_t>> groups_;
   std::deque<std::int64_t> turn_; ///< endpoints that may start an attempt
+  std::set<std::int64_t> filling_;
   std::size_t waiting_ = 0;
   std::size_t in_flight_ = 0;
 };

@@ -149,13 +149,17 @@ public:
   /// known may be more than its share, and is then to be given back.
   std::size_t assign(std::int64_t endpoint, std::uint64_t group);
   /// Raises an endpoint's share above `per_endpoint`, to a quarter of the
-  /// window at most; 0 ends that.
-  void widen(std::int64_t endpoint, std::size_t rows) {
+  /// window at most; 0 ends that. An endpoint that sends `batch` rows in one
+  /// request may have two batches from the start, up to half of the window.
+  void widen(std::int64_t endpoint, std::size_t rows, std::size_t batch = 0) {
     if (rows > 0)
-      widened_[endpoint] = rows;
+      widened_[endpoint] = {rows, batch};
     else if (!widened_.empty())
       widened_.erase(endpoint);
   }
+  /// With this many rows like `row` in the window, no more may be read for its
+  /// endpoint until some leave.
+  std::size_t prefetch_mark(const delivery& row) const;
 
   /// Of rows that were taken and not handed on yet those that may go, by id.
   /// The rows of one transaction become visible together, in part behind the
@@ -257,6 +261,10 @@ private:
     std::size_t left = 0; ///< rows that have left since the first came
     std::size_t retries = 0; ///< of `rows`
   };
+  struct wide_share {
+    std::size_t rows = 0;
+    std::size_t batch = 0;
+  };
   struct probe_read {
     std::uint16_t partition = 0;
     bool unattempted = false;
@@ -306,6 +314,7 @@ private:
   void reread_due(std::int64_t endpoint, std::int64_t due);
   std::size_t share(std::int64_t endpoint, std::size_t coming) const;
   std::size_t whole_share(std::int64_t endpoint) const;
+  std::size_t initial_share(std::int64_t endpoint) const;
   std::size_t share_of(std::int64_t endpoint, const total& has,
                        std::size_t coming = 0) const;
   int wanted(std::int64_t endpoint, std::size_t coming, int most) const;
@@ -350,7 +359,7 @@ private:
   std::size_t reopened_ = 0; ///< of `lagging_`
   std::uint64_t gates_ = 0;  ///< that were set so far
   std::unordered_map<std::int64_t, std::uint64_t> groups_;
-  std::unordered_map<std::int64_t, std::size_t> widened_;
+  std::unordered_map<std::int64_t, wide_share> widened_;
   std::unordered_map<std::uint64_t, std::size_t> group_rows_;
   std::unordered_map<std::uint64_t, std::size_t> group_bytes_;
   /// The size of the payload that did not fit, per endpoint, until it does.

@@ -231,8 +231,27 @@ std::size_t read_window::whole_share(std::int64_t endpoint) const {
   if (widened_.empty())
     return limits_.per_endpoint;
   const auto found = widened_.find(endpoint);
-  const auto wanted = found == widened_.end() ? 0 : found->second;
-  return std::max(limits_.per_endpoint, std::min(wanted, limits_.rows / 4));
+  if (found == widened_.end())
+    return limits_.per_endpoint;
+  const auto [rows, batch] = found->second;
+  return std::max({limits_.per_endpoint, std::min(rows, limits_.rows / 4),
+                   std::min(2 * batch, limits_.rows / 2)});
+}
+
+std::size_t read_window::initial_share(std::int64_t endpoint) const {
+  if (widened_.empty())
+    return first_share;
+  const auto found = widened_.find(endpoint);
+  return found == widened_.end()
+             ? first_share
+             : std::max(first_share, 2 * found->second.batch);
+}
+
+std::size_t read_window::prefetch_mark(const delivery& row) const {
+  const auto size = static_cast<std::size_t>(std::max(row.size, 1));
+  const auto rows = std::min(share_of(row.endpoint, held_by(row.endpoint)),
+                             byte_share() / size);
+  return rows / 2 + 1; // see `has_half_share`
 }
 
 /// The whole share while half of the window is free; then less, with the cube
@@ -253,7 +272,7 @@ std::size_t read_window::share_of(std::int64_t endpoint, const total& has,
   if (awaits_bytes(endpoint))
     return 0;
   return std::min({share(endpoint, coming), group_share(endpoint, coming),
-                   first_share + 2 * has.left});
+                   initial_share(endpoint) + 2 * has.left});
 }
 
 /// Of the bytes it may have an eighth of what is left, and one row of any size.

@@ -2,10 +2,12 @@
 
 #include "net/http_client.hpp"
 #include "targets/format.hpp"
+#include "targets/http/batch.hpp"
 #include "targets/http/rejections.hpp"
 #include "targets/http/status_rules.hpp"
 #include "targets/http/wire.hpp"
 
+#include <array>
 #include <utility>
 
 namespace postrider::targets {
@@ -47,6 +49,10 @@ public:
 
   message encode(const attempt_context& attempt, const event_content& event,
                  const wire_options& options) const override {
+    if (attempt.to.batch) {
+      const auto item = batch_item(attempt.to, attempt.row, event);
+      return encode_batch(attempt, std::array{std::string_view{item}}, options);
+    }
     const auto sign = [&](const event_content& sent) {
       return message{
           attempt_headers(attempt.to, sent, attempt.row, attempt.now, options),

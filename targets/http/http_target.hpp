@@ -4,7 +4,7 @@
 
 namespace postrider::targets {
 
-/// Webhooks: one signed POST request for each delivery.
+/// Webhooks: one signed POST request for each delivery or batch.
 const target& http_target();
 
 } // namespace postrider::targets

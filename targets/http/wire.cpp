@@ -43,6 +43,17 @@ void sign_otherwise(header_lines& out, const endpoint& to, std::string_view id,
     out.add("authorization", authorization);
 }
 
+void add_webhook_headers(header_lines& out, const endpoint& to,
+                         std::string_view id, std::chrono::sys_seconds now,
+                         const std::string& body) {
+  if (to.extras)
+    sign_otherwise(out, to, id, now, body);
+  else if (!to.keys.empty())
+    out.add("webhook-signature", sign_all(to.keys, id, now, body));
+  out.add("webhook-id", id);
+  out.add("webhook-", "timestamp", now.time_since_epoch().count());
+}
+
 /// Whether the extras write this header by themselves.
 bool is_taken(const endpoint_extras* by, std::string_view name) {
   return by
@@ -87,7 +98,7 @@ void add_custom_headers(header_lines& out, const endpoint& to,
 } // namespace
 
 std::string webhook_id(const delivery& of) {
-  return delivery_public_id({of.id, of.home(), salt_of(of.event)});
+  return delivery_public_id(of.ref());
 }
 
 bool may_sign(const endpoint& to, std::chrono::sys_seconds now) {
@@ -105,12 +116,7 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
   const auto id = webhook_id(of);
   const std::string_view prefix = options.header_prefix;
   out.add("content-type", event.content_type);
-  if (to.extras)
-    sign_otherwise(out, to, id, now, *event.payload);
-  else if (!to.keys.empty())
-    out.add("webhook-signature", sign_all(to.keys, id, now, *event.payload));
-  out.add("webhook-id", id);
-  out.add("webhook-", "timestamp", now.time_since_epoch().count());
+  add_webhook_headers(out, to, id, now, *event.payload);
   out.add_valid(prefix, "Event-Id", event_public_id(event.id));
   // Also validates the prefix: a bad one makes all of `out` unfit to be sent.
   out.add(prefix, "Sequence", of.id);
@@ -128,6 +134,21 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
     out.add("traceparent", event.traceparent);
   out.add("user-agent", options.user_agent);
   add_custom_headers(out, to, event, prefix);
+  return out;
+}
+
+header_lines batch_headers(const targets::attempt_context& first,
+                           std::string_view id, const std::string& body,
+                           const wire_options& options) {
+  header_lines out;
+  out.reserve(usual_size);
+  const std::string_view prefix = options.header_prefix;
+  out.add("content-type", targets::batch_content_type(first.to));
+  add_webhook_headers(out, first.to, id, first.now, body);
+  out.add(prefix, "Sequence", first.row.id);
+  out.add(prefix, "Attempt", attempts_since_reset(first.row));
+  out.add("user-agent", options.user_agent);
+  add_custom_headers(out, first.to, {}, prefix);
   return out;
 }
 

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <string>
+#include <string_view>
 
 namespace postrider {
 
@@ -25,5 +26,10 @@ bool may_sign(const endpoint& to, std::chrono::sys_seconds now);
 header_lines attempt_headers(const endpoint& to, const event_content& event,
                              const delivery& of, std::chrono::sys_seconds now,
                              const wire_options& options);
+
+/// The same for a batch, without the headers that describe one event.
+header_lines batch_headers(const targets::attempt_context& first,
+                           std::string_view id, const std::string& body,
+                           const wire_options& options);
 
 } // namespace postrider

@@ -7,6 +7,7 @@ postrider_test(actors_test UNITE LABEL unit
     meters_test.cpp
     leases/node_leaving_test.cpp
     leases/node_supervisor_test.cpp
+    partition/partition_batch_test.cpp
     partition/partition_careful_test.cpp
     partition/partition_guards_test.cpp
     partition/partition_heir_test.cpp

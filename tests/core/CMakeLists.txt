@@ -17,6 +17,8 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     health/health_property_test.cpp
     health/health_test.cpp
     json/json_tree_test.cpp
+    ordering/batch_property_test.cpp
+    ordering/batch_splitter_test.cpp
     ordering/group_lines_test.cpp
     ordering/late_watch_test.cpp
     ordering/lines_property_test.cpp

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "core/attempt.hpp"
+#include "core/batch_limits.hpp"
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+
+namespace postrider {
+
+/// A request of an endpoint with batches that did not succeed.
+struct failed_batch {
+  std::size_t events = 0;
+  std::size_t bytes = 0;
+  int failures = 1;       ///< of its deliveries, counting this one
+  bool is_final = false;  ///< recording it would dead-letter one of them
+  bool throttled = false; ///< 429, or the receiver asked for a pause
+};
+
+/// Decides when one endpoint's failed batches are halved and sent again instead
+/// of being recorded; see docs/batches.md. A delivery that the receiver may
+/// have seen is dead-lettered only for a request that it had to itself.
+///
+/// Deliveries carry the number of their half, the "part", until they are
+/// recorded. 0 is no part.
+class batch_splitter {
+public:
+  using time_point = std::chrono::steady_clock::time_point;
+
+  static constexpr std::chrono::minutes size_memory{5};
+  /// No batch is split early for this long after `outage_after` single
+  /// deliveries in a row have failed: the receiver is probably down.
+  static constexpr std::chrono::minutes outage_pause{1};
+  static constexpr int outage_after = 2;
+
+  /// Takes note of a failure. True if the batch is to be split.
+  bool splits(const failed_batch& batch, const attempt_result& result,
+              time_point now);
+  void note_success();
+
+  /// The limits for a request of this part. A recent 413 lowers `max_bytes`.
+  batch_limits limits(batch_limits configured, std::int64_t part,
+                      time_point now) const;
+  /// Whether nothing has succeeded since the last split. Parts then go one at a
+  /// time, each no larger than the last half, so that a receiver that is down
+  /// gets a few requests and not the whole tree.
+  bool is_narrowing(std::int64_t part) const {
+    return last_half_ > 0 && current(part) != 0;
+  }
+
+  std::int64_t new_part() { return ++last_part_; }
+  /// 0 for a part from before an outage, so that the rest is one batch again.
+  std::int64_t current(std::int64_t part) const {
+    return part > abandoned_upto_ ? part : 0;
+  }
+
+private:
+  bool should_split(const failed_batch& batch, const attempt_result& result,
+                    time_point now) const;
+  void note_single_failure(time_point now);
+
+  std::size_t max_bytes_ = 0;
+  time_point max_bytes_until_ = time_point::min();
+  int last_half_ = 0;
+  int single_failures_ = 0;
+  time_point paused_until_ = time_point::min();
+  std::int64_t last_part_ = 0;
+  std::int64_t abandoned_upto_ = 0;
+};
+
+} // namespace postrider
