@@ -31,6 +31,7 @@ constexpr title titles[] = {
     {"malformed_request", "Malformed request"},
     {"method_not_allowed", "Method not allowed"},
     {"not_acceptable", "Not acceptable"},
+    {"not_due", "Event not due yet"},
     {"not_found", "Not found"},
     {"not_implemented", "Not implemented"},
     {"not_one_receiver", "Command requires exactly one receiver"},

@@ -45,9 +45,9 @@ class ScheduleCase(OrderingCase):
         poll(lambda: self.standing(delivery) == expected)
         self.assertEqual(self.standing(delivery), expected)
 
-    def fall_due(self):
-        """Moves every due time to now, in place of waiting for it."""
+    def fall_due(self, seconds=0):
+        """Moves every due time close, in place of waiting for it."""
         sql(self.db, """
-            update postrider.event set deliver_at = now()
-            where deliver_at > now();
-            update postrider.scheduled_delivery set due_at = now()""")
+            update postrider.event set deliver_at = %s where deliver_at > now();
+            update postrider.scheduled_delivery set due_at = %s""",
+            *[self.after(seconds)] * 2)

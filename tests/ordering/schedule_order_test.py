@@ -32,8 +32,8 @@ class ScheduleOrder(ScheduleCase):
         self.endpoint("a", **rules)
         self.endpoint("b", **(rules | {"order_group": None}))
         self.failing = frozenset(dice.sample(range(400), 10))
-        start = self.after(3)
-        due = {n: start + timedelta(seconds=dice.randrange(8) / 4)
+        later = self.after(3600)
+        due = {n: later + timedelta(seconds=dice.randrange(8) / 4)
                for n in range(150)}
         sql(self.db, """
             select postrider.publish_batch(%s, %s, %s, deliver_ats => %s)""",
@@ -45,6 +45,12 @@ class ScheduleOrder(ScheduleCase):
         ids = {d["id"] for d in self.listed("state=scheduled&limit=250")}
         self.api.call("PATCH", f"/v1/endpoints/{endpoint['id']}",
                       {"order_group": "g"})
+        start = self.after(1)
+        due = {n: at - (later - start) for n, at in due.items()}
+        sql(self.db, """
+            update postrider.event set deliver_at = deliver_at - %s;
+            update postrider.scheduled_delivery set due_at = due_at - %s""",
+            *[later - start] * 2)
         live = {}
         while self.after(0) < start + timedelta(seconds=2.5):
             number = len(due) + len(live)

@@ -23,10 +23,9 @@ class Schedule(ScheduleCase):
 
     def test_it_is_sent_on_time_under_the_id_it_was_given(self):
         endpoint = self.endpoint().rsplit("/", 1)[1]
-        began = time.monotonic()
-        body = self.body(1, 3, id="k")
+        body = self.body(1, HOUR, id="k")
         self.post("/v1/events", body)
-        repeat = self.post("/v1/events", self.body(1, HOUR, id="k"))
+        repeat = self.post("/v1/events", self.body(1, 0, id="k"))
         self.assertTrue(repeat["duplicate"])
         for query in ("state=scheduled", "tenant=acme", "type=a",
                       f"endpoint={endpoint}&state=scheduled"):
@@ -42,10 +41,12 @@ class Schedule(ScheduleCase):
         self.assertEqual(self.view(), [(delivery, "scheduled")])
 
         self.restart()
+        began = time.monotonic()
+        self.fall_due(1.5)
         waited = self.post("/v1/events?wait=30s", body)
         self.assertEqual(waited["outcome"], "succeeded")
         request, = self.requests
-        self.assertGreater(request.at - began, 2.99)
+        self.assertGreater(request.at - began, 1.49)
         self.assertLess(time.monotonic() - began, 20)
         attempt, = self.get(delivery + "/attempts")["data"]
         self.assertEqual({request.id, attempt["delivery"],
@@ -113,6 +114,9 @@ class Schedule(ScheduleCase):
         self.post(paths["paused"] + "/resume")
         self.reach("succeeded", deliveries[0])
         self.assertEqual(self.numbers(), [2, 0])
+        self.schedule(5, HOUR, name="enabled")
+        self.api.call("DELETE", "/v1/tenants/acme?endpoints=delete")
+        self.assertEqual(sql(self.db, "table postrider.scheduled_delivery"), [])
 
     def test_every_way_of_publishing(self):
         self.endpoint()
@@ -135,10 +139,11 @@ class Schedule(ScheduleCase):
         self.assertEqual(len(self.listed("state=scheduled")), 4)
 
     def test_bad_times_and_older_nodes_are_refused(self):
-        for body, field in ((self.body(1, 731 * 24 * HOUR), "deliver_at"),
-                            (self.body(1, deliver_at="infinity"), "deliver_at"),
-                            (self.body(1, expires_at="9999-01-01"), "expires_at"),
-                            (self.body(1, 20, 10), "expires_at")):
+        for body, field in (
+                (self.body(1, 731 * 24 * HOUR), "deliver_at"),
+                (self.body(1, deliver_at="infinity"), "deliver_at"),
+                (self.body(1, expires_at="9999-01-01"), "expires_at"),
+                (self.body(1, 20, 10), "expires_at")):
             response = self.api.request("POST", "/v1/events", body)
             self.assertEqual(response.status, 422)
             self.assertEqual(response.json()["errors"][0]["pointer"],
@@ -150,7 +155,8 @@ class Schedule(ScheduleCase):
                         values (gen_random_uuid(), 'old', 65, 'api')""")
         self.assertEqual(self.refusal("/v1/events", self.body(1, HOUR)),
                          (409, "upgrade_in_progress"))
-        mixed = self.post("/v1/events/batch", [self.body(1, HOUR), self.body(2)])
+        mixed = self.post("/v1/events/batch",
+                          [self.body(1, HOUR), self.body(2)])
         self.assertEqual(mixed["rejected"], 1)
         self.assertEqual(len(self.get("/v1/events")["data"]), 1)
 

@@ -1,7 +1,9 @@
-"""Events that were scheduled long ago: retention, lag and `postrider process`."""
+"""Scheduled events under retention, in lag figures, and with no node."""
+import json
+import subprocess
 import unittest
 
-from harness import MASTER_KEY, postrider, sql
+from harness import BINARY, MASTER_KEY, environment, postrider, sql
 from schedule_case import ScheduleCase
 
 
@@ -31,7 +33,7 @@ class ScheduleUpkeep(ScheduleCase):
         self.settings = ("retention.events=7d", "retention.every=1s")
         self.restart()
         self.wait(lambda: self.payloads() == kept)
-        self.wait(lambda: "for a scheduled delivery" in self.api.log.read_text())
+        self.wait(lambda: "a scheduled delivery" in self.api.log.read_text())
         self.wait(lambda: 0 == self.metric(
             'postrider_retention_overdue_seconds{table="event"}'))
         self.assertEqual(self.standing(delivery), "scheduled")
@@ -56,7 +58,7 @@ class ScheduleUpkeep(ScheduleCase):
         for line in sums:
             self.assertLess(float(line.split()[-1]), 600, line)
 
-    def test_process_sends_what_is_due_and_leaves_the_rest(self):
+    def leave_two_due_and_one_scheduled(self):
         self.endpoint()
         self.schedule(1, 3600)
         self.schedule(2, 3600)
@@ -64,6 +66,20 @@ class ScheduleUpkeep(ScheduleCase):
         self.fall_due()
         sql(self.db, """select postrider.publish('acme', 'a', '{"n":3}',
                           deliver_at => now() + interval '1 h')""")
+
+    def test_drain_takes_what_is_due_and_warns_of_the_rest(self):
+        self.leave_two_due_and_one_scheduled()
+        result = subprocess.run(
+            [BINARY, "drain", "--dry-run", "--json",
+             "--to=" + self.origin.replace("http", "kafka") + "/topic",
+             "--set=guard.brokers=127.0.0.1/32",
+             f"--set=storage.secret_key_file={MASTER_KEY}"],
+            env=environment(self.db), capture_output=True, text=True)
+        self.assertIn("1 scheduled deliveries", result.stderr)
+        self.assertEqual(json.loads(result.stdout)["open"], 2)
+
+    def test_process_sends_what_is_due_and_leaves_the_rest(self):
+        self.leave_two_due_and_one_scheduled()
         postrider("process", "--set=guard.allow=127.0.0.1/32",
                   f"--set=storage.secret_key_file={MASTER_KEY}", db=self.db)
         self.assertEqual(self.numbers(), [1, 2])

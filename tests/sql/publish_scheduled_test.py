@@ -87,22 +87,23 @@ class PublishScheduled(unittest.TestCase):
             else f"{call}, deliver_at => {LATER}" for call in before]
         sql(self.db, "set role pg_monitor;" + "".join(
             f"select postrider.{call});" for call in scheduled))
-        self.assertEqual(self.states(), ["queued"] + ["scheduled"] * len(before))
+        self.assertEqual(self.states(),
+                         ["queued"] + ["scheduled"] * len(before))
 
     def test_a_batch_mixes_times_and_a_repeat_schedules_nothing(self):
         self.migrate()
         for duplicate in False, True:
-            self.assertEqual(sql(self.db, f"""
+            rows = sql(self.db, f"""
                 set role postrider_producer;
                 select duplicate, deliveries from postrider.publish_batch(
                   '{{42,42,42}}', '{{a,a,a}}', '{{1,2,3}}', '{{a,b,c}}',
                   deliver_ats => array[null, {LATER}, '2020-01-01'],
-                  expires_ats => array[{LATER}, null, null])"""),
-                [(duplicate, 1)] * 3)
+                  expires_ats => array[{LATER}, null, null])""")
+            self.assertEqual(rows, [(duplicate, 1)] * 3)
             self.assertEqual(self.states(), ["queued", "scheduled", "queued"])
-        self.assertEqual(sql(self.db, f"""
-            select deadline < {LATER} from postrider.delivery order by id"""),
-            [(True,), (False,)])
+        capped = sql(self.db, f"""
+            select deadline < {LATER} from postrider.delivery order by id""")
+        self.assertEqual(capped, [(True,), (False,)])
 
     def test_refusals(self):
         self.migrate()
@@ -110,12 +111,12 @@ class PublishScheduled(unittest.TestCase):
         batch = ("select postrider.publish_batch('{{42,42}}', '{{a,a}}', "
                  "'{{1,2}}', {})").format
         for statement, message in (
-                (one("deliver_at => 'infinity'"), "deliver_at: is out of range"),
-                (one("deliver_at => '-infinity'"), "deliver_at: is out of range"),
+                (one("deliver_at => 'infinity'"), "deliver_at: is out of"),
+                (one("deliver_at => '-infinity'"), "deliver_at: is out of"),
                 (one("expires_at => now() + '731 d'"), "expires_at: is out of"),
                 (one("deliver_at => now(), expires_at => now()"), "not after"),
                 (batch("deliver_ats => array[now()]"), "different lengths"),
-                (batch("expires_ats => '{null,infinity}'"), "event 2: expires")):
+                (batch("expires_ats => '{null,infinity}'"), "event 2: exp")):
             with self.assertRaisesRegex(errors.InvalidParameterValue, message):
                 sql(self.db, statement)
         sql(self.db, """insert into postrider.node (id, name, migrations)
