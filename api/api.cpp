@@ -7,7 +7,10 @@
 #include "api/events/waiting_room.hpp"
 #include "api/openapi/operation.hpp"
 #include "api/routes.hpp"
+#include "api/sources/incoming.hpp"
+#include "api/sources/webhook_directory.hpp"
 #include "core/crypto/signature.hpp"
+#include "sources/webhook/rejection_log.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -48,7 +51,9 @@ std::string_view code_for(int status) {
 
 /// A call as the server's thread and the engine's hand it on, counted while it
 /// lives.
-call_ptr make_call(const std::shared_ptr<const service>& on) {
+call_ptr make_call(const std::shared_ptr<const service>& on,
+                   net::server_request request,
+                   net::http_server::respond respond) {
   auto meters = on->options.meters;
   ++meters->in_flight;
   call_ptr made{new call, [meters](call* done) {
@@ -56,23 +61,21 @@ call_ptr make_call(const std::shared_ptr<const service>& on) {
                   --meters->in_flight;
                 }};
   made->on = on;
+  made->request = std::move(request);
+  made->respond = std::move(respond);
+  made->id = request_id_from(made->request.find("x-request-id"));
+  const std::string_view target = made->request.target;
+  made->path = target.substr(0, target.find('?'));
+  made->query = target.substr(std::min(made->path.size() + 1, target.size()));
   return made;
 }
 
-std::shared_ptr<const service>
-make_service(api_options options, ports engine,
-             std::shared_ptr<key_directory> keys,
-             std::shared_ptr<stranger_watch> strangers,
-             std::shared_ptr<waiting_room> room) {
-  auto made = std::make_shared<service>();
-  made->keys = std::move(keys);
-  engine.ingest->configure(options.ingest_rate, options.daily_bytes);
-  made->strangers = std::move(strangers);
-  made->room = std::move(room);
-  made->key_digest = sha256(options.key);
-  made->options = std::move(options);
-  made->engine = std::move(engine);
-  return made;
+/// The parts of `base` outlast a change of options.
+std::shared_ptr<const service> with_options(service base, api_options options) {
+  base.engine.ingest->configure(options.ingest_rate, options.daily_bytes);
+  base.key_digest = sha256(options.key);
+  base.options = std::move(options);
+  return std::make_shared<const service>(std::move(base));
 }
 
 constexpr std::string_view document_path = "/openapi.json";
@@ -106,16 +109,26 @@ struct live_api::state {
 
 live_api::live_api(api_options options, ports engine)
     : state_{std::make_shared<state>()} {
-  auto room = std::make_shared<waiting_room>(engine);
-  state_->now = make_service(
-      std::move(options), std::move(engine), std::make_shared<key_directory>(),
-      std::make_shared<stranger_watch>(), std::move(room));
+  service base;
+  base.keys = std::make_shared<key_directory>();
+  base.strangers = std::make_shared<stranger_watch>();
+  base.room = std::make_shared<waiting_room>(engine);
+  base.webhooks = std::make_shared<webhook_directory>(engine.query);
+  base.rejections = std::make_shared<webhook::rejection_log>(engine.query);
+  base.engine = std::move(engine);
+  state_->now = with_options(std::move(base), std::move(options));
 }
 
 void live_api::apply(api_options options) {
-  const auto before = state_->now.load();
-  state_->now = make_service(std::move(options), before->engine, before->keys,
-                             before->strangers, before->room);
+  state_->now = with_options(*state_->now.load(), std::move(options));
+}
+
+void live_api::sources_changed() {
+  state_->now.load()->webhooks->invalidate();
+}
+
+void live_api::record_rejections() {
+  state_->now.load()->rejections->flush_if_due();
 }
 
 void live_api::end_waits() {
@@ -125,16 +138,24 @@ void live_api::end_waits() {
 net::http_server::handler live_api::handler() const {
   return [state = state_](net::server_request request,
                           net::http_server::respond respond) {
-    auto made = make_call(state->now.load());
-    made->request = std::move(request);
-    made->respond = std::move(respond);
-    made->id = request_id_from(made->request.find("x-request-id"));
-    std::string_view target = made->request.target;
-    made->path = target.substr(0, target.find('?'));
-    made->query = target.substr(std::min(made->path.size() + 1, target.size()));
+    auto made =
+        make_call(state->now.load(), std::move(request), std::move(respond));
+    if (made->path.starts_with(incoming_prefix))
+      return receive_webhook(std::move(made));
     if (made->path == document_path)
       return answer_document(*made);
     authenticate(std::move(made), begin);
+  };
+}
+
+net::http_server::handler live_api::incoming_handler() const {
+  return [state = state_](net::server_request request,
+                          net::http_server::respond respond) {
+    auto made =
+        make_call(state->now.load(), std::move(request), std::move(respond));
+    if (made->path.starts_with(incoming_prefix))
+      return receive_webhook(std::move(made));
+    answer(*made, not_found("path not found"));
   };
 }
 

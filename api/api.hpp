@@ -41,14 +41,22 @@ struct api_options {
 
 struct service;
 
-/// The API under `/v1`. Never blocks: what has to wait goes through `engine`.
-/// Thread-safe.
+/// The API under `/v1`, and `/in/{id}`. Never blocks: what has to wait goes
+/// through `engine`. Thread-safe.
 class live_api {
 public:
   live_api(api_options options, ports engine);
 
   /// May be used as long as it lives, also when this object is gone.
   net::http_server::handler handler() const;
+  /// The same for a listener that serves only `/in/{id}`.
+  net::http_server::handler incoming_handler() const;
+
+  /// Makes the next incoming webhook read the sources again.
+  void sources_changed();
+  /// Stores recent rejections of incoming webhooks when that is due. Call it
+  /// several times a second.
+  void record_rejections();
 
   /// Requests that come from now on go by these options; one that is under
   /// way ends under those that it began with.

@@ -16,14 +16,18 @@ std::size_t place_of(int status) {
 
 } // namespace
 
+void route_meters::record(int status, std::chrono::nanoseconds took) noexcept {
+  statuses[place_of(status)].add();
+  duration.observe(took);
+}
+
 api_meters::api_meters() : by_route_(all_routes().size() + 1) {}
 
 void api_meters::answered(const route* of, int status,
                           std::chrono::nanoseconds took) noexcept {
   const auto place = of ? static_cast<std::size_t>(of - all_routes().data())
                         : all_routes().size();
-  by_route_[place].statuses[place_of(status)].add();
-  by_route_[place].duration.observe(took);
+  by_route_[place].record(status, took);
 }
 
 void api_meters::refused(int status) noexcept {

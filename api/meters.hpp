@@ -2,6 +2,7 @@
 
 #include "core/metering.hpp"
 #include "core/model.hpp"
+#include "sources/webhook/rejection.hpp"
 
 #include <array>
 #include <atomic>
@@ -45,10 +46,20 @@ inline constexpr std::array<std::string_view, 19> refusal_codes{
 struct route_meters {
   std::array<count, known_statuses.size()> statuses;
   quick_times duration;
+
+  void record(int status, std::chrono::nanoseconds took) noexcept;
+};
+
+/// Of `POST /in/{id}`.
+struct incoming_meters {
+  route_meters route;
+  count handshakes;
+  count unknown_source;
+  std::array<count, webhook::rejection_texts.size()> rejected;
 };
 
 /// By which door an event came.
-enum class event_source : std::uint8_t { api, batch };
+enum class event_source : std::uint8_t { api, batch, webhook };
 
 /// What the API records; thread-safe.
 class api_meters {
@@ -69,13 +80,14 @@ public:
   /// In the order of `all_routes()`; the last is for no route.
   const std::vector<route_meters>& by_route() const { return by_route_; }
 
-  std::array<count, 2> accepted; ///< by `event_source`
+  std::array<count, 3> accepted; ///< by `event_source`
   count duplicate_id;
   count duplicate_key;
   std::array<count, refusal_codes.size()> refusals;
   count unmatched; ///< accepted, and nobody wanted them
   count warned;    ///< accepted, and not what their type's schema says
   count created;   ///< deliveries
+  incoming_meters incoming;
   std::atomic<std::int64_t> in_flight{0};
 
 private:

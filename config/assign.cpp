@@ -192,6 +192,10 @@ result set(const durations_field& to, const value& given) {
 
 result set(const listen_field& to, const value& given) {
   const auto* text = std::get_if<std::string>(&given);
+  if (to.may_be_empty && text && text->empty()) {
+    *to.to = {};
+    return std::nullopt;
+  }
   const auto colon = text ? text->rfind(':') : std::string::npos;
   if (colon != std::string::npos) {
     auto host = text->substr(0, colon);

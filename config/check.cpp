@@ -79,6 +79,13 @@ std::vector<std::pair<std::string, std::string>> check(const config& whole) {
       && whole.api.listen.address == whole.admin.address)
     faults.emplace_back("admin.listen",
                         "is the same address and port as api.listen");
+  for (const auto& [name, other] :
+       {std::pair{"api", whole.api.listen}, {"admin", whole.admin}})
+    if (other.port != 0 && other.port == whole.incoming.port
+        && other.address == whole.incoming.address)
+      faults.emplace_back(
+          "incoming.listen",
+          fmt::format("is the same address and port as {}.listen", name));
   check_api(whole.api, faults);
   return faults;
 }

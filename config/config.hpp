@@ -148,6 +148,7 @@ struct config {
   node_config node;
   api_config api;
   listen_config admin{"127.0.0.1", 9090};
+  listen_config incoming; ///< no address: no listener of its own
   storage_config storage;
   ingest_config ingest;
   delivery_config delivery;

@@ -117,6 +117,12 @@ std::vector<key> keys_of(config& c) {
       {"admin", "listen", "Listen address for health checks and metrics.",
        listen_field{&c.admin}},
 
+      {"incoming", "listen",
+       "Address of an additional listener that serves only incoming webhooks\n"
+       "(POST /in/{id}), with the certificate and limits of [api]. Empty: "
+       "none.",
+       listen_field{&c.incoming, true}},
+
       {"storage", "url",
        "Database URL, such as postgresql://postrider@db/postrider.",
        secret_field{&c.storage.url, read_line, false,

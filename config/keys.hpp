@@ -52,6 +52,7 @@ struct durations_field {
 };
 struct listen_field {
   listen_config* to;
+  bool may_be_empty = false;
 };
 struct networks_field {
   std::vector<std::string>* to;

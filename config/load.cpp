@@ -31,8 +31,7 @@ public:
     for (const auto& one : from.missing_includes)
       out_.missing_includes.push_back(one);
     for (const auto& one : from.resources)
-      (one.kind == resource_kind::source ? out_.source_tables : out_.resources)
-          .push_back(one);
+      (one.is_outbox() ? out_.source_tables : out_.resources).push_back(one);
     std::map<const key*, const entry*> here;
     for (const auto& one : from.entries)
       if (!(one.section.empty() && one.name == "include")

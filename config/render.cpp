@@ -64,6 +64,8 @@ std::string quote(std::string_view text) {
 }
 
 std::string to_string(const listen_config& where) {
+  if (where.address.empty())
+    return {};
   const bool v6 = where.address.find(':') != std::string::npos;
   return fmt::format("{}{}{}:{}", v6 ? "[" : "", where.address, v6 ? "]" : "",
                      where.port);

@@ -76,7 +76,8 @@ json describe(const durations_field& from) {
           {"default", waits}};
 }
 json describe(const listen_field& from) {
-  auto out = text(R"(^([0-9.]+|\[[0-9a-fA-F:.]+\]):[0-9]{1,5}$)");
+  const std::string address = R"(^([0-9.]+|\[[0-9a-fA-F:.]+\]):[0-9]{1,5}$)";
+  auto out = text(((from.may_be_empty ? "^$|" : "") + address).c_str());
   out["default"] = to_string(*from.to);
   return out;
 }

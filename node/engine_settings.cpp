@@ -54,6 +54,8 @@ address_guard make_guard(const config::config& from) {
   out.listeners = {from.admin.port};
   if (from.node.role != "worker")
     out.listeners.push_back(from.api.listen.port);
+  if (from.incoming.port != 0)
+    out.listeners.push_back(from.incoming.port);
   out.databases = store::database_ports(from.storage.url);
   return out;
 }

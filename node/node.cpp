@@ -42,6 +42,7 @@ public:
         policies_{policies_in(started)},
         calls_{options_for(config_), ports()},
         api_{make_api()},
+        incoming_{make_incoming()},
         admin_{admin_listener(config_), api::make_admin(ports())},
         exporter_{metric_sources()},
         vitals_{loops(), [this] { return engine_.actors(); }},
@@ -49,6 +50,7 @@ public:
                    [this] {
                      engine_.changed();
                      ingest_->types_changed();
+                     calls_.sources_changed();
                    }},
         sources_{source_options(config_, ingest_, log_,
                                 [this] {
@@ -69,7 +71,7 @@ public:
     if (resources_.failed())
       return;
     begun_ = true;
-    if (config_.admin.port == 0 || config_.api.listen.port == 0) {
+    if (config_.admin.port == 0 || config_.api.listen.port == 0 || incoming_) {
       const auto own = as_bound(config_);
       engine_.apply(actors::engine::prepare(live_options(own), true));
       calls_.apply(options_for(own));
@@ -79,11 +81,16 @@ public:
     admin_.start();
     if (api_)
       api_->start();
+    if (incoming_)
+      incoming_->start();
     log_(actors::level::info, "node",
          (api_ ? "api on port " + std::to_string(api_->port())
                : std::string{"no api"})
              + ", admin on port " + std::to_string(admin_.port()) + ", role "
              + config_.node.role
+             + (incoming_ ? ", incoming webhooks on port "
+                                + std::to_string(incoming_->port())
+                          : "")
              + (api_ && !config_.api.tls_key.empty() ? ", TLS on" : ""));
   }
 
@@ -108,6 +115,8 @@ public:
     clean_ = engine_.stop();
     if (api_)
       api_->stop();
+    if (incoming_)
+      incoming_->stop();
     admin_.stop();
     log_(clean_ ? actors::level::info : actors::level::warn, "node",
          clean_ ? "stopped" : "stopped with work left in flight");
@@ -125,7 +134,10 @@ public:
 
   bool moved() { return vitals_.moved(); }
 
-  void share_counts() { ingest_->share_counts(); }
+  void share_counts() {
+    ingest_->share_counts();
+    calls_.record_rejections();
+  }
 
   void tell_changes() {
     std::string missing;
@@ -208,6 +220,7 @@ private:
   config::config as_bound(config::config from) const {
     from.api.listen.port = api_port();
     from.admin.port = admin_.port();
+    from.incoming.port = incoming_ ? incoming_->port() : 0;
     return from;
   }
 
@@ -232,6 +245,8 @@ private:
       sources_.apply(source_plan(wanted));
       if (api_)
         api_->apply(listener);
+      if (incoming_)
+        incoming_->apply(listener);
       lines_.use_level(wanted.log.level);
     };
   }
@@ -247,6 +262,13 @@ private:
       return nullptr;
     return std::make_unique<net::http_server>(api_listener(config_),
                                               calls_.handler());
+  }
+
+  std::unique_ptr<net::http_server> make_incoming() {
+    if (!api_ || config_.incoming.address.empty())
+      return nullptr;
+    return std::make_unique<net::http_server>(incoming_listener(config_),
+                                              calls_.incoming_handler());
   }
 
   void commit(std::vector<new_event> events, ingest_callback done) {
@@ -297,6 +319,9 @@ private:
     std::vector<actors::named_loop> serving;
     for (const auto* one : api_->meters())
       serving.push_back({"api", one});
+    if (incoming_)
+      for (const auto* one : incoming_->meters())
+        serving.push_back({"incoming", one});
     const auto limit = stalled_after(config_.delivery);
     return actors::dead_loop(serving, {limit, limit, limit});
   }
@@ -316,6 +341,9 @@ private:
     if (api_)
       for (const auto* one : api_->meters())
         out.push_back({"api", one});
+    if (incoming_)
+      for (const auto* one : incoming_->meters())
+        out.push_back({"incoming", one});
     for (const auto* one : admin_.meters())
       out.push_back({"admin", one});
     return out;
@@ -325,6 +353,7 @@ private:
     return {engine_,
             *meters_,
             api_.get(),
+            incoming_.get(),
             admin_,
             lines_,
             reloader_.status(),
@@ -361,6 +390,7 @@ private:
   api::named_policies policies_;
   api::live_api calls_;
   std::unique_ptr<net::http_server> api_; ///< null for a worker
+  std::unique_ptr<net::http_server> incoming_; ///< null unless configured
   net::http_server admin_;
   metrics::exporter exporter_;
   mutable std::atomic<bool> started_{false};

@@ -61,6 +61,13 @@ net::http_server_options api_listener(const config::config& from) {
   return out;
 }
 
+net::http_server_options incoming_listener(const config::config& from) {
+  auto out = api_listener(from);
+  out.address = from.incoming.address;
+  out.port = from.incoming.port;
+  return out;
+}
+
 net::http_server_options admin_listener(const config::config& from) {
   return listener_options(from.api, from.admin);
 }

@@ -15,6 +15,7 @@ api::api_options api_options(const config::config& from,
 /// Throws `std::runtime_error` if the TLS certificate and key are unusable.
 net::http_server_options api_listener(const config::config& from);
 
+net::http_server_options incoming_listener(const config::config& from);
 net::http_server_options admin_listener(const config::config& from);
 
 /// Throws `std::runtime_error` if a reload would replace the certificate with

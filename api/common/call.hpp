@@ -17,11 +17,16 @@
 #include <string>
 #include <string_view>
 
+namespace postrider::webhook {
+class rejection_log;
+}
+
 namespace postrider::api {
 
 class key_directory;
 class stranger_watch;
 class waiting_room;
+class webhook_directory;
 
 /// What all calls share, until the options are exchanged; never changes.
 struct service {
@@ -31,6 +36,8 @@ struct service {
   std::shared_ptr<key_directory> keys; ///< the others
   std::shared_ptr<stranger_watch> strangers;
   std::shared_ptr<waiting_room> room; ///< for outcomes
+  std::shared_ptr<webhook_directory> webhooks;
+  std::shared_ptr<webhook::rejection_log> rejections;
 };
 
 struct route;

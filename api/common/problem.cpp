@@ -44,6 +44,7 @@ constexpr title titles[] = {
     {"request_timeout", "Request timeout"},
     {"reserved_tenant", "Reserved tenant"},
     {"schema_mismatch", "Payload does not match the schema"},
+    {"source_id_taken", "Source id already in use"},
     {"storage_unavailable", "Database unavailable"},
     {"tenant_cleanup", "Deleted tenant still being cleaned up"},
     {"tenant_mismatch", "API key belongs to another tenant"},

@@ -1,10 +1,10 @@
-#include "api/common/list.hpp"
 #include "api/common/object_body.hpp"
 #include "api/routes.hpp"
-#include "core/names.hpp"
-#include "core/source_settings.hpp"
-#include "core/source_status.hpp"
-#include "store/catalog/sources.hpp"
+#include "api/sources/source_views.hpp"
+#include "api/sources/webhook_body.hpp"
+#include "api/sources/webhook_directory.hpp"
+
+#include <algorithm>
 
 namespace postrider::api {
 
@@ -18,8 +18,9 @@ const shape row_selection{
     {{"row_ids", list_of(a_text), "The ids of up to 1,000 failed rows."},
      {"all", a_flag, "Selects every failed row of the source."}}};
 
-problem no_source() {
-  return not_found("source not found; it is listed once a node has started it");
+const std::string& name_of_source(const any_source& source) {
+  const auto* outbox = std::get_if<store::source_row>(&source);
+  return outbox ? outbox->name : std::get<store::webhook_source_row>(source).id;
 }
 
 /// Calls `job` with the source that the path names.
@@ -27,16 +28,19 @@ template <class Job>
 void with_source(call_ptr request, Job job) {
   if (!is_id(request->parameter))
     return answer(*request, no_source());
-  ask_store(
-      std::move(request), [job = std::move(job)](call& of, store::catalog& db) {
-        if (const auto row = store::find_source(db, std::string{of.parameter}))
-          job(of, db, *row);
-        else
-          answer(of, no_source());
-      });
+  ask_store(std::move(request),
+            [job = std::move(job)](call& of, store::catalog& db) {
+              if (const auto source = find_any_source(of, db))
+                job(of, db, *source);
+              else
+                answer(of, no_source());
+            });
 }
 
-void write_source(json_writer& out, const store::source_row& row) {
+void write_source(json_writer& out, const any_source& source) {
+  if (const auto* incoming = std::get_if<store::webhook_source_row>(&source))
+    return write_webhook_source(out, *incoming);
+  const auto& row = std::get<store::source_row>(source);
   out.begin_object();
   out.key("id").string(row.name);
   out.key("kind").string(row.kind);
@@ -63,65 +67,71 @@ void write_source_failure(json_writer& out,
   out.end_object();
 }
 
-/// `rows` has one more than `limit` if another page follows.
-template <class Row, class Key>
-list_page<Row> page_from(std::vector<Row> rows, int limit, Key key_of_row) {
-  if (std::ssize(rows) <= limit)
-    return {std::move(rows), {}};
-  rows.pop_back();
-  auto next = key_of_row(rows.back());
-  return {std::move(rows), std::move(next)};
+list_page<any_source> find_sources(store::catalog& db, bool with_outboxes,
+                                   const std::optional<std::string>& tenant,
+                                   const list_place& place) {
+  std::vector<any_source> rows;
+  if (with_outboxes && !tenant)
+    for (auto& row : store::list_sources(db, place.key, place.limit + 1))
+      rows.emplace_back(std::move(row));
+  for (auto& row :
+       store::list_webhook_sources(db, tenant, place.key, place.limit + 1))
+    rows.emplace_back(std::move(row));
+  std::ranges::stable_sort(rows, {}, name_of_source);
+  return page_from(std::move(rows), place.limit, name_of_source);
 }
 
 void get_sources(call_ptr request) {
+  using tenant = std::optional<std::string>;
+  const bool with_outboxes = sees_outboxes(request->who);
   answer_list(
-      std::move(request), {"sources", 0}, read_no_filter,
-      [](store::catalog& db, no_filter, const list_place& place) {
-        return page_from(store::list_sources(db, place.key, place.limit + 1),
-                         place.limit, [](const auto& row) { return row.name; });
+      std::move(request), {"sources", 0},
+      [](const query_values& query) -> std::variant<tenant, problem> {
+        return query.find("tenant");
+      },
+      [with_outboxes](store::catalog& db, const tenant& of,
+                      const list_place& place) {
+        return find_sources(db, with_outboxes, of, place);
       },
       write_source);
 }
 
 void get_source(call_ptr request) {
   with_source(std::move(request),
-              [](call& of, store::catalog&, const store::source_row& row) {
-                answer_json(of, 200, render(write_source, row));
+              [](call& of, store::catalog&, const any_source& source) {
+                answer_json(of, 200, render(write_source, source));
               });
 }
 
 void delete_source(call_ptr request) {
   with_source(std::move(request), [](call& of, store::catalog& db,
-                                     const store::source_row& row) {
-    if (!store::delete_source(db, row.name))
+                                     const any_source& source) {
+    const auto& name = name_of_source(source);
+    if (std::holds_alternative<store::webhook_source_row>(source)) {
+      store::delete_webhook_source(db, name, of.who.tenant);
+      of.on->webhooks->invalidate();
+    } else if (!store::delete_source(db, name)) {
       return answer(of, problem{409, "wrong_state",
                                 "a node runs this source; remove it from every "
                                 "node's configuration first"});
+    }
     answer(of, net::server_response{204, {}, {}});
   });
 }
 
 void get_source_failures(call_ptr request) {
-  constexpr std::string_view list = "source-failures";
-  auto query = read_query(*request);
-  if (auto* refused = std::get_if<problem>(&query))
-    return answer(*request, std::move(*refused));
-  auto asked = read_place(std::get<query_values>(query), list, 1);
-  if (auto* refused = std::get_if<problem>(&asked))
-    return answer(*request, std::move(*refused));
-  with_source(std::move(request), [list, place = std::get<list_place>(asked)](
-                                      call& of, store::catalog& db,
-                                      const store::source_row& source) {
-    const auto page = page_from(
-        store::list_source_failures(db, source.name, page_at(place).before,
-                                    place.limit + 1),
-        place.limit, [](const auto& row) { return key_after(row.number); });
-    json_writer out;
-    begin_page(out);
-    for (const auto& row : page.rows)
-      write_source_failure(out, row);
-    answer_page(of, std::move(out), list, place, page.next);
-  });
+  answer_source_list(
+      std::move(request), "source-failures",
+      [](call& of, store::catalog& db, const list_place& place)
+          -> std::optional<list_page<store::source_failure_row>> {
+        if (!find_any_source(of, db))
+          return std::nullopt;
+        return page_from(
+            store::list_source_failures(db, std::string{of.parameter},
+                                        page_at(place).before, place.limit + 1),
+            place.limit, [](const auto& row) { return key_after(row.number); });
+      },
+      write_source_failure);
 }
 
 /// Nothing stands for all rows.
@@ -156,15 +166,16 @@ void request_for_rows(call_ptr request, std::string_view action) {
   auto read = read_object(*request, row_selection.names(), read_row_ids);
   if (auto* refused = std::get_if<problem>(&read))
     return answer(*request, std::move(*refused));
-  with_source(std::move(request), [action, ids = std::get<0>(std::move(read))](
-                                      call& of, store::catalog& db,
-                                      const store::source_row& source) {
-    json_writer out;
-    out.begin_object().key("requested");
-    out.number(store::request_for_failures(db, source.name, action, ids));
-    out.end_object();
-    answer_json(of, 202, std::move(out));
-  });
+  with_source(std::move(request),
+              [action, ids = std::get<0>(std::move(read))](
+                  call& of, store::catalog& db, const any_source& source) {
+                json_writer out;
+                out.begin_object().key("requested");
+                out.number(store::request_for_failures(
+                    db, name_of_source(source), action, ids));
+                out.end_object();
+                answer_json(of, 202, std::move(out));
+              });
 }
 
 void retry_source_rows(call_ptr request) {
@@ -174,23 +185,6 @@ void retry_source_rows(call_ptr request) {
 void discard_source_rows(call_ptr request) {
   request_for_rows(std::move(request), "discard");
 }
-
-const shape source_shown{
-    "Source",
-    "A source declared in a node's configuration, as its owner last reported "
-    "it.",
-    {{"id", an_own_id, "The source's `name`.", always},
-     {"kind", one_of({source_kind_names.begin(), source_kind_names.end()}), "",
-      always},
-     {"state", one_of({source_state_names.begin(), source_state_names.end()}),
-      "", always},
-     {"owner", a_text, "Name of the node that runs it."},
-     {"lag_seconds", a_number, "Age of the oldest unpublished row.", always},
-     {"retained_wal_bytes", a_count, "WAL retained by its replication slot."},
-     {"failed_rows", a_count, "", always},
-     {"last_error", a_text, "The latest reason why it was not running."},
-     {"last_error_at", a_time, ""},
-     {"reported_at", a_time, "", always}}};
 
 const shape source_failure_shown{
     "SourceFailure",
@@ -212,19 +206,24 @@ std::vector<route> source_routes() {
   constexpr auto admin = scope::admin;
   constexpr auto platform = belongs::to_platform;
   return {
-      {"GET", "/v1/sources", get_sources, admin, platform,
+      {"GET", "/v1/sources", get_sources, scope::read, belongs::to_filter,
        operation{.id = "list_sources",
                  .summary = "List sources by name",
-                 .answer = &source_shown,
+                 .about = "Only `admin` keys see outbox sources.",
+                 .query = {{"tenant", an_own_id,
+                            "Only this tenant's webhook sources."}},
+                 .answer = &source_shown(),
                  .page = true}},
-      {"GET", "/v1/sources/{id}", get_source, admin, platform,
+      {"GET", "/v1/sources/{id}", get_source, scope::read, belongs::to_filter,
        operation{.id = "get_source",
-                 .summary = "Get a source's status",
-                 .answer = &source_shown}},
-      {"DELETE", "/v1/sources/{id}", delete_source, admin, platform,
+                 .summary = "Get a source",
+                 .answer = &source_shown()}},
+      {"DELETE", "/v1/sources/{id}", delete_source, scope::manage,
+       belongs::to_filter,
        operation{.id = "delete_source",
-                 .summary = "Delete the status and failed rows of a source "
-                            "that no node runs",
+                 .summary = "Delete a source",
+                 .about = "For an outbox source, which no node may run, this "
+                          "deletes its status and failed rows.",
                  .statuses = {204},
                  .refusals = {{409, "wrong_state"}}}},
       {"GET", "/v1/sources/{id}/failures", get_source_failures, admin, platform,

@@ -1,6 +1,7 @@
 #include "api/tenants/tenant_lifecycle.hpp"
 
 #include "api/auth/key_directory.hpp"
+#include "api/sources/webhook_directory.hpp"
 #include "store/catalog/tenant_reuse.hpp"
 #include "store/catalog/tenants.hpp"
 
@@ -25,6 +26,7 @@ std::optional<problem> prepare_tenant_id(const call& request,
 
 void forget_tenant(const call& request, const std::string& id) {
   request.on->keys->forget();
+  request.on->webhooks->invalidate();
   request.on->engine.ingest->forget_tenant(id);
   request.on->engine.changed();
 }

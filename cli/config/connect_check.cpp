@@ -50,6 +50,8 @@ std::vector<finding> check_connections(const config::config& with) {
   out.push_back(check_trust(with));
   out.push_back(check_listener("api.listen", with.api.listen));
   out.push_back(check_listener("admin.listen", with.admin));
+  if (!with.incoming.address.empty())
+    out.push_back(check_listener("incoming.listen", with.incoming));
   return out;
 }
 

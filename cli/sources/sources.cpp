@@ -1,6 +1,7 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/sources/webhook_sources.hpp"
 
 namespace postrider::app {
 
@@ -27,7 +28,9 @@ int list_sources(const list_options& options) {
                      {"STATE", "state"},
                      {"LAG", "lag_seconds"},
                      {"FAILED", "failed_rows"},
-                     {"LAST ERROR", "last_error"}});
+                     {"LAST ERROR", "last_error"},
+                     {"PROVIDER", "provider"},
+                     {"TENANT", "tenant"}});
 }
 
 int list_source_failures(const failure_list_options& options) {
@@ -92,15 +95,14 @@ void add_row_request(CLI::App& noun, action& chosen, const std::string& request,
 
 int delete_source(const get_options& options) {
   return confirm_and_delete(options, source_path(options.id),
-                            "delete the status and failed rows of source "
-                                + options.id);
+                            "delete source " + options.id);
 }
 
 } // namespace
 
 void add_sources(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "sources",
-                        "Inspect outbox sources and handle their failed rows");
+                        "Manage webhook sources and inspect outbox sources");
   auto [listing, list_given] = add_client_command<list_options>(
       *noun, chosen, "list",
       "List sources with owner, state and lag in seconds (the default)",
@@ -108,7 +110,7 @@ void add_sources(CLI::App& root, action& chosen) {
       "  postrider sources list --json",
       list_sources);
   add_limit_options(*listing, *list_given);
-  add_get_command(*noun, chosen, "get", "Show a source's status",
+  add_get_command(*noun, chosen, "get", "Show a source",
                   "  postrider sources get shop", "/v1/sources/{}",
                   "Source name");
   noun->get_subcommand("get")->alias("show");
@@ -121,9 +123,10 @@ void add_sources(CLI::App& root, action& chosen) {
                   "Read failed rows again and publish them");
   add_row_request(*noun, chosen, "discard",
                   "Mark or delete failed rows without publishing them");
+  add_webhook_source_commands(*noun, chosen);
   auto [deleting, delete_given] = add_client_command<get_options>(
       *noun, chosen, "delete",
-      "Forget a source that was removed from the configuration",
+      "Delete a webhook source, or forget an outbox that no node runs",
       "  postrider sources delete shop", delete_source);
   add_id(*deleting, delete_given->id, "Source name");
 }

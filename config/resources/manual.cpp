@@ -5,9 +5,9 @@ namespace postrider::config {
 std::string_view resources_manual() {
   return R"md(## Resources
 
-The file and its includes can declare up to 2,000 tenants, endpoints, event types
-and policies. [config/examples](../config/examples) has a file for each profile.
-`[[source]]` has [its own page](sources.md).
+The file and its includes can declare up to 2,000 tenants, endpoints, event types,
+policies and webhook sources. [config/examples](../config/examples) has a file for
+each profile. A `[[source]]` for an outbox has [its own page](sources.md).
 
 ```toml
 [[tenant]]
@@ -32,6 +32,7 @@ auth = { type = "bearer", token_env = "ORDERS_TOKEN" }
 | `[[tenant]]` | `id` | those of `PUT /v1/tenants/{id}` |
 | `[[endpoint]]` | `tenant`, `uid` | those of `POST /v1/endpoints` |
 | `[[event_type]]` | `name` | those of `PUT /v1/event-types/{id}`; `schema` and `sample` are tables or JSON text |
+| `[[source]]` with a `provider` | `name` | those of [`PUT /v1/sources/{id}`](incoming.md#settings) |
 | `[[retry_policy]]` | `name` | `waits`, `max_attempts`, `jitter`, `max_age` |
 | `[[health_policy]]` | `name` | those of [`[health]`](#health), with their built-in defaults |
 

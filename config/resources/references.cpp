@@ -47,7 +47,8 @@ public:
     for (const auto& field : body.items()) {
       const auto& name = field.key();
       auto& content = field.value();
-      if (in_.kind == resource_kind::endpoint && content.is_object())
+      if (in_.kind == resource_kind::endpoint && content.is_object()
+          && !holds_json(name))
         resolve_table(content, api::pointer_to("", name));
       in_.fields[name] = holds_json(name) && content.is_string()
                              ? checked_json(name, content.get<std::string>())
@@ -58,13 +59,15 @@ public:
 
 private:
   bool holds_json(std::string_view name) const {
+    if (in_.kind == resource_kind::endpoint)
+      return name == "filter";
     return in_.kind == resource_kind::event_type
            && (name == "schema" || name == "sample");
   }
 
   bool is_secret(std::string_view parent, std::string_view name,
                  const nlohmann::json& content) const {
-    if (in_.kind != resource_kind::source)
+    if (!in_.is_outbox())
       return is_encrypted(parent, name);
     return name == "url" && content.is_string()
            && has_password(content.get<std::string>());

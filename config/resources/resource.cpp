@@ -1,5 +1,6 @@
 #include "config/resources/resource.hpp"
 
+#include "core/http/header.hpp"
 #include "core/json/json_text.hpp"
 #include "core/json/json_writer.hpp"
 #include "core/text/text_decoder.hpp"
@@ -19,6 +20,11 @@ std::optional<resource_kind> parse_resource_kind(std::string_view name) {
   if (found == resource_kind_names.end())
     return std::nullopt;
   return static_cast<resource_kind>(found - resource_kind_names.begin());
+}
+
+bool resource::is_outbox() const {
+  return kind == resource_kind::source && !fields.contains("provider")
+         && !same_header_name(text("kind"), "webhook");
 }
 
 std::string resource::body() const {

@@ -19,7 +19,7 @@ enum class resource_kind : std::uint8_t {
   tenant,
   event_type,
   endpoint,
-  source, ///< stays in the node's configuration instead of the database
+  source, ///< an outbox stays in the node's configuration
 };
 inline constexpr std::array<std::string_view, 6> resource_kind_names{
     "retry_policy", "health_policy", "tenant",
@@ -40,6 +40,8 @@ struct resource {
   std::map<std::string, std::string> locations;
   bool world_readable = false;
 
+  /// Whether it is a source, but not one for webhooks.
+  bool is_outbox() const;
   /// All fields as one JSON object.
   std::string body() const;
   /// A string field without surrounding whitespace; otherwise empty.

@@ -56,6 +56,11 @@ void load_sources(reading& read, const environment& variables) {
     for (const auto& earlier : loaded)
       if (is_valid())
         check_against(earlier, source, table, found);
+    for (const auto& other : read.resources)
+      if (is_valid() && other.kind == resource_kind::source
+          && other.text("name") == source.name)
+        found.push_back(
+            table.error("/name", source.name + " is declared twice"));
     if (is_valid())
       loaded.push_back(std::move(source));
     for (auto& one : found)

@@ -107,4 +107,11 @@ std::array<char, 64> hmac_sha512(std::string_view key, std::string_view head,
   return finish<64>(context.get(), head, body);
 }
 
+std::array<char, 20> hmac_sha1(std::string_view key, std::string_view head,
+                               std::string_view body) {
+  const auto context = make_context();
+  set_key(context.get(), "SHA1", key);
+  return finish<20>(context.get(), head, body);
+}
+
 } // namespace postrider

@@ -15,4 +15,8 @@ std::array<char, 32> hmac_sha256(std::string_view key, std::string_view head,
 std::array<char, 64> hmac_sha512(std::string_view key, std::string_view head,
                                  std::string_view body);
 
+/// HMAC-SHA1, as 20 raw bytes, to verify other senders. Keeps nothing.
+std::array<char, 20> hmac_sha1(std::string_view key, std::string_view head,
+                               std::string_view body);
+
 } // namespace postrider

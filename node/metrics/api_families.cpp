@@ -33,6 +33,7 @@ void add_api(page& to, const sources& from) {
   for (std::size_t i = 0; i < known.size(); ++i)
     add_route(to, all[i], std::string{known[i].path},
               std::string{known[i].method});
+  add_route(to, from.calls.incoming.route, "/in/{id}", "POST");
   add_route(to, all.back(), "other", "other");
   to.gauge("postrider_http_requests_in_flight", "API requests in flight.",
            static_cast<double>(from.calls.in_flight), {{"listener", "api"}});
@@ -42,6 +43,10 @@ void add_api(page& to, const sources& from) {
   to.gauge("postrider_http_connections", "",
            static_cast<double>(from.admin.connections()),
            {{"listener", "admin"}});
+  if (from.incoming)
+    to.gauge("postrider_http_connections", "",
+             static_cast<double>(from.incoming->connections()),
+             {{"listener", "incoming"}});
 }
 
 } // namespace postrider::app::metrics

@@ -10,6 +10,7 @@ void add_ingest(page& to, const sources& from) {
   to.counter(accepted, "Events accepted over HTTP and stored by this node.",
              calls.accepted[0], {{"source", "api"}});
   to.counter(accepted, "", calls.accepted[1], {{"source", "batch"}});
+  to.counter(accepted, "", calls.accepted[2], {{"source", "webhook"}});
   constexpr auto duplicate = "postrider_events_duplicate_total";
   to.counter(duplicate, "Duplicate events.", calls.duplicate_id,
              {{"reason", "id"}});

@@ -38,6 +38,8 @@ void add_loops(page& to, const sources& from) {
   add_loop(to, "client", client);
   if (from.api)
     add_loop(to, "api", from.api->meters());
+  if (from.incoming)
+    add_loop(to, "incoming", from.incoming->meters());
   add_loop(to, "admin", from.admin.meters());
 }
 

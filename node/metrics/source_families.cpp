@@ -2,7 +2,24 @@
 
 namespace postrider::app::metrics {
 
+namespace {
+
+void add_incoming(page& to, const api::incoming_meters& from) {
+  constexpr auto rejected = "postrider_incoming_rejected_total";
+  to.counter(rejected, "Rejected incoming webhooks.", from.unknown_source,
+             {{"reason", "unknown_source"}});
+  for (std::size_t i = 0; i < from.rejected.size(); ++i)
+    to.counter(rejected, "", from.rejected[i],
+               {{"reason", std::string{webhook::rejection_texts[i].name}}});
+  to.counter("postrider_incoming_handshakes_total",
+             "Answered URL tests of providers, which create no event.",
+             from.handshakes);
+}
+
+} // namespace
+
 void add_sources(page& to, const sources& from) {
+  add_incoming(to, from.calls.incoming);
   for (const auto& [name, status, failed_rows, counts] : from.outboxes()) {
     const labels source{{"source", name}};
     const bool is_up = status.state == source_state::running

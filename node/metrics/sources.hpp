@@ -27,6 +27,7 @@ struct sources {
   const actors::engine& engine;
   const api::api_meters& calls;
   const net::http_server* api; ///< null for a worker
+  const net::http_server* incoming; ///< null unless configured
   const net::http_server& admin;
   const log& lines;
   const reload_status& reloads;

@@ -5,6 +5,7 @@
 #include "api/endpoints/access_body.hpp"
 #include "api/endpoints/endpoint_body.hpp"
 #include "api/events/event_type_body.hpp"
+#include "api/sources/webhook_body.hpp"
 #include "api/tenants/tenant_body.hpp"
 #include "config/nearest.hpp"
 #include "config/resources/references.hpp"
@@ -84,6 +85,8 @@ public:
       made.content = read_tenant(from, found);
     else if (from.kind == config::resource_kind::event_type)
       made.content = read_event_type(from, found);
+    else if (from.kind == config::resource_kind::source)
+      made.content = read_source(from, found);
     else
       made.content = read_endpoint(from, definition, found);
     for (const auto& one : found.listed())
@@ -141,6 +144,23 @@ private:
     return {name, std::move(fields)};
   }
 
+  static store::webhook_source_definition
+  read_source(const config::resource& from, api::faults& found) {
+    auto names = api::webhook_source_body().names();
+    std::ranges::replace(names, "id", "name");
+    std::erase(names, "path");
+    std::erase(names, "previous_secret_expires_at");
+    const auto json = from.body();
+    api::object_reader body{{api::json_kind::object, json}, names, found};
+    reject_read_only(from, found);
+    for (const auto* name : {"name", "tenant", "secret"})
+      body.require(name);
+    auto out = api::read_webhook_source(body, found);
+    out.id = body.id("name").value_or("");
+    body.check_id("name", out.id);
+    return out;
+  }
+
   /// Appends the policies that the endpoint names to `definition`.
   store::declared_endpoint read_endpoint(const config::resource& from,
                                          std::string& definition,
@@ -190,7 +210,7 @@ resource_plan plan_resources(const std::vector<config::resource>& resources,
   resource_planner planner{resources, settings};
   for (const auto kind :
        {config::resource_kind::tenant, config::resource_kind::event_type,
-        config::resource_kind::endpoint})
+        config::resource_kind::endpoint, config::resource_kind::source})
     for (const auto& one : resources)
       if (one.kind == kind)
         planner.add(one);

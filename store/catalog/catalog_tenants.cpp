@@ -2,6 +2,7 @@
 
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/catalog_webhook_sources.hpp"
 #include "store/catalog/operations.hpp"
 #include "store/error.hpp"
 
@@ -17,13 +18,14 @@ constexpr const char* select_tenant =
     "postrider.epoch_ms(updated_at), "
     "coalesce(metadata, '{}'), managed from postrider.tenant ";
 
-// Nodes read API keys and limits again within 5 s.
+// Nodes read API keys, sources and limits again within 5 s.
 constexpr const char* note_cached_sql = R"(
 insert into postrider.tenant_reuse (tenant, cached_until)
 select id, now() + interval '6 s' from postrider.tenant t
 where id = $1
   and (ingest_rate is not null or daily_bytes is not null
        or exists (select from postrider.api_key where tenant = t.id)
+       or exists (select from postrider.webhook_source where tenant = t.id)
        or exists (select from postrider.daily_bytes where tenant = t.id))
 on conflict (tenant) do update set cached_until = excluded.cached_until)";
 
@@ -111,6 +113,7 @@ removal remove_tenant(catalog& db, pqxx::work& work, const std::string& id,
     *gone = mark_deleted(work, used);
     note_deleted(work, db.state().by, id, *gone);
   }
+  delete_webhook_sources(db, work, {}, id);
   note_tenant(work, db.state().by, was, {});
   work.exec_params0(note_cached_sql, id);
   work.exec_params0("delete from postrider.tenant where id = $1", id);

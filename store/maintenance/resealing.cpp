@@ -1,11 +1,12 @@
 #include "store/maintenance/resealing.hpp"
 
 #include "core/crypto/base64.hpp"
-#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/catalog_webhook_sources.hpp"
 #include "store/catalog/kept_answer.hpp"
 #include "store/error.hpp"
 #include "store/pg/session.hpp"
 #include "store/secrets/sealed_kinds.hpp"
+#include "store/secrets/webhook_secrets.hpp"
 
 #include <algorithm>
 
@@ -54,6 +55,23 @@ update postrider.endpoint_secret s set sealed = decode(n.sealed, 'hex')
 from unnest($1::int8[], $2::text[]) as n(id, sealed)
 where s.id = n.id)";
 
+constexpr const char* count_sources_sql = R"(
+select encode(substring(secrets for 5), 'hex'), count(*)
+from postrider.webhook_source where secrets is not null
+group by 1 order by 1)";
+
+constexpr const char* find_sources_sql = R"(
+select id, tenant, secrets from postrider.webhook_source
+where id > $1 and encode(substring(secrets for 5), 'hex') <> $2
+order by id limit $3::int4
+for update skip locked)";
+
+/// These commands also run before a database is upgraded.
+bool has_webhook_sources(pqxx::work& work) {
+  return !work.exec1("select to_regclass('postrider.webhook_source')")[0]
+              .is_null();
+}
+
 /// Without the format.
 std::string key_id(const std::string& label) {
   return label.substr(2);
@@ -70,13 +88,18 @@ std::vector<sealing_key> sealing_keys(const std::string& url,
                    .seals = out.empty()});
   session link{url, "postrider secrets"};
   link.run([&](pqxx::work& work) {
-    for (const auto& row : work.exec_params(count_sql)) {
-      const auto id = key_id(row[0].as<std::string>());
-      auto place = std::ranges::find(out, id, &sealing_key::id);
-      if (place == out.end())
-        place = out.insert(out.end(), {.id = id});
-      place->secrets = row[1].as<std::int64_t>();
-    }
+    const auto count_secrets = [&](const char* statement) {
+      for (const auto& row : work.exec_params(statement)) {
+        const auto id = key_id(row[0].as<std::string>());
+        auto place = std::ranges::find(out, id, &sealing_key::id);
+        if (place == out.end())
+          place = out.insert(out.end(), {.id = id});
+        place->secrets += row[1].as<std::int64_t>();
+      }
+    };
+    count_secrets(count_sql);
+    if (has_webhook_sources(work))
+      count_secrets(count_sources_sql);
     const std::chrono::seconds lifetime = kept_answer::lifetime;
     for (const auto& row :
          work.exec_params(count_answers_sql, lifetime.count())) {
@@ -114,8 +137,28 @@ public:
     if (!ids.empty())
       work.exec_params0(write_sql, number_array(ids), text_array(sealed));
     done.resealed = std::ssize(ids);
-    now.in_answers = std::ssize(found) < limit;
+    if (std::ssize(found) < limit)
+      now.in_answers = !has_webhook_sources(work)
+                       || sources(work, limit - std::ssize(found), done);
     return done;
+  }
+
+  /// Adds to `done`, and returns whether these were the last ones.
+  bool sources(pqxx::work& work, std::int64_t limit, outcome& done) {
+    work.exec(lock_webhook_sources_sql);
+    const auto found =
+        work.exec_params(find_sources_sql, now.source, label, limit);
+    for (const auto& row : found) {
+      now.source = text_of(row[0]);
+      const auto anew =
+          sealed_anew(row[2], webhook_context(now.source, text_of(row[1])));
+      ++(anew ? done.resealed : done.unreadable);
+      if (anew)
+        work.exec_params0("update postrider.webhook_source "
+                          "set secrets = decode($2, 'hex') where id = $1",
+                          now.source, *anew);
+    }
+    return std::ssize(found) < limit;
   }
 
   outcome answers(pqxx::work& work, int limit) {
@@ -152,6 +195,7 @@ public:
   /// The last ones that were looked at.
   struct place {
     std::int64_t secret = 0;
+    std::string source;
     bool in_answers = false; ///< all secrets were
     std::string caller;
     std::string key;

@@ -9,8 +9,8 @@
 
 namespace postrider::store {
 
-/// What the live secrets of endpoints, and the answers that are kept for
-/// repeated calls, are sealed with.
+/// What the live secrets of endpoints and sources, and the answers that
+/// are kept for repeated calls, are sealed with.
 struct sealing_key {
   std::string id;           ///< 8 hexadecimal digits, the first of its SHA-256
   std::int64_t secrets = 0; ///< live ones under it

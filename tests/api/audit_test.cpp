@@ -95,6 +95,9 @@ std::vector<api_audit::change> api_audit::own_changes() {
        "node.drained"},
       {"POST /v1/nodes/{id}/undrain", "/v1/nodes/" + node + "/undrain", "",
        "node.undrained"},
+      {"PUT /v1/sources/{id}", "/v1/sources/hooks",
+       R"({"tenant":"acme","provider":"github","secret":"s"})",
+       "source.created"},
       {"POST /v1/sources/{id}/retry", "/v1/sources/shop/retry",
        R"({"all":true})", "source.rows_retried"},
       {"POST /v1/sources/{id}/discard", "/v1/sources/shop/discard",
@@ -254,7 +257,7 @@ TEST_F(api_audit, IsFoundByEachFilterAndWalkedPageByPage) {
     return json_of(get("/v1/audit-log?limit=250" + query)).at("data");
   };
   const auto all = lines("");
-  EXPECT_EQ(lines("&tenant=other").size(), 2u); // it, and its endpoint
+  EXPECT_EQ(lines("&tenant=other").size(), 3u); // with endpoint and source
   EXPECT_EQ(lines("&object=" + own_.endpoint).size(), 1u);
   EXPECT_EQ(lines("&action=tenant.created&tenant=acme").size(), 1u);
   EXPECT_EQ(lines("&actor=configuration"), all);

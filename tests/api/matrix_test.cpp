@@ -70,7 +70,9 @@ TEST_F(api_matrix, WhatIsAnotherTenantsIsNotThere) {
   int cells = 0;
   for (const auto& one : api::all_routes()) {
     const auto holes = std::ranges::count(one.path, '{');
-    if (holes == 0 || one.whose == api::belongs::to_platform)
+    // Source ids are shared by all tenants, so a free one can be created.
+    if (holes == 0 || one.whose == api::belongs::to_platform
+        || one.spec.id == "put_source")
       continue;
     const auto own = ids_for(one.path, own_);
     for (int hole = 0; hole < holes; ++hole)
@@ -103,8 +105,10 @@ TEST_F(api_matrix, WhatIsAnotherTenantsIsNotThere) {
 /// What docs/security.md says, without the table.
 scope scope_by_rule(const api::route& one) {
   const auto path = one.path;
-  for (const auto* noun : {"/v1/nodes", "/v1/config", "/v1/api-keys",
-                           "/v1/audit-log", "/v1/sources"})
+  for (const auto* noun :
+       {"/v1/nodes", "/v1/config", "/v1/api-keys", "/v1/audit-log",
+        "/v1/sources/{id}/failures", "/v1/sources/{id}/retry",
+        "/v1/sources/{id}/discard"})
     if (path.starts_with(noun))
       return scope::admin;
   if (one.method == "GET")

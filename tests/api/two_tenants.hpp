@@ -46,6 +46,11 @@ protected:
                                        + tenant + "\"}"),
                 201)
             .at("id");
+    EXPECT_EQ(
+        put("/v1/sources/" + tenant,
+            R"({"provider":"github","secret":"s","tenant":")" + tenant + "\"}")
+            .status,
+        201);
     fail_deliveries();
     out.delivery =
         json_of(get("/v1/deliveries?tenant=" + tenant)).at("data")[0].at("id");
@@ -72,7 +77,7 @@ protected:
         {"deliveries", of.delivery},  {"attempts", of.attempt},
         {"operations", of.operation}, {"background-task", of.operation},
         {"event-types", "a.b"},       {"event-type", "a.b"},
-        {"attempt", of.attempt}};
+        {"attempt", of.attempt},      {"sources", of.tenant}};
     std::array<std::string, 3> out;
     std::size_t at = 0;
     std::string_view before;

@@ -2,8 +2,10 @@
 import hashlib
 import hmac
 import json
+import time
 import unittest
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
+from http.client import HTTPConnection
 from pathlib import Path
 
 import harness
@@ -63,8 +65,17 @@ class Examples(DeclaredTest):
         self.assertEqual(webhook.headers["X-Sequence-Number"], "1")
 
     def test_railhook_in(self):
-        with self.example("railhook-in"):
-            headers = self.deliver("payments").headers
+        body = b'{"id": "evt_1", "type": "invoice.paid"}'
+        now = int(time.time())
+        signature = f"t={now},v1=" + hex_mac(f"{now}.".encode() + body)
+        with self.example("railhook-in") as api, closing(
+                HTTPConnection("127.0.0.1", api.port)) as stripe:
+            stripe.request("POST", "/in/stripe", body,
+                           {"Stripe-Signature": signature})
+            self.assertEqual(stripe.getresponse().status, 200)
+            self.assertTrue(harness.poll(lambda: self.received))
+        self.assertEqual(self.received[0].body, body)
+        headers = self.received[0].headers
         self.assertEqual(headers["Authorization"], f"Bearer {SECRET}")
         self.assertEqual(headers["X-Forward-Attempt"], "1")
 

@@ -193,7 +193,7 @@ TEST_F(Metrics, PleasePromtool) {
 }
 
 TEST_F(Metrics, HaveLabelsFromClosedListsOnly) {
-  std::set<std::string> routes{"other"};
+  std::set<std::string> routes{"other", "/in/{id}"};
   for (const auto& one : api::all_routes())
     routes.insert(std::string{one.path});
   const std::regex bound{"[0-9.e+-]+|\\+Inf"};

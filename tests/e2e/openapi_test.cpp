@@ -50,6 +50,8 @@ protected:
       insert into postrider.source_failure (source, row_id, reason, requested)
       select name, '17', 'the payload is null', 'retry' from added
       returning source)");
+    platform_.call("PUT", "/v1/sources/webhooks",
+                   R"({"tenant":"acme","provider":"hmac","secret":"s"})");
     const auto served = platform_.call("GET", "/openapi.json");
     ASSERT_EQ(served.status, 200);
     document_ = json::parse(served.body);

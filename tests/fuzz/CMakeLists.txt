@@ -59,6 +59,14 @@ set(sources
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
   net/server/request_reader.cpp
+  sources/webhook/body_fields.cpp
+  sources/webhook/form.cpp
+  sources/webhook/header_values.cpp
+  sources/webhook/identity.cpp
+  sources/webhook/reply.cpp
+  sources/webhook/twilio.cpp
+  sources/webhook/verify.cpp
+  sources/webhook/webhook_event.cpp
   store/mysql/mysql_url.cpp
   store/replication/pgoutput.cpp
   targets/format.cpp

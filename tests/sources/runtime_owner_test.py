@@ -106,13 +106,17 @@ class Ownership(SourceCase):
                              "postrider.source"), [(0,)])
         self.assertNotIn("hunter2", str(shown) + node.log.read_text())
 
-    def test_tenant_keys_cannot_see_sources(self):
+    def test_tenant_keys_cannot_see_outbox_sources(self):
         node = self.start(self.source())
         key = node.api.call("POST", "/v1/api-keys", {
             "tenant": "acme", "scopes": ["read", "manage"]})["key"]
-        for path in "", "/shop", "/shop/failures":
+        self.assertTrue(poll(lambda: node.status().get("state")))
+        self.assertEqual(
+            node.api.call("GET", "/v1/sources", key=key)["data"], [])
+        for method, path, status in (("GET", "", 404), ("DELETE", "", 404),
+                                     ("GET", "/failures", 403)):
             self.assertEqual(node.api.request(
-                "GET", "/v1/sources" + path, key=key).status, 403)
+                method, "/v1/sources/shop" + path, key=key).status, status)
 
 
 if __name__ == "__main__":

@@ -107,6 +107,8 @@ std::string declaration::label() const {
     return "tenant " + tenant->id;
   if (const auto* type = std::get_if<declared_event_type>(&content))
     return "event_type " + type->name;
+  if (const auto* source = std::get_if<webhook_source_definition>(&content))
+    return "source " + source->id;
   const auto& endpoint = std::get<declared_endpoint>(content);
   return "endpoint " + endpoint.tenant + "/" + endpoint.uid;
 }

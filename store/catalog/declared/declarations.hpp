@@ -5,6 +5,7 @@
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/event_types.hpp"
 #include "store/catalog/tenants.hpp"
+#include "store/catalog/webhook_sources.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -36,7 +37,9 @@ struct declared_endpoint {
 
 /// A validated resource of a configuration file.
 struct declaration {
-  std::variant<declared_tenant, declared_event_type, declared_endpoint> content;
+  std::variant<declared_tenant, declared_event_type, declared_endpoint,
+               webhook_source_definition>
+      content;
   /// Identifies this definition, secrets included: one keyed hash for each
   /// master key, so that it is still recognized during a key rotation.
   std::vector<std::int64_t> fingerprints;

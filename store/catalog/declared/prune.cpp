@@ -2,6 +2,7 @@
 
 #include "store/catalog/catalog_event_types.hpp"
 #include "store/catalog/catalog_tenants.hpp"
+#include "store/catalog/catalog_webhook_sources.hpp"
 #include "store/error.hpp"
 
 #include <set>
@@ -16,6 +17,8 @@ select 'endpoint', public_id::text, tenant || '/' || coalesce(uid, '')
 from postrider.endpoint where managed and deleted_at is null
 union all
 select 'event_type', name, name from postrider.event_type where managed
+union all
+select 'source', id, id from postrider.webhook_source where managed
 union all
 select 'tenant', id, id from postrider.tenant where managed
 order by 1, 3)";
@@ -70,6 +73,8 @@ void prune(catalog& db, pqxx::work& work, const undeclared_resource& one,
     prune_endpoint(db, work, parse_uuid(one.id).value_or(uuid{}), deleted);
   else if (one.kind == "event_type")
     delete_event_type(db, work, one.id);
+  else if (one.kind == "source")
+    delete_webhook_sources(db, work, one.id, {});
   else if (delete_tenant(db, work, one.id) == removal::in_use)
     throw error{error::kind::conflict,
                 "cannot prune " + one.label

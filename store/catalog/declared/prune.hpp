@@ -10,7 +10,7 @@ namespace postrider::store {
 
 /// A managed resource that the file does not declare.
 struct undeclared_resource {
-  std::string kind; ///< `endpoint`, `event_type` or `tenant`
+  std::string kind; ///< `endpoint`, `event_type`, `source` or `tenant`
   std::string id;   ///< of an endpoint, its UUID
   std::string label;
 };

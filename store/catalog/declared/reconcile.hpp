@@ -20,6 +20,9 @@ std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
                                          const declared_event_type& wanted);
 std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
                                          const declared_endpoint& wanted);
+std::optional<resource_change>
+reconcile(catalog& db, pqxx::work& work,
+          const webhook_source_definition& wanted);
 
 /// Adds the field if the two JSON texts differ.
 void compare_field(std::vector<field_change>& changes, std::string_view field,

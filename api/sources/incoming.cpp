@@ -1,0 +1,242 @@
+#include "api/sources/incoming.hpp"
+
+#include "api/events/ingest_answers.hpp"
+#include "api/sources/webhook_directory.hpp"
+#include "core/http/client_address.hpp"
+#include "core/names.hpp"
+#include "core/public_id.hpp"
+#include "sources/webhook/rejection_log.hpp"
+#include "sources/webhook/reply.hpp"
+#include "sources/webhook/verify.hpp"
+#include "sources/webhook/webhook_event.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace postrider::api {
+
+namespace {
+
+using namespace std::chrono_literals;
+using webhook::rejection;
+using incoming_clock = webhook_directory::clock;
+using incoming_source = std::shared_ptr<const webhook_directory::source>;
+
+// How old the node's copy of the sources may be: before it is refreshed in the
+// background, before a request waits for that, and when it rejects a request.
+// The last one limits a flood of bad requests to five queries a second.
+constexpr auto refresh_after = 500ms;
+constexpr auto max_age_to_accept = 2s;
+constexpr auto max_age_to_reject = 200ms;
+
+void finish_incoming(call& to, net::server_response response) {
+  to.on->options.meters->incoming.route.record(
+      response.status, incoming_clock::now() - to.since);
+  add_common_headers(response, to.id);
+  to.body_reservation.reset();
+  to.respond(std::move(response));
+}
+
+void finish_incoming(call& to, problem what) {
+  finish_incoming(to, to_response(std::move(what), to.path, to.id));
+}
+
+void finish_incoming(call& to, webhook::reply reply) {
+  finish_incoming(to, net::server_response{
+                          200,
+                          {{"Content-Type", std::string{reply.content_type}}},
+                          std::move(reply.body)});
+}
+
+void reject_webhook(call& request, const incoming_source& source, rejection why,
+                    problem response) {
+  const auto& on = *request.on;
+  on.options.meters->incoming.rejected.at(static_cast<std::size_t>(why)).add();
+  on.rejections->add(source->id, source->tenant, why,
+                     to_string(address_of(request)), request.id);
+  if (response.detail.empty())
+    response.detail = webhook::text_of(why).detail;
+  finish_incoming(request, std::move(response));
+}
+
+void reject_unknown_source(call& request) {
+  request.on->options.meters->incoming.unknown_source.add();
+  finish_incoming(request, not_found("source not found"));
+}
+
+void finish_publishing(call& request, const incoming_source& source,
+                       const ingest_answer& said) {
+  using status = ingest_result::status;
+  if (said.what == ingest_status::unavailable)
+    return finish_incoming(
+        request, try_again("storage_unavailable",
+                           "the database is temporarily unavailable"));
+  if (auto refused = refusal_of(said))
+    return finish_incoming(request, *std::move(refused));
+  const auto& result = said.results.front();
+  if (result.what == status::unknown_tenant)
+    return reject_unknown_source(request);
+  if (auto refused = refusal_of(result, key_source::id))
+    return reject_webhook(request, source,
+                          result.what == status::over_quota
+                              ? rejection::tenant_quota
+                              : rejection::schema_mismatch,
+                          *std::move(refused));
+  request.on->options.meters->stored(event_source::webhook, result, false);
+  finish_incoming(request,
+                  webhook::accepted_reply(source->settings.from,
+                                          event_public_id(result.id),
+                                          result.what == status::duplicate));
+}
+
+void publish_webhook(const call_ptr& request, const incoming_source& source,
+                     const webhook::request& in,
+                     incoming_clock::time_point now) {
+  const auto& on = *request->on;
+  auto turn = on.webhooks->admit(*source, now);
+  if (turn.granted)
+    turn = on.engine.ingest->admit(source->tenant);
+  if (!turn.granted) {
+    const auto wait = std::max(turn.next_in, std::chrono::seconds{1}).count();
+    return reject_webhook(
+        *request, source, rejection::rate_limited,
+        {429, "rate_limited", "", {}, {{"Retry-After", std::to_string(wait)}}});
+  }
+  std::vector<new_event> events;
+  auto& event = events.emplace_back(webhook::to_event(
+      source->id, source->settings, in, on.options.header_prefix));
+  event.tenant = source->tenant;
+  event.payload = std::move(request->request.body);
+  on.engine.ingest->submit(std::move(events),
+                           [request, source](const ingest_answer& said) {
+                             finish_publishing(*request, source, said);
+                           });
+}
+
+std::optional<rejection> verify_webhook(const incoming_source& source,
+                                        const webhook::request& in,
+                                        incoming_clock::time_point now) {
+  const auto time = std::chrono::floor<std::chrono::seconds>(
+      std::chrono::system_clock::now());
+  const auto result = webhook::verify(source->settings, source->keys, in, time);
+  if (result != rejection::bad_signature || now >= source->previous_until)
+    return result;
+  return webhook::verify(source->settings, source->previous_keys, in, time);
+}
+
+bool is_too_large(const call& request, const webhook::settings& source) {
+  auto size = request.request.body.size();
+  if (const auto declared = request.request.find("content-length");
+      declared && request.request.read_body)
+    std::from_chars(declared->data(), declared->data() + declared->size(),
+                    size);
+  return size > request.on->options.max_body
+         || (source.max_body_bytes > 0
+             && std::cmp_greater(size, source.max_body_bytes));
+}
+
+/// One pass over a request. It starts again after each wait, for the body or
+/// for newer sources, so it never acts on a source it read before one.
+class webhook_request {
+public:
+  /// `is_confirmed`: the sources were just read for it.
+  static void handle(call_ptr request, bool is_confirmed = false) {
+    webhook_request{std::move(request), is_confirmed}.run();
+  }
+
+private:
+  webhook_request(call_ptr request, bool is_confirmed)
+      : request_{std::move(request)},
+        sources_{*request_->on->webhooks},
+        is_confirmed_{is_confirmed
+                      || sources_.is_current(now_ - max_age_to_reject)} {}
+
+  void run() {
+    if (!is_confirmed_ && !sources_.is_current(now_ - max_age_to_accept))
+      return confirm();
+    if (!sources_.is_current(now_ - refresh_after))
+      sources_.refresh();
+    const auto source = sources_.find(request_->parameter);
+    if (!source)
+      return is_confirmed_ ? reject_unknown_source(*request_) : confirm();
+    if (source->keys.empty())
+      return finish_incoming(
+          *request_, try_again("secret_locked",
+                               "this node cannot decrypt the source's secret "
+                               "or read its settings"));
+    if (is_too_large(*request_, source->settings))
+      return reject(source, rejection::too_large, {413, "payload_too_large"});
+    if (request_->request.read_body)
+      return read_body();
+    const auto& from = request_->request;
+    const webhook::request in{from.target, from.headers, from.body};
+    const auto refused = verify_webhook(source, in, now_);
+    if (auto reply =
+            webhook::handshake_reply(source->settings.from, in, !refused)) {
+      request_->on->options.meters->incoming.handshakes.add();
+      return finish_incoming(*request_, *std::move(reply));
+    }
+    if (refused)
+      return reject(source, *refused, {401, "unauthenticated"});
+    publish_webhook(request_, source, in, now_);
+  }
+
+  /// Another node may just have changed the source.
+  void reject(const incoming_source& source, rejection why, problem response) {
+    if (!is_confirmed_)
+      return confirm();
+    reject_webhook(*request_, source, why, std::move(response));
+  }
+
+  void confirm() {
+    sources_.await(
+        now_ - max_age_to_reject, [request = request_](bool is_read) {
+          if (is_read)
+            return handle(request, true);
+          finish_incoming(*request,
+                          try_again("storage_unavailable",
+                                    "the database is temporarily unavailable"));
+        });
+  }
+
+  void read_body() {
+    auto done = [request = request_](std::optional<net::received_body> body) {
+      if (!body)
+        return finish_incoming(*request, try_again("overloaded",
+                                                   "too many request bytes are "
+                                                   "buffered; retry later"));
+      request->request.body = std::move(body->bytes);
+      request->body_reservation = std::move(body->reservation);
+      request->since = incoming_clock::now();
+      handle(request);
+    };
+    std::exchange(request_->request.read_body, nullptr)(
+        {"incoming " + client_network(address_of(*request_)), std::move(done)});
+  }
+
+  call_ptr request_;
+  webhook_directory& sources_;
+  incoming_clock::time_point now_ = incoming_clock::now();
+  bool is_confirmed_;
+};
+
+} // namespace
+
+void receive_webhook(call_ptr request) {
+  auto& id = request->parameter = request->path.substr(incoming_prefix.size());
+  if (id.ends_with('/'))
+    id.remove_suffix(1);
+  if (!is_id(id))
+    return reject_unknown_source(*request);
+  if (request->request.method != "POST")
+    return finish_incoming(*request,
+                           problem{405,
+                                   "method_not_allowed",
+                                   "only POST is allowed for this path",
+                                   {},
+                                   {{"Allow", "POST"}}});
+  webhook_request::handle(std::move(request));
+}
+
+} // namespace postrider::api

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "sources/webhook/request.hpp"
+#include "sources/webhook/settings.hpp"
+
+#include <string>
+
+namespace postrider::webhook {
+
+/// What the provider calls a webhook. Either part may be any bytes, or empty.
+struct identity {
+  std::string id;
+  std::string type;
+};
+
+identity identify(const settings& source, const request& in);
+
+} // namespace postrider::webhook

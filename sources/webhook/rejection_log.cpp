@@ -1,0 +1,55 @@
+#include "sources/webhook/rejection_log.hpp"
+
+namespace postrider::webhook {
+
+void rejection_log::add(const std::string& source, const std::string& tenant,
+                        rejection why, std::string address,
+                        std::string request_id) {
+  const std::lock_guard lock{mutex_};
+  if (pending_.size() == max_pending && !pending_.contains({source, why}))
+    return;
+  auto& row = pending_[{source, why}];
+  row.source = source;
+  row.tenant = tenant;
+  row.reason = text_of(why).name;
+  row.at = std::chrono::floor<std::chrono::milliseconds>(
+      std::chrono::system_clock::now());
+  row.address = std::move(address);
+  row.request_id = std::move(request_id);
+  ++row.count;
+}
+
+void rejection_log::flush_if_due() {
+  using clock = std::chrono::steady_clock;
+  {
+    const std::lock_guard lock{mutex_};
+    if (pending_.empty() || clock::now() < due_at_)
+      return;
+    due_at_ = clock::time_point::max();
+  }
+  const auto self = shared_from_this();
+  const auto finish = [self] {
+    const std::lock_guard lock{self->mutex_};
+    self->due_at_ = clock::now() + std::chrono::seconds{1};
+  };
+  query_(
+      {},
+      [self, finish](store::catalog& db) {
+        self->flush(db);
+        finish();
+      },
+      [finish](const store::error&) { finish(); });
+}
+
+void rejection_log::flush(store::catalog& db) {
+  std::vector<store::webhook_rejection> rows;
+  {
+    const std::lock_guard lock{mutex_};
+    for (auto& entry : std::exchange(pending_, {}))
+      rows.push_back(std::move(entry.second));
+  }
+  if (!rows.empty())
+    store::record_webhook_rejections(db, rows);
+}
+
+} // namespace postrider::webhook

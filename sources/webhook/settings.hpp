@@ -1,0 +1,85 @@
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace postrider::webhook {
+
+enum class provider : std::uint8_t {
+  github,
+  gitlab,
+  stripe,
+  shopify,
+  slack,
+  twilio,
+  standard,
+  hmac,
+};
+inline constexpr std::array<std::string_view, 8> provider_names{
+    "github", "gitlab", "stripe",   "shopify",
+    "slack",  "twilio", "standard", "hmac"};
+
+enum class digest : std::uint8_t { sha256, sha1, sha512 };
+inline constexpr std::array<std::string_view, 3> digest_names{"sha256", "sha1",
+                                                              "sha512"};
+
+/// A webhook source without its id, tenant and secrets. An empty text or a zero
+/// is not set.
+struct settings {
+  provider from = provider::hmac;
+  /// How far a signed timestamp may be from the node's clock, either way.
+  std::chrono::seconds tolerance{300};
+  std::int64_t max_body_bytes = 0;
+  double rate = 0; ///< verified requests per second and node
+  std::vector<std::string> forward_headers = {};
+  std::string type_prefix = {};
+  std::string type_header = {};
+  std::string type_field = {};
+  std::string id_header = {};
+  std::string id_field = {};
+
+  std::string public_url = {}; ///< for `twilio`
+
+  // For `hmac`.
+  digest algorithm = digest::sha256;
+  std::string signature_header = {};
+  std::string signature_prefix = {};
+  std::string timestamp_header = {};
+  std::string signed_content = {}; ///< ends with `{body}`
+};
+
+/// Drives validation, JSON, OpenAPI and CLI options.
+struct text_setting {
+  std::string_view name;
+  std::string settings::*value;
+  std::string_view only_for; ///< a provider's name; empty: all
+  std::string_view help;
+};
+inline constexpr std::array<text_setting, 10> text_settings{{
+    {"type_prefix", &settings::type_prefix, "",
+     "Put in front of each event type, with a dot"},
+    {"type_header", &settings::type_header, "",
+     "Header with the event type, instead of the provider's"},
+    {"type_field", &settings::type_field, "",
+     "Form field or JSON path, such as event.name, with the event type"},
+    {"id_header", &settings::id_header, "",
+     "Header with the id to deduplicate on, instead of the provider's"},
+    {"id_field", &settings::id_field, "",
+     "Form field or JSON path with the id to deduplicate on"},
+    {"public_url", &settings::public_url, "twilio",
+     "URL that Twilio calls, if a proxy changes the host or path"},
+    {"signature_header", &settings::signature_header, "hmac",
+     "Header with the hex or base64 HMAC (default X-Signature)"},
+    {"signature_prefix", &settings::signature_prefix, "hmac",
+     "Text in front of the HMAC in that header, such as v1="},
+    {"timestamp_header", &settings::timestamp_header, "hmac",
+     "Header with the signed Unix time, in seconds or milliseconds"},
+    {"signed_content", &settings::signed_content, "hmac",
+     "What is signed, such as v0:{timestamp}:{body}"},
+}};
+
+} // namespace postrider::webhook

@@ -1,0 +1,123 @@
+#include "sources/webhook/webhook_event.hpp"
+
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
+#include "core/json/json_text.hpp"
+#include "core/names.hpp"
+#include "sources/webhook/identity.hpp"
+
+#include <algorithm>
+
+namespace postrider::webhook {
+
+namespace {
+
+constexpr std::size_t max_name_size = 255;
+
+struct provider_header {
+  provider from;
+  std::string_view name;
+};
+
+constexpr provider_header forwarded_headers[]{
+    {provider::github, "X-GitHub-Event"},
+    {provider::github, "X-GitHub-Delivery"},
+    {provider::github, "X-GitHub-Hook-ID"},
+    {provider::github, "X-GitHub-Hook-Installation-Target-ID"},
+    {provider::github, "X-GitHub-Hook-Installation-Target-Type"},
+    {provider::github, "X-GitHub-Enterprise-Host"},
+    {provider::github, "X-GitHub-Enterprise-Version"},
+    {provider::gitlab, "X-Gitlab-Event"},
+    {provider::gitlab, "X-Gitlab-Event-UUID"},
+    {provider::gitlab, "X-Gitlab-Webhook-UUID"},
+    {provider::gitlab, "X-Gitlab-Instance"},
+    {provider::shopify, "X-Shopify-Topic"},
+    {provider::shopify, "X-Shopify-Sub-Topic"},
+    {provider::shopify, "X-Shopify-Shop-Domain"},
+    {provider::shopify, "X-Shopify-API-Version"},
+    {provider::shopify, "X-Shopify-Webhook-Id"},
+    {provider::shopify, "X-Shopify-Event-Id"},
+    {provider::shopify, "X-Shopify-Triggered-At"},
+    {provider::shopify, "X-Shopify-Test"},
+    {provider::slack, "X-Slack-Retry-Num"},
+    {provider::slack, "X-Slack-Retry-Reason"}};
+
+std::vector<header> headers_to_forward(const settings& source,
+                                       const request& in,
+                                       std::string_view reserved_prefix) {
+  std::vector<header> out;
+  const auto forward = [&](std::string_view name) {
+    const auto value = in.find(name);
+    if (value.empty() || !request{"", out, ""}.find(name).empty())
+      return;
+    header field{std::string{name}, std::string{value}};
+    if (!refuse_header(field, reserved_prefix))
+      out.push_back(std::move(field));
+  };
+  for (const auto& [from, name] : forwarded_headers)
+    if (from == source.from)
+      forward(name);
+  for (const auto& name : source.forward_headers)
+    forward(name);
+  return out;
+}
+
+/// A producer's key cannot contain a space, so it never collides with these.
+std::string deduplication_key(const std::string& source_id,
+                              std::string_view id) {
+  auto out = "webhook " + source_id + ' ';
+  if (is_key(id) && out.size() + id.size() <= max_name_size)
+    return out.append(id);
+  return out + "sha256 " + encode_hex(sha256(id));
+}
+
+std::string content_type_of(const request& in) {
+  const auto type = in.find("content-type");
+  if (type.size() <= max_name_size && type.find('/') != type.npos
+      && std::ranges::all_of(type, [](char c) { return c >= ' ' && c <= '~'; }))
+    return std::string{type};
+  return std::holds_alternative<api::json_value>(api::read_json(in.body))
+             ? "application/json"
+             : "application/octet-stream";
+}
+
+} // namespace
+
+std::string to_event_type(std::string_view prefix, std::string_view name) {
+  std::string type;
+  for (const char c : name.substr(0, max_name_size)) {
+    if (c != '.' && c != '/' && c != '\\')
+      type += is_event_type({&c, 1}) ? c : '_';
+    else if (!type.empty() && type.back() != '.')
+      type += '.';
+  }
+  if (type.empty())
+    type = "webhook";
+  if (!prefix.empty())
+    type = std::string{prefix} + '.' + type;
+  type.resize(std::min(type.size(), max_name_size));
+  if (type.back() == '.')
+    type.pop_back();
+  return type;
+}
+
+new_event to_event(const std::string& source_id, const settings& source,
+                   const request& in, std::string_view reserved_prefix) {
+  const auto [id, type] = identify(source, in);
+  new_event out;
+  out.type = to_event_type(source.type_prefix, type);
+  if (!id.empty()) {
+    // Providers change the body of a resend, so the id alone decides.
+    static const auto any_content = sha256("webhook");
+    out.key = deduplication_key(source_id, id);
+    out.fingerprint = any_content;
+  }
+  out.content_type = content_type_of(in);
+  out.headers = headers_to_forward(source, in, reserved_prefix);
+  out.producer = source_id;
+  if (const auto trace = in.find("traceparent"); is_traceparent(trace))
+    out.traceparent = trace;
+  return out;
+}
+
+} // namespace postrider::webhook
