@@ -79,6 +79,10 @@ void print_handover(const client_options& common, const handover_report& report,
     fmt::print("{} of {} open deliveries handed over, {} dropped, {} remain\n",
                report.handed_over, report.open, report.dropped,
                report.remaining());
+  if (report.scheduled > 0)
+    print_warning(fmt::format(
+        "{} scheduled deliveries are not due yet and stay in the database",
+        report.scheduled));
 }
 
 int conclude_handover(const handover_report& report) {

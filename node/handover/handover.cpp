@@ -66,6 +66,7 @@ public:
 
   handover_report run(bool dry_run) {
     report_.open = queue_.count();
+    report_.scheduled = queue_.count_scheduled();
     while (may_continue() && !dry_run) {
       auto page = queue_.next_page();
       if (page.empty())

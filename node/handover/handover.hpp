@@ -23,6 +23,7 @@ struct handover_report {
   std::int64_t handed_over = 0;
   /// Ended without being sent: cancelled, erased, or of a deleted endpoint.
   std::int64_t dropped = 0;
+  std::int64_t scheduled = 0; ///< not due yet, and so not handed over
   /// Not empty if nodes prevented the start, or stopped the run.
   std::vector<std::string> blocking_nodes;
   std::string error; ///< the first failure
