@@ -3,6 +3,7 @@
 #include "api/common/header_body.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/svix/channel_filter.hpp"
 #include "core/destination.hpp"
 
 namespace postrider::api::svix {
@@ -66,7 +67,8 @@ endpoint_draft read_members(object_reader& body, body_use use,
   }
   if (out.key && out.key->plain() && use != body_use::create)
     body.fail("secret", "bad_secret", std::string{only_v1_secret});
-  refuse_unkept(body, {"channels"});
+  if (sets_field(body, "channels", use))
+    out.channels = read_endpoint_channels(body, found);
   return out;
 }
 

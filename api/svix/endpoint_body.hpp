@@ -9,6 +9,7 @@ struct endpoint_draft {
   endpoint_fields fields;
   /// `eventTypes`, if it contradicts `filterTypes`.
   std::optional<std::vector<std::string>> other_types;
+  std::optional<std::vector<std::string>> channels;
   rate_draft rate;
   std::optional<signing_key> key;
   std::optional<bool> disabled;

@@ -2,6 +2,7 @@
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
+#include "api/svix/channel_filter.hpp"
 #include "api/svix/endpoint_body.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
@@ -17,9 +18,11 @@ problem contradictory_types() {
                        "contradicts filterTypes: send only one of them");
 }
 
-void create(call& request, store::catalog& db, const endpoint_draft& draft) {
+void create(call& request, store::catalog& db, endpoint_draft draft) {
   if (draft.other_types)
     return answer_invalid(request, contradictory_types());
+  if (draft.channels)
+    draft.fields.filter = with_channels("", *draft.channels);
   auto made = make_endpoint(
       db, std::string{request.parameter}, draft.fields.uid.value_or(""),
       draft.fields, draft.key ? *draft.key : make_secret(),
@@ -64,7 +67,16 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
   if (auto refused = draft.rate.contradiction(was.rate))
     return answer_invalid(request, *std::move(refused));
   draft.fields.rate = draft.rate.changed_from(was.rate);
-  auto row = store::change_endpoint(db, was.id, draft.fields, std::nullopt);
+  std::optional<std::int64_t> expected;
+  if (draft.channels && *draft.channels != channels_of(was.filter)) {
+    draft.fields.filter = with_channels(was.filter, *draft.channels);
+    if (!draft.fields.filter)
+      return answer_invalid(
+          request, invalid_field("/channels", "bad_filter",
+                                 "do not fit into the endpoint's filter"));
+    expected = was.version;
+  }
+  auto row = store::change_endpoint(db, was.id, draft.fields, expected);
   if (row && draft.key)
     store::rotate_secret(db, was.id, *draft.key, std::chrono::seconds{0}, {});
   if (row && draft.disabled

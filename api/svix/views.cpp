@@ -2,6 +2,7 @@
 
 #include "api/common/rfc3339.hpp"
 #include "api/common/views.hpp"
+#include "api/svix/channel_filter.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/destination.hpp"
@@ -68,7 +69,7 @@ void write_endpoint_fields(json_writer& out, const store::endpoint_row& row) {
       out.string(type);
     out.end_array();
   }
-  out.key("channels").null();
+  write_channels(out, channels_of(row.filter));
   write_rate(out, row.rate);
   out.key("metadata").raw(row.metadata);
   out.key("version").number(1);
@@ -82,7 +83,7 @@ void write_message_fields(json_writer& out, const store::event_row& row,
   out.key("id").string(event_public_id(row.id));
   write_text(out, "eventId", row.key.starts_with(header_key) ? "" : row.key);
   out.key("eventType").string(row.type);
-  out.key("channels").null();
+  write_channels(out, channels_of(row.headers));
   out.key("tags").null();
   out.key("payload");
   if (!payload)

@@ -41,7 +41,8 @@ std::string json_member(std::string_view object, std::string_view name) {
       continue;
     if (one.value.kind == api::json_kind::string)
       return api::unescape(one.value).value_or("");
-    if (one.value.kind == api::json_kind::number)
+    if (one.value.kind == api::json_kind::number
+        || one.value.kind == api::json_kind::boolean)
       return std::string{one.value.text};
   }
   return {};

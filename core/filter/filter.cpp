@@ -195,8 +195,9 @@ private:
     const int before = comparisons_;
     auto predicate = value.kind == json_kind::object ? subfields(value, at)
                                                      : leaf(value, at);
+    // A path's filter and its comparisons each unwrap one more array.
     for (const auto& path : at.paths)
-      cost_[path.absolute + "[*]"] += comparisons_ - before;
+      cost_[path.absolute + "[*][*]"] += comparisons_ - before;
     return predicate;
   }
 

@@ -49,17 +49,25 @@ begin
              as id
     from generate_series(1, n) as o
   ), route as materialized (
-    select * from receivers(tenants, types)
+    select * from routes(tenants, types)
   ), reach as (
-    select tenant, type, count(endpoint)::int as receivers
+    select tenant, type, count(endpoint)::int as subscribers,
+           array_agg(endpoint) filter (where predicate is not null) as filtered,
+           array_agg(predicate) filter (where predicate is not null)
+             as predicates
     from route group by tenant, type
   ), judged as materialized (
-    select item.*, receivers,
-           case when receivers is null then 'unknown_tenant'
-                when kind = 'command' and receivers <> 1
+    select matched.*, subscribers - cardinality(skipped) as receivers,
+           case when subscribers is null then 'unknown_tenant'
+                when kind = 'command'
+                     and subscribers - cardinality(skipped) <> 1
                 then 'not_one_receiver'
                 else 'accepted' end as verdict
-    from item left join reach using (tenant, type)
+    from (select item.*, subscribers,
+                 case when filtered is null then '{}'
+                      else filtered_out(filtered, predicates, type, headers[o],
+                                        payloads[o]) end as skipped
+          from item left join reach using (tenant, type) offset 0) as matched
   ), keyed as (
     -- In one order for everybody: two batches with the same keys wait for
     -- each other but never in a circle.
@@ -93,6 +101,7 @@ begin
            intake, case when intake = 'held' then 'infinity'::timestamptz end
     from accepted join route using (tenant, type)
     where endpoint is not null and intake <> 'cancelled'
+      and endpoint <> all (skipped)
     order by o, endpoint
     returning id, event,
               case state when 'queued' then endpoint else 0 end as whom,
@@ -104,6 +113,7 @@ begin
            false, true, 'cancelled', cancel_reason(endpoint), now()
     from accepted join route using (tenant, type)
     where endpoint is not null and intake = 'cancelled'
+      and endpoint <> all (skipped)
     returning delivery as id, event, 0::bigint, 0::smallint, 0::bigint, now()
   ), fresh as materialized (
     table queued union all table refused

@@ -25,6 +25,9 @@ declare
   by_event boolean[];
   ages interval[];
   intakes text[];
+  predicates jsonpath[];
+  filtered boolean;
+  skipped bigint;
   first bigint;
   last bigint;
   known bytea;
@@ -43,10 +46,19 @@ begin
   -- Once for all that follows, so that a command has the one receiver that it
   -- was counted to have.
   select array_agg(r.endpoint), array_agg(r.partition), array_agg(r.by_event),
-         array_agg(r.max_age), array_agg(r.intake)
-  into endpoints, partitions, by_event, ages, intakes
-  from (select * from receivers_of(tenant, type) order by endpoint) as r;
+         array_agg(r.max_age), array_agg(r.intake), array_agg(r.predicate),
+         count(r.predicate) > 0
+  into endpoints, partitions, by_event, ages, intakes, predicates, filtered
+  from (select * from routes_of(tenant, type) order by endpoint) as r;
   deliveries := coalesce(cardinality(endpoints), 0);
+  if filtered then
+    foreach skipped in array filtered_out(endpoints, predicates, type, headers,
+                                          payload) loop
+      -- Without an intake, neither insert below takes it.
+      intakes[array_position(endpoints, skipped)] := null;
+      deliveries := deliveries - 1;
+    end loop;
+  end if;
   if deliveries = 0
      and not exists (select from tenant as t where t.id = tenant) then
     status := 'unknown_tenant';

@@ -1,22 +1,7 @@
 create or replace function postrider.receivers(tenants text[], types text[])
 returns table (tenant text, type text, endpoint bigint, partition smallint,
                by_event boolean, max_age interval, intake text)
-language plpgsql stable rows 500
-set enable_nestloop = on
-set enable_hashjoin = off
-set enable_mergejoin = off
-set enable_memoize = off as $$
-#variable_conflict use_column
-begin
-  -- A tenant without receivers has one row, of nulls; one that is not there none.
-  return query
-    with pair as materialized (
-      select distinct t.id as tenant, u.type collate "C" as type
-      from unnest(tenants, types) as u(tenant, type)
-      cross join lateral (
-        select t.id from tenant as t
-        where t.id = u.tenant collate "C" offset 0) as t)
-    select pair.tenant, pair.type, r.*
-    from pair left join lateral receivers_of(pair.tenant, pair.type) as r
-      on true;
-end $$;
+language sql stable rows 500 as $$
+  select tenant, type, endpoint, partition, by_event, max_age, intake
+  from postrider.routes($1, $2)
+$$;

@@ -183,19 +183,18 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   const auto route =
       of.event && order.endpoints
           ? fmt::format(
-              "select t.tenant, t.type, e.id as endpoint, "
-              "count(*) over (partition by t.tenant, t.type) as receivers "
+              "select t.tenant, t.type, e.id as endpoint, true as wanted, "
+              "null::jsonpath as predicate "
               "from (select distinct tenant, "
               "type from asked) t join postrider.endpoint e "
               "on e.tenant = t.tenant and e.id = any({})",
               endpoints)
           : fmt::format(
-              "select * from (select r.tenant, r.type, r.endpoint, count(*) "
-              "over (partition by r.tenant, r.type) as receivers "
-              "from postrider.receivers((select array_agg(tenant) from asked), "
-              "(select array_agg(type) from asked)) r "
-              "where r.endpoint is not null) r {}",
-              order.endpoints ? "where endpoint = any(" + endpoints + ")" : "");
+              "select tenant, type, endpoint, {} as wanted, predicate "
+              "from postrider.routes((select array_agg(tenant) from asked), "
+              "(select array_agg(type) from asked)) "
+              "where endpoint is not null",
+              order.endpoints ? "endpoint = any(" + endpoints + ")" : "true");
   parts_ = fmt::format(
       R"(
 with looked as materialized (
@@ -208,21 +207,32 @@ with looked as materialized (
   select distinct tenant, type from looked where true {}
 ), route as materialized ({}
 ), reach as (
-  select tenant, type, count(*) as n, min(receivers) as receivers
-  from route group by tenant, type
+  select tenant, type, count(*) filter (where wanted) as n,
+         count(*) as subscribers,
+         array_agg(endpoint) filter (where predicate is not null) as filtered,
+         array_agg(predicate) filter (where predicate is not null) as predicates
+  from route group by tenant, type having bool_or(wanted)
 ), called as materialized (
-  select l.id, n, sum(n) over (order by l.id) as upto
+  select l.id, l.kind, n, sum(n) over (order by l.id) as upto,
+         subscribers, filtered, predicates
   from looked l join reach using (tenant, type)
-  where l.kind = 'event' or receivers = 1
+), matched as materialized (
+  select id, kind, subscribers,
+         case when filtered is null then array[]::int8[]
+              else (select postrider.filtered_out(filtered, predicates, k.type,
+                                                  k.headers, k.payload)
+                    from postrider.event k where k.id = c.id) end as skipped
+  from called c where c.upto - c.n < {}
 ), chosen as materialized (
   select row_number() over (order by v.id, r.endpoint) as ordinal,
          v.id as event, r.endpoint, {}
-  from called c
+  from matched c
   join looked v on v.id = c.id
   join route r on r.tenant = v.tenant and r.type = v.type
   join postrider.endpoint e on e.id = r.endpoint
   left join postrider.endpoint_health h on h.endpoint = e.id
-  where c.upto - c.n < {} {}
+  where r.wanted and r.endpoint <> all (skipped)
+    and (c.kind = 'event' or subscribers - cardinality(skipped) = 1) {}
 ), place as (
   select case when cut.id is null then coalesce(l.last, '{}') else cut.id
          end as after_event, 0::int8 as after_delivery,
@@ -233,8 +243,8 @@ with looked as materialized (
                      filter (where upto - n < {}))[1] as id
              from called having max(upto - n) >= {}) cut on true
 ))",
-      event_owner, bind(order.after_event), looked, looks, wanted, route,
-      made_of, takes, missing, order.after_event, looks, takes, takes);
+      event_owner, bind(order.after_event), looked, looks, wanted, route, takes,
+      made_of, missing, order.after_event, looks, takes, takes);
 }
 
 std::string replay_query::bind(std::string value) {

@@ -56,8 +56,10 @@ export default {
     assert.equal(second.uid, "second");
     await refusal(409, patch({ uid: "second" }));
     await refusal(422, patch({ url: "ftp://x/" }));
-    const { detail } = await refusal(422, patch({ channels: ["a"] }));
-    assert.match(detail, /channels is not supported/);
+    const { detail } = await refusal(422, patch({ channels: ["a b"] }));
+    assert.match(detail, /channels must be names/);
+    assert.deepEqual((await patch({ channels: ["a"] })).channels, ["a"]);
+    assert.equal((await patch({ channels: null })).channels, null);
     assert.equal((await patch({ uid: null })).uid, null);
     const list = async (order) =>
       idsOf(await walk((page) => svix.endpoint.list(app, page), { order }));

@@ -1,0 +1,39 @@
+-- The endpoints whose filters do not match an event. A null predicate matches.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea) returns bigint[]
+language plpgsql stable as $$
+declare
+  body jsonb := postrider.filter_payload(payload);
+  variables jsonb := postrider.filter_variables(type, headers);
+  predicate jsonpath;
+  matches boolean;
+  i int := 0;
+  rejected bigint[] := '{}';
+begin
+  -- Too few values to reach the limit of filter_matches.
+  if octet_length(payload) <= 12288 then
+    foreach predicate in array predicates loop
+      i := i + 1;
+      if predicate is not null
+         and jsonb_path_match(body, predicate, variables, true) is not true then
+        rejected := array_append(rejected, endpoints[i]);
+      end if;
+    end loop;
+    return rejected;
+  end if;
+  foreach predicate in array predicates loop
+    i := i + 1;
+    continue when predicate is null;
+    select postrider.filter_matches(predicate, e.filter_cost, body, variables)
+    into matches from postrider.endpoint as e where e.id = endpoints[i];
+    if matches is null then
+      raise warning 'postrider: an event of type % has too many values for an '
+                    'endpoint''s filter, and is not delivered to it', type;
+    end if;
+    if matches is not true then
+      rejected := array_append(rejected, endpoints[i]);
+    end if;
+  end loop;
+  return rejected;
+end $$;

@@ -1,0 +1,59 @@
+"""A node whose endpoints are paused, so that their deliveries can be read."""
+import unittest
+import uuid
+from contextlib import ExitStack
+
+from harness import Client, database, node, postrider, receiver, sql
+
+
+class FilterCase(unittest.TestCase):
+    db: str
+    url: str
+    api: Client
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        stack = ExitStack()
+        cls.addClassCleanup(stack.close)
+        origin, _ = stack.enter_context(receiver({"/": 503}))
+        cls.url = origin + "/"
+        cls.db = stack.enter_context(database())
+        postrider("migrate", "up", db=cls.db)
+        cls.api, _ = stack.enter_context(node(cls.db))
+
+    def setUp(self) -> None:
+        self.tenant = uuid.uuid4().hex
+        self.api.call("PUT", f"/v1/tenants/{self.tenant}", {})
+
+    def endpoint_body(self, **fields: object) -> dict[str, object]:
+        return {"tenant": self.tenant, "types": ["*"], "url": self.url,
+                **fields}
+
+    def endpoint(self, uid: str, pattern: object) -> str:
+        made = self.api.call("POST", "/v1/endpoints",
+                             self.endpoint_body(uid=uid, filter=pattern))
+        self.api.call("POST", f"/v1/endpoints/{made['id']}/pause", {})
+        return str(made["id"])
+
+    def publish(self, payload: bytes, kind: str = "event") -> set[str]:
+        """Publishes in SQL, alone and in a batch; returns the receivers."""
+        single, batch = uuid.uuid4().hex, uuid.uuid4().hex
+        sql(self.db, """
+            select postrider.publish(%s, 'a.b', %s, %s, %s,
+                                     content_type => 'text/plain');
+            select postrider.publish_batch(
+              array[%s], '{a.b}', array[%s], array[%s], array[%s],
+              content_types => '{text/plain}')""",
+            self.tenant, payload, single, kind,
+            self.tenant, payload, batch, kind)
+        routed = self.routed()
+        self.assertEqual(routed[single], routed[batch])
+        return set(routed[single])
+
+    def routed(self) -> dict[str, list[str]]:
+        """The uids of the endpoints with a delivery, by event key."""
+        return dict(sql(self.db, """
+            select v.key, array(select e.uid from postrider.delivery d
+                                join postrider.endpoint e on e.id = d.endpoint
+                                where d.event = v.id order by 1)
+            from postrider.event v where v.tenant = %s""", self.tenant))
