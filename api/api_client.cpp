@@ -50,7 +50,8 @@ api_client::api_client(const std::string& base, std::string token,
       client_{unguarded(base_.port, idle, trust)} {}
 
 void api_client::send(std::string_view method, const std::string& path,
-                      std::string json, callback done) {
+                      std::string json, callback done,
+                      const std::vector<header>& headers) {
   net::http_request request;
   request.method = method;
   request.target = base_;
@@ -61,6 +62,8 @@ void api_client::send(std::string_view method, const std::string& path,
     request.headers.add("Content-Type", "application/json");
   if (!token_.empty())
     request.headers.add("Authorization", fmt::format("Bearer {}", token_));
+  for (const auto& [name, value] : headers)
+    request.headers.add(name, value);
   request.body = std::make_shared<const std::string>(std::move(json));
   client_.send(std::move(request),
                [done = std::move(done)](const attempt_result& result) {
@@ -69,9 +72,9 @@ void api_client::send(std::string_view method, const std::string& path,
                });
 }
 
-void api_client::post(const std::string& path, std::string json,
-                      callback done) {
-  send("POST", path, std::move(json), std::move(done));
+void api_client::post(const std::string& path, std::string json, callback done,
+                      const std::vector<header>& headers) {
+  send("POST", path, std::move(json), std::move(done), headers);
 }
 
 api_answer api_client::post(const std::string& path, std::string json) {

@@ -34,7 +34,8 @@ public:
 
   using callback = std::function<void(api_answer)>;
   /// `done` is called once, on another thread, and must not block.
-  void post(const std::string& path, std::string json, callback done);
+  void post(const std::string& path, std::string json, callback done,
+            const std::vector<header>& headers = {});
   /// Waits for the answer.
   api_answer post(const std::string& path, std::string json);
   /// The same for any method; `method` is a literal.
@@ -45,7 +46,7 @@ public:
 
 private:
   void send(std::string_view method, const std::string& path, std::string json,
-            callback done);
+            callback done, const std::vector<header>& headers = {});
 
   url base_;
   std::string token_;

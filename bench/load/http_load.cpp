@@ -1,5 +1,8 @@
 #include "bench/load/load_maker.hpp"
 
+#include "core/crypto/base64.hpp"
+#include "core/crypto/hmac.hpp"
+
 #include <fmt/format.h>
 
 #include <utility>
@@ -74,15 +77,26 @@ void http_load::send(const load_portion& one) {
     const std::lock_guard guard{mutex_};
     ++open_;
   }
-  api_.post(options_.batches ? "/v1/events/batch" : "/v1/events", body_of(one),
-            [this, one](const api_answer& answer) {
-              answered(one, answer);
-              if (!options_.open_loop)
-                send_next();
-              const std::lock_guard guard{mutex_};
-              --open_;
-              changed_.notify_one();
-            });
+  auto done = [this, one](const api_answer& answer) {
+    answered(one, answer);
+    if (!options_.open_loop)
+      send_next();
+    const std::lock_guard guard{mutex_};
+    --open_;
+    changed_.notify_one();
+  };
+  if (options_.github_secret.empty())
+    return api_.post(options_.batches ? "/v1/events/batch" : "/v1/events",
+                     body_of(one), done);
+  auto body = payloads_.make({one.first, one.intended});
+  const auto mac = hmac_sha256(options_.github_secret, "", body);
+  const auto id = fmt::format("{:016x}-{:019}", one.first * 0x9e3779b97f4a7c15U,
+                              one.intended);
+  api_.post("/in/bench", std::move(body), done,
+            {{"X-GitHub-Event", options_.targets.front().type},
+             {"X-GitHub-Delivery", id},
+             {"X-Hub-Signature-256",
+              "sha256=" + encode_hex({mac.data(), mac.size()})}});
 }
 
 void http_load::send_next() {
@@ -99,7 +113,7 @@ void http_load::answered(const load_portion& one, const api_answer& answer) {
       options_.batches ? answer.status == 200
                              && answer.body.starts_with(
                                  fmt::format(R"({{"accepted":{},)", one.count))
-                       : answer.status == 201;
+                       : answer.status / 100 == 2;
   if (taken)
     tally_.accepted(one);
   else if (answer.status == 503)

@@ -1,4 +1,4 @@
-#include "bench/load/load_maker.hpp"
+#include "bench/load/ingest_phase.hpp"
 #include "bench/load/payload.hpp"
 #include "bench/load/progress.hpp"
 #include "bench/load/scenarios.hpp"
@@ -29,12 +29,11 @@ void wait_for(bench_stage& stage, const Load& load, const load_tally& tally,
   }
 }
 
-/// Numbers go on where the phase before has ended.
-bench_phase accept(bench_stage& stage, const ingest_options& options,
-                   producer_way way, std::uint64_t& number,
-                   bench_report& report) {
-  load_options how;
-  how.targets = stage.targets();
+} // namespace
+
+bench_phase measure_ingest(bench_stage& stage, const ingest_options& options,
+                           producer_way way, load_options how,
+                           std::uint64_t& number, bench_report& report) {
   how.payload = stage.options().payload;
   how.connections = options.connections;
   how.batches = batched(way);
@@ -70,7 +69,12 @@ bench_phase accept(bench_stage& stage, const ingest_options& options,
   return phase;
 }
 
-} // namespace
+void start_without_leases(bench_stage& stage) {
+  stage.start_node();
+  stage.database().keep_leases();
+  stage.node().go();
+  stage.pause(500ms);
+}
 
 bench_report bench_ingest(bench_stage& stage, const ingest_options& options) {
   auto report = stage.start_report("ingest");
@@ -79,16 +83,15 @@ bench_report bench_ingest(bench_stage& stage, const ingest_options& options) {
   report.settings.emplace_back("connections",
                                std::to_string(options.connections));
   report.settings.emplace_back("loop", "closed");
-  stage.start_node();
-  stage.database().keep_leases();
-  stage.node().go();
-  stage.pause(500ms);
+  start_without_leases(stage);
   std::uint64_t number = 0;
   std::uint64_t accepted = 0;
   for (const auto way : options.ways) {
     stage.database().keep_leases();
     stage.settle();
-    auto phase = accept(stage, options, way, number, report);
+    load_options how;
+    how.targets = stage.targets();
+    auto phase = measure_ingest(stage, options, way, how, number, report);
     accepted += phase.count;
     report.phases.push_back(std::move(phase));
   }

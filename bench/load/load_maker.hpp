@@ -23,6 +23,8 @@ struct load_options {
   bool open_loop = false;
   /// Portions go as batches even when they hold one event.
   bool batches = false;
+  /// If set, events are GitHub webhooks for the source `bench`.
+  std::string github_secret = {};
 };
 
 /// Sends a plan's events to a node's API over keep-alive connections.

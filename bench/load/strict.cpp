@@ -1,11 +1,9 @@
 #include "bench/load/backlog.hpp"
 #include "bench/load/measured_work.hpp"
+#include "bench/load/rounds.hpp"
 #include "bench/load/scenarios.hpp"
 #include "store/bench/bench_rows.hpp"
 
-#include <fmt/format.h>
-
-#include <algorithm>
 #include <array>
 
 namespace postrider::app {
@@ -19,21 +17,7 @@ struct variant {
   const char* ordering;
   bool blocked = false;
   std::vector<bench_phase> rounds = {};
-
-  const bench_phase& median() {
-    std::ranges::sort(rounds, {}, &bench_phase::rate);
-    return rounds[rounds.size() / 2];
-  }
 };
-
-void compare(const bench_phase& phase, const bench_phase& base, double least,
-             bench_report& report) {
-  const auto percent = 100 * phase.rate() / std::max(base.rate(), 1e-9);
-  report.phases.push_back(phase);
-  report.verdicts.push_back(
-      {fmt::format("rate >= {:g} % of {}", least, base.name), phase.name,
-       percent, percent >= least});
-}
 
 } // namespace
 
@@ -69,10 +53,12 @@ bench_report bench_strict(bench_stage& stage, const strict_options& options) {
       if (one.blocked && rows.remove_blocked(endpoints) != 2 * options.blocked)
         report.faults.emplace_back("a blocked stream did not stay blocked");
     }
-  auto& [fifo, strict, beside] = variants;
-  report.phases.push_back(fifo.median());
-  compare(strict.median(), fifo.median(), options.least_share, report);
-  compare(beside.median(), strict.median(), options.least_share, report);
+  const auto fifo = median_round(variants[0].rounds);
+  const auto strict = median_round(variants[1].rounds);
+  report.phases.push_back(fifo);
+  compare_rates(strict, fifo, options.least_share, report);
+  compare_rates(median_round(variants[2].rounds), strict, options.least_share,
+                report);
   stage.judge(written, report, report.phases.back());
   stage.judge_attempts(report, report.phases.back());
   return report;

@@ -36,23 +36,7 @@ void add_ingest(CLI::App& bench, action& chosen) {
   auto& own = options->own;
   add_bounded(*command, "--events", own.events, CLI::Range(1, 100'000'000),
               "Events per ingest method");
-  const std::map<std::string, producer_way> names{
-      {"http", producer_way::http},
-      {"http-batch", producer_way::http_batch},
-      {"sql", producer_way::sql},
-      {"sql-batch", producer_way::sql_batch}};
-  command
-      ->add_option_function<std::vector<std::string>>(
-          "--by",
-          [&own, names](const std::vector<std::string>& ways) {
-            own.ways.clear();
-            for (const auto& way : ways)
-              own.ways.push_back(names.at(way));
-          },
-          "Ingest methods to measure (default: all)")
-      ->check(one_of({"http", "http-batch", "sql", "sql-batch"}))
-      ->type_name("WAY")
-      ->delimiter(',');
+  add_producer_ways(*command, own.ways);
   add_bounded(*command, "--batch", own.batch, CLI::Range(1, 1000),
               "Events per batch");
   add_bounded(*command, "--connections", own.connections, CLI::Range(1, 1000),
@@ -105,6 +89,26 @@ void add_e2e(CLI::App& bench, action& chosen) {
 
 } // namespace
 
+void add_producer_ways(CLI::App& command, std::vector<producer_way>& into) {
+  const std::map<std::string, producer_way> names{
+      {"http", producer_way::http},
+      {"http-batch", producer_way::http_batch},
+      {"sql", producer_way::sql},
+      {"sql-batch", producer_way::sql_batch}};
+  command
+      .add_option_function<std::vector<std::string>>(
+          "--by",
+          [&into, names](const std::vector<std::string>& ways) {
+            into.clear();
+            for (const auto& way : ways)
+              into.push_back(names.at(way));
+          },
+          "Ingest methods to measure (default: all)")
+      ->check(one_of({"http", "http-batch", "sql", "sql-batch"}))
+      ->type_name("WAY")
+      ->delimiter(',');
+}
+
 void add_bench(CLI::App& root, action& chosen) {
   auto* command = root.add_subcommand(
       "bench", "Run benchmarks on this machine and verify the deliveries");
@@ -115,6 +119,7 @@ void add_bench(CLI::App& root, action& chosen) {
   add_bench_realistic(*command, chosen);
   add_bench_isolation(*command, chosen);
   add_bench_extremes(*command, chosen);
+  add_bench_features(*command, chosen);
   add_bench_relay(*command, chosen);
   add_bench_parts(*command, chosen);
   command->footer(

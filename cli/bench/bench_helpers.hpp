@@ -83,6 +83,11 @@ inline void add_way(CLI::App& command, bool& sql) {
       ->check(one_of({"http", "sql"}));
 }
 
+/// `--by`: a list of ingest methods.
+void add_producer_ways(CLI::App& command, std::vector<producer_way>& into);
+
+void add_bench_features(CLI::App& bench, action& chosen);
+
 inline void add_keep_p99(CLI::App& command, isolation_bounds& bounds) {
   add_duration_option(command, "--keep-p99", bounds.most_delay,
                       "Fail if p99 rises by more than this (default 50ms)");

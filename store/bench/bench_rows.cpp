@@ -167,6 +167,20 @@ void bench_rows::write_backlog(const backlog& what) {
     });
 }
 
+void bench_rows::schedule_for_tomorrow(const std::string& tenant,
+                                       const std::vector<std::string>& types) {
+  impl_->link.run([&](pqxx::work& work) {
+    work.exec_params(R"(
+select count(*)
+from (select array_agg($1::text) as tenants, array_agg(type) as types,
+             array_agg('{}'::bytea) as payloads,
+             array_agg(now() + (1 + random()) * interval '1 day') as due
+      from unnest($2::text[]) as type) as given,
+     postrider.publish_batch(tenants, types, payloads, deliver_ats => due))",
+                     tenant, text_array(types));
+  });
+}
+
 void bench_rows::set_ordering(endpoint_ids endpoints,
                               const std::string& ordering) {
   impl_->link.run([&](pqxx::work& work) {

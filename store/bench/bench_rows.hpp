@@ -5,6 +5,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <vector>
 
 namespace postrider::store {
 
@@ -52,6 +53,10 @@ public:
     payload_parts payload;
   };
   void write_backlog(const backlog& what);
+
+  /// Publishes one event of each type, due at a random time tomorrow.
+  void schedule_for_tomorrow(const std::string& tenant,
+                             const std::vector<std::string>& types);
 
   void set_ordering(endpoint_ids endpoints, const std::string& ordering);
   /// Adds streams that each have a delivery in a long backoff and a blocked

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "bench/load/bench_report.hpp"
+
+#include <vector>
+
+namespace postrider::app {
+
+/// The repetition with the median rate.
+bench_phase median_round(std::vector<bench_phase> rounds);
+
+/// Adds `phase` to the report, and the verdict whether its rate is at least
+/// `least` percent of the rate of `base`.
+void compare_rates(const bench_phase& phase, const bench_phase& base,
+                   double least, bench_report& report, bool required = true);
+
+} // namespace postrider::app
