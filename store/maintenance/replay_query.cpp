@@ -18,6 +18,7 @@ case when e.ordering_key = 'endpoint' then 0
      else (select postrider.stream_of(e.ordering_key, null, k.headers, k.payload)
            from postrider.event k where k.id = v.id) end as stream,
 e.partition, e.max_age,
+case when v.expires_at > now() then v.expires_at end as expires_at,
 case when e.deleted_at is null and v.id is not null
      then coalesce(h.intake, 'queued') end as intake)";
 
@@ -25,9 +26,11 @@ case when e.deleted_at is null and v.id is not null
 // reader takes these rows for late ones if need be.
 constexpr const char* make_sql = R"(, fresh as (
   insert into postrider.delivery (endpoint, stream, deadline, event, size,
-                                  partition, state, due_at)
-  select endpoint, stream, now() + max_age, event, size, partition, intake,
-         case when intake = 'held' then 'infinity'::timestamptz end
+                                  partition, state, due_at, expires)
+  select endpoint, stream, least(now() + max_age, expires_at), event, size,
+         partition, intake,
+         case when intake = 'held' then 'infinity'::timestamptz end,
+         case when expires_at is not null then true end
   from chosen where intake <> 'cancelled'
   order by ordinal
   returning event, endpoint, id
@@ -115,10 +118,11 @@ with looked as materialized (
   from looked l
   join postrider.endpoint e on e.id = l.endpoint
   left join postrider.endpoint_health h on h.endpoint = e.id
-  left join lateral (select v.id, v.type, v.ordering_key,
+  left join lateral (select v.id, v.type, v.ordering_key, v.expires_at,
                             octet_length(v.payload) as size
                      from postrider.event v where v.id = l.event
-                       and v.erased_at is null) v on true
+                       and v.erased_at is null
+                       and (v.deliver_at > now()) is not true) v on true
   where not exists (select from postrider.delivery o
                     where o.partition = l.partition and o.id = l.delivery)
     and not exists (select from postrider.replayed r
@@ -175,6 +179,11 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
                       and d.id + 0 between v.first_delivery
                                        and v.last_delivery
                       and d.event = v.id)
+    and not exists (select from postrider.scheduled_delivery s
+                    where s.endpoint = r.endpoint
+                      and s.id + 0 between v.first_delivery
+                                       and v.last_delivery
+                      and s.event = v.id)
     and not exists (select from postrider.replayed p
                     where p.event = v.id and p.endpoint = r.endpoint))";
   const auto endpoints =
@@ -198,10 +207,11 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   parts_ = fmt::format(
       R"(
 with looked as materialized (
-  select v.id, {} as tenant, v.type, v.kind, v.ordering_key,
+  select v.id, {} as tenant, v.type, v.kind, v.ordering_key, v.expires_at,
          octet_length(v.payload) as size, v.first_delivery, v.last_delivery
   from postrider.event v
-  where v.id > {}::uuid and v.erased_at is null {}
+  where v.id > {}::uuid and v.erased_at is null
+    and (v.deliver_at > now()) is not true {}
   order by v.id limit {}
 ), asked as materialized (
   select distinct tenant, type from looked where true {}
