@@ -85,6 +85,8 @@ void write_message_fields(json_writer& out, const store::event_row& row,
   out.key("eventType").string(row.type);
   write_channels(out, channels_of(row.headers));
   out.key("tags").null();
+  if (row.deliver_at)
+    out.key("deliverAt").string(to_rfc3339(*row.deliver_at));
   out.key("payload");
   if (!payload)
     out.begin_object().end_object();
