@@ -22,7 +22,7 @@ batch_builder::item item_of(open_attempt& open, const endpoint& to,
                             const batch_splitter& splitter) {
   const auto& what = open.what;
   if (open.batch.item.empty() || open.version != to.version) {
-    POSTRIDER_FAILPOINT("partition.item." + what.event->type);
+    POSTRIDER_FAILPOINT("partition.begin." + what.event->type);
     open.batch.item = targets::batch_item(to, what.row, *what.event);
     open.version = to.version;
   }

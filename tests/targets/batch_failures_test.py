@@ -8,6 +8,8 @@ from harness import database, node, poll, postrider
 
 NEVER_MS = 60_000
 ALL = list(range(100))
+SHORT_LEASE = ("delivery.lease=4s", "delivery.heartbeat=500ms",
+               "http.timeout=2s", "http.connect_timeout=1s")
 
 
 class Failures(BatchCase):
@@ -124,7 +126,7 @@ class Restarts(BatchCase):
                 self.assertEqual(self.attempts(), {(0, 204): 100})
 
     def interrupt(self, stop):
-        """Ends a node while the second half of a batch is in flight."""
+        """Ends a node while a half of a split batch is in flight."""
         release = threading.Event()
 
         def answer(batch):
@@ -132,8 +134,7 @@ class Restarts(BatchCase):
                 release.wait(1)
             return 400 if len(batch.items) > 25 else 204
 
-        with node(self.db, "delivery.lease=4s", "delivery.heartbeat=500ms",
-                  "http.timeout=2s", "http.connect_timeout=1s") as (self.api, _):
+        with node(self.db, *SHORT_LEASE) as (self.api, _):
             self.setUp()
             self.answer = answer
             self.create(50, 500, ordering="strict")
