@@ -107,6 +107,7 @@ void publish_webhook(const call_ptr& request, const incoming_source& source,
   auto& event = events.emplace_back(webhook::to_event(
       source->id, source->settings, in, on.options.header_prefix));
   event.tenant = source->tenant;
+  event.correlation_id = request->id;
   event.payload = std::move(request->request.body);
   on.engine.ingest->submit(std::move(events),
                            [request, source](const ingest_answer& said) {

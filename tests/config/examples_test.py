@@ -71,13 +71,14 @@ class Examples(DeclaredTest):
         with self.example("railhook-in") as api, closing(
                 HTTPConnection("127.0.0.1", api.port)) as stripe:
             stripe.request("POST", "/in/stripe", body,
-                           {"Stripe-Signature": signature})
+                           {"Stripe-Signature": signature, "X-Request-Id": "1"})
             self.assertEqual(stripe.getresponse().status, 200)
             self.assertTrue(harness.poll(lambda: self.received))
         self.assertEqual(self.received[0].body, body)
         headers = self.received[0].headers
         self.assertEqual(headers["Authorization"], f"Bearer {SECRET}")
         self.assertEqual(headers["X-Forward-Attempt"], "1")
+        self.assertEqual(headers["X-Incoming-Request-Id"], "1")
 
     def test_messages(self):
         with self.example("messages") as api:
