@@ -39,6 +39,7 @@ class Requests(WebhookCase):
         headers = got[0].headers
         self.assertEqual(headers.get_all("X-GitHub-Event"), ["push"])
         self.assertEqual(headers["X-Region"], "eu")
+        self.assertIn("X-GitHub-Delivery", headers)
         for name in "X-Other", "Authorization", "X-Hub-Signature-256":
             self.assertNotIn(name, headers)
 
