@@ -19,7 +19,7 @@ resource publish_routes, batch_routes, event_routes, event_type_routes,
     endpoint_routes, secret_routes, health_routes, stats_routes, sample_routes,
     delivery_routes, attempt_routes, dead_letter_routes, operation_routes,
     node_routes, key_routes, audit_routes, config_routes, tenant_routes,
-    source_routes, webhook_routes;
+    source_routes, webhook_routes, filter_routes;
 
 namespace {
 
@@ -30,7 +30,7 @@ constexpr resource* resources[] = {
     sample_routes,    delivery_routes, attempt_routes, dead_letter_routes,
     operation_routes, node_routes,     key_routes,     audit_routes,
     config_routes,    tenant_routes,   source_routes,  webhook_routes,
-    svix::routes};
+    filter_routes,    svix::routes};
 
 bool is_native(std::string_view path) {
   return !path.starts_with("/api/");

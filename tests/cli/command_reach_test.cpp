@@ -37,6 +37,8 @@ protected:
         {"GET /v1/events/{id}", {"events", "get", "evt_x"}},
         {"GET /v1/events/{id}/payload", {"events", "payload", "evt_x"}},
         {"DELETE /v1/events/{id}/payload", {"events", "erase", "evt_x"}},
+        {"POST /v1/events/{id}/match",
+         {"endpoints", "try-filter", "evt_x", "--filter", "{}"}},
         {"POST /v1/events/{id}/replay", {"events", "replay", "evt_x"}},
         {"POST /v1/endpoints",
          {"endpoints", "create", "https://r.example/", "--types", "*",

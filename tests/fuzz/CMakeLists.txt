@@ -21,6 +21,8 @@ set(sources
   core/crypto/pem.cpp
   core/crypto/signature.cpp
   core/destination.cpp
+  core/filter/conditions.cpp
+  core/filter/filter.cpp
   core/http/address.cpp
   core/http/address_guard.cpp
   core/http/client_address.cpp
