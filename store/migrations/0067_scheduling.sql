@@ -680,9 +680,14 @@ select s.delivery, s.event, s.endpoint, s.partition, s.state, s.reason,
              generate_series(1, 126, 5) as i
         where e.id = s.endpoint) as endpoint_id
 from (
-  select d.id as delivery, d.event, d.endpoint, d.partition, d.state,
+  select d.id as delivery, d.event, d.endpoint, d.partition,
+         case when d.state = 'retrying' and d.attempts = 0
+                   and d.blocked_at is not null
+              then 'queued' else d.state end as state,
          null::text collate "C" as reason, d.attempts as number, false as sent,
-         d.due_at, null::timestamptz as ended_at, d.scheduled_as
+         case when d.blocked_at is null or d.state = 'held'
+              then d.due_at end as due_at,
+         null::timestamptz as ended_at, d.scheduled_as
   from postrider.delivery as d
   union all
   select w.id, w.event, w.endpoint, w.partition, 'scheduled', null, 0::smallint,
