@@ -42,6 +42,7 @@ void rejection_log::flush_if_due() {
 }
 
 void rejection_log::flush(store::catalog& db) {
+  const std::lock_guard writing{write_mutex_};
   std::vector<store::webhook_rejection> rows;
   {
     const std::lock_guard lock{mutex_};

@@ -29,11 +29,13 @@ public:
 
   /// Starts a write if one is due. Call it several times a second.
   void flush_if_due();
-  /// Writes now. Throws `store::error`.
+  /// Afterwards every earlier rejection can be read: it waits for a write in
+  /// flight. Throws `store::error`.
   void flush(store::catalog& db);
 
 private:
   query_fn query_;
+  std::mutex write_mutex_; ///< taken before `mutex_`
   std::mutex mutex_;
   std::map<std::pair<std::string, rejection>, store::webhook_rejection>
       pending_;

@@ -2,8 +2,10 @@
 import base64
 import json
 import re
+import ssl
 import time
 import unittest
+from urllib.request import Request, urlopen
 
 import harness
 from harness import poll, sql
@@ -62,6 +64,33 @@ class Management(WebhookCase):
                      "from postrider.webhook_source as s")
         self.assertNotIn("provider's", str((first, audit, stored))
                          + self.node.log.read_text())
+
+    def test_the_list_waits_for_rejections_that_are_being_written(self):
+        self.node = self.start("")
+        self.put("gh")
+        sql(self.db, """
+            create function slow() returns trigger language plpgsql
+              as 'begin perform pg_sleep(1); return null; end';
+            create trigger slow after insert on postrider.webhook_rejection
+              execute function slow()""")
+        self.status_with("gh", "wrong")
+        self.assertTrue(poll(lambda: sql(self.db, """
+            select 1 from pg_stat_activity
+            where wait_event = 'PgSleep' and datname = current_database()""")))
+        self.assertEqual(self.rejections("gh"), {"bad_signature": 1})
+
+    def test_the_separate_listener_uses_the_certificate_of_the_api(self):
+        node = self.start(
+            table("source", name="gh", tenant="acme", **BODY),
+            "incoming.listen=127.0.0.1:0",
+            f"api.tls_certificate_file={harness.TLS_CERT}",
+            f"api.tls_key_file={harness.TLS_KEY}")
+        port = re.search(r"webhooks on port (\d+)", node.log.read_text())[1]
+        request = Request(f"https://127.0.0.1:{port}/in/gh", b"{}",
+                          github(b"{}"))
+        with urlopen(request, context=ssl.create_default_context(
+                cafile=harness.TLS_CERT)) as response:
+            self.assertEqual(response.status, 200)
 
     def test_a_tenant_cannot_take_over_an_id(self):
         self.node = self.start("")
