@@ -1,8 +1,28 @@
 #include "api/endpoints/batch_body.hpp"
 
+#include "config/size.hpp"
 #include "core/destination.hpp"
 
 namespace postrider::api {
+
+namespace {
+
+/// `max_bytes` if it is a size with a unit, such as "64KiB".
+std::optional<int> read_size_text(object_reader& body) {
+  const auto* value = body.present("max_bytes");
+  const auto size = value && value->kind == json_kind::string
+                        ? config::parse_size(unescape(*value).value_or(""))
+                        : std::nullopt;
+  if (!size)
+    return std::nullopt;
+  if (*size >= batch_limits::min_bytes_limit
+      && *size <= batch_limits::max_bytes_limit)
+    return static_cast<int>(*size);
+  body.fail("max_bytes", "out_of_range", "must be from 1KiB to 16MiB");
+  return batch_limits::min_bytes_limit;
+}
+
+} // namespace
 
 std::string read_batch_limits(const json_value& value, batch_limits limits,
                               faults& found) {
@@ -22,9 +42,11 @@ std::string read_batch_limits(const json_value& value, batch_limits limits,
   };
   limits.max_events = read("max_events", 1, batch_limits::max_events_limit,
                            limits.max_events, defaults.max_events);
-  limits.max_bytes =
-      read("max_bytes", batch_limits::min_bytes_limit,
-           batch_limits::max_bytes_limit, limits.max_bytes, defaults.max_bytes);
+  const auto size = read_size_text(body);
+  limits.max_bytes = size ? *size
+                          : read("max_bytes", batch_limits::min_bytes_limit,
+                                 batch_limits::max_bytes_limit,
+                                 limits.max_bytes, defaults.max_bytes);
   limits.max_wait = std::chrono::milliseconds{
       read("max_wait_ms", 0, batch_limits::max_wait_ms_limit,
            static_cast<int>(limits.max_wait.count()),

@@ -37,7 +37,7 @@ int list_attempts(const attempt_list& options) {
                        path_segment(options.delivery));
   std::vector<column> columns{{"STARTED", "started_at"},
                               {"OUTCOME", "outcome"},
-                              {"RESULT", "status_code|error"},
+                              {"RESULT", "status_code|error|reason"},
                               {"MS", "duration_ms"},
                               {"N", "number"},
                               {"REASON", "reason"},

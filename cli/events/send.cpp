@@ -48,6 +48,9 @@ int send_one(const send_options& options) {
   api_session api{options};
   const auto answer = api.call("POST", "/v1/events", event);
   const auto id = required_member(answer, "id");
+  if (!options.deliver_at.empty() && !options.quiet
+      && json_member(answer, "duplicate") != "true")
+    fmt::print(stderr, "due at {}\n", options.deliver_at);
   if (!options.wait) {
     print_object(options, answer);
     return exit_done;

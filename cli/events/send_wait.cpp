@@ -41,7 +41,7 @@ void print_attempts(api_session& api, const send_options& options,
   list_output out{output,
                   {{"STARTED", "started_at"},
                    {"OUTCOME", "outcome"},
-                   {"RESULT", "status_code|error"},
+                   {"RESULT", "status_code|error|reason"},
                    {"MS", "duration_ms"},
                    {"N", "number"},
                    {"ENDPOINT", "endpoint"},
@@ -70,7 +70,8 @@ int wait_for_deliveries(api_session& api, const send_options& options,
   if (now.ids.empty() && !options.quiet)
     fmt::print(stderr,
                "{0} is stored, but no endpoint of tenant {1} subscribes to "
-               "{2}\ntry: postrider endpoints list --tenant {1}\n",
+               "{2}, or its filter excludes the event\ntry: postrider "
+               "endpoints list --tenant {1}\n",
                event, options.tenant, options.type);
   if (now.open > 0)
     throw failure{exit_timed_out,

@@ -69,6 +69,18 @@ std::string exists_at(const std::vector<field_path>& paths,
   return "(" + terms + ")";
 }
 
+/// Whether a member is an operator that lacks its array, and not a field that
+/// happens to have an operator's name.
+bool is_operation(std::string_view name, const json_value& value) {
+  if (name == "numeric")
+    return value.text.starts_with("[\"<") || value.text.starts_with("[\">")
+           || value.text.starts_with("[\"=");
+  if (name == "prefix" || name == "suffix" || name == "wildcard"
+      || name == "exists")
+    return value.kind != json_kind::array && value.kind != json_kind::object;
+  return name == "anything-but" || name == "equals-ignore-case";
+}
+
 /// Whether an object matches an event that has none of its fields.
 // NOLINTNEXTLINE(misc-no-recursion): at most `max_bytes` / 5 deep
 bool allows_absence(const json_value& value, bool alternatives = false) {
@@ -108,6 +120,8 @@ public:
         fail(inner.pointer, "is given twice");
       else if (name.find('\0') != std::string::npos)
         fail(inner.pointer, "must not contain \\u0000");
+      else if (at.in != section::root && is_operation(name, value))
+        fail(at.pointer, "must be an array: write [{\"" + name + "\": ...}]");
       else if (name == "$or")
         append_term(terms, " && ", any_of(value, inner));
       else if (descend(inner, name))
@@ -207,6 +221,12 @@ private:
     if (value.kind != json_kind::array)
       return fail(at.pointer, "must be an array of values to match, such as "
                               "[\"DE\"]");
+    if (at.paths.front().absolute == "$type")
+      for (const auto& item : api::elements_of(value))
+        if (item.kind == json_kind::string
+            && item.text.find('*') != std::string_view::npos)
+          return fail(at.pointer, "compares exactly: write [{\"wildcard\": "
+                                      + std::string{item.text} + "}]");
     const auto any = compile_conditions(value, at.pointer, found_);
     comparisons_ += any.comparisons;
     std::string terms;

@@ -20,9 +20,9 @@ class ObjectFieldsTest(FilterCase):
         error, = response.json()["errors"]
         return error["pointer"], error["detail"]
 
-    def cli(self, *arguments):
+    def cli(self, *arguments, output="--json"):
         return subprocess.run(
-            [BINARY, *arguments, "--json", "--token-file", API_KEY, "--url",
+            [BINARY, *arguments, output, "--token-file", API_KEY, "--url",
              f"http://127.0.0.1:{self.api.port}"],
             env=environment(), capture_output=True, text=True, timeout=60)
 
@@ -45,6 +45,9 @@ class ObjectFieldsTest(FilterCase):
                 ([{"exists": "true"}], "/0/exists", "true or false"),
                 ([{"anything-but": []}], "/0/anything-but", "empty"),
                 ([{"wildcard": "a\\b"}], "/0/wildcard", "backslash"),
+                ({"numeric": [">", 1]}, "", 'write [{"numeric"'),
+                ({"anything-but": ["a"]}, "", 'write [{"anything-but"'),
+                ({"prefix": "a"}, "", 'write [{"prefix"'),
                 ({"$or": [{"b": [1]}, 2]}, "/$or/1", "object"),
                 (deep, "/a" * 15, "nested")):
             with self.subTest(condition=condition):
@@ -54,6 +57,7 @@ class ObjectFieldsTest(FilterCase):
         for pattern, pointer, detail in (
                 ({"country": ["DE"]}, "/country", 'inside "payload"'),
                 ({"type": {"prefix": "a"}}, "/type", "must be an array"),
+                ({"type": ["a.*"]}, "/type", '[{"wildcard": "a.*"}]'),
                 ({"headers": ["a"]}, "/headers", "header names"),
                 ('{"type":["a"],"type":["b"]}', "/type", "twice"),
                 ('{"type":', "", "not valid JSON"), ([], "", "object"),
@@ -81,6 +85,8 @@ class ObjectFieldsTest(FilterCase):
                 ({"max_wait_ms": "7"},
                  BATCH | {"max_events": 5, "max_wait_ms": 7}),
                 ({"max_events": None}, BATCH | {"max_wait_ms": 7}),
+                ({"max_bytes": "64KiB", "max_wait_ms": 0},
+                 BATCH | {"max_bytes": 65536}),
                 (None, None), ({}, BATCH)):
             self.assertEqual(
                 self.api.call("PATCH", path, {"batch": given})["batch"], shown)
@@ -89,6 +95,7 @@ class ObjectFieldsTest(FilterCase):
         for fields, pointer in (
                 ({"batch": {"max_events": 0}}, "/batch/max_events"),
                 ({"batch": {"max_bytes": 1 << 30}}, "/batch/max_bytes"),
+                ({"batch": {"max_bytes": "1GiB"}}, "/batch/max_bytes"),
                 ({"batch": {"max_wait": 1}}, "/batch/max_wait"),
                 ({"batch": 100}, "/batch"),
                 ({"batch": {}, "format": "cloudevents-binary"}, "/batch")):
@@ -125,6 +132,17 @@ class ObjectFieldsTest(FilterCase):
                            "--tenant", self.tenant, "--filter",
                            json.dumps({"payload": {"n": [n]}}))
             self.assertEqual(run.returncode, code, run.stderr)
+
+    def test_send_explains_a_filtered_or_expired_event(self):
+        self.endpoint("a", {"payload": {"n": [1]}})
+        send = ("send", "a", "--tenant", self.tenant, "--data")
+        self.assertIn("its filter excludes",
+                      self.cli(*send, '{"n":2}', "--wait").stderr)
+        self.assertRegex(self.cli(*send, "{}", "--deliver-at", "2h").stderr,
+                         r"due at \d{4}-")
+        self.assertRegex(self.cli(*send, '{"n":1}', "--wait", "--expires-at",
+                                  "2020-01-01", output="--plain").stdout,
+                         r"failed\texpired")
 
     def test_config_file(self):
         with tempfile.TemporaryDirectory() as folder:
