@@ -25,7 +25,7 @@ public:
         limits_{.max_events = 1 + below(12), .max_bytes = 200 + below(800)} {}
 
   void play() {
-    for (int step = 0; step < 400 && !testing::Test::HasFailure(); ++step) {
+    for (int step = 0; step < 400 && !::testing::Test::HasFailure(); ++step) {
       const auto action = below(8);
       if (action < 5)
         arrive();
@@ -34,7 +34,7 @@ public:
       else if (!requests_.empty())
         finish(below(3) == 0);
     }
-    while (!testing::Test::HasFailure() && (start() || !requests_.empty()))
+    while (!::testing::Test::HasFailure() && (start() || !requests_.empty()))
       finish(false);
     EXPECT_TRUE(waiting_.empty()) << "never sent";
     EXPECT_EQ(queues_.waiting() + queues_.in_flight(), 0U);

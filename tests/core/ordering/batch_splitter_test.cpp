@@ -7,7 +7,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-class BatchSplitter : public testing::Test {
+class BatchSplitter : public ::testing::Test {
 protected:
   bool splits(const failed_batch& batch, std::optional<int> status,
               attempt_error error = attempt_error::none) {
