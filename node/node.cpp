@@ -10,6 +10,7 @@
 #include "node/metrics/exporter.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
+#include "node/public_listeners.hpp"
 #include "node/readiness.hpp"
 #include "node/reload/key_change.hpp"
 #include "node/reload/reloader.hpp"
@@ -41,8 +42,7 @@ public:
             std::bind_front(&impl::commit, this), queries())},
         policies_{policies_in(started)},
         calls_{options_for(config_), ports()},
-        api_{make_api()},
-        incoming_{make_incoming()},
+        listeners_{config_, calls_},
         admin_{admin_listener(config_), api::make_admin(ports())},
         exporter_{metric_sources()},
         vitals_{loops(), [this] { return engine_.actors(); }},
@@ -71,7 +71,8 @@ public:
     if (resources_.failed())
       return;
     begun_ = true;
-    if (config_.admin.port == 0 || config_.api.listen.port == 0 || incoming_) {
+    if (config_.admin.port == 0 || config_.api.listen.port == 0
+        || listeners_.incoming_server()) {
       const auto own = as_bound(config_);
       engine_.apply(actors::engine::prepare(live_options(own), true));
       calls_.apply(options_for(own));
@@ -79,19 +80,18 @@ public:
     engine_.start();
     sources_.start();
     admin_.start();
-    if (api_)
-      api_->start();
-    if (incoming_)
-      incoming_->start();
+    listeners_.start();
+    const bool has_api = listeners_.api_server() != nullptr;
+    const auto incoming = listeners_.incoming_port();
     log_(actors::level::info, "node",
-         (api_ ? "api on port " + std::to_string(api_->port())
-               : std::string{"no api"})
+         (has_api ? "api on port " + std::to_string(api_port())
+                  : std::string{"no api"})
              + ", admin on port " + std::to_string(admin_.port()) + ", role "
              + config_.node.role
-             + (incoming_ ? ", incoming webhooks on port "
-                                + std::to_string(incoming_->port())
-                          : "")
-             + (api_ && !config_.api.tls_key.empty() ? ", TLS on" : ""));
+             + (incoming != 0
+                    ? ", incoming webhooks on port " + std::to_string(incoming)
+                    : "")
+             + (has_api && !config_.api.tls_key.empty() ? ", TLS on" : ""));
   }
 
   void reload() {
@@ -113,10 +113,7 @@ public:
     sources_.stop();
     calls_.end_waits();
     clean_ = engine_.stop();
-    if (api_)
-      api_->stop();
-    if (incoming_)
-      incoming_->stop();
+    listeners_.stop();
     admin_.stop();
     log_(clean_ ? actors::level::info : actors::level::warn, "node",
          clean_ ? "stopped" : "stopped with work left in flight");
@@ -176,7 +173,7 @@ public:
             from.late,     from.in_window, from.partitions};
   }
 
-  std::uint16_t api_port() const { return api_ ? api_->port() : 0; }
+  std::uint16_t api_port() const { return listeners_.api_port(); }
   const net::http_server& admin() const { return admin_; }
   int fatal() const {
     if (resources_.failed())
@@ -220,7 +217,7 @@ private:
   config::config as_bound(config::config from) const {
     from.api.listen.port = api_port();
     from.admin.port = admin_.port();
-    from.incoming.port = incoming_ ? incoming_->port() : 0;
+    from.incoming.port = listeners_.incoming_port();
     return from;
   }
 
@@ -243,10 +240,7 @@ private:
       engine_.apply(part);
       calls_.apply(options_for(wanted));
       sources_.apply(source_plan(wanted));
-      if (api_)
-        api_->apply(listener);
-      if (incoming_)
-        incoming_->apply(listener);
+      listeners_.apply(listener);
       lines_.use_level(wanted.log.level);
     };
   }
@@ -254,21 +248,6 @@ private:
   static config::config named(config::config from) {
     from.node.name = node_name(from);
     return from;
-  }
-
-  /// A worker has none.
-  std::unique_ptr<net::http_server> make_api() {
-    if (config_.node.role == "worker")
-      return nullptr;
-    return std::make_unique<net::http_server>(api_listener(config_),
-                                              calls_.handler());
-  }
-
-  std::unique_ptr<net::http_server> make_incoming() {
-    if (!api_ || config_.incoming.address.empty())
-      return nullptr;
-    return std::make_unique<net::http_server>(incoming_listener(config_),
-                                              calls_.incoming_handler());
   }
 
   void commit(std::vector<new_event> events, ingest_callback done) {
@@ -314,16 +293,10 @@ private:
 
   std::string standing_still() const {
     auto stuck = engine_.stalled();
-    if (!stuck.empty() || !api_)
+    if (!stuck.empty() || !listeners_.api_server())
       return stuck;
-    std::vector<actors::named_loop> serving;
-    for (const auto* one : api_->meters())
-      serving.push_back({"api", one});
-    if (incoming_)
-      for (const auto* one : incoming_->meters())
-        serving.push_back({"incoming", one});
     const auto limit = stalled_after(config_.delivery);
-    return actors::dead_loop(serving, {limit, limit, limit});
+    return actors::dead_loop(listeners_.loops(), {limit, limit, limit});
   }
 
   /// Once it was ready it has started, whatever came after.
@@ -338,12 +311,8 @@ private:
     std::vector<actors::named_loop> out;
     for (const auto* one : engine_.loops())
       out.push_back({"client", &one->loop});
-    if (api_)
-      for (const auto* one : api_->meters())
-        out.push_back({"api", one});
-    if (incoming_)
-      for (const auto* one : incoming_->meters())
-        out.push_back({"incoming", one});
+    for (const auto& one : listeners_.loops())
+      out.push_back(one);
     for (const auto* one : admin_.meters())
       out.push_back({"admin", one});
     return out;
@@ -352,8 +321,8 @@ private:
   metrics::sources metric_sources() const {
     return {engine_,
             *meters_,
-            api_.get(),
-            incoming_.get(),
+            listeners_.api_server(),
+            listeners_.incoming_server(),
             admin_,
             lines_,
             reloader_.status(),
@@ -389,8 +358,7 @@ private:
   std::shared_ptr<ingest_pipeline> ingest_;
   api::named_policies policies_;
   api::live_api calls_;
-  std::unique_ptr<net::http_server> api_; ///< null for a worker
-  std::unique_ptr<net::http_server> incoming_; ///< null unless configured
+  public_listeners listeners_;
   net::http_server admin_;
   metrics::exporter exporter_;
   mutable std::atomic<bool> started_{false};
