@@ -10,7 +10,6 @@
 #include "core/public_id.hpp"
 #include "core/timestamp.hpp"
 #include "core/utf8.hpp"
-#include "targets/http/wire.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -149,7 +148,7 @@ cloud_attributes item_attributes(const endpoint& to, const delivery& row,
     else
       out[name] = std::move(value);
   };
-  set("webhookid", webhook_id(row));
+  set("webhookid", delivery_public_id(row.ref()));
   set("webhooksequence", std::to_string(row.id));
   set("streamsequence", row.sequence != 0 ? std::to_string(row.sequence) : "");
   set("webhookheaders", headers_object(to, event));
@@ -160,7 +159,7 @@ cloud_attributes item_attributes(const endpoint& to, const delivery& row,
 
 void write_item(json_writer& out, const endpoint& to, const delivery& row,
                 const event_content& event) {
-  out.key("id").string(webhook_id(row));
+  out.key("id").string(delivery_public_id(row.ref()));
   out.key("sequence").number(row.id);
   if (row.sequence != 0)
     out.key("stream_sequence").number(row.sequence);

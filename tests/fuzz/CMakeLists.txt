@@ -41,6 +41,7 @@ set(sources
   core/json/json_writer.cpp
   core/names.cpp
   core/public_id.cpp
+  core/schedule.cpp
   core/text/text_decoder.cpp
   core/text_encoding.cpp
   core/timestamp.cpp
