@@ -161,7 +161,8 @@ TEST_F(Publish, KeepsEverythingItWasGiven) {
       R"({"key": "k", "kind": "event", "type": "a.b", "tenant": "t", )"
       R"("headers": [{"name": "b", "value": ""}, )"
       R"({"name": "X-A", "value": "1"}], "producer": "p", "erased_at": null, )"
-      R"("deliveries": 0, "content_type": "text/plain; charset=utf-8", )"
+      R"("deliver_at": null, "deliveries": 0, "expires_at": null, )"
+      R"("content_type": "text/plain; charset=utf-8", )"
       R"("ordering_key": "o", "last_delivery": null, )"
       R"("correlation_id": "c", "first_delivery": null, )"
       R"("schema_version": "s"})");
