@@ -4,6 +4,8 @@
 #include "core/ascii.hpp"
 #include "core/filter/filter.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cctype>
 
@@ -13,6 +15,7 @@ namespace {
 
 constexpr std::string_view header_name = "svix-channels";
 constexpr std::size_t max_endpoint_channels = 10;
+constexpr std::size_t max_message_channels = 5;
 
 bool is_valid_channel(std::string_view name) {
   return !name.empty() && name.size() <= 128
@@ -57,16 +60,37 @@ std::string channel_array(const channel_list& channels) {
   return out.end_array().take();
 }
 
+channel_list read_channels(object_reader& body, std::size_t max_count,
+                           faults& found) {
+  auto names = read_strings(body, "channels", found);
+  if (names.size() > max_count)
+    body.fail("channels", "out_of_range",
+              fmt::format("must contain at most {} items", max_count));
+  else if (!std::ranges::all_of(names, is_valid_channel))
+    body.fail("channels", "bad_channel",
+              "must be names of 1 to 128 of A-Z a-z 0-9 - _ . : +");
+  return names;
+}
+
 } // namespace
 
 channel_list read_endpoint_channels(object_reader& body, faults& found) {
-  auto names = read_strings(body, "channels", found);
-  if (names.size() > max_endpoint_channels)
-    body.fail("channels", "too_many", "must contain at most 10 channels");
-  if (!std::ranges::all_of(names, is_valid_channel))
-    body.fail("channels", "bad_channel",
-              "must be names of 1 to 128 letters, digits and -_.:+");
-  return names;
+  return read_channels(body, max_endpoint_channels, found);
+}
+
+channel_list read_message_channels(object_reader& body, faults& found) {
+  return read_channels(body, max_message_channels, found);
+}
+
+void set_channels(std::vector<header>& event_headers,
+                  const channel_list& channels) {
+  if (channels.empty())
+    return;
+  std::erase_if(event_headers, [](const header& one) {
+    return same_header_name(one.name, header_name);
+  });
+  event_headers.push_back(
+      {std::string{header_name}, fmt::to_string(fmt::join(channels, ","))});
 }
 
 channel_list channels_of(const std::string& filter) {

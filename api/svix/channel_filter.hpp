@@ -16,6 +16,13 @@ using channel_list = std::vector<std::string>;
 /// An endpoint's `channels`: up to 10 names.
 channel_list read_endpoint_channels(object_reader& body, faults& found);
 
+/// A message's `channels`: up to 5 names.
+channel_list read_message_channels(object_reader& body, faults& found);
+
+/// Replaces the header, unless `channels` is empty.
+void set_channels(std::vector<header>& event_headers,
+                  const channel_list& channels);
+
 channel_list channels_of(const std::string& filter);
 channel_list channels_of(const std::vector<header>& event_headers);
 

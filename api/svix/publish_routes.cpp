@@ -4,13 +4,12 @@
 #include "api/events/ingest_answers.hpp"
 #include "api/routes.hpp"
 #include "api/svix/app_draft.hpp"
+#include "api/svix/channel_filter.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
 #include "core/http/header_names.hpp"
 #include "core/schedule.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <limits>
@@ -67,34 +66,6 @@ void read_raw_message(const json_value& value, new_event& event,
                                params.at("headers"), found);
 }
 
-std::vector<std::string> read_message_channels(object_reader& body,
-                                               faults& found) {
-  const auto is_channel = [](const std::string& name) {
-    return !name.empty() && name.size() <= 128
-           && std::ranges::all_of(name, [](const char& c) {
-                return is_id({&c, 1}) || c == '.' || c == ':' || c == '+';
-              });
-  };
-  auto names = read_strings(body, "channels", found);
-  if (names.size() > 5)
-    body.fail("channels", "out_of_range", "must contain at most 5 items");
-  else if (!std::ranges::all_of(names, is_channel))
-    body.fail("channels", "bad_channel",
-              "must be names of 1 to 128 of A-Z a-z 0-9 - _ . : +");
-  return names;
-}
-
-/// Stores them in the header that endpoints' filters look at.
-void set_channels(new_event& event, const std::vector<std::string>& names) {
-  constexpr const char* name = "svix-channels";
-  if (names.empty())
-    return;
-  std::erase_if(event.headers, [&](const header& one) {
-    return same_header_name(one.name, name);
-  });
-  event.headers.push_back({name, fmt::to_string(fmt::join(names, ","))});
-}
-
 message_draft read_message(object_reader& body, const call& request,
                            faults& found) {
   const auto& options = request.on->options;
@@ -127,7 +98,7 @@ message_draft read_message(object_reader& body, const call& request,
   if (const auto fault = check_schedule(event.deliver_at, std::nullopt,
                                         std::chrono::system_clock::now()))
     body.fail("deliverAt", "out_of_range", std::string{fault->detail});
-  set_channels(event, read_message_channels(body, found));
+  set_channels(event.headers, read_message_channels(body, found));
   refuse_unkept(body, {"tags"});
   return out;
 }
