@@ -1,5 +1,6 @@
 #include "targets/http/batch.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "targets/format.hpp"
 #include "targets/http/wire.hpp"
 
@@ -22,14 +23,7 @@ std::string as_array(std::span<const std::string_view> items) {
 }
 
 std::string batch_id(std::string_view body) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string out = "bat_";
-  for (const char c : sha256(body).substr(0, 16)) {
-    const auto byte = static_cast<unsigned char>(c);
-    out += digits[byte >> 4U];
-    out += digits[byte & 15U];
-  }
-  return out;
+  return "bat_" + encode_hex(sha256(body).substr(0, 16));
 }
 
 } // namespace
