@@ -1,4 +1,10 @@
 import { render } from "preact";
 import "./styles/base.css";
+import "./styles/components.css";
+import "./styles/table.css";
+import "./styles/shell.css";
+import { App } from "./shell/App";
+import { restoreToken } from "./shell/credentials";
 
-render(<main><h1>Postrider</h1></main>, document.body);
+restoreToken();
+render(<App />, document.getElementById("app") ?? document.body);

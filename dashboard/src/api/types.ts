@@ -1,0 +1,153 @@
+// The parts of the API's responses that the dashboard reads; see /openapi.json.
+
+export interface List<T> {
+  data: T[];
+  has_more: boolean;
+  next_cursor: string | null;
+  prev_cursor: string | null;
+}
+
+export interface Event {
+  id: string;
+  tenant: string;
+  key?: string;
+  type: string;
+  content_type: string;
+  headers: Record<string, string>;
+  ordering_key?: string;
+  correlation_id?: string;
+  producer?: string;
+  accepted_at: string;
+  deliver_at?: string;
+  expires_at?: string;
+  size: number;
+  deliveries: number;
+  payload_erased_at?: string;
+}
+
+export const deliveryStates = [
+  "queued",
+  "retrying",
+  "held",
+  "scheduled",
+  "succeeded",
+  "failed",
+  "cancelled",
+] as const;
+
+export interface Delivery {
+  id: string;
+  event: string;
+  endpoint: string;
+  tenant: string;
+  state: (typeof deliveryStates)[number];
+  reason?: string;
+  attempts: number;
+  accepted_at: string;
+  due_at?: string;
+  ended_at?: string;
+  last_status_code?: number;
+  last_error?: string;
+  event_details?: Event;
+  attempts_made?: Attempt[];
+}
+
+export interface Attempt {
+  id: string;
+  delivery: string;
+  number: number;
+  sent: boolean;
+  outcome: string;
+  status_code: number | null;
+  error?: string;
+  detail?: string;
+  reason?: string;
+  started_at?: string;
+  ended_at?: string;
+  duration_ms: number;
+  node?: string;
+  response: { body_excerpt: string };
+}
+
+export interface Health {
+  state: "healthy" | "degraded" | "suspended" | "disabled";
+  since?: string;
+  cause?: string;
+  origin?: string;
+  reason?: string;
+  next_trial_at?: string;
+  retire_at?: string;
+  not_before?: string;
+  paused: boolean;
+  paused_reason?: string;
+}
+
+export interface Backlog extends Health {
+  open?: number;
+  open_at_least?: number;
+  held?: number;
+  held_at_least?: number;
+  oldest_held_at?: string;
+  lag_seconds: number;
+  limited_by: string | null;
+  blocked_by?: string;
+  remedy?: string;
+}
+
+export interface Endpoint {
+  id: string;
+  tenant: string;
+  uid?: string;
+  url: string;
+  description: string;
+  types: string[];
+  filter: object | null;
+  ordering: string;
+  ordering_key: string;
+  retry: string;
+  max_in_flight: number;
+  rate: number | null;
+  timeout_seconds: number | null;
+  health: Health;
+  managed: boolean;
+  version: number;
+  created_at: string;
+}
+
+export interface Operation {
+  id: string;
+  kind: string;
+  state: "running" | "done" | "cancelled" | "failed";
+  done: number;
+  total: number | null;
+  skipped: number;
+  filter: {
+    tenant?: string;
+    event?: string;
+    endpoints?: string[];
+    status: string;
+    type?: string;
+    error?: string;
+  };
+  created_at: string;
+}
+
+export interface Node {
+  id: string;
+  name: string;
+  state: string;
+  role: string;
+  version: string;
+  started_at: string;
+  heartbeat_at: string;
+  leases: number;
+}
+
+export interface Source {
+  id: string;
+  kind: string;
+  state?: string;
+  lag_seconds?: number;
+  failed_rows?: number;
+  last_error?: string;
+}

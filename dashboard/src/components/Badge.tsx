@@ -1,0 +1,35 @@
+import type { ComponentChildren, VNode } from "preact";
+import type { Health } from "../api/types";
+import { humanize } from "../lib/format";
+import type { Tone } from "./States";
+
+export function Badge(props: {
+  tone: Tone;
+  children: ComponentChildren;
+}): VNode {
+  return <span class={`badge ${props.tone}`}>{props.children}</span>;
+}
+
+const statesByTone: [Tone, string[]][] = [
+  ["good", ["succeeded", "healthy", "active", "done", "running"]],
+  ["info", ["queued", "scheduled"]],
+  ["warn", ["retrying", "held", "degraded", "draining", "stopping", "paused"]],
+  ["bad", ["failed", "failing", "suspended", "stalled", "silent"]],
+];
+
+export const toneOf = (state: string): Tone =>
+  statesByTone.find(([, states]) => states.includes(state))?.[0] ?? "muted";
+
+/** The state of a delivery, node, source or operation. */
+export function StateBadge({ state }: { state: string }): VNode {
+  return <Badge tone={toneOf(state)}>{humanize(state)}</Badge>;
+}
+
+export function HealthBadge(props: {
+  health: Pick<Health, "state" | "paused">;
+}): VNode {
+  const { state, paused } = props.health;
+  return (
+    <StateBadge state={paused && state !== "disabled" ? "paused" : state} />
+  );
+}

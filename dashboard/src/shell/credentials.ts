@@ -1,0 +1,37 @@
+import { rejection, token } from "../api/client";
+import { redirect } from "../lib/router";
+import { store, stored } from "../lib/storage";
+
+/**
+ * Other sites may frame the portal page, so it never uses an operator's key:
+ * it has its own storage and accepts only portal tokens.
+ */
+export const isPortalPage = location.pathname.endsWith("/portal");
+const name = isPortalPage ? "portal-token" : "key";
+
+/** Keeps the token for this tab, or with `remember` for this browser. */
+export function setToken(value: string | null, remember = false): void {
+  store("session", name, remember ? null : value);
+  if (remember || value === null) store("local", name, value);
+  rejection.value = null;
+  token.value = value;
+}
+
+/** Removes what people paste around a key. */
+export const cleanToken = (text: string): string =>
+  text.replace(/^[\s"'`]*(bearer\s+)?|[\s"'`]+$|[\u200b-\u200d]/gi, "");
+
+/** Moves a token from #token=… into storage, out of the URL and history. */
+function takeTokenFromUrl(): boolean {
+  if (!location.hash.startsWith("#token=")) return false;
+  const given = new URLSearchParams(location.hash.slice(1)).get("token") ?? "";
+  redirect("/");
+  setToken(cleanToken(given) || null);
+  return true;
+}
+
+export function restoreToken(): void {
+  addEventListener("hashchange", takeTokenFromUrl);
+  if (!takeTokenFromUrl())
+    token.value = stored("session", name) ?? stored("local", name);
+}

@@ -1,0 +1,58 @@
+import {
+  Activity,
+  ArrowDownToLine,
+  BookOpen,
+  Building2,
+  History,
+  type IconNode,
+  KeyRound,
+  MailWarning,
+  ScrollText,
+  Send,
+  Server,
+  Webhook,
+  Zap,
+} from "lucide";
+import { can, type Session } from "../api/session";
+
+export interface Section {
+  title: string;
+  links: { path: string; label: string; icon: IconNode }[];
+}
+
+/** The pages that this session can use. */
+export function navigationOf(session: Session): Section[] {
+  const { portal, tenant } = session;
+  const admin = can(session, "admin");
+  const link = (path: string, label: string, icon: IconNode, shown = true) =>
+    shown ? [{ path, label, icon }] : [];
+  return [
+    {
+      title: "",
+      links: [
+        ...link("/", "Overview", Activity, !portal),
+        ...link("/endpoints", "Endpoints", Webhook),
+        ...link("/events", "Events", Zap),
+        ...link("/deliveries", "Deliveries", Send),
+        ...link("/dead-letters", "Dead letters", MailWarning),
+        ...link("/operations", "Replays", History),
+      ],
+    },
+    {
+      title: portal ? "Reference" : "Set up",
+      links: [
+        ...link("/event-types", "Event types", BookOpen),
+        ...link("/sources", "Sources", ArrowDownToLine, !portal),
+        ...link("/tenants", "Tenants", Building2, !tenant),
+      ],
+    },
+    {
+      title: "Administration",
+      links: [
+        ...link("/nodes", "Nodes", Server, admin),
+        ...link("/keys", "API keys", KeyRound, admin),
+        ...link("/audit-log", "Audit log", ScrollText, admin),
+      ],
+    },
+  ].filter((section) => section.links.length);
+}
