@@ -4,6 +4,7 @@
 #include "api/meters.hpp"
 #include "api/ports.hpp"
 #include "core/http/address.hpp"
+#include "core/portal/settings.hpp"
 #include "net/http_server.hpp"
 
 #include <cstddef>
@@ -37,6 +38,8 @@ struct api_options {
   /// Peers whose X-Forwarded-For header is honoured.
   std::vector<ip_network> trusted_proxies = {};
   named_policies policies = {};
+  portal_settings portal = {};
+  bool tls = false; ///< whether the API listener serves HTTPS
 };
 
 struct service;

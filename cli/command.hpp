@@ -36,6 +36,8 @@ void add_stats(CLI::App& root, action& chosen);
 void add_tenants(CLI::App& root, action& chosen);
 void add_event_types(CLI::App& root, action& chosen);
 void add_keys(CLI::App& root, action& chosen);
+void add_portal(CLI::App& root, action& chosen);
+void add_session(CLI::App& root, action& chosen);
 void add_secrets(CLI::App& root, action& chosen);
 void add_audit_log(CLI::App& root, action& chosen);
 void add_sources(CLI::App& root, action& chosen);

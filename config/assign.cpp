@@ -5,6 +5,7 @@
 #include "config/render.hpp"
 #include "config/size.hpp"
 #include "core/http/address.hpp"
+#include "core/portal/setting_values.hpp"
 #include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
@@ -80,10 +81,11 @@ result set(const text_field& to, const value& given) {
   if (!text)
     return wrong(
         fmt::format("{} is not a string (put it in quotes)", describe(given)));
-  if (to.refuse && !text->empty())
-    if (auto fault = to.refuse(*text))
+  auto normal = *text;
+  if ((to.refuse || to.parse) && !text->empty())
+    if (auto fault = to.refuse ? to.refuse(*text) : to.parse(*text, normal))
       return wrong(fmt::format("{} {}", quote_openly(*text), *fault));
-  *to.to = *text;
+  *to.to = std::move(normal);
   return std::nullopt;
 }
 
@@ -236,6 +238,26 @@ result set(const networks_field& to, const value& given) {
   return std::nullopt;
 }
 
+result set(const origins_field& to, const value& given) {
+  const auto* list = std::get_if<std::vector<item>>(&given);
+  if (!list || list->size() > portal::max_frame_origins)
+    return wrong(fmt::format("must be a list of at most {} origins (write "
+                             "[\"https://app.example.com\"])",
+                             portal::max_frame_origins));
+  std::vector<std::string> all;
+  for (const auto& one : *list) {
+    const auto* text = std::get_if<std::string>(&one);
+    if (!text)
+      return complaint{describe(one) + " is not a string", all.size()};
+    std::string origin;
+    if (const auto fault = portal::parse_frame_origin(*text, origin))
+      return complaint{quote_openly(*text) + ' ' + *fault, all.size()};
+    all.push_back(std::move(origin));
+  }
+  *to.to = std::move(all);
+  return std::nullopt;
+}
+
 result set(const ports_field& to, const value& given) {
   const auto* list = std::get_if<std::vector<item>>(&given);
   if (!list)
@@ -298,6 +320,7 @@ value from_text(const field& where, const std::string& raw) {
       return *number;
   const bool ports = std::holds_alternative<ports_field>(where);
   if (!ports && !std::holds_alternative<networks_field>(where)
+      && !std::holds_alternative<origins_field>(where)
       && !std::holds_alternative<durations_field>(where))
     return text;
   std::vector<item> list;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/portal/settings.hpp"
 #include "core/source_settings.hpp"
 
 #include <chrono>
@@ -149,6 +150,7 @@ struct config {
   api_config api;
   listen_config admin{"127.0.0.1", 9090};
   listen_config incoming; ///< no address: no listener of its own
+  portal_settings portal;
   storage_config storage;
   ingest_config ingest;
   delivery_config delivery;

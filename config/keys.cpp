@@ -3,6 +3,7 @@
 #include "config/secret.hpp"
 #include "core/crypto/pem.hpp"
 #include "core/http/url.hpp"
+#include "core/portal/setting_values.hpp"
 
 #include <algorithm>
 
@@ -122,6 +123,26 @@ std::vector<key> keys_of(config& c) {
        "(POST /in/{id}), with the certificate and limits of [api]. Empty: "
        "none.",
        listen_field{&c.incoming, true}},
+
+      {"portal", "url",
+       "Public base URL of the API listener in portal links, such as\n"
+       "\"https://hooks.example.com\". Empty: the Host of the request that\n"
+       "creates the link.",
+       text_field{&c.portal.url, nullptr, portal::parse_base_url}, live},
+      {"portal", "name", "Platform name shown in the customer portal.",
+       text_field{&c.portal.name, nullptr, portal::parse_name}, live},
+      {"portal", "color",
+       "Accent color of the customer portal, such as \"#1a73e8\".",
+       text_field{&c.portal.color, nullptr, portal::parse_color}, live},
+      {"portal", "logo",
+       "Logo of the customer portal: PNG, JPEG, WebP or SVG, at most 128KiB.",
+       secret_field{&c.portal.logo, portal::parse_logo, true,
+                    "/etc/postrider/logo.svg", false, portal::max_logo_bytes},
+       live},
+      {"portal", "frame_origins",
+       "Up to 32 origins that may embed the portal in a frame, such as\n"
+       "[\"https://app.example.com\", \"https://*.example.com\"].",
+       origins_field{&c.portal.frame_origins}, live},
 
       {"storage", "url",
        "Database URL, such as postgresql://postrider@db/postrider.",

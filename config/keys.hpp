@@ -13,9 +13,14 @@ namespace postrider::config {
 /// What is wrong with a text and what would be right; nothing if it may stand.
 using judge = std::optional<std::string> (*)(std::string_view);
 
+/// Stores the normalized form of a text, or returns what is wrong with it.
+using text_parser = std::optional<std::string> (*)(std::string_view,
+                                                   std::string& into);
+
 struct text_field {
   std::string* to;
   judge refuse = nullptr;
+  text_parser parse = nullptr;
 };
 /// One of a few words.
 struct choice_field {
@@ -57,6 +62,9 @@ struct listen_field {
 struct networks_field {
   std::vector<std::string>* to;
 };
+struct origins_field {
+  std::vector<std::string>* to;
+};
 struct ports_field {
   std::vector<std::uint16_t>* to;
 };
@@ -69,12 +77,14 @@ struct secret_field {
   bool file_only;
   std::string_view example; ///< of the file's name
   bool confidential = true; ///< warn if the file is world-readable
+  /// If not 0, the file is read as it is, up to this many bytes.
+  std::size_t binary_limit = 0;
 };
 
 using field =
     std::variant<text_field, choice_field, count_field, number_field,
                  size_field, duration_field, durations_field, listen_field,
-                 networks_field, ports_field, secret_field>;
+                 networks_field, origins_field, ports_field, secret_field>;
 
 /// When a changed value takes effect.
 enum class applies { on_reload, on_restart };

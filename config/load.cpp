@@ -190,7 +190,7 @@ private:
     const auto& to = std::get<secret_field>(which.where);
     std::string text = given.text;
     if (given.by_file) {
-      auto content = read_secret_file(given.text, variables_);
+      auto content = read_secret_file(given.text, variables_, to.binary_limit);
       if (!content.fault.empty())
         return out_.faults.push_back(out_.about(path + "_file", content.fault));
       text = std::move(content.text);

@@ -35,11 +35,17 @@ std::string text_of(const durations_field& from) {
 std::string text_of(const listen_field& from) {
   return quote(to_string(*from.to));
 }
-std::string text_of(const networks_field& from) {
+std::string quoted_list(const std::vector<std::string>& texts) {
   std::string list = "[";
-  for (const auto& one : *from.to)
+  for (const auto& one : texts)
     list += (list.size() > 1 ? ", " : "") + quote(one);
   return list + "]";
+}
+std::string text_of(const networks_field& from) {
+  return quoted_list(*from.to);
+}
+std::string text_of(const origins_field& from) {
+  return quoted_list(*from.to);
 }
 std::string text_of(const ports_field& from) {
   return fmt::format("[{}]", fmt::join(*from.to, ", "));

@@ -4,6 +4,7 @@
 #include "config/render.hpp"
 #include "config/resources/resource.hpp"
 #include "config/size.hpp"
+#include "core/portal/setting_values.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -86,6 +87,12 @@ json describe(const networks_field& from) {
           {"items", text("^[0-9a-fA-F:.]+(/[0-9]{1,3})?$")},
           {"default", *from.to}};
 }
+json describe(const origins_field& from) {
+  return {{"type", "array"},
+          {"items", text("^ *[Hh][Tt][Tt][Pp][Ss]?://[^/?#]+/? *$")},
+          {"maxItems", portal::max_frame_origins},
+          {"default", *from.to}};
+}
 json describe(const ports_field& from) {
   return {{"type", "array"},
           {"items", {{"type", "integer"}, {"minimum", 1}, {"maximum", 65'535}}},
@@ -116,7 +123,10 @@ void add(const key& one, json& section) {
   const auto twin = one.name + "_file";
   into[twin] = text();
   into[twin]["description"] =
-      "File containing the secret, or credential:NAME. " + description(one);
+      (secret->binary_limit != 0
+           ? ""
+           : "File containing the secret, or credential:NAME. ")
+      + description(one);
   if (secret->file_only)
     return;
   into[one.name] = std::move(made);

@@ -16,7 +16,8 @@ constexpr std::string_view credential = "credential:";
 } // namespace
 
 secret_content read_secret_file(const std::string& name,
-                                const environment& variables) {
+                                const environment& variables,
+                                std::size_t binary_limit) {
   std::string path = name;
   if (path.starts_with(credential)) {
     const auto folder = find(variables, "CREDENTIALS_DIRECTORY");
@@ -31,7 +32,8 @@ secret_content read_secret_file(const std::string& name,
     return {{}, "is empty: name a file, or remove the setting", false};
   try {
     input_file file{path};
-    auto text = normalize_lines(file.read_text(file_limit));
+    auto text = binary_limit != 0 ? file.read_bytes(binary_limit)
+                                  : normalize_lines(file.read_text(file_limit));
     if (text.empty())
       return {{}, path + " is empty", false};
     return {std::move(text), {}, file.world_readable()};

@@ -16,9 +16,11 @@ struct secret_content {
   bool for_everyone = false;
 };
 /// The content of a secret's file (at most 64 KiB), or what is wrong.
-/// `credential:NAME` stands for `$CREDENTIALS_DIRECTORY/NAME`.
+/// `credential:NAME` stands for `$CREDENTIALS_DIRECTORY/NAME`. With a
+/// `binary_limit`, the exact bytes up to that size.
 secret_content read_secret_file(const std::string& name,
-                                const environment& variables);
+                                const environment& variables,
+                                std::size_t binary_limit = 0);
 
 /// One line, white space around it dropped. Each returns what is wrong, never
 /// the secret itself.

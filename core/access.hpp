@@ -38,6 +38,12 @@ private:
   std::uint8_t bits_ = 0;
 };
 
+/// The portal link whose token authenticated a request.
+struct portal_grant {
+  uuid link;
+  bool read_only = false;
+};
+
 /// What whoever has a key may do.
 struct access {
   /// The key; nothing: the configuration's, or one that is not made yet.
@@ -45,6 +51,8 @@ struct access {
   scopes may;
   /// Nothing: all of them. A key of one tenant sees nothing of the others.
   std::optional<std::string> tenant;
+  /// Set for a portal token, which has a tenant and no `key`.
+  std::optional<portal_grant> portal = {};
 };
 
 } // namespace postrider

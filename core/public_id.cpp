@@ -98,6 +98,10 @@ std::string operation_public_id(const uuid& id) {
   return encode("op_", words_of(id));
 }
 
+std::string portal_link_public_id(const uuid& id) {
+  return encode("pl_", words_of(id));
+}
+
 std::optional<uuid> parse_event_id(std::string_view text) {
   // SQL and operational events give the bare UUID, which is always version 7.
   if (const auto id = parse_uuid(text); id && id->bytes[6] >> 4 == 7)
@@ -115,6 +119,10 @@ std::optional<uuid> parse_api_key_id(std::string_view text) {
 
 std::optional<uuid> parse_operation_id(std::string_view text) {
   return decode_uuid("op_", text);
+}
+
+std::optional<uuid> parse_portal_link_id(std::string_view text) {
+  return decode_uuid("pl_", text);
 }
 
 std::optional<delivery_ref> parse_delivery_id(std::string_view text) {

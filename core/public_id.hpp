@@ -46,11 +46,15 @@ std::string api_key_public_id(const uuid& id);
 /// `op_` and 26 characters: of long work that an operator asked for.
 std::string operation_public_id(const uuid& id);
 
+/// `pl_` and 26 characters: of a portal link, not its token.
+std::string portal_link_public_id(const uuid& id);
+
 /// The inverse of each; nothing for another prefix, length or alphabet.
 std::optional<uuid> parse_event_id(std::string_view text);
 std::optional<uuid> parse_endpoint_id(std::string_view text);
 std::optional<uuid> parse_api_key_id(std::string_view text);
 std::optional<uuid> parse_operation_id(std::string_view text);
+std::optional<uuid> parse_portal_link_id(std::string_view text);
 std::optional<delivery_ref> parse_delivery_id(std::string_view text);
 
 /// What an attempt's id says; it does not name the partition.

@@ -49,7 +49,10 @@ api::api_options api_options(const config::config& from,
           static_cast<std::int64_t>(from.limits.tenant_daily_bytes),
           {static_cast<int>(from.limits.tenant_endpoints),
            static_cast<int>(from.limits.tenant_keys)},
-          parse_networks(from.api.trusted_proxies)};
+          parse_networks(from.api.trusted_proxies),
+          {},
+          from.portal,
+          !from.api.tls_certificate.empty()};
 }
 
 net::http_server_options api_listener(const config::config& from) {

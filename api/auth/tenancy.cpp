@@ -44,6 +44,7 @@ problem for_one_tenant(const std::string& tenant) {
 void enter_as_tenant(call_ptr request) {
   switch (request->chosen->whose) {
   case belongs::to_filter:
+  case belongs::to_caller:
     return request->chosen->handle(request);
   case belongs::to_endpoint:
     return enter_by_id(

@@ -16,6 +16,7 @@ enum class belongs : std::uint8_t {
   to_operation,
   to_tenant,   ///< to the tenant itself
   to_platform, ///< to no tenant: no key of one may do it
+  to_caller,   ///< to the key or token itself, whatever its scopes
 };
 
 /// Goes on with the call's handler when what it names is the tenant's whose

@@ -21,6 +21,8 @@ struct author {
   /// Whose things alone it may change, and see the secrets of; nothing: all.
   std::optional<std::string> tenant = {};
   bool may_change_brokers = true;
+  /// The portal link, if the request came with a portal token.
+  std::optional<uuid> portal_link = {};
 };
 
 struct audit_row {

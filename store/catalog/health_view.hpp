@@ -26,6 +26,7 @@ struct health_view {
   std::optional<time_ms> paused_at;
   std::string pause_note;
   bool releasing = false;
+  bool paused_by_portal = false;
 };
 
 /// What waits at an endpoint; both are counted up to `open_row::most`.

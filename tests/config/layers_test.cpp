@@ -33,6 +33,8 @@ TEST_F(ConfigLayers, CanSetEveryKeyByItsVariableTypedAsInTheFile) {
     auto text = config::render(one.where);
     if (text.starts_with('"'))
       text = text.substr(1, text.size() - 2);
+    if (one.name == "frame_origins")
+      text = "https://a.example, https://b.example";
     if (text == "[]")
       text = one.name == "ports" ? "25, 5432" : "10.0.0.0/8, fd00::/8";
     // A list is written without its brackets and quotes.
