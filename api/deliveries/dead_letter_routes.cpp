@@ -187,6 +187,16 @@ void get_dead_letter_summary(call_ptr request) {
       out.key("newest_at").string(to_rfc3339(one.newest));
       out.end_object();
     }
+    out.end_array().key("by_error").begin_array();
+    for (const auto& cause : summary.by_error) {
+      out.begin_object();
+      out.key("error").string(cause.error);
+      out.key("count").number(cause.count);
+      out.key("endpoints").number(cause.endpoints);
+      out.key("oldest_at").string(to_rfc3339(cause.oldest));
+      out.key("newest_at").string(to_rfc3339(cause.newest));
+      out.end_object();
+    }
     out.end_array().end_object();
     answer_json(of, 200, std::move(out));
   });
@@ -226,7 +236,15 @@ const shape summary_shown{
                          {"count", a_count, "", always},
                          {"oldest_at", a_time, "", always},
                          {"newest_at", a_time, "", always}})),
-      "The largest groups.", always}}};
+      "The largest groups.", always},
+     {"by_error",
+      list_of(object_of({{"error", a_text, "", always},
+                         {"count", a_count, "", always},
+                         {"endpoints", a_count,
+                          "Number of endpoints with this error.", always},
+                         {"oldest_at", a_time, "", always},
+                         {"newest_at", a_time, "", always}})),
+      "Totals for every error, largest first.", always}}};
 
 shape progress_of(std::string name, std::string what) {
   return {

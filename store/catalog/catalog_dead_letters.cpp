@@ -19,6 +19,12 @@ dead_letter_group read_group(const pqxx::row& row) {
           time_of(row["oldest"]), time_of(row["newest"])};
 }
 
+dead_letter_cause read_cause(const pqxx::row& row) {
+  return {text_of(row["error"]), row["n"].as<std::int64_t>(),
+          row["endpoints"].as<std::int64_t>(), time_of(row["oldest"]),
+          time_of(row["newest"])};
+}
+
 void note_treated(pqxx::work& work, const author& by, dead_letter_action action,
                   const dead_letter_filter& filter, std::int64_t count) {
   note(work, by,
@@ -45,20 +51,27 @@ dead_letter_summary summarize_dead_letters(catalog& db,
             "postrider.failure(a.status, a.error, a.reason) as error, "
             "count(*) as n, min(a.at) as oldest, max(a.at) as newest "
             "from postrider.attempt a where {} group by 1, 2) "
-            "select g.n, g.error, e.public_id as endpoint, e.tenant, "
-            "postrider.epoch_ms(g.oldest) as oldest, "
-            "postrider.epoch_ms(g.newest) as newest, "
-            "(select sum(n) from groups)::int8 as total, "
-            "(select count(*) from groups) as groups "
-            "from groups g join postrider.endpoint e on e.id = g.endpoint "
-            "order by g.n desc, e.id, g.error limit {}",
+            "select n, error, id, endpoints, endpoint, tenant, "
+            "postrider.epoch_ms(oldest) as oldest, "
+            "postrider.epoch_ms(newest) as newest from ("
+            "(select g.n, g.error, e.id, null::int8 as endpoints, "
+            "e.public_id as endpoint, e.tenant, g.oldest, g.newest "
+            "from (select * from groups order by n desc, endpoint, error "
+            "limit {}) g join postrider.endpoint e on e.id = g.endpoint) "
+            "union all select sum(n)::int8, error, null, count(*), null, null, "
+            "min(oldest), max(newest) from groups group by error) r "
+            "order by n desc, id, error",
             those.condition(), most_groups));
   });
   dead_letter_summary out;
   for (const auto& row : rows) {
-    out.count = row["total"].as<std::int64_t>();
-    out.groups = row["groups"].as<std::int64_t>();
-    out.first.push_back(read_group(row));
+    if (row["endpoints"].is_null()) {
+      out.first.push_back(read_group(row));
+      continue;
+    }
+    const auto& cause = out.by_error.emplace_back(read_cause(row));
+    out.count += cause.count;
+    out.groups += cause.endpoints;
   }
   return out;
 }

@@ -39,10 +39,21 @@ struct dead_letter_group {
   time_ms newest;
 };
 
+/// The dead letters of all endpoints that failed with one error.
+struct dead_letter_cause {
+  std::string error;
+  std::int64_t count = 0;
+  std::int64_t endpoints = 0;
+  time_ms oldest;
+  time_ms newest;
+};
+
 struct dead_letter_summary {
   std::int64_t count = 0;               ///< in all groups
   std::int64_t groups = 0;              ///< in all
   std::vector<dead_letter_group> first; ///< the largest, a bounded number
+  /// Largest first. Error codes are a closed list, which bounds the size.
+  std::vector<dead_letter_cause> by_error;
 };
 
 /// Where a walk over dead letters goes on: only those given up until `moment`
