@@ -9,6 +9,7 @@
 #include "api/routes.hpp"
 #include "api/sources/incoming.hpp"
 #include "api/sources/webhook_directory.hpp"
+#include "api/ui/pages.hpp"
 #include "core/crypto/signature.hpp"
 #include "sources/webhook/rejection_log.hpp"
 
@@ -144,6 +145,8 @@ net::http_server::handler live_api::handler() const {
       return receive_webhook(std::move(made));
     if (made->path == document_path)
       return answer_document(*made);
+    if (is_ui_path(made->path))
+      return serve_ui(*made);
     authenticate(std::move(made), begin);
   };
 }
