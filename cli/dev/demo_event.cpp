@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include <array>
 #include <cstdlib>
 
 namespace postrider::app {
@@ -12,7 +11,6 @@ namespace postrider::app {
 namespace {
 
 constexpr std::uint64_t keys = 50; // divided by ten: no key goes both ways
-constexpr std::array types{"order.created", "order.paid", "order.shipped"};
 
 std::int64_t now() {
   return std::chrono::duration_cast<std::chrono::microseconds>(
@@ -25,7 +23,7 @@ std::int64_t now() {
 demo_event make_demo_event(const std::string& run, std::uint64_t number) {
   demo_event made;
   made.id = fmt::format("{}-{}", run, number);
-  made.type = types[number % types.size()];
+  made.type = demo_types[number % demo_types.size()].name;
   made.ordering_key = fmt::format("order-{}", number % keys);
   made.payload = fmt::format(
       R"({{"order":"{}","total":"{}.{:02}","currency":"EUR","number":{},"run":"{}","made_us":{}}})",

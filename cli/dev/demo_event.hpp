@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <string>
@@ -8,6 +9,15 @@ namespace postrider::app {
 
 /// The names of the demonstration.
 inline constexpr const char* demo_tenant = "demo";
+
+struct demo_type {
+  const char* name;
+  const char* description;
+};
+inline constexpr std::array demo_types{
+    demo_type{"order.created", "A customer placed an order."},
+    demo_type{"order.paid", "The payment for an order was captured."},
+    demo_type{"order.shipped", "An order left the warehouse."}};
 
 /// An event of the generated traffic. Its payload carries what the receiver
 /// needs to hold it against the ledger.

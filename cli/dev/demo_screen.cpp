@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <cstdio>
+#include <utility>
 
 #include <unistd.h>
 
@@ -13,6 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int block_height = 6;
+constexpr std::uint64_t lines_per_link = 12;
 
 std::string milliseconds_of(std::chrono::microseconds time) {
   return fmt::format("{:.1f} ms", static_cast<double>(time.count()) / 1000);
@@ -66,8 +68,9 @@ std::string failure_lines(const demo_result& end) {
 
 } // namespace
 
-demo_screen::demo_screen()
-    : terminal_{::isatty(STDOUT_FILENO) == 1},
+demo_screen::demo_screen(std::string dashboard_link)
+    : dashboard_link_{std::move(dashboard_link)},
+      terminal_{::isatty(STDOUT_FILENO) == 1},
       last_{std::chrono::steady_clock::now()} {}
 
 void demo_screen::show(const screen_facts& now) {
@@ -80,10 +83,11 @@ void demo_screen::show(const screen_facts& now) {
       / std::chrono::duration<double>(passed).count();
   if (terminal_) {
     // Back to the block's first line, then clear to the end of the screen.
-    if (drawn_)
+    if (updates_ > 0)
       fmt::print("\x1b[{}A\x1b[J", block_height);
+    else // outside the block: it may wrap, and redrawing would unselect it
+      fmt::print("  dashboard    {}\n", dashboard_link_);
     fmt::print("{}", block(now, rate));
-    drawn_ = true;
   } else {
     const auto& t = now.totals;
     fmt::print("{:>4} s  accepted {}  delivered {}  retried {}  pending {}  "
@@ -93,7 +97,10 @@ void demo_screen::show(const screen_facts& now) {
                milliseconds_of(t.p50), milliseconds_of(t.p99));
     if (!now.trouble.empty())
       fmt::print("        resent {}: {}\n", now.resent, now.trouble);
+    if ((updates_ + 1) % lines_per_link == 0)
+      fmt::print("        dashboard {}\n", dashboard_link_);
   }
+  ++updates_;
   std::fflush(stdout);
   last_ = moment;
   before_ = now.totals;

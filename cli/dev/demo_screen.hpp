@@ -18,15 +18,17 @@ struct screen_facts {
 };
 
 /// The live summary: one block, drawn again in place, on a terminal; a line
-/// every five seconds otherwise.
+/// every five seconds otherwise. The dashboard link stands above the block, or
+/// is repeated every minute.
 class demo_screen {
 public:
-  demo_screen();
+  explicit demo_screen(std::string dashboard_link);
   void show(const screen_facts& now);
 
 private:
+  std::string dashboard_link_;
   bool terminal_;
-  bool drawn_ = false;
+  std::uint64_t updates_ = 0;
   ledger_totals before_;
   std::chrono::steady_clock::time_point last_;
 };

@@ -52,6 +52,7 @@ private:
   config::config configure();
   void arrived(const arrival& here);
   void wait_until_ready();
+  std::string dashboard_link() const;
   void introduce() const;
   void observe();
   demo_result finish();
@@ -119,15 +120,22 @@ void demonstration::wait_until_ready() {
   }
 }
 
+/// The key is in the fragment, which a browser never sends.
+std::string demonstration::dashboard_link() const {
+  return fmt::format("http://{}:{}/ui/#token={}", loopback, node_.api_port(),
+                     config_.api.key);
+}
+
 void demonstration::introduce() const {
   const auto key = (folder_.path() / "api.key").string();
   fmt::print("\n"
-             "Postrider is running.\n"
+             "Postrider is running. This link opens the dashboard, signed in:\n"
+             "  {5}\n\n"
              "  API        http://{0}:{1}   bearer key in {2}\n"
              "  health     http://{0}:{3}/readyz\n"
              "  receiver   {4}   endpoints",
              loopback, node_.api_port(), key, node_.admin_port(),
-             receiver_.url("/"));
+             receiver_.url("/"), dashboard_link());
   for (const auto& endpoint : demo_endpoints())
     fmt::print(" {}", endpoint.path);
   fmt::print(" (one occasionally returns 503)\n\n"
@@ -158,7 +166,7 @@ screen_facts demonstration::facts() const {
 }
 
 void demonstration::observe() {
-  demo_screen screen;
+  demo_screen screen{dashboard_link()};
   while (!options_.duration || clock::now() - started_ < *options_.duration) {
     if (signals_.wait_for(100ms) || node_.fatal() != 0)
       return;
