@@ -77,7 +77,7 @@ if(POSTRIDER_SANITIZE)
 endif()
 
 foreach(folder IN ITEMS support core net store config targets sources actors api
-    node bench cli e2e faults simulation clients)
+    node bench cli e2e faults simulation clients dashboard)
   add_subdirectory(${folder})
 endforeach()
 

@@ -29,9 +29,10 @@ export async function freePort() {
 
 /**
  * Starts `postrider serve --embedded` with the tenant acme. Answers `api`,
- * `key`, `database` (a URL), `call` and `stop`.
+ * `key`, `database` (a URL), `call` and `stop`. `settings` are additional
+ * environment variables.
  */
-export async function startNode() {
+export async function startNode(settings = {}) {
   const folder = await mkdtemp(path.join(tmpdir(), "postrider-clients-"));
   await chmod(folder, 0o755);
   const data = path.join(folder, "node");
@@ -46,6 +47,7 @@ export async function startNode() {
         POSTRIDER_API__LISTEN: `127.0.0.1:${port}`,
         POSTRIDER_ADMIN__LISTEN: `127.0.0.1:${admin}`,
         POSTRIDER_GUARD__ALLOW: "127.0.0.0/8",
+        ...settings,
       },
       stdio: "inherit",
     },
@@ -81,7 +83,7 @@ export async function startNode() {
     });
     const text = await response.text();
     assert.ok(response.ok, `${method} ${target}: ${response.status} ${text}`);
-    return JSON.parse(text);
+    return text ? JSON.parse(text) : null;
   };
   await call("PUT", "/v1/tenants/acme", { name: "Acme" });
   const database = `postgresql://postrider@/postrider?host=${data}/run`;
