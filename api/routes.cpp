@@ -3,6 +3,7 @@
 #include "api/common/body_text.hpp"
 #include "api/common/query.hpp"
 #include "api/common/repeats.hpp"
+#include "api/portal/allowlist.hpp"
 #include "api/receive_body.hpp"
 #include "api/svix/routes.hpp"
 #include "api/svix/unsupported.hpp"
@@ -19,18 +20,19 @@ resource publish_routes, batch_routes, event_routes, event_type_routes,
     endpoint_routes, secret_routes, health_routes, stats_routes, sample_routes,
     delivery_routes, attempt_routes, dead_letter_routes, operation_routes,
     node_routes, key_routes, audit_routes, config_routes, tenant_routes,
-    source_routes, webhook_routes, filter_routes;
+    source_routes, webhook_routes, filter_routes, session_routes,
+    portal_link_routes;
 
 namespace {
 
 // Publishing comes first, since routes are matched in order, and Svix last.
 constexpr resource* resources[] = {
-    publish_routes,   batch_routes,    event_routes,   event_type_routes,
-    endpoint_routes,  secret_routes,   health_routes,  stats_routes,
-    sample_routes,    delivery_routes, attempt_routes, dead_letter_routes,
-    operation_routes, node_routes,     key_routes,     audit_routes,
-    config_routes,    tenant_routes,   source_routes,  webhook_routes,
-    filter_routes,    svix::routes};
+    publish_routes,   batch_routes,    event_routes,       event_type_routes,
+    endpoint_routes,  secret_routes,   health_routes,      stats_routes,
+    sample_routes,    delivery_routes, attempt_routes,     dead_letter_routes,
+    operation_routes, node_routes,     key_routes,         audit_routes,
+    config_routes,    tenant_routes,   source_routes,      webhook_routes,
+    filter_routes,    session_routes,  portal_link_routes, svix::routes};
 
 bool is_native(std::string_view path) {
   return !path.starts_with("/api/");
@@ -87,9 +89,15 @@ void enter(call_ptr request) {
                              : chosen->handle(std::move(request));
 }
 
-problem without_scope(scope needed) {
-  return {403, "forbidden",
-          "this key lacks the scope " + std::string{to_string(needed)}};
+std::optional<problem> refuse_caller(const access& who, const route& wanted) {
+  if (who.portal)
+    if (auto refused = refuse_portal_route(*who.portal, wanted))
+      return refused;
+  if (wanted.whose == belongs::to_caller || who.may.allow(wanted.needs))
+    return std::nullopt;
+  return problem{403, "forbidden",
+                 "this key lacks the scope "
+                     + std::string{to_string(wanted.needs)}};
 }
 
 } // namespace
@@ -131,8 +139,9 @@ void dispatch(call_ptr request) {
     allowed += entry.method;
   }
   request->chosen = chosen;
-  if (chosen && !request->who.may.allow(chosen->needs))
-    return answer(*request, without_scope(chosen->needs));
+  if (auto refused =
+          chosen ? refuse_caller(request->who, *chosen) : std::nullopt)
+    return answer(*request, *std::move(refused));
   if (chosen)
     return receive_body(std::move(request), [](call_ptr complete) {
       make_once(std::move(complete), enter);

@@ -62,6 +62,8 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_stats(root, chosen);
   add_tenants(root, chosen);
   add_keys(root, chosen);
+  add_portal(root, chosen);
+  add_session(root, chosen);
   add_secrets(root, chosen);
   add_audit_log(root, chosen);
   add_sources(root, chosen);

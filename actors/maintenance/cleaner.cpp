@@ -130,19 +130,20 @@ milliseconds cleaner::drop(const task& what) {
 
 milliseconds cleaner::drop_keys() {
   keys_left_ = false;
-  const auto count = [this](std::optional<std::int64_t> dropped) {
-    meters().dropped_keys.add(static_cast<std::uint64_t>(dropped.value_or(0)));
+  const auto note = [this](std::optional<std::int64_t> dropped) {
     busy_ = busy_ || !dropped;
     keys_left_ = keys_left_ || dropped == keys_at_once;
+  };
+  const auto count = [&](std::optional<std::int64_t> dropped) {
+    meters().dropped_keys.add(static_cast<std::uint64_t>(dropped.value_or(0)));
+    note(dropped);
   };
   if (rules_.keys.count() > 0)
     count(store_.drop_keys(rules_.keys, keys_at_once));
   count(store_.drop_answers(keys_at_once));
-  if (rules_.audit_log.count() > 0) {
-    const auto dropped = store_.drop_entries(rules_.audit_log, keys_at_once);
-    busy_ = busy_ || !dropped;
-    keys_left_ = keys_left_ || dropped == keys_at_once;
-  }
+  note(store_.drop_portal_links(keys_at_once));
+  if (rules_.audit_log.count() > 0)
+    note(store_.drop_entries(rules_.audit_log, keys_at_once));
   if (keys_left_)
     return breath;
   return busy_ ? soon() : rules_.every;

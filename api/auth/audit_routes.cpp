@@ -66,7 +66,8 @@ const shape entry_shown{
     "A record of a change, written in the same transaction as the change.",
     {{"at", a_time, "", always},
      {"actor", a_text,
-      "An API key id, `configuration` for the API key set in the "
+      "An API key id, a portal link id, `configuration` for the API key set in "
+      "the "
       "configuration, `config_file` or `command_line`.",
       always},
      {"name", a_text, "Name of the API key."},

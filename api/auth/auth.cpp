@@ -2,6 +2,7 @@
 
 #include "api/auth/key_directory.hpp"
 #include "api/auth/stranger_watch.hpp"
+#include "api/portal/links.hpp"
 #include "core/ascii.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
@@ -60,10 +61,9 @@ std::variant<std::string_view, problem> read_bearer(const call& request) {
 }
 
 /// What can't be a key of ours costs no look into the database.
-bool may_be_ours(std::string_view key) {
-  return key.size() == key_prefix.size() + key_digits
-         && key.starts_with(key_prefix)
-         && std::ranges::all_of(key.substr(key_prefix.size()), [](char c) {
+bool may_be_ours(std::string_view key, std::string_view prefix) {
+  return key.size() == prefix.size() + key_digits && key.starts_with(prefix)
+         && std::ranges::all_of(key.substr(prefix.size()), [](char c) {
               return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
             });
 }
@@ -101,6 +101,25 @@ void wait_for_keys(call_ptr request, std::string digest,
   });
 }
 
+/// Every request looks its token up, so revocation is immediate and no node
+/// caches the many links that a platform creates.
+void look_up_portal_token(call_ptr request, std::string digest,
+                          void (*then)(call_ptr)) {
+  request->who.portal.emplace(); // for `asker_of`
+  ask_store(request, [request, digest = std::move(digest),
+                      then](call&, store::catalog& db) {
+    const auto link = store::find_portal_token(db, digest);
+    if (!link)
+      return turn_away(
+          *request,
+          unauthenticated("the portal link has expired or was revoked"));
+    request->who.may.add(link->read_only ? scope::read : scope::manage);
+    request->who.tenant = link->tenant;
+    request->who.portal = portal_grant{link->id, link->read_only};
+    then(request);
+  });
+}
+
 } // namespace
 
 std::string fresh_key() {
@@ -119,7 +138,9 @@ void authenticate(call_ptr request, void (*then)(call_ptr)) {
     request->who.may = scopes::everything();
     return then(std::move(request));
   }
-  if (!may_be_ours(text))
+  if (may_be_ours(text, portal_token_prefix))
+    return look_up_portal_token(std::move(request), std::move(digest), then);
+  if (!may_be_ours(text, key_prefix))
     return turn_away(*request, unknown_key());
   auto found = on.keys->find(digest, key_directory::clock::now());
   if (found.wait)

@@ -1,5 +1,6 @@
 #include "api/auth/tenancy.hpp"
 
+#include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/endpoints.hpp"
@@ -21,6 +22,25 @@ tenant_of(const std::optional<store::operation_row>& row) {
   return row ? row->of.tenant : std::nullopt;
 }
 
+/// What a portal token may not do with a resource of its own tenant.
+std::optional<problem> refuse_for_portal(const route&, const auto&) {
+  return std::nullopt;
+}
+
+std::optional<problem> refuse_for_portal(const route& wanted,
+                                         const store::endpoint_row& row) {
+  return wanted.needs == scope::read ? std::nullopt
+                                     : refuse_operator_endpoint(row);
+}
+
+std::optional<problem> refuse_for_portal(const route& wanted,
+                                         const store::operation_row& row) {
+  if (wanted.needs == scope::read || row.kind != "erase")
+    return std::nullopt;
+  return problem{403, "forbidden",
+                 "a portal link cannot cancel the erasure of payloads"};
+}
+
 /// Enters when the id can be read at all.
 template <class Parse, class Find>
 void enter_by_id(call_ptr request, Parse parse, Find find,
@@ -28,8 +48,12 @@ void enter_by_id(call_ptr request, Parse parse, Find find,
   ask_store_by_id(
       request, parse, missing,
       [request, find, missing](call&, store::catalog& db, const auto& id) {
-        if (tenant_of(find(db, id)) != request->who.tenant)
+        const auto row = find(db, id);
+        if (tenant_of(row) != request->who.tenant)
           return answer(*request, missing());
+        if (request->who.portal)
+          if (auto refused = refuse_for_portal(*request->chosen, *row))
+            return answer(*request, *std::move(refused));
         request->chosen->handle(request);
       });
 }

@@ -5,9 +5,11 @@
 #include "api/routes.hpp"
 #include "core/ascii.hpp"
 #include "core/http/client_address.hpp"
+#include "core/public_id.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/catalog/order_group_conflict.hpp"
+#include "store/catalog/portal_refusal.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -104,10 +106,19 @@ store::author author_of(const call& request) {
   out.tenant = request.who.tenant;
   out.may_change_brokers =
       !out.tenant || request.on->options.guard.tenant_brokers;
+  if (request.who.portal) {
+    out.portal_link = request.who.portal->link;
+    out.what = portal_link_public_id(*out.portal_link);
+    out.name = "portal";
+    out.may_change_brokers = false;
+  }
   return out;
 }
 
 asker asker_of(const call& request) {
+  // Anyone can cause token lookups, so they share one queue like a tenant's.
+  if (request.who.portal && !request.who.tenant)
+    return {"portal tokens"};
   // Before its path is looked at, a call asks who it comes from.
   return {request.who.tenant.value_or(""), !request.chosen};
 }
@@ -128,6 +139,8 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
         } catch (const store::order_group_conflict& cause) {
           answer(*of, problem{409, "order_group_conflict", cause.what()});
         } catch (const store::broker_change& cause) {
+          answer(*of, problem{403, "forbidden", cause.what()});
+        } catch (const store::portal_refusal& cause) {
           answer(*of, problem{403, "forbidden", cause.what()});
         } catch (const store::foreign_change&) {
           answer(*of, nothing_there());

@@ -3,6 +3,7 @@
 #include "api/common/names.hpp"
 #include "api/routes.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/public_id.hpp"
 
 #include <utility>
 
@@ -88,6 +89,9 @@ void make_once(call_ptr request, void (*then)(call_ptr)) {
   auto key = read_call_key(*request);
   if (!key)
     return answer(*request, bad_key());
+  // Each portal link has its own keys. No client's key contains a space.
+  if (const auto& grant = request->who.portal)
+    key->insert(0, portal_link_public_id(grant->link) + ' ');
   ask_store(
       request,
       [request, then,

@@ -126,6 +126,8 @@ void write_health_members(json_writer& out, const store::health_view& row) {
   out.key("paused").boolean(row.paused);
   write_time(out, "paused_at", row.paused_at);
   out.text_if("paused_reason", row.pause_note);
+  if (row.paused_by_portal)
+    out.key("paused_by_portal").boolean(true);
   out.key("releasing").boolean(row.releasing);
 }
 

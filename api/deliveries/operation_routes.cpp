@@ -5,6 +5,7 @@
 #include "api/deliveries/retry_answers.hpp"
 #include "api/events/event_name.hpp"
 #include "api/openapi/bodies.hpp"
+#include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/operations.hpp"
 
@@ -53,6 +54,19 @@ void post_replay(call_ptr request) {
   });
 }
 
+/// Naming an endpoint bypasses its subscriptions, which for some endpoints a
+/// portal token must not change.
+std::optional<problem> refuse_portal_targets(const call& of, store::catalog& db,
+                                             const replay_wish& wish) {
+  if (of.who.portal)
+    for (const auto& id : wish.of.endpoints)
+      if (const auto row = store::find_endpoint(db, id);
+          row && may_see(of, *row))
+        if (auto refused = refuse_operator_endpoint(*row))
+          return refused;
+  return std::nullopt;
+}
+
 void replay_event(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
@@ -71,6 +85,8 @@ void replay_event(call_ptr request) {
     if (event->erased_at)
       return answer(of, payload_erased(*event));
     if (auto refused = refuse_early(*event))
+      return answer(of, *std::move(refused));
+    if (auto refused = refuse_portal_targets(of, db, wish))
       return answer(of, *std::move(refused));
     wish.of.event = event->id;
     wish.of.tenant = event->tenant;

@@ -11,6 +11,7 @@
 #include "core/text_encoding.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace postrider::api {
 
@@ -72,13 +73,25 @@ template <class Read>
 std::variant<replay_wish, problem>
 read_wish(const call& request, const std::vector<std::string>& known,
           Read read) {
-  return read_object(request, known, [&](object_reader& body, faults& found) {
-    replay_wish out;
-    read(body, out, found);
-    out.rate = body.number("rate_per_second", lowest_rate, highest_rate)
-                   .value_or(out.rate);
-    return out;
-  });
+  auto wish =
+      read_object(request, known, [&](object_reader& body, faults& found) {
+        replay_wish out;
+        read(body, out, found);
+        out.rate = body.number("rate_per_second", lowest_rate, highest_rate)
+                       .value_or(out.rate);
+        return out;
+      });
+  const auto* wanted = std::get_if<replay_wish>(&wish);
+  if (const auto limit = replay_wish{}.rate;
+      wanted && request.who.portal && wanted->rate > limit) {
+    const auto cause = "must be at most " + std::to_string(std::lround(limit))
+                       + " with a portal link";
+    return problem{403,
+                   "forbidden",
+                   "rate_per_second " + cause,
+                   {{"/rate_per_second", "not_allowed", cause}}};
+  }
+  return wish;
 }
 
 } // namespace

@@ -2,13 +2,14 @@
 
 #include "api/common/etag.hpp"
 #include "api/common/views.hpp"
+#include "api/portal/endpoint_rules.hpp"
 
 namespace postrider::api {
 
 void answer_endpoint(call& to, int status, const store::endpoint_row& row,
                      std::string_view secret) {
   json_writer out;
-  write_endpoint(out, row, secret);
+  write_endpoint(out, visible_to(to.who, row), secret);
   std::vector<header> headers{{"ETag", etag_of(row.version)}};
   if (status == 201)
     headers.push_back(

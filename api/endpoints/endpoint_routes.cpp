@@ -11,6 +11,7 @@
 #include "api/endpoints/health_body.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
+#include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "core/destination.hpp"
 #include "core/profile.hpp"
@@ -54,6 +55,11 @@ void post_endpoint(call_ptr request) {
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, draft.tenant))
     return answer(*request, std::move(*refused));
+  if (request->who.portal) {
+    auto refused = refuse_portal_members(std::get<json_value>(text));
+    if (refused || (refused = refuse_portal_draft(draft)))
+      return answer(*request, std::move(*refused));
+  }
   if (!draft.key)
     draft.key = make_secret();
   ask_store(std::move(request),
@@ -68,6 +74,7 @@ void get_endpoints(call_ptr request) {
     std::optional<store::health_filter> health;
     std::optional<std::string> type;
   };
+  const auto who = request->who;
   answer_list(
       std::move(request), {list_of_endpoints, 1},
       [](const query_values& query) -> std::variant<filter, problem> {
@@ -85,8 +92,8 @@ void get_endpoints(call_ptr request) {
         return list_page<store::endpoint_row>{std::move(found.rows),
                                               key_after(found.next)};
       },
-      [](json_writer& out, const store::endpoint_row& row) {
-        write_endpoint(out, row);
+      [who](json_writer& out, const store::endpoint_row& row) {
+        write_endpoint(out, visible_to(who, row));
       });
 }
 
@@ -118,14 +125,16 @@ struct change {
 
 std::variant<change, problem> plan(store::catalog& db, const uuid& id,
                                    const endpoint_patch& patch,
-                                   std::optional<std::int64_t> wanted) {
+                                   std::optional<std::int64_t> wanted,
+                                   bool by_portal) {
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
   const bool profiled = patch.fields.profile || patch.fields.ordering;
   const bool redirected =
       patch.fields.url || patch.fields.target || patch.fields.auth;
-  if (patch.headers.empty() && !masks && patch.echo.empty() && !profiled
-      && !redirected && !patch.fields.batch && !patch.fields.format)
+  if (!by_portal && patch.headers.empty() && !masks && patch.echo.empty()
+      && !profiled && !redirected && !patch.fields.batch
+      && !patch.fields.format)
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)
@@ -157,8 +166,11 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
     result.fields.headers = merged(row->headers, patch);
   if (result.fields.headers && result.fields.headers->size() > most_headers)
     return too_many_headers();
+  if (by_portal)
+    if (auto refused = refuse_portal_patch(patch, result.fields, *row))
+      return *std::move(refused);
   // Concurrent changes of `ordering` alone need not conflict.
-  if (!patch.headers.empty() || masks || !patch.echo.empty()
+  if (by_portal || !patch.headers.empty() || masks || !patch.echo.empty()
       || patch.fields.profile || !row->profile.empty() || patch.fields.target
       || patch.fields.batch || !row->batch.empty()
       || kind_of_url(row->url) != target_kind::http)
@@ -169,7 +181,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
 void apply(call& request, store::catalog& db, const uuid& id,
            const endpoint_patch& patch, std::optional<std::int64_t> wanted) {
   for (int round = 0; round < most_rounds; ++round) {
-    auto planned = plan(db, id, patch, wanted);
+    auto planned = plan(db, id, patch, wanted, request.who.portal.has_value());
     if (auto* refused = std::get_if<problem>(&planned))
       return answer(request, std::move(*refused));
     const auto& [fields, expected] = std::get<change>(planned);
@@ -218,6 +230,9 @@ void patch_endpoint(call_ptr request) {
                          found);
   if (!found.empty())
     return answer(*request, invalid_body(found));
+  if (request->who.portal)
+    if (auto refused = refuse_portal_members(std::get<json_value>(text)))
+      return answer(*request, std::move(*refused));
   ask_store(std::move(request),
             [id = *id, patch = std::move(patch),
              version = std::get<0>(wanted)](call& of, store::catalog& db) {

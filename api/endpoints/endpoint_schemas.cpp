@@ -196,6 +196,8 @@ std::vector<member> health_members() {
           {"paused", a_flag, "", always},
           {"paused_at", a_time, ""},
           {"paused_reason", a_text, ""},
+          {"paused_by_portal", a_flag,
+           "Present if a portal link paused it, so that one may resume it."},
           {"releasing", a_flag,
            "Whether the backlog of held deliveries is draining.", always}};
 }

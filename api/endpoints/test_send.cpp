@@ -1,6 +1,7 @@
 #include "api/endpoints/test_send.hpp"
 
 #include "api/common/list.hpp"
+#include "store/catalog/portal_refusal.hpp"
 #include "targets/target.hpp"
 
 namespace postrider::api {
@@ -10,6 +11,9 @@ void send_test(const call_ptr& request, store::catalog& db, const uuid& id,
   const auto aimed = store::find_sample_target(db, id);
   if (!aimed || !may_see(*request, *aimed->to))
     return answer(*request, no_endpoint());
+  if (request->who.portal)
+    if (const auto row = store::find_endpoint(db, id))
+      store::refuse_if_operator_stopped(row->health, "test");
   sample_request what{aimed->to, event, {}};
   if (!targets::target_of(*what.to).is_usable(
           *what.to, std::chrono::floor<std::chrono::seconds>(

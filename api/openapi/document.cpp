@@ -110,7 +110,9 @@ private:
     out_.key("summary").string(said.summary);
     out_.text_if("description", said.about);
     out_.key("security").begin_array().begin_object().key("key").begin_array();
-    out_.string(to_string(what.needs)).end_array().end_object().end_array();
+    if (what.whose != belongs::to_caller)
+      out_.string(to_string(what.needs));
+    out_.end_array().end_object().end_array();
     write_parameters_of(what, said);
     if (said.body)
       write_body(what, said);

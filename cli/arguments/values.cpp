@@ -29,7 +29,7 @@ bool takes_value(const CLI::Option* option) {
 bool rejects_empty(const std::string& path, const CLI::Option& option) {
   const auto name = option.get_name();
   if (option.get_required()
-      || is_among(name, {"--expect", "--ndjson", "--verify-every"}))
+      || is_among(name, {"--expect", "--link", "--ndjson", "--verify-every"}))
     return true;
   if (is_among(path, {"replay", "dead-letters retry", "dead-letters purge",
                       "events replay", "keys create"}))

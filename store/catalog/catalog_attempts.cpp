@@ -30,7 +30,7 @@ const std::string columns =
     "(extract(epoch from x.at) * 1000000)::int8 as at, "
     + scheduled_as_of("x", "delivery") + " as scheduled_as";
 
-attempt_row read_attempt(const pqxx::row& row) {
+attempt_row read_attempt(catalog& db, const pqxx::row& row) {
   attempt_row out;
   out.event = id_of(row["event"]);
   out.delivery = {row["delivery"].as<std::int64_t>(),
@@ -50,7 +50,8 @@ attempt_row read_attempt(const pqxx::row& row) {
   if (!row["reason"].is_null())
     out.reason = reason_of(row["reason"]);
   out.response = text_of(row["response"]);
-  out.node = text_of(row["node"]);
+  if (!db.state().by.portal_link) // host names are not for customers
+    out.node = text_of(row["node"]);
   out.url = text_of(row["url"]);
   out.scheduled_as = row["scheduled_as"].as<std::int64_t>(0);
   return out;
@@ -210,7 +211,7 @@ std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
   });
   std::vector<attempt_row> out;
   for (const auto& row : rows) {
-    if (auto one = read_attempt(row); one.delivery.salt == id.salt)
+    if (auto one = read_attempt(db, row); one.delivery.salt == id.salt)
       out.push_back(std::move(one));
   }
   return out;
@@ -232,7 +233,7 @@ last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries) {
   });
   std::vector<attempt_row> out;
   for (const auto& row : rows)
-    out.push_back(read_attempt(row));
+    out.push_back(read_attempt(db, row));
   return out;
 }
 
@@ -260,7 +261,7 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
       for (const auto& row : list.run(work)) {
         if (std::ssize(out.rows) == most)
           return out;
-        out.rows.push_back(read_attempt(row));
+        out.rows.push_back(read_attempt(db, row));
         const auto& last = out.rows.back();
         out.next = {row["at"].as<std::int64_t>(), last.delivery.id,
                     last.number};
@@ -283,7 +284,7 @@ std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id) {
   });
   for (const auto& row : rows) {
     // The salt tells a guess, or an id from before a backup was restored.
-    if (auto one = read_attempt(row); one.delivery.salt == id.salt)
+    if (auto one = read_attempt(db, row); one.delivery.salt == id.salt)
       return one;
   }
   return std::nullopt;

@@ -1,5 +1,6 @@
 #include "store/catalog/catalog_endpoints.hpp"
 #include "store/catalog/operations.hpp"
+#include "store/catalog/portal_refusal.hpp"
 #include "store/catalog/scheduled.hpp"
 #include "store/error.hpp"
 
@@ -131,6 +132,10 @@ void cancel_open(session& link, std::span<const deleted_endpoint> of) {
 bool delete_endpoint(catalog& db, const uuid& id,
                      std::optional<std::int64_t> expected) {
   const auto marked = db.state().link.run([&](pqxx::work& work) {
+    // Otherwise deleting and recreating it would undo the operator's action.
+    if (db.state().by.portal_link)
+      if (const auto locked = lock_endpoint_health(work, id))
+        refuse_if_operator_stopped(locked->health, "delete");
     const auto was = find_endpoint(work, id);
     auto out = mark_deleted(
         work, work.exec_params("select id from postrider.endpoint "

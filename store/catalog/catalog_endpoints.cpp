@@ -26,7 +26,7 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
        postrider.epoch_ms(e.created_at) as created_at,
        postrider.epoch_ms(e.updated_at) as updated_at,
        h.state, h.cause, h.origin, h.note, h.rung, h.paused, h.pause_note,
-       h.releasing,
+       h.releasing, h.paused_by_portal,
        postrider.epoch_ms(h.since) as since,
        postrider.epoch_ms(h.trial_at) as trial_at,
        postrider.epoch_ms(h.suspended_since)
@@ -62,6 +62,7 @@ health_view read_health(const pqxx::row& row) {
   out.paused_at = optional_time_of(row["paused_at"]);
   out.pause_note = text_of(row["pause_note"]);
   out.releasing = row["releasing"].as<bool>();
+  out.paused_by_portal = out.paused && row["paused_by_portal"].as<bool>();
   return out;
 }
 

@@ -1,5 +1,6 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_endpoints.hpp"
+#include "store/catalog/portal_refusal.hpp"
 #include "store/error.hpp"
 
 #include <fmt/core.h>
@@ -120,6 +121,13 @@ constexpr const char* name_of(health_action what) {
 
 } // namespace
 
+std::optional<endpoint_row> lock_endpoint_health(pqxx::work& work,
+                                                 const uuid& id) {
+  work.exec_params(lock_sql, to_string(id));
+  work.exec_params(find_sql + "for no key update", to_string(id));
+  return find_endpoint(work, id);
+}
+
 bool operate_endpoint(pqxx::work& work, std::int64_t key, const uuid& id,
                       health_action what, const std::string& note) {
   return work
@@ -146,10 +154,20 @@ operate_endpoint(catalog& db, const uuid& id, health_action what,
       throw error{error::kind::conflict,
                   fmt::format("version: the current version is {}, not {}",
                               version, *expected)};
-    const auto was = find_endpoint(work, id);
-    if (!operate_endpoint(work, found[0]["id"].as<std::int64_t>(), id, what,
-                          note))
+    const bool by_portal = db.state().by.portal_link.has_value();
+    const auto was =
+        by_portal ? lock_endpoint_health(work, id) : find_endpoint(work, id);
+    if (by_portal && was && what == health_action::enable)
+      refuse_if_operator_disabled(was->health, name_of(what));
+    else if (by_portal && was)
+      refuse_if_operator_paused(was->health, name_of(what));
+    const auto key = found[0]["id"].as<std::int64_t>();
+    if (!operate_endpoint(work, key, id, what, note))
       return std::nullopt;
+    if (by_portal && what == health_action::pause)
+      work.exec_params0("update postrider.endpoint_health "
+                        "set paused_by_portal = true where endpoint = $1",
+                        key);
     auto out = find_endpoint(work, id);
     note_endpoint(work, db.state().by,
                   fmt::format("endpoint.{}d", name_of(what)), was, out);

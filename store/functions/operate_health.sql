@@ -55,6 +55,11 @@ begin
     fresh.releasing := true;
     fresh.resuming := action = 'enable';
   end case;
+  -- A pause is the operator's until the caller marks it as the portal's.
+  if action in ('pause', 'resume') and was.paused_by_portal then
+    update endpoint_health as h set paused_by_portal = false
+    where h.endpoint = endpoint;
+  end if;
   perform put_health(coalesce(was.state, 'healthy'), fresh, name);
   return true;
 end $$;

@@ -112,6 +112,11 @@ where ctid = any(array(
   select ctid from postrider.kept_answer
   where began_at < now() - $1::int8 * interval '1 s'
   order by began_at limit $2::int4 for update skip locked)))";
+constexpr const char* portal_links_sql = R"(
+delete from postrider.portal_link
+where id = any(array(
+  select id from postrider.portal_link where expires_at <= now()
+  order by expires_at limit $1::int4 for update skip locked)))";
 constexpr const char* entries_sql = R"(
 delete from postrider.audit_log
 where id = any(array(
@@ -371,6 +376,12 @@ std::optional<std::int64_t> retention::drop_entries(milliseconds age,
                                                     int limit) {
   return impl_->remove([&](pqxx::work& work) {
     return work.exec_params0(clocked(entries_sql), age.count(), limit);
+  });
+}
+
+std::optional<std::int64_t> retention::drop_portal_links(int limit) {
+  return impl_->remove([&](pqxx::work& work) {
+    return work.exec_params0(clocked(portal_links_sql), limit);
   });
 }
 

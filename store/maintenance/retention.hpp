@@ -57,6 +57,8 @@ public:
   /// The same for the kept answers of calls with an Idempotency-Key, which have
   /// an age of their own.
   std::optional<std::int64_t> drop_answers(int limit);
+  /// The same for expired portal links.
+  std::optional<std::int64_t> drop_portal_links(int limit);
   /// The same for the audit log.
   std::optional<std::int64_t> drop_entries(std::chrono::milliseconds age,
                                            int limit);

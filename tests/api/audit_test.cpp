@@ -44,6 +44,9 @@ std::vector<api_audit::change> api_audit::own_changes() {
   const auto replay = json_of(post("/v1/replays", R"({"filter":{}})"), 202)
                           .at("id")
                           .get<std::string>();
+  const std::string portal = "/v1/tenants/acme/portal";
+  const auto link =
+      json_of(post(portal, "{}"), 201).at("id").get<std::string>();
   testing::sql db{url_};
   const std::string node = "0199aaaa-0000-7000-8000-000000000001";
   db("insert into postrider.node (id, name, version, migrations) values ('"
@@ -82,6 +85,10 @@ std::vector<api_audit::change> api_audit::own_changes() {
       {"PATCH /v1/tenants/{id}", "/v1/tenants/third", R"({"name":"Third"})",
        "tenant.changed"},
       {"DELETE /v1/tenants/{id}", "/v1/tenants/third", "", "tenant.deleted"},
+      {"POST /v1/tenants/{id}/portal", portal, "{}", "portal_link.created"},
+      {"DELETE /v1/tenants/{id}/portal/{link}", portal + "/" + link, "",
+       "portal_link.revoked"},
+      {"DELETE /v1/tenants/{id}/portal", portal, "", "portal_link.revoked"},
       {"PUT /v1/event-types/{id}", "/v1/event-types/order.paid",
        R"({"schema":{"type":"object"},"validate":"warn"})",
        "event_type.created"},
@@ -165,6 +172,10 @@ std::vector<api_audit::change> api_audit::svix_changes() {
        R"({"ids":["own-1"]})", "event.payload_erased"},
       {"POST /api/v1/app/{app}/msg/expunge-all-contents",
        app + "/msg/expunge-all-contents", "", "erasure.created"},
+      {"POST /api/v1/auth/app-portal-access/{app}",
+       "/api/v1/auth/app-portal-access/acme", "{}", "portal_link.created"},
+      {"POST /api/v1/auth/app/{app}/expire-all",
+       "/api/v1/auth/app/acme/expire-all", "{}", "portal_link.revoked"},
       {"POST /api/v1/event-type", "/api/v1/event-type", R"({"name":"t"})",
        "event_type.created"},
       {"PUT /api/v1/event-type/{name}", "/api/v1/event-type/t", "{}",
@@ -186,8 +197,10 @@ TEST_F(api_audit, HoldsEveryChangeWithItsAuthorAndOrigin) {
   const auto made = make_key(R"("admin")", R"("name":"ops")");
   const auto key = made.at("key").get<std::string>();
   // No changes: events and what is only looked at. `app/serve_test` has the
-  // configuration.
+  // configuration, and `portal_links_test.py` signing out.
   std::set<std::string> left{
+      "DELETE /v1/session",
+      "POST /api/v1/auth/logout",
       "POST /v1/events",
       "POST /v1/events/batch",
       "POST /v1/events/{id}/match",

@@ -54,10 +54,17 @@ protected:
               201);
     const auto api_key = make_key(R"("read")", R"("tenant":"other")");
     own_.operation = make_operation("acme");
+    const auto portal_link = [&](const std::string& tenant) {
+      return json_of(post("/v1/tenants/" + tenant + "/portal", "{}"), 201)
+          .at("id")
+          .get<std::string>();
+    };
+    own_.portal_link = portal_link("acme");
     strangers_ = {{"other", "nobody"}, {"theirs", "nothing"}};
-    for (const auto& id : {foreign_.endpoint, foreign_.event, foreign_.delivery,
-                           foreign_.attempt, make_operation("other"),
-                           api_key.at("id").get<std::string>()})
+    for (const auto& id :
+         {foreign_.endpoint, foreign_.event, foreign_.delivery,
+          foreign_.attempt, make_operation("other"), portal_link("other"),
+          api_key.at("id").get<std::string>()})
       strangers_.push_back(
           {id, id.substr(0, id.find('_') + 1) + std::string(26, '0')});
   }
@@ -136,7 +143,8 @@ TEST_F(api_matrix, EachScopeIsGoodForWhatIsDocumented) {
           with(key, one.method,
                filled(one.path, {"nobody", "nobody", "nobody"}), "{}");
       SCOPED_TRACE(name_of(one) + " " + std::string{to_string(given)});
-      if (by.allow(scope_by_rule(one))) {
+      if (one.path == "/v1/session" || one.path == "/api/v1/auth/logout"
+          || by.allow(scope_by_rule(one))) {
         EXPECT_NE(answer.status, 403) << answer.body;
         EXPECT_NE(answer.status, 401) << answer.body;
       } else {

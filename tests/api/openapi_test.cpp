@@ -24,7 +24,10 @@ TEST_F(api_document, DescribesEveryRoute) {
         testing::described_call(document_, route.method, route.path);
     ASSERT_TRUE(call) << route.path;
     EXPECT_EQ(call->at("operationId"), route.spec.id);
-    EXPECT_EQ(call->at("security")[0].at("key")[0], to_string(route.needs));
+    EXPECT_EQ(call->at("security")[0].at("key"),
+              route.path == "/v1/session"
+                  ? json::array()
+                  : json::array({std::string{to_string(route.needs)}}));
   }
 }
 

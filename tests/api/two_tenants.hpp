@@ -20,6 +20,7 @@ protected:
     std::string delivery;
     std::string attempt;
     std::string operation = {};
+    std::string portal_link = "pl_none";
   };
 
   void SetUp() override {
@@ -71,13 +72,22 @@ protected:
   static std::array<std::string, 3> ids_for(std::string_view path,
                                             const things& of) {
     const std::map<std::string_view, std::string> by{
-        {"tenants", of.tenant},       {"app", of.tenant},
-        {"endpoints", of.endpoint},   {"endpoint", of.endpoint},
-        {"events", of.event},         {"msg", of.event},
-        {"deliveries", of.delivery},  {"attempts", of.attempt},
-        {"operations", of.operation}, {"background-task", of.operation},
-        {"event-types", "a.b"},       {"event-type", "a.b"},
-        {"attempt", of.attempt},      {"sources", of.tenant}};
+        {"tenants", of.tenant},
+        {"app", of.tenant},
+        {"endpoints", of.endpoint},
+        {"endpoint", of.endpoint},
+        {"events", of.event},
+        {"msg", of.event},
+        {"deliveries", of.delivery},
+        {"attempts", of.attempt},
+        {"operations", of.operation},
+        {"background-task", of.operation},
+        {"event-types", "a.b"},
+        {"event-type", "a.b"},
+        {"attempt", of.attempt},
+        {"sources", of.tenant},
+        {"app-portal-access", of.tenant},
+        {"portal", of.portal_link}};
     std::array<std::string, 3> out;
     std::size_t at = 0;
     std::string_view before;

@@ -11,6 +11,7 @@ import endpoints from "./svix/endpoints.js";
 import eventTypes from "./svix/event_types.js";
 import { createFixture, refusal } from "./svix/fixture.js";
 import messages from "./svix/messages.js";
+import portal from "./svix/portal.js";
 import replays from "./svix/replays.js";
 
 globalThis.crypto ??= webcrypto; // Node 18 has it behind a flag
@@ -22,11 +23,13 @@ const cases = {
   ...attempts,
   ...replays,
   ...eventTypes,
+  ...portal,
 };
 
 // Matches the name of an unsupported method, and the word that its error has.
 const unsupported = new RegExp(
-  "^(authentication|autoconfig|connector|destination|environment|ingest|" +
+  "^(authentication(?!.(appPortalAccess|expireAll|logout))|autoconfig|" +
+    "connector|destination|environment|ingest|" +
     "integration|operationalWebhook|statistics|streaming)|" +
     "transformation|poller",
   "i",

@@ -40,6 +40,7 @@ set(sources
   core/json/json_tree.cpp
   core/json/json_writer.cpp
   core/names.cpp
+  core/portal/setting_values.cpp
   core/public_id.cpp
   core/schedule.cpp
   core/text/text_decoder.cpp

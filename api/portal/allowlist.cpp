@@ -1,0 +1,78 @@
+#include "api/portal/allowlist.hpp"
+
+#include "api/routes.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr auto portal_allowlist = std::to_array<std::string_view>({
+    "GET /v1/session",
+    "DELETE /v1/session",
+    "POST /api/v1/auth/logout",
+
+    "GET /v1/overview",
+    "GET /v1/search",
+    "GET /v1/series",
+    "GET /v1/event-types",
+    "GET /v1/event-types/{id}",
+
+    "GET /v1/events",
+    "GET /v1/events/{id}",
+    "GET /v1/events/{id}/payload",
+    "POST /v1/events/{id}/match",
+    "POST /v1/events/{id}/replay",
+
+    "GET /v1/deliveries",
+    "GET /v1/deliveries/{id}",
+    "GET /v1/deliveries/{id}/attempts",
+    "POST /v1/deliveries/{id}/retry",
+    "POST /v1/deliveries/{id}/reset",
+    "POST /v1/deliveries/{id}/cancel",
+    "GET /v1/attempts",
+    "GET /v1/attempts/{id}",
+    "GET /v1/attempts/{id}/request",
+
+    "GET /v1/dead-letters",
+    "GET /v1/dead-letters/summary",
+    "POST /v1/dead-letters/retry",
+    "POST /v1/replays",
+    "GET /v1/operations",
+    "GET /v1/operations/{id}",
+    "DELETE /v1/operations/{id}",
+
+    "GET /v1/endpoints",
+    "POST /v1/endpoints",
+    "GET /v1/endpoints/{id}",
+    "PATCH /v1/endpoints/{id}",
+    "DELETE /v1/endpoints/{id}",
+    "GET /v1/endpoints/{id}/health",
+    "GET /v1/endpoints/{id}/health/history",
+    "GET /v1/endpoints/{id}/stats",
+    "POST /v1/endpoints/{id}/pause",
+    "POST /v1/endpoints/{id}/resume",
+    "POST /v1/endpoints/{id}/enable",
+    "POST /v1/endpoints/{id}/test",
+    "GET /v1/endpoints/{id}/public-key",
+    "GET /v1/endpoints/{id}/secret",
+    "POST /v1/endpoints/{id}/secret/rotate",
+});
+
+} // namespace
+
+std::optional<problem> refuse_portal_route(const portal_grant& grant,
+                                           const route& wanted) {
+  const auto name = std::string{wanted.method} + ' ' + std::string{wanted.path};
+  if (std::ranges::count(portal_allowlist, name) == 0)
+    return problem{403, "forbidden", "a portal link cannot call " + name};
+  if (grant.read_only && wanted.whose != belongs::to_caller
+      && (wanted.method != "GET" || wanted.needs != scope::read))
+    return problem{403, "forbidden",
+                   "a read-only portal link cannot call " + name};
+  return std::nullopt;
+}
+
+} // namespace postrider::api

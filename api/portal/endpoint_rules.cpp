@@ -1,0 +1,159 @@
+#include "api/portal/endpoint_rules.hpp"
+
+#include "core/batch_limits.hpp"
+#include "core/destination.hpp"
+#include "core/endpoint_field_table.hpp"
+#include "core/http/header_names.hpp"
+
+#include <algorithm>
+
+namespace postrider::api {
+
+namespace {
+
+constexpr auto echoed_fields =
+    std::to_array<std::string_view>({"id", "tenant", "uid", "health", "managed",
+                                     "version", "created_at", "updated_at"});
+
+bool portal_may_set(std::string_view field) {
+  return std::ranges::count(portal_endpoint_fields, field) > 0;
+}
+
+void add_closed_field(std::string_view field, faults& found) {
+  found.add(pointer_to("", field), "not_allowed",
+            "cannot be changed with a portal link");
+}
+
+std::optional<problem> forbidden_fields(const faults& found) {
+  if (found.empty())
+    return std::nullopt;
+  const auto& first = found.listed().front();
+  return problem{403, "forbidden", first.pointer.substr(1) + ' ' + first.detail,
+                 found.listed()};
+}
+
+template <class T>
+bool same_setting(const endpoint_field& field, const T& wanted,
+                  const T& stored) {
+  if constexpr (std::is_same_v<T, std::string>) {
+    // The database returns JSON in its own layout.
+    const auto limits =
+        field.kind == text_kind::batch ? parse_batch(stored) : std::nullopt;
+    if (limits)
+      return wanted == format_batch(*limits);
+  }
+  return wanted == stored;
+}
+
+void check_closed_fields(const endpoint_fields& wanted,
+                         const endpoint_values& stored, faults& found) {
+  if (wanted.url && kind_of_url(*wanted.url) != target_kind::http)
+    return found.add("/url", "not_allowed",
+                     "must be an http or https URL with a portal link");
+  const auto check = [&](const endpoint_field& field, const auto& change,
+                         const auto& value) {
+    if (change && !portal_may_set(field.name)
+        && !same_setting(field, *change, value_or_zero(value)))
+      add_closed_field(field.name, found);
+  };
+  for_each_endpoint_field(check, wanted, stored);
+}
+
+bool same_origin(std::string_view first, std::string_view second) {
+  const auto one = parse_url(first);
+  const auto other = parse_url(second);
+  const auto* a = std::get_if<url>(&one);
+  const auto* b = std::get_if<url>(&other);
+  return a && b && a->tls == b->tls && a->host == b->host && a->port == b->port;
+}
+
+/// Masked values have been dropped from `patch.headers` and `planned`, so what
+/// these lack is what the endpoint would keep.
+void check_kept_credentials(const endpoint_patch& patch,
+                            const endpoint_fields& planned,
+                            const store::endpoint_row& current, faults& found) {
+  const auto add = [&](std::string pointer) {
+    found.add(std::move(pointer), "stored_credential",
+              "would be sent to a different scheme, host or port; enter its "
+              "value again or remove it");
+  };
+  if (!current.auth.empty() && !planned.auth)
+    add("/auth");
+  if (!current.certificate.empty() && !planned.certificate)
+    add("/client_certificate");
+  for (const auto& kept : planned.headers.value_or(current.headers))
+    if (std::ranges::none_of(patch.headers, [&](const auto& given) {
+          return same_header_name(given.first, kept.name);
+        }))
+      add(pointer_to("/headers", kept.name));
+}
+
+} // namespace
+
+std::optional<problem>
+refuse_operator_endpoint(const store::endpoint_row& row) {
+  if (row.managed)
+    return problem{403, "forbidden",
+                   "this endpoint is managed by a configuration file, so a "
+                   "portal link can only view it"};
+  if (kind_of_url(row.url) != target_kind::http)
+    return problem{403, "forbidden",
+                   "this is a broker endpoint, so a portal link can only view "
+                   "it"};
+  return std::nullopt;
+}
+
+std::optional<problem> refuse_portal_members(const json_value& body) {
+  faults found;
+  for (const auto& member : members_of(body)) {
+    bool known = portal_may_set(member.key)
+                 || std::ranges::count(echoed_fields, member.key) > 0;
+    for_each_endpoint_field([&](const endpoint_field& field) {
+      known = known || field.name == member.key;
+    });
+    if (!known)
+      add_closed_field(member.key, found);
+  }
+  return forbidden_fields(found);
+}
+
+std::optional<problem> refuse_portal_draft(const endpoint_draft& draft) {
+  faults found;
+  // Configuration files and Svix clients find their endpoints by uid.
+  if (!draft.uid.empty())
+    add_closed_field("uid", found);
+  // Named first, since the other fields may only hold the profile's values.
+  if (!draft.fields.profile.value_or("").empty())
+    add_closed_field("profile", found);
+  else
+    check_closed_fields(draft.fields, {}, found);
+  return forbidden_fields(found);
+}
+
+std::optional<problem> refuse_portal_patch(const endpoint_patch& patch,
+                                           const endpoint_fields& planned,
+                                           const store::endpoint_row& current) {
+  if (auto refused = refuse_operator_endpoint(current))
+    return refused;
+  faults found;
+  if (planned.profile && planned.profile != current.profile)
+    add_closed_field("profile", found);
+  else
+    check_closed_fields(planned, current, found);
+  if (planned.url && !same_origin(*planned.url, current.url))
+    check_kept_credentials(patch, planned, current, found);
+  return forbidden_fields(found);
+}
+
+bool hides_header_values(const access& who, const store::endpoint_row& row) {
+  return who.portal && (who.portal->read_only || refuse_operator_endpoint(row));
+}
+
+store::endpoint_row visible_to(const access& who, store::endpoint_row row) {
+  if (hides_header_values(who, row))
+    for (auto& one : row.headers)
+      one.value = masked_value;
+  return row;
+}
+
+} // namespace postrider::api

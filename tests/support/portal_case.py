@@ -1,0 +1,62 @@
+"""A node with two tenants per test, and portal tokens of the first."""
+import unittest
+import uuid
+
+from harness import database, node, poll, postrider, receiver
+
+MASK = "********"
+
+
+class PortalCase(unittest.TestCase):
+    settings: tuple[str, ...] = ()
+
+    @classmethod
+    def setUpClass(cls):
+        cls.db = cls.enterClassContext(database())
+        postrider("migrate", "up", db=cls.db)
+        cls.origin, cls.received = cls.enterClassContext(
+            receiver({"/refuse": 400, "/gone": 410}))
+        cls.api, cls.admin = cls.enterClassContext(node(cls.db, *cls.settings))
+
+    def setUp(self):
+        self.tenant, self.other = self.new_tenant(), self.new_tenant()
+        self.token = self.link()["token"]
+        self.viewer = self.link(read_only=True)["token"]
+
+    def new_tenant(self):
+        tenant = uuid.uuid4().hex
+        self.api.call("PUT", f"/v1/tenants/{tenant}", {"name": "Acme"})
+        return tenant
+
+    def link(self, tenant="", **options):
+        return self.api.call(
+            "POST", f"/v1/tenants/{tenant or self.tenant}/portal", options)
+
+    def draft(self, **fields):
+        return {"tenant": self.tenant, "url": self.origin + "/hook",
+                "types": ["*"], **fields}
+
+    def endpoint(self, **fields):
+        """Creates one as the operator and returns its path."""
+        created = self.api.call("POST", "/v1/endpoints", self.draft(**fields))
+        return f"/v1/endpoints/{created['id']}"
+
+    def deliver(self, tenant):
+        """Publishes to a tenant with one endpoint; returns the attempt."""
+        event = self.api.call("POST", "/v1/events", {
+            "tenant": tenant, "type": "a.b", "payload": {}})["id"]
+        return poll(lambda: [
+            each for each in self.api.call(
+                "GET", f"/v1/attempts?tenant={tenant}")["data"]
+            if each["event"] == event])[0]
+
+    def allowed(self, method, path, body=None):
+        return self.api.call(method, path, body, key=self.token)
+
+    def refused(self, method, path, body, *words):
+        """Expects 403 with these words, and returns the problem document."""
+        response = self.api.request(method, path, body, key=self.token)
+        self.assertEqual(response.status, 403, (path, body, response.body))
+        for word in words:
+            self.assertIn(word, response.json()["detail"])
+        return response.json()
