@@ -70,8 +70,7 @@ class OperatorEndpoints(PortalCase):
     def setUp(self):
         super().setUp()
         # The receiver's port, so that nothing else is ever contacted.
-        self.broker = {"url": self.origin.replace("https", "kafka"),
-                       "target": {"topic": "t"}}
+        self.broker = {"url": self.origin.replace("https", "kafka") + "/topic"}
 
     def test_broker_and_managed_endpoints_can_only_be_viewed(self):
         self.endpoint()
