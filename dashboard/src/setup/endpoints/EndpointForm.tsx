@@ -1,0 +1,178 @@
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useResource } from "../../api/resource";
+import { useCan, useSession } from "../../api/session";
+import { Page } from "../../components/Layout";
+import { Load } from "../../components/States";
+import { toast } from "../../components/Toast";
+import { href, navigate, path, useLocation } from "../../lib/router";
+import { useTenantField } from "../form/common";
+import { type Field, memberOf, type Values, when } from "../form/fields";
+import { PageForm } from "../form/Forms";
+import { type Form, useForm } from "../form/useForm";
+import { ManagedNotice, NotAllowed, SecretDialog } from "../parts";
+import { valuesOfEndpoint } from "./body";
+import { advancedFields, brokerFields, defaults, sections } from "./fields";
+import { FilterTrial } from "./FilterTrial";
+import {
+  type EndpointDetails,
+  kindOfUrl,
+  mayChange,
+  type TargetKind,
+  targets,
+} from "./model";
+import { createEndpoint, updateEndpoint } from "./save";
+import { TypePicker } from "./TypePicker";
+
+const kindField: Field = {
+  name: "kind",
+  label: "Deliver to",
+  kind: "cards",
+  local: true,
+  options: Object.fromEntries(
+    Object.entries(targets).map(([kind, { label }]) => [kind, label]),
+  ),
+};
+
+function useEndpointForm(start: Values, isNew: boolean): Form {
+  const { tenant, endpoint_fields: allowed } = useSession();
+  const tenantField = useTenantField(isNew);
+  return useForm(start, (values, set) => {
+    const kind = values.kind as TargetKind;
+    const { example, hint } = targets[kind];
+    const fields: Field[] = [
+      ...when(isNew && !tenant, kindField),
+      { name: "url", label: "URL", required: true, placeholder: example, hint },
+      ...brokerFields[kind],
+      {
+        name: "types",
+        label: "Event types",
+        kind: "list",
+        required: true,
+        hint: "Names or patterns such as order.*, separated by commas.",
+        extra: (
+          <TypePicker
+            value={values.types ?? ""}
+            set={(types) => set({ types })}
+          />
+        ),
+      },
+      ...tenantField,
+      {
+        name: "description",
+        label: "Description",
+        placeholder: "Optional",
+        half: tenantField.length > 0,
+      },
+      {
+        name: "filter",
+        label: "Pattern",
+        kind: "json",
+        section: "Filter",
+        placeholder: `{"payload": {"country": ["DE"], "total": [{"numeric": [">", 100]}]}}`,
+        hint: "An Amazon EventBridge pattern over payload, headers and type. Every field must match one of the values in its array.",
+        extra: (
+          <FilterTrial
+            filter={values.filter ?? ""}
+            tenant={values.tenant?.trim() ?? ""}
+          />
+        ),
+      },
+      ...advancedFields(kind, values, isNew),
+    ];
+    return fields.filter(
+      ({ name }) => allowed?.includes(memberOf(name)) ?? true,
+    );
+  });
+}
+
+function CreateForm(): VNode {
+  const { tenant } = useSession();
+  const { query } = useLocation();
+  const start = { ...defaults, tenant: tenant ?? query.tenant ?? "" };
+  const form = useEndpointForm(start, true);
+  const pasted = kindOfUrl(form.values.url ?? "");
+  useLayoutEffect(() => {
+    if (pasted !== "http" && !tenant) form.set({ kind: pasted });
+  }, [pasted]);
+  const [created, setCreated] = useState<EndpointDetails | null>(null);
+  const save = async () => setCreated(await createEndpoint(form, tenant));
+  return (
+    <>
+      <PageForm
+        form={form}
+        sections={sections}
+        action="Create endpoint"
+        save={save}
+        cancel={href("/endpoints")}
+      />
+      {created && (
+        <SecretDialog
+          title="Endpoint created"
+          label="Signing secret"
+          secret={created.secret ?? ""}
+          close={() => navigate(path`/endpoints/${created.id}`)}
+        >
+          The receiver verifies each message with this signing secret. Store it
+          like a password.
+        </SecretDialog>
+      )}
+    </>
+  );
+}
+
+export function NewEndpointPage(): VNode {
+  return (
+    <Page
+      title="New endpoint"
+      back={{ href: href("/endpoints"), label: "Endpoints" }}
+    >
+      {useCan("manage") ? <CreateForm /> : <NotAllowed />}
+    </Page>
+  );
+}
+
+function EditForm({ endpoint }: { endpoint: EndpointDetails }): VNode {
+  const { portal } = useSession();
+  const form = useEndpointForm(valuesOfEndpoint(endpoint), false);
+  const seen = useRef(endpoint);
+  const page = path`/endpoints/${endpoint.id}`;
+  const save = async () => {
+    await updateEndpoint(form, seen, portal);
+    toast("The endpoint was saved.");
+    navigate(page);
+  };
+  return (
+    <PageForm
+      form={form}
+      sections={sections}
+      action="Save changes"
+      save={save}
+      cancel={href(page)}
+    >
+      <ManagedNotice of={endpoint} />
+    </PageForm>
+  );
+}
+
+export function EditEndpointPage({ id }: { id: string }): VNode {
+  const session = useSession();
+  const resource = useResource<EndpointDetails>(path`/v1/endpoints/${id}`);
+  return (
+    <Page
+      title="Edit endpoint"
+      subtitle={resource.data?.description}
+      back={{ href: href(path`/endpoints/${id}`), label: "Endpoint" }}
+    >
+      <Load of={resource}>
+        {(endpoint) =>
+          mayChange(session, endpoint) ? (
+            <EditForm endpoint={endpoint} />
+          ) : (
+            <NotAllowed />
+          )
+        }
+      </Load>
+    </Page>
+  );
+}

@@ -1,0 +1,277 @@
+// The settings of an endpoint, by target kind.
+import { type Field, inSection, type Values, when } from "../form/fields";
+import type { TargetKind } from "./model";
+
+export const sections = {
+  Filter: "Deliver only events whose content matches",
+  Authentication: "Credentials and a client certificate",
+  Message: "Body format, headers and signature",
+  Ordering: "Which events wait for each other",
+  Retries: "Schedule and circuit breaker",
+  Limits: "Rate, concurrency and timeouts",
+  Batches: "Several events in one request",
+  Migration: "Your own id, and behaving like another system",
+};
+
+/** What the server uses for a new endpoint, as far as a control shows it. */
+export const defaults: Values = {
+  kind: "http",
+  types: "*",
+  format: "raw",
+  ordering: "fifo",
+  "target/message_id": "delivery",
+  "target/sasl_mechanism": "PLAIN",
+  "auth/client_auth": "basic",
+};
+
+const short = (name: string, label: string, more?: Partial<Field>): Field => ({
+  name,
+  label,
+  half: true,
+  ...more,
+});
+const number = (name: string, label: string, placeholder: string): Field =>
+  short(name, label, { kind: "number", placeholder });
+const required = { required: true };
+const secret = { required: true, kind: "secret" } as const;
+
+const credentials: Record<string, Field[]> = {
+  basic: [
+    short("auth/username", "User name", required),
+    short("auth/password", "Password", { kind: "secret" }),
+  ],
+  bearer: [{ name: "auth/token", label: "Token", ...secret }],
+  oauth2: [
+    { name: "auth/token_url", label: "Token URL", ...required },
+    short("auth/client_id", "Client id", required),
+    short("auth/client_secret", "Client secret", secret),
+    short("auth/scope", "Scope"),
+    short("auth/audience", "Audience"),
+    short("auth/client_auth", "Send the client secret", {
+      options: { basic: "As HTTP Basic", body: "In the form body" },
+    }),
+  ],
+  aws: [
+    short("auth/access_key_id", "Access key id", required),
+    short("auth/secret_access_key", "Secret access key", secret),
+    short("auth/session_token", "Session token", {
+      kind: "secret",
+      hint: "Only for temporary credentials.",
+    }),
+  ],
+};
+
+/** A broker takes one type of credentials; HTTP lets the user choose. */
+export function authType(kind: TargetKind, values: Values): string {
+  if (kind === "http") return values["auth/type"] ?? "";
+  if (kind === "sqs") return "aws";
+  return values["auth/username"] || values["auth/password"] ? "basic" : "";
+}
+
+const brokerLogin = [
+  short("auth/username", "User name"),
+  short("auth/password", "Password", { kind: "secret" }),
+];
+
+export const brokerFields: Record<TargetKind, Field[]> = {
+  http: [],
+  amqp: [
+    short("target/exchange", "Exchange", {
+      hint: "It must exist. Empty is the default exchange.",
+    }),
+    short("target/routing_key", "Routing key", {
+      placeholder: "{type}",
+      hint: "May contain {type} and {tenant}.",
+    }),
+    ...brokerLogin,
+    short("target/message_id", "Message id", {
+      options: {
+        delivery: "The delivery's id",
+        event_key: "The producer's own event id",
+      },
+    }),
+  ],
+  kafka: [
+    ...brokerLogin,
+    short("target/sasl_mechanism", "SASL mechanism", {
+      options: {
+        PLAIN: "PLAIN",
+        "SCRAM-SHA-256": "SCRAM-SHA-256",
+        "SCRAM-SHA-512": "SCRAM-SHA-512",
+      },
+      hint: "Used if there is a user name.",
+    }),
+  ],
+  sqs: [
+    ...(credentials.aws ?? []),
+    short("target/region", "Region", { placeholder: "From the URL" }),
+  ],
+};
+
+const authentication = (kind: TargetKind, values: Values): Field[] => [
+  ...when(
+    kind === "http",
+    {
+      name: "auth/type",
+      label: "Method",
+      options: {
+        "": "None",
+        basic: "User name and password",
+        bearer: "Bearer token",
+        oauth2: "OAuth 2 client credentials",
+      },
+    },
+    ...(credentials[authType(kind, values)] ?? []),
+  ),
+  short("client_certificate/certificate", "Client certificate", {
+    kind: "lines",
+    hint: "For mutual TLS, in PEM format.",
+  }),
+  short("client_certificate/key", "Private key", {
+    kind: "lines",
+    hint: "In PEM format. It is encrypted and never shown again.",
+  }),
+];
+
+const message = (isNew: boolean): Field[] => [
+  short("format", "Body format", {
+    options: {
+      raw: "The payload as it is",
+      standard: "Standard Webhooks",
+      envelope: "Envelope",
+      cloudevents: "CloudEvents, structured",
+      "cloudevents-binary": "CloudEvents, binary",
+    },
+  }),
+  short("signature", "Signature", {
+    placeholder: "v1",
+    suggestions: ["v1", "v1 v1a", "header=X-Hub-Signature-256 prefix=sha256="],
+    hint: "v1 is the Standard Webhooks HMAC, and v1a adds Ed25519.",
+  }),
+  {
+    name: "headers",
+    label: "Custom headers",
+    kind: "lines",
+    placeholder: "X-Environment: production",
+    hint: "One per line. Values of names such as Authorization or X-Api-Key are encrypted and shown masked.",
+  },
+  ...when(isNew, {
+    name: "secret",
+    label: "Signing secret",
+    kind: "secret",
+    hint: "Leave it empty to have one generated.",
+  }),
+];
+
+const ordering = (values: Values): Field[] => [
+  {
+    name: "ordering",
+    label: "Order of deliveries",
+    options: {
+      fifo: "In order; a failed event is retried separately",
+      strict: "Strict; a failed event blocks later ones",
+      none: "Unordered, for the highest throughput",
+    },
+  },
+  short("ordering_key", "One stream for each", {
+    placeholder: "endpoint",
+    suggestions: ["endpoint", "event", "header:X-Account", "json:/order/id"],
+    hint: "endpoint, event (its ordering key), header:NAME or json:/POINTER.",
+  }),
+  short("order_group", "Order group", {
+    hint: "Endpoints of a group share their streams.",
+  }),
+  ...when(values.ordering === "strict", {
+    ...number("gap_timeout_seconds", "Gap timeout in seconds", "60"),
+    hint: "How long a stream waits for a failed event; 0 has no limit.",
+  }),
+  {
+    name: "commit_order",
+    label: "Wait for open transactions",
+    kind: "check",
+    hint: "Keeps the order even if producers commit in another.",
+  },
+  {
+    name: "stream_sequence",
+    label: "Number each stream's deliveries",
+    kind: "check",
+    hint: "Lets the receiver detect gaps, at the cost of a write per delivery.",
+  },
+];
+
+const retries = (kind: TargetKind): Field[] => [
+  {
+    name: "retry",
+    label: "Retry schedule",
+    placeholder: "default",
+    suggestions: ["default", "5s 30s 5m attempts=7 jitter=20%", "attempts=1"],
+    hint: "A policy name, or delays such as 5s 30s 5m attempts=7. The default retries for three days.",
+  },
+  ...when(
+    kind === "http",
+    short("retry_statuses", "Statuses to retry", {
+      placeholder: "404,408,425,429,5xx",
+    }),
+  ),
+  short("health_policy", "Circuit breaker policy", { placeholder: "default" }),
+];
+
+const limits = (kind: TargetKind): Field[] => [
+  number("rate", "Requests per second", "Unlimited"),
+  number(
+    "max_in_flight",
+    "Concurrent requests",
+    kind === "http" ? "32" : "256",
+  ),
+  number("timeout_seconds", "Timeout in seconds", "Default"),
+  number("connect_timeout_seconds", "Connect timeout in seconds", "Default"),
+];
+
+const batches = (values: Values): Field[] => [
+  {
+    name: "batch/on",
+    label: "Send events in batches",
+    kind: "check",
+    local: true,
+    hint: "The body becomes a JSON array, even for a single event.",
+  },
+  ...when(
+    values["batch/on"],
+    number("batch/max_events", "Events per request", "100"),
+    number("batch/max_bytes", "Bytes per request", "1048576"),
+    number("batch/max_wait_ms", "Wait to fill a batch, in ms", "0"),
+  ),
+];
+
+const migration = (isNew: boolean): Field[] => [
+  ...when(
+    isNew,
+    short("uid", "Your id", { hint: "Unique within the tenant." }),
+  ),
+  short("profile", "Profile", {
+    options: {
+      "": "None",
+      shop: "Shopware",
+      "railhook-out": "Railhook deliveries",
+      "railhook-in": "Railhook forwarding",
+      relay: "Outbox relay",
+      messages: "Gember outbox",
+    },
+    hint: "Adds that system's headers, and its defaults for the settings that you leave unchanged.",
+  }),
+];
+
+/** Everything in the folded sections but the filter. */
+export const advancedFields = (
+  kind: TargetKind,
+  values: Values,
+  isNew: boolean,
+): Field[] => [
+  ...inSection("Authentication", ...authentication(kind, values)),
+  ...inSection("Message", ...message(isNew)),
+  ...inSection("Ordering", ...ordering(values)),
+  ...inSection("Retries", ...retries(kind)),
+  ...inSection("Limits", ...limits(kind)),
+  ...inSection("Batches", ...when(kind === "http", ...batches(values))),
+  ...inSection("Migration", ...migration(isNew)),
+];

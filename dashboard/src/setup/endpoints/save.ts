@@ -1,0 +1,47 @@
+import { api, ApiError } from "../../api/client";
+import { path } from "../../lib/router";
+import { ifMatch } from "../form/common";
+import { changedMembers } from "../form/fields";
+import type { Form } from "../form/useForm";
+import { endpointChanges, valuesOfEndpoint } from "./body";
+import type { EndpointDetails } from "./model";
+
+export function createEndpoint(
+  form: Form,
+  tenant: string | null,
+): Promise<EndpointDetails> {
+  const required = ["tenant", "types", "target", "auth"];
+  const body = { tenant, ...endpointChanges(form, required) };
+  return api("POST", "/v1/endpoints", { body });
+}
+
+/**
+ * Saves the changed members. Health transitions also change the version, so
+ * this compares the members themselves with those of `seen`, and then holds the
+ * request to the version that it compared. After a conflict `seen` is current,
+ * so saving again overwrites.
+ */
+export async function updateEndpoint(
+  form: Form,
+  seen: { current: EndpointDetails },
+  portal: boolean,
+): Promise<void> {
+  // The portal must state the headers again that a new host is to get.
+  const moved = portal && form.values.url !== form.initial.url;
+  const body = endpointChanges(form, moved ? ["headers"] : []);
+  if (!Object.keys(body).length) return;
+  const target = path`/v1/endpoints/${seen.current.id}`;
+  const before = valuesOfEndpoint(seen.current);
+  const latest = (seen.current = await api<EndpointDetails>("GET", target));
+  // A changed URL always counts, since it decides who gets the credentials.
+  const conflicts = [
+    ...changedMembers(before, valuesOfEndpoint(latest)),
+  ].filter((member) => member in body || member === "url");
+  if (conflicts.length)
+    throw new ApiError(
+      `Someone else changed ${conflicts.join(", ")} while you were editing. ` +
+        "Reload the page to see it, or save again to apply your changes anyway.",
+      409,
+    );
+  await api("PATCH", target, { body, headers: ifMatch(latest.version) });
+}
