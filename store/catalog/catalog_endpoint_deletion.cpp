@@ -55,10 +55,10 @@ select not exists (
   where datname = current_database() and usename = current_user
     and pid <> pg_backend_pid() and xact_start <= $1::timestamptz))";
 
-// The engine locks an endpoint's health and then the endpoint: so does this.
+// Endpoints are locked before their health, as in `move_health`.
 constexpr const char* lock_sql = R"(
-select from postrider.endpoint_health h
-where h.endpoint = any($1::int8[]) order by h.endpoint for update)";
+select from postrider.endpoint
+where id = any($1::int8[]) order by id for no key update)";
 
 // The other members of its order group may be blocked behind its deliveries.
 constexpr const char* unblock_sql = R"(
@@ -132,11 +132,13 @@ void cancel_open(session& link, std::span<const deleted_endpoint> of) {
 bool delete_endpoint(catalog& db, const uuid& id,
                      std::optional<std::int64_t> expected) {
   const auto marked = db.state().link.run([&](pqxx::work& work) {
-    // Otherwise deleting and recreating it would undo the operator's action.
-    if (db.state().by.portal_link)
-      if (const auto locked = lock_endpoint_health(work, id))
-        refuse_if_operator_stopped(locked->health, "delete");
+    work.exec_params("select from postrider.endpoint "
+                     "where public_id = $1::uuid for no key update",
+                     to_string(id));
     const auto was = find_endpoint(work, id);
+    // Otherwise deleting and recreating it would undo the operator's action.
+    if (was && db.state().by.portal_link)
+      refuse_if_operator_stopped(was->health, "delete");
     auto out = mark_deleted(
         work, work.exec_params("select id from postrider.endpoint "
                                "where public_id = $1::uuid "

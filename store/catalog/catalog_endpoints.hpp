@@ -14,9 +14,6 @@ endpoint_row read_endpoint_row(const pqxx::row& row);
 
 /// The endpoint with this key; nothing when there is none or it is deleted.
 std::optional<endpoint_row> find_endpoint(pqxx::work& work, const uuid& id);
-/// Like `find_endpoint`; its health cannot change until the transaction ends.
-std::optional<endpoint_row> lock_endpoint_health(pqxx::work& work,
-                                                 const uuid& id);
 
 // The queries of endpoints.hpp inside a caller's transaction.
 std::optional<endpoint_row> find_endpoint_by_uid(pqxx::work& work,

@@ -11,16 +11,10 @@ namespace postrider::store {
 
 namespace {
 
-// The engine locks an endpoint's health and then the endpoint: so does this,
-// or they would wait for each other.
+// Changes of health lock the endpoint first, as `move_health` does.
 constexpr const char* lock_sql = R"(
-select from postrider.endpoint_health as h
-where h.endpoint = (select id from postrider.endpoint
-                    where public_id = $1::uuid) for update)";
-
-const std::string find_sql = R"(
 select id, version from postrider.endpoint
-where public_id = $1::uuid and deleted_at is null )";
+where public_id = $1::uuid and deleted_at is null for no key update)";
 
 constexpr const char* operate_sql =
     "select postrider.operate_health($1::int8, $2, $3, $4)";
@@ -121,13 +115,6 @@ constexpr const char* name_of(health_action what) {
 
 } // namespace
 
-std::optional<endpoint_row> lock_endpoint_health(pqxx::work& work,
-                                                 const uuid& id) {
-  work.exec_params(lock_sql, to_string(id));
-  work.exec_params(find_sql + "for no key update", to_string(id));
-  return find_endpoint(work, id);
-}
-
 bool operate_endpoint(pqxx::work& work, std::int64_t key, const uuid& id,
                       health_action what, const std::string& note) {
   return work
@@ -142,11 +129,7 @@ operate_endpoint(catalog& db, const uuid& id, health_action what,
                  std::optional<std::int64_t> expected) {
   return db.state().link.run([&](pqxx::work& work)
                                  -> std::optional<endpoint_row> {
-    work.exec_params(lock_sql, to_string(id));
-    // Locked only where the version matters: an engine that writes the first
-    // health of the endpoint at this moment locks it the other way round.
-    const auto found = work.exec_params(
-        find_sql + (expected ? "for no key update" : ""), to_string(id));
+    const auto found = work.exec_params(lock_sql, to_string(id));
     if (found.empty())
       return std::nullopt;
     const auto version = found[0]["version"].as<std::int64_t>();
@@ -155,8 +138,7 @@ operate_endpoint(catalog& db, const uuid& id, health_action what,
                   fmt::format("version: the current version is {}, not {}",
                               version, *expected)};
     const bool by_portal = db.state().by.portal_link.has_value();
-    const auto was =
-        by_portal ? lock_endpoint_health(work, id) : find_endpoint(work, id);
+    const auto was = find_endpoint(work, id);
     if (by_portal && was && what == health_action::enable)
       refuse_if_operator_disabled(was->health, name_of(what));
     else if (by_portal && was)

@@ -98,8 +98,8 @@ class OperatorEndpoints(PortalCase):
 
 class RacingCase(PortalCase):
     @contextmanager
-    def operator_transaction(self, statement):
-        """Commits once a request started inside waits for its locks."""
+    def operator_transaction(self, statement, then="select %s"):
+        """Runs `then` and commits once a request waits for its locks."""
         with ThreadPoolExecutor(1) as pool, closing(
                 psycopg2.connect(self.db)) as connection:
             connection.cursor().execute(statement, [self.tenant])
@@ -108,6 +108,7 @@ class RacingCase(PortalCase):
                 select from pg_stat_activity where wait_event_type = 'Lock'
                 and datname = current_database()
                 and application_name like '%catalog%'""")))
+            connection.cursor().execute(then, [self.tenant])
             connection.commit()
 
 
@@ -211,7 +212,14 @@ class Health(RacingCase):
         def let_the_receiver_disable_it():
             self.deliver(self.tenant)
             self.assertTrue(poll(lambda: self.allowed(
-                "GET", path)["health"]["state"] == "disabled"))
+                "GET", path)["health"]["state"] == "suspended"))
+            # What the engine does once health.max_suspended has passed.
+            sql(self.db, """
+                update postrider.endpoint_health
+                set state = 'disabled', trial_at = null, retire_at = null,
+                    suspended_since = null,
+                    revision = nextval('postrider.endpoint_health_revision')
+                where state = 'suspended'""")
 
         let_the_receiver_disable_it()
         enabled = self.allowed("POST", path + "/enable")
@@ -230,6 +238,20 @@ class Health(RacingCase):
                     "'') from postrider.endpoint where tenant = %s") as pool:
                 result = pool.submit(self.refused, method, path + part, None,
                                      "an operator")
+            result.result()
+
+    def test_actions_do_not_deadlock_with_the_circuit_breaker(self):
+        for method, part in ("POST", "/resume"), ("DELETE", ""):
+            path = self.endpoint()
+            self.allowed("POST", path + "/pause")
+            # The locks of move_health, in its order.
+            with self.operator_transaction(
+                    "select from postrider.endpoint where tenant = %s "
+                    "for no key update",
+                    "select from postrider.endpoint_health h join postrider."
+                    "endpoint e on e.id = h.endpoint where tenant = %s "
+                    "for update of h nowait") as pool:
+                result = pool.submit(self.api.call, method, path + part)
             result.result()
 
 

@@ -50,10 +50,10 @@ class Routes(PortalCase):
         native = [f"{method.upper()} {path}" for path in paths
                   for method in paths[path] if method != "parameters"]
         # The OpenAPI document leaves out the Svix routes.
-        svix = [" ".join(found) for source in SVIX_SOURCES.glob("*.cpp")
-                for found in re.findall(r'{"([A-Z]+)",\s+"(/api/[^"]+)"',
-                                        source.read_text())]
-        self.assertGreater(len(svix), 50)
+        tables = "".join(map(Path.read_text, SVIX_SOURCES.glob("*.cpp")))
+        svix = [" ".join(found) for found in
+                re.findall(r'{"([A-Z]+)",\s+"(/api/[^"]+)"', tables)]
+        self.assertEqual(len(svix), tables.count("belongs::"))
         self.assertEqual((READS | CHANGES | SIGN_OUT) - {*native, *svix}, set())
         return sorted(native + svix, reverse=True)
 
