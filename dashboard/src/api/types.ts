@@ -80,6 +80,7 @@ export interface Health {
   not_before?: string;
   paused: boolean;
   paused_reason?: string;
+  paused_by_portal?: boolean;
 }
 
 export interface Backlog extends Health {

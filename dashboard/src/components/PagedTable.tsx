@@ -7,7 +7,7 @@ import { type Query, setQuery, useLocation, withQuery } from "../lib/router";
 import { Empty, Load } from "./States";
 import { Table, type TableProps } from "./Table";
 
-interface PagedTableProps<T> extends Omit<TableProps<T>, "rows"> {
+interface PagedProps {
   /** An API list, such as /v1/events. */
   path: string;
   /** From useFilters. */
@@ -34,7 +34,9 @@ async function loadPage<T>(path: string, query: Query, signal: AbortSignal) {
 }
 
 /** One page of an API list. The cursor is kept in the URL. */
-export function PagedTable<T>(props: PagedTableProps<T>): VNode {
+export function Paged<T>(
+  props: PagedProps & { children: (rows: T[]) => ComponentChildren },
+): VNode {
   const { cursor } = useLocation().query;
   const query = { limit: 25, ...props.fixed, ...props.filters, cursor };
   const list = useLoader(
@@ -60,11 +62,7 @@ export function PagedTable<T>(props: PagedTableProps<T>): VNode {
     <Load of={list}>
       {(page) => (
         <>
-          {page.data.length ? (
-            <Table {...props} rows={page.data} />
-          ) : (
-            empty(page)
-          )}
+          {page.data.length ? props.children(page.data) : empty(page)}
           {(cursor || page.has_more) && (
             <div class="row pager">
               <button
@@ -86,5 +84,13 @@ export function PagedTable<T>(props: PagedTableProps<T>): VNode {
         </>
       )}
     </Load>
+  );
+}
+
+export function PagedTable<T>(
+  props: PagedProps & Omit<TableProps<T>, "rows">,
+): VNode {
+  return (
+    <Paged<T> {...props}>{(rows) => <Table {...props} rows={rows} />}</Paged>
   );
 }

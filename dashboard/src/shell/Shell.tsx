@@ -63,7 +63,7 @@ function CurrentPage({ path }: { path: string }): VNode {
   const [crash] = useErrorBoundary(reportError) as unknown[];
   const section = `/${path.split("/")[1] ?? ""}`;
   const allowed =
-    section === "/search" ||
+    ["/search", "/attempts"].includes(section) ||
     navigationOf(session).some(({ links }) =>
       links.some((link) => link.path === section),
     );

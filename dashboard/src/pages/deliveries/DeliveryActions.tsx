@@ -1,0 +1,42 @@
+import { RotateCw } from "lucide";
+import type { VNode } from "preact";
+import { api } from "../../api/client";
+import { useCan } from "../../api/session";
+import type { Delivery } from "../../api/types";
+import { ActionButton, ConfirmButton } from "../../components/Buttons";
+import { path } from "../../lib/router";
+
+export function DeliveryActions(props: {
+  delivery: Delivery;
+  small?: boolean;
+}): VNode | null {
+  const { id, state } = props.delivery;
+  if (!useCan("manage")) return null;
+  const size = props.small ? "small" : "";
+  const ended = ["succeeded", "failed", "cancelled"].includes(state);
+  return (
+    <>
+      {["retrying", "failed", "cancelled"].includes(state) && (
+        <ActionButton
+          label="Retry now"
+          icon={RotateCw}
+          kind={size}
+          done="The delivery is queued again."
+          action={() => api("POST", path`/v1/deliveries/${id}/retry`)}
+        />
+      )}
+      {!ended && (
+        <ConfirmButton
+          label="Cancel"
+          kind={`${size} danger`}
+          title="Cancel delivery"
+          done="The delivery is cancelled."
+          action={() => api("POST", path`/v1/deliveries/${id}/cancel`)}
+        >
+          No further attempt is made, and deliveries that wait behind it
+          continue. You can retry it later.
+        </ConfirmButton>
+      )}
+    </>
+  );
+}

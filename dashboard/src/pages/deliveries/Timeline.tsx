@@ -1,0 +1,176 @@
+import { ChevronRight } from "lucide";
+import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useResource } from "../../api/resource";
+import type { Attempt, Delivery } from "../../api/types";
+import { toneOf } from "../../components/Badge";
+import { Code, Headers } from "../../components/Code";
+import { Icon } from "../../components/Icon";
+import { Load } from "../../components/States";
+import { Time } from "../../components/Time";
+import { describeEndReason, describeResult } from "../../lib/explanations";
+import { formatMillis, humanize } from "../../lib/format";
+import { path } from "../../lib/router";
+import { endpointHref } from "../endpoints/EndpointName";
+
+interface Request {
+  method: string | null;
+  url: string;
+  headers: Record<string, string>;
+}
+
+function resultOf(attempt: Attempt): string {
+  if (!attempt.sent) return "Not sent";
+  return (
+    describeResult(attempt.status_code, attempt.error) ||
+    humanize(attempt.outcome)
+  );
+}
+
+function Exchange({ attempt }: { attempt: Attempt }): VNode {
+  const request = useResource<Request>(
+    attempt.sent ? path`/v1/attempts/${attempt.id}/request` : null,
+  );
+  const body = attempt.response.body_excerpt || attempt.detail;
+  if (!attempt.sent)
+    return (
+      <p class="muted">
+        {body || describeEndReason(attempt.reason ?? attempt.outcome)}
+      </p>
+    );
+  return (
+    <div class="columns">
+      <div class="exchange">
+        <strong>Request</strong>
+        {request.error && [404, 409, 410].includes(request.error.status) ? (
+          <p class="muted">Not available: {request.error.message}.</p>
+        ) : (
+          <Load of={request}>
+            {({ method, url, headers }) => (
+              <>
+                <code>
+                  {method} {url}
+                </code>
+                <Headers headers={headers} label="Request headers" />
+                <small>
+                  Rebuilt from the event and the endpoint's current settings.
+                </small>
+              </>
+            )}
+          </Load>
+        )}
+      </div>
+      <div class="exchange">
+        <strong>Response</strong>
+        <code>{resultOf(attempt)}</code>
+        {body ? (
+          <Code
+            text={body}
+            label={attempt.status_code ? "Response body" : "Error detail"}
+          />
+        ) : (
+          <p class="muted">
+            {attempt.outcome === "succeeded"
+              ? "Bodies of successful responses are not stored."
+              : "No response body."}
+          </p>
+        )}
+        {attempt.node && <small>Sent by node {attempt.node}.</small>}
+      </div>
+    </div>
+  );
+}
+
+function AttemptStep(props: { attempt: Attempt; expanded: boolean }): VNode {
+  const { attempt } = props;
+  const [open, setOpen] = useState(props.expanded);
+  return (
+    <li class={toneOf(attempt.outcome)}>
+      <details
+        open={open}
+        onToggle={(event) => setOpen(event.currentTarget.open)}
+      >
+        <summary>
+          <Icon of={ChevronRight} />
+          <strong>Attempt {attempt.number}</strong>
+          <span class="result">{resultOf(attempt)}</span>
+          {attempt.sent && (
+            <span class="muted">{formatMillis(attempt.duration_ms)}</span>
+          )}
+          <Time exact at={attempt.started_at ?? attempt.ended_at} />
+        </summary>
+        {open && <Exchange attempt={attempt} />}
+      </details>
+    </li>
+  );
+}
+
+/** What happens next, or why nothing does. */
+function outlook(delivery: Delivery): ComponentChildren {
+  const endpoint = (text: string) => (
+    <a href={endpointHref(delivery.endpoint)}>{text}</a>
+  );
+  switch (delivery.state) {
+    case "succeeded":
+      return null;
+    case "retrying":
+      return (
+        <>
+          <strong>Next retry</strong> <Time exact at={delivery.due_at} />
+        </>
+      );
+    case "scheduled":
+      return (
+        <>
+          <strong>Scheduled for</strong> <Time exact at={delivery.due_at} />
+        </>
+      );
+    case "queued":
+      return (
+        <>
+          <strong>Queued or in flight.</strong>{" "}
+          {endpoint("See what limits the endpoint")}
+        </>
+      );
+    case "held":
+      return (
+        <>
+          <strong>Held</strong> while the endpoint is paused or its circuit
+          breaker is open. {endpoint("See why")}
+        </>
+      );
+    default:
+      return (
+        <>
+          <strong>No more retries.</strong>{" "}
+          {describeEndReason(delivery.reason ?? delivery.state)}.
+        </>
+      );
+  }
+}
+
+/** A delivery's attempts, oldest first. `expanded` opens the last one. */
+export function Timeline(props: {
+  delivery: Delivery;
+  attempts: Attempt[];
+  expanded: boolean;
+}): VNode {
+  const { delivery, attempts, expanded } = props;
+  const next = outlook(delivery);
+  return (
+    <ol class="timeline" aria-label="Attempts">
+      {attempts.map((attempt) => (
+        <AttemptStep
+          key={attempt.id}
+          attempt={attempt}
+          expanded={expanded && attempt === attempts.at(-1)}
+        />
+      ))}
+      {next && (
+        <li key="next" class={`outlook ${toneOf(delivery.state)}`}>
+          {next}
+        </li>
+      )}
+    </ol>
+  );
+}

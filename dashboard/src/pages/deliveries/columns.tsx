@@ -1,0 +1,69 @@
+import type { Delivery } from "../../api/types";
+import { StateBadge } from "../../components/Badge";
+import { type Column, TwoLines } from "../../components/Table";
+import { Time } from "../../components/Time";
+import { describeResult } from "../../lib/explanations";
+import { href, path } from "../../lib/router";
+import { EndpointName } from "../endpoints/EndpointName";
+
+export const deliveryHref = (row: Delivery): string =>
+  href(path`/deliveries/${row.id}`);
+
+type Name =
+  "event" | "endpoint" | "state" | "result" | "attempts" | "accepted" | "ended";
+
+/** For lists requested with include=event. */
+export const deliveryColumns = (
+  showTenant: boolean,
+): Record<Name, Column<Delivery>> => ({
+  event: {
+    title: "Event",
+    kind: "main",
+    cell: ({ event, event_details: details }) => (
+      <TwoLines
+        first={details?.type ?? "Expired event"}
+        second={details?.key ?? event}
+      />
+    ),
+  },
+  endpoint: {
+    title: "Endpoint",
+    cell: (row) => (
+      <TwoLines
+        first={<EndpointName id={row.endpoint} />}
+        second={showTenant && row.tenant}
+      />
+    ),
+  },
+  state: {
+    title: "State",
+    cell: ({ state, due_at }) => (
+      <TwoLines
+        first={<StateBadge state={state} />}
+        second={
+          due_at &&
+          state !== "held" && (
+            <>
+              next attempt <Time at={due_at} />
+            </>
+          )
+        }
+      />
+    ),
+  },
+  result: {
+    title: "Last result",
+    cell: (row) => describeResult(row.last_status_code, row.last_error) || "–",
+  },
+  attempts: { title: "Attempts", kind: "number", cell: (row) => row.attempts },
+  accepted: {
+    title: "Accepted",
+    kind: "number",
+    cell: (row) => <Time at={row.accepted_at} />,
+  },
+  ended: {
+    title: "Failed",
+    kind: "number",
+    cell: (row) => <Time at={row.ended_at} />,
+  },
+});

@@ -1,0 +1,228 @@
+import { History, Pencil, Send } from "lucide";
+import type { ComponentChildren, VNode } from "preact";
+import { useResource } from "../../api/resource";
+import { can, useSession } from "../../api/session";
+import type { Backlog, Delivery, Endpoint } from "../../api/types";
+import {
+  LatencyChart,
+  RangePicker,
+  ThroughputChart,
+} from "../../charts/DeliveryCharts";
+import { useMetrics, useRange } from "../../charts/series";
+import { HealthBadge } from "../../components/Badge";
+import { DialogButton } from "../../components/Buttons";
+import { Code, Copyable } from "../../components/Code";
+import { Icon } from "../../components/Icon";
+import { Card, Facts, Page } from "../../components/Layout";
+import { PagedTable } from "../../components/PagedTable";
+import { Empty, Load } from "../../components/States";
+import { Time } from "../../components/Time";
+import { describeBottleneck } from "../../lib/explanations";
+import { formatCount, formatSeconds } from "../../lib/format";
+import { href, path, withQuery } from "../../lib/router";
+import { mayChange } from "../../setup/endpoints/model";
+import { EndpointSecret } from "../../setup/EndpointSecret";
+import { TestEndpoint } from "../../setup/TestEndpoint";
+import { deliveryColumns, deliveryHref } from "../deliveries/columns";
+import { ReplayDialog } from "../recovery/ReplayDialog";
+import { BreakerHistory } from "./BreakerHistory";
+import { Diagnosis } from "./Diagnosis";
+import { EndpointControls } from "./EndpointControls";
+import { endpointTitle } from "./EndpointName";
+import { TypeTags } from "./EndpointsPage";
+
+function Figures({ id, health }: { id: string; health: Backlog }): VNode {
+  const dead = useResource<{ count: number }>(
+    withQuery("/v1/dead-letters/summary", { endpoint: id }),
+    30_000,
+  );
+  const count = (exact?: number, atLeast?: number) =>
+    formatCount(exact ?? atLeast ?? 0) + (atLeast ? "+" : "");
+  const figures: [string, ComponentChildren][] = [
+    ["Lag", formatSeconds(health.lag_seconds)],
+    ["Limited by", describeBottleneck(health.limited_by ?? "nothing")],
+    ["Pending", count(health.open, health.open_at_least)],
+    ["Held", count(health.held, health.held_at_least)],
+    [
+      "Dead letters",
+      dead.data ? (
+        <a href={href("/dead-letters", { endpoint: id })}>
+          {formatCount(dead.data.count)}
+        </a>
+      ) : (
+        <span aria-busy={!dead.error}>–</span>
+      ),
+    ],
+  ];
+  return (
+    <dl class="card figures">
+      {figures.map(([label, value]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Settings({ endpoint }: { endpoint: Endpoint }): VNode {
+  const { tenant } = useSession();
+  const { ordering, ordering_key: key } = endpoint;
+  return (
+    <Card title="Settings">
+      <Facts
+        items={[
+          ["Id", <Copyable text={endpoint.id} label="endpoint id" />],
+          ["Your id", endpoint.uid],
+          [
+            "Tenant",
+            !tenant && (
+              <a href={href(path`/tenants/${endpoint.tenant}`)}>
+                {endpoint.tenant}
+              </a>
+            ),
+          ],
+          ["Event types", <TypeTags types={endpoint.types} />],
+          [
+            "Ordering",
+            ordering === "none" ? "None" : `${ordering}, per ${key}`,
+          ],
+          ["Retries", endpoint.retry],
+          ["Concurrency", endpoint.max_in_flight],
+          [
+            "Rate limit",
+            endpoint.rate === null ? "None" : `${endpoint.rate}/s`,
+          ],
+          [
+            "Timeout",
+            endpoint.timeout_seconds && formatSeconds(endpoint.timeout_seconds),
+          ],
+          ["Managed by", endpoint.managed && "A configuration file"],
+          ["Created", <Time at={endpoint.created_at} />],
+        ]}
+      />
+      {endpoint.filter && (
+        <>
+          <h3>Filter</h3>
+          <Code text={JSON.stringify(endpoint.filter)} label="Filter" />
+        </>
+      )}
+    </Card>
+  );
+}
+
+function Traffic({ id }: { id: string }): VNode {
+  const metrics = useMetrics(useRange(false), { endpoint: id });
+  const { event, state, result, accepted } = deliveryColumns(false);
+  return (
+    <>
+      <Card
+        flush
+        title="Recent deliveries"
+        actions={
+          <a href={href("/deliveries", { endpoint: id })}>All deliveries</a>
+        }
+      >
+        <PagedTable<Delivery>
+          caption="Recent deliveries"
+          path="/v1/deliveries"
+          fixed={{ endpoint: id, include: "event", limit: 8 }}
+          refreshMs={5000}
+          rowKey={(row) => row.id}
+          rowHref={deliveryHref}
+          columns={[event, state, result, accepted]}
+          empty={
+            <Empty icon={Send} title="No deliveries yet">
+              They appear when an event of a subscribed type is published.
+            </Empty>
+          }
+        />
+      </Card>
+      <div class="section-header">
+        <h2>Traffic</h2>
+        <RangePicker whole={false} />
+      </div>
+      <Load of={metrics}>
+        {(data) => (
+          <div class="charts">
+            <ThroughputChart metrics={data} />
+            <LatencyChart metrics={data} />
+          </div>
+        )}
+      </Load>
+    </>
+  );
+}
+
+function Actions({ endpoint }: { endpoint: Endpoint }): VNode {
+  const editable = mayChange(useSession(), endpoint);
+  return (
+    <>
+      <TestEndpoint endpoint={endpoint} />
+      <DialogButton label="Replay events" icon={History}>
+        {(close) => (
+          <ReplayDialog
+            choose
+            filter={{ endpoint: endpoint.id }}
+            close={close}
+          />
+        )}
+      </DialogButton>
+      {editable && (
+        <a class="button" href={href(path`/endpoints/${endpoint.id}/edit`)}>
+          <Icon of={Pencil} />
+          Edit
+        </a>
+      )}
+    </>
+  );
+}
+
+export function EndpointPage({ id }: { id: string }): VNode {
+  const resource = useResource<Endpoint>(path`/v1/endpoints/${id}`);
+  const backlog = useResource<Backlog>(path`/v1/endpoints/${id}/health`, 3000);
+  const shown = resource.data;
+  const session = useSession();
+  const health = backlog.data ?? shown?.health;
+  return (
+    <Page
+      title={shown ? endpointTitle(shown) : "Endpoint"}
+      badge={health && <HealthBadge health={health} />}
+      subtitle={shown && <Copyable text={shown.url} label="URL" />}
+      back={{ href: href("/endpoints"), label: "Endpoints" }}
+      actions={shown && can(session, "manage") && <Actions endpoint={shown} />}
+    >
+      <Load of={resource}>
+        {(endpoint) => (
+          <>
+            <Load of={backlog}>
+              {(data) => (
+                <>
+                  <Diagnosis endpoint={endpoint} health={data} />
+                  <Figures id={id} health={data} />
+                </>
+              )}
+            </Load>
+            <div class="columns wide-first">
+              <div class="stack">
+                <Traffic id={id} />
+              </div>
+              <div class="stack">
+                <BreakerHistory id={id} health={health ?? endpoint.health} />
+                <Settings endpoint={endpoint} />
+                <EndpointSecret endpoint={endpoint} />
+                {mayChange(session, endpoint) && (
+                  <EndpointControls
+                    endpoint={endpoint}
+                    health={health ?? endpoint.health}
+                  />
+                )}
+              </div>
+            </div>
+          </>
+        )}
+      </Load>
+    </Page>
+  );
+}

@@ -1,0 +1,86 @@
+import { Download } from "lucide";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { send } from "../../api/client";
+import { useLoader } from "../../api/resource";
+import type { Event } from "../../api/types";
+import { Segments } from "../../components/Buttons";
+import { Code } from "../../components/Code";
+import { Icon } from "../../components/Icon";
+import { Card } from "../../components/Layout";
+import { Load } from "../../components/States";
+import { Time } from "../../components/Time";
+import { formatBytes } from "../../lib/format";
+import { path } from "../../lib/router";
+
+async function loadPayload(id: string, signal: AbortSignal) {
+  const response = await send("GET", path`/v1/events/${id}/payload`, {
+    signal,
+  });
+  const bytes = await response.arrayBuffer();
+  try {
+    return {
+      bytes,
+      text: new TextDecoder("utf-8", { fatal: true }).decode(bytes),
+    };
+  } catch {
+    return { bytes, text: null };
+  }
+}
+
+function download(bytes: ArrayBuffer, name: string): void {
+  // Never the payload's own type: a blob has this page's origin.
+  const blob = new Blob([bytes], { type: "application/octet-stream" });
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(blob);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+}
+
+export function Payload({ event }: { event: Event }): VNode {
+  const erased = event.payload_erased_at;
+  const payload = useLoader(erased ? null : event.id, (signal) =>
+    loadPayload(event.id, signal),
+  );
+  const [view, setView] = useState<"Formatted" | "Raw">("Formatted");
+  const bytes = payload.data?.bytes;
+  const name =
+    event.id + (event.content_type.includes("json") ? ".json" : ".bin");
+  const actions = bytes && (
+    <>
+      <Segments
+        label="Payload view"
+        options={["Formatted", "Raw"] as const}
+        value={view}
+        onChange={setView}
+      />
+      <button class="small" onClick={() => download(bytes, name)}>
+        <Icon of={Download} />
+        Download
+      </button>
+    </>
+  );
+  return (
+    <Card title="Payload" actions={actions}>
+      {erased ? (
+        <p class="muted">
+          The payload was erased <Time at={erased} />.
+        </p>
+      ) : (
+        <Load of={payload}>
+          {({ text }) =>
+            text === null ? (
+              <p class="muted">
+                {formatBytes(event.size)} of binary data. Download it to inspect
+                it.
+              </p>
+            ) : (
+              <Code text={text} label="Payload" raw={view === "Raw"} />
+            )
+          }
+        </Load>
+      )}
+    </Card>
+  );
+}

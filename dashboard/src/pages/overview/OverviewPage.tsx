@@ -1,0 +1,263 @@
+import { ArrowDownToLine, CircleCheck } from "lucide";
+import type { VNode } from "preact";
+import { refreshAll, type Resource, useResource } from "../../api/resource";
+import { useCan, useSession } from "../../api/session";
+import type { Backlog, Endpoint, List, Node, Source } from "../../api/types";
+import {
+  BacklogChart,
+  LatencyChart,
+  RangePicker,
+  SuccessChart,
+  ThroughputChart,
+} from "../../charts/DeliveryCharts";
+import { sum, useMetrics, useRange } from "../../charts/series";
+import { Badge, HealthBadge, StateBadge } from "../../components/Badge";
+import { Card, Page } from "../../components/Layout";
+import { Empty, ErrorNotice, Loading, Notice } from "../../components/States";
+import { Table, TwoLines } from "../../components/Table";
+import { describeBottleneck } from "../../lib/explanations";
+import { formatCount, formatPercent, formatSeconds } from "../../lib/format";
+import { href, path, useLocation, withQuery } from "../../lib/router";
+import { endpointHref, EndpointLabel } from "../endpoints/EndpointName";
+import { type Status, Verdict } from "./Verdict";
+
+type Worst = Pick<Endpoint, "id" | "tenant" | "url" | "description"> &
+  Pick<Backlog, "state" | "paused" | "lag_seconds" | "limited_by"> & {
+    failed_attempts: number;
+    succeeded_attempts: number;
+  };
+
+interface Overview {
+  oldest_due_seconds: number;
+  endpoints: Status["endpoints"];
+  worst: Worst[];
+}
+
+const refreshMs = 10_000;
+
+function WorstEndpoints({ rows }: { rows: Worst[] }): VNode {
+  const { tenant } = useSession();
+  if (!rows.length)
+    return (
+      <Empty icon={CircleCheck} title="No endpoint is failing or behind" />
+    );
+  const failures = ({
+    failed_attempts: bad,
+    succeeded_attempts: good,
+  }: Worst) =>
+    bad ? `${formatPercent(bad / (bad + good))} (${formatCount(bad)})` : "–";
+  const state = (row: Worst) =>
+    row.state !== "healthy" || row.paused ? (
+      <HealthBadge health={row} />
+    ) : (
+      <Badge tone="warn">
+        {row.lag_seconds >= 5 || !row.failed_attempts ? "Behind" : "Errors"}
+      </Badge>
+    );
+  return (
+    <Table
+      caption="Worst endpoints"
+      rows={rows}
+      rowKey={(row) => row.id}
+      rowHref={(row) => endpointHref(row.id)}
+      columns={[
+        {
+          title: "Endpoint",
+          kind: "main",
+          cell: (row) => <EndpointLabel endpoint={row} />,
+        },
+        !tenant && { title: "Tenant", cell: (row) => row.tenant },
+        { title: "State", cell: state },
+        {
+          title: "Limited by",
+          cell: (row) => describeBottleneck(row.limited_by ?? "–"),
+        },
+        {
+          title: "Lag",
+          kind: "number",
+          cell: (row) => formatSeconds(row.lag_seconds),
+        },
+        { title: "Failed attempts, 1 h", kind: "number", cell: failures },
+      ]}
+    />
+  );
+}
+
+function SourceLag({ outboxes }: { outboxes: Source[] }): VNode {
+  if (!outboxes.length)
+    return (
+      <Empty icon={ArrowDownToLine} title="No outbox sources">
+        Add one to the configuration file to relay an outbox table.
+      </Empty>
+    );
+  return (
+    <Table
+      caption="Source lag"
+      rows={outboxes}
+      rowKey={(row) => row.id}
+      rowHref={(row) => href(path`/sources/${row.id}`)}
+      columns={[
+        {
+          title: "Source",
+          kind: "main",
+          cell: (row) => (
+            <TwoLines
+              first={row.id}
+              second={
+                row.last_error && row.state !== "running"
+                  ? row.last_error
+                  : row.kind
+              }
+            />
+          ),
+        },
+        {
+          title: "State",
+          cell: (row) => <StateBadge state={row.state ?? "unknown"} />,
+        },
+        {
+          title: "Lag",
+          kind: "number",
+          cell: ({ lag_seconds: lag }) =>
+            lag === undefined ? "–" : formatSeconds(lag),
+        },
+        {
+          title: "Failed rows",
+          kind: "number",
+          cell: (row) => formatCount(row.failed_rows ?? 0),
+        },
+      ]}
+    />
+  );
+}
+
+function NodeList({ nodes }: { nodes: Node[] }): VNode {
+  return (
+    <Table
+      caption="Nodes"
+      rows={nodes}
+      rowKey={(row) => row.id}
+      rowHref={() => href("/nodes")}
+      columns={[
+        {
+          title: "Node",
+          kind: "main",
+          cell: (row) => (
+            <TwoLines first={row.name} second={`Role: ${row.role}`} />
+          ),
+        },
+        { title: "State", cell: (row) => <StateBadge state={row.state} /> },
+        { title: "Partitions", kind: "number", cell: (row) => row.leases },
+      ]}
+    />
+  );
+}
+
+function FirstSteps(): VNode | null {
+  const endpoints = useResource<List<Endpoint>>("/v1/endpoints?limit=1");
+  const mayCreate = useCan("manage");
+  if (endpoints.data?.data.length !== 0) return null;
+  const create = (
+    <a class="button primary" href={href("/endpoints/new")}>
+      Create an endpoint
+    </a>
+  );
+  return (
+    <Notice tone="info" title="No endpoints yet" actions={mayCreate && create}>
+      Create an endpoint for a tenant, then publish an event with{" "}
+      <code>postrider send</code> or <code>POST /v1/events</code>.
+    </Notice>
+  );
+}
+
+export function OverviewPage(): VNode {
+  const session = useSession();
+  const { query } = useLocation();
+  const tenant = session.tenant ?? (query.tenant || undefined);
+  const platform = useCan("admin") && !tenant;
+  const metrics = useMetrics(useRange(!tenant), tenant ? { tenant } : null);
+  const overview = useResource<Overview>(
+    withQuery("/v1/overview", { tenant }),
+    refreshMs,
+  );
+  const nodes = useResource<List<Node>>(
+    platform ? "/v1/nodes" : null,
+    refreshMs,
+  );
+  const sources = useResource<List<Source>>(
+    platform ? "/v1/sources" : null,
+    refreshMs,
+  );
+  const outboxes =
+    sources.data?.data.filter(({ kind }) => kind !== "webhook") ?? [];
+
+  const all: Resource<unknown>[] = [
+    metrics,
+    overview,
+    ...(platform ? [nodes, sources] : []),
+  ];
+  const error = all.find((one) => one.error)?.error;
+  const status: Status | undefined = overview.data &&
+    metrics.data && {
+      oldestDueSeconds: overview.data.oldest_due_seconds,
+      endpoints: overview.data.endpoints,
+      failedDeliveries: sum(metrics.data.counts.failed),
+      nodes: nodes.data?.data,
+      outboxes,
+      tenant,
+    };
+  // The page reports a failure once, in place of the verdict.
+  const card = <T,>(of: Resource<T>, render: (data: T) => VNode) =>
+    of.data ? render(of.data) : !of.error && <Loading />;
+
+  return (
+    <Page
+      title="Overview"
+      subtitle={tenant ? `Tenant ${tenant}` : "All tenants, across all nodes"}
+      actions={<RangePicker whole={!tenant} />}
+    >
+      <FirstSteps />
+      {error ? (
+        <ErrorNotice error={error} retry={refreshAll} />
+      ) : status && all.every((one) => one.data) ? (
+        <Verdict status={status} />
+      ) : (
+        <Loading />
+      )}
+      {card(metrics, (data) => (
+        <div class="charts">
+          <ThroughputChart metrics={data} />
+          <SuccessChart metrics={data} />
+          <LatencyChart metrics={data} />
+          <BacklogChart
+            metrics={data}
+            current={overview.data?.oldest_due_seconds}
+          />
+        </div>
+      ))}
+      <Card
+        flush
+        title="Worst endpoints"
+        actions={<a href={href("/endpoints", { tenant })}>All endpoints</a>}
+      >
+        {card(overview, ({ worst }) => (
+          <WorstEndpoints rows={worst} />
+        ))}
+      </Card>
+      {platform && (
+        <div class="columns">
+          <Card flush title="Source lag">
+            {card(sources, () => (
+              <SourceLag outboxes={outboxes} />
+            ))}
+          </Card>
+          <Card flush title="Nodes">
+            {card(nodes, ({ data }) => (
+              <NodeList nodes={data} />
+            ))}
+          </Card>
+        </div>
+      )}
+    </Page>
+  );
+}

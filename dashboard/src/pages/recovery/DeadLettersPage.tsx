@@ -1,0 +1,206 @@
+import { CircleCheck, History, RotateCw } from "lucide";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { useResource } from "../../api/resource";
+import { useCan, useSession } from "../../api/session";
+import type { Delivery } from "../../api/types";
+import {
+  endpointFilter,
+  type Filter,
+  FilterBar,
+  sinceFilter,
+  tenantFilter,
+  typeFilter,
+  useFilters,
+} from "../../components/Filters";
+import { Icon } from "../../components/Icon";
+import { Card, Page } from "../../components/Layout";
+import { PagedTable } from "../../components/PagedTable";
+import { Empty, Load } from "../../components/States";
+import { type Column, Table, TwoLines } from "../../components/Table";
+import { Time } from "../../components/Time";
+import { describeError, errorLabels } from "../../lib/explanations";
+import { formatCount } from "../../lib/format";
+import { href, useLocation, withQuery } from "../../lib/router";
+import { deliveryColumns, deliveryHref } from "../deliveries/columns";
+import { EndpointName } from "../endpoints/EndpointName";
+import { ReplayDialog } from "./ReplayDialog";
+import { RetryDialog } from "./RetryDialog";
+import type { Group, Selection, Summary } from "./summary";
+
+const filters: Filter[] = [
+  { name: "error", label: "Cause", options: errorLabels },
+  endpointFilter,
+  typeFilter,
+  tenantFilter,
+  sinceFilter,
+];
+
+const maxEndpointGroups = 10;
+
+type Open = (action: "retry" | "replay", narrower?: Selection) => void;
+
+function Groups({ summary, open }: { summary: Summary; open: Open }): VNode {
+  const { query } = useLocation();
+  const { tenant } = useSession();
+  const mayManage = useCan("manage");
+  const selectionOf = ({ error, endpoint }: Group & Selection) => ({
+    error,
+    ...(endpoint && { endpoint }),
+  });
+  const drillDown = (group: Group) =>
+    href("/dead-letters", { ...query, cursor: null, ...selectionOf(group) });
+  const shared: (Column<Group> | false)[] = [
+    {
+      title: "Dead letters",
+      kind: "number",
+      cell: (row) => <strong>{formatCount(row.count)}</strong>,
+    },
+    {
+      title: "First",
+      kind: "number",
+      cell: (row) => <Time at={row.oldest_at} />,
+    },
+    {
+      title: "Last",
+      kind: "number",
+      cell: (row) => <Time at={row.newest_at} />,
+    },
+    mayManage && {
+      title: "Actions",
+      kind: "actions",
+      cell: (row) => (
+        <>
+          <button class="small" onClick={() => open("retry", selectionOf(row))}>
+            Retry
+          </button>
+          <button
+            class="small"
+            onClick={() => open("replay", selectionOf(row))}
+          >
+            Replay
+          </button>
+        </>
+      ),
+    },
+  ];
+  const largest = summary.data.slice(0, maxEndpointGroups);
+  const note = summary.groups > largest.length && (
+    <span class="muted">
+      The largest {largest.length} of {formatCount(summary.groups)} groups
+    </span>
+  );
+  return (
+    <>
+      <Card flush title="By cause">
+        <Table
+          caption="Dead letters by cause"
+          rows={summary.by_error}
+          rowKey={(row) => row.error}
+          rowHref={drillDown}
+          columns={[
+            {
+              title: "Cause",
+              kind: "main",
+              cell: (row) => describeError(row.error),
+            },
+            {
+              title: "Endpoints",
+              kind: "number",
+              cell: (row) => formatCount(row.endpoints),
+            },
+            ...shared,
+          ]}
+        />
+      </Card>
+      {!query.endpoint && (
+        <Card flush title="By endpoint" actions={note}>
+          <Table
+            caption="Dead letters by endpoint"
+            rows={largest}
+            rowKey={(row) => `${row.endpoint} ${row.error}`}
+            rowHref={drillDown}
+            columns={[
+              {
+                title: "Endpoint",
+                kind: "main",
+                cell: (row) => (
+                  <TwoLines
+                    first={<EndpointName id={row.endpoint} />}
+                    second={!tenant && row.tenant}
+                  />
+                ),
+              },
+              { title: "Cause", cell: (row) => describeError(row.error) },
+              ...shared,
+            ]}
+          />
+        </Card>
+      )}
+    </>
+  );
+}
+
+export function DeadLettersPage(): VNode {
+  const values: Selection = useFilters(filters);
+  const summary = useResource<Summary>(
+    withQuery("/v1/dead-letters/summary", values),
+    30_000,
+  );
+  // Kept here, since a group's row disappears while it is being retried.
+  const [dialog, setDialog] = useState<{ action: string; filter: Selection }>();
+  const open: Open = (action, narrower) =>
+    setDialog({ action, filter: { ...values, ...narrower } });
+  const { event, endpoint, result, attempts, ended } = deliveryColumns(
+    !useSession().tenant,
+  );
+  const actions = useCan("manage") && Boolean(summary.data?.count) && (
+    <>
+      <button onClick={() => open("replay")}>
+        <Icon of={History} />
+        Replay all matching
+      </button>
+      <button class="primary" onClick={() => open("retry")}>
+        <Icon of={RotateCw} />
+        Retry all matching
+      </button>
+    </>
+  );
+  const BulkDialog = dialog?.action === "retry" ? RetryDialog : ReplayDialog;
+  return (
+    <Page
+      title="Dead letters"
+      subtitle="Deliveries that failed for good. Retry them once the receiver is fixed."
+      actions={actions}
+    >
+      <Card flush>
+        <FilterBar filters={filters} />
+      </Card>
+      <Load of={summary}>
+        {(data) => data.count > 0 && <Groups summary={data} open={open} />}
+      </Load>
+      {(summary.data || !summary.error) && (
+        <Card flush title="Latest">
+          <PagedTable<Delivery>
+            caption="Dead letters"
+            path="/v1/dead-letters"
+            filters={values}
+            fixed={{ include: "event" }}
+            refreshMs={30_000}
+            rowKey={(row) => row.id}
+            rowHref={deliveryHref}
+            columns={[event, endpoint, result, attempts, ended]}
+            empty={
+              <Empty icon={CircleCheck} title="No dead letters">
+                A delivery appears here when it has no retries left.
+              </Empty>
+            }
+          />
+        </Card>
+      )}
+      {dialog && (
+        <BulkDialog filter={dialog.filter} close={() => setDialog(undefined)} />
+      )}
+    </Page>
+  );
+}

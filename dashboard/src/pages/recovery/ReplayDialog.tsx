@@ -1,0 +1,121 @@
+import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import { api } from "../../api/client";
+import { useAction, useLoader } from "../../api/resource";
+import type { Operation } from "../../api/types";
+import { Dialog } from "../../components/Dialog";
+import { sinceOptions, sinceTime } from "../../components/Filters";
+import { ErrorNotice, Load } from "../../components/States";
+import { plural } from "../../lib/format";
+import { navigate, path } from "../../lib/router";
+import { replayStatuses } from "./OperationsPage";
+import { Scope } from "./Scope";
+import type { Selection } from "./summary";
+
+interface DryRun {
+  would_replay?: number;
+  would_replay_at_least?: number;
+}
+
+function Choice(props: {
+  label: string;
+  options: Record<string, string>;
+  value: string;
+  set: (value: string) => void;
+}): VNode {
+  return (
+    <label class="choice">
+      {props.label}
+      <select
+        aria-label={props.label}
+        value={props.value}
+        onChange={(event) => props.set(event.currentTarget.value)}
+      >
+        {Object.entries(props.options).map(([value, label]) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Replays failed deliveries; with `choose`, the user picks which and since when. */
+export function ReplayDialog(props: {
+  filter: Selection;
+  choose?: boolean;
+  close: () => void;
+}): VNode {
+  const { choose, close } = props;
+  const [status, setStatus] = useState("failed");
+  const [age, setAge] = useState("24h");
+  const since = useMemo(() => sinceTime(age), [age]);
+  const filter = { ...props.filter, status, ...(choose && { since }) };
+  const dryRun = useLoader(JSON.stringify(filter), (signal) =>
+    api<DryRun>("POST", "/v1/replays", {
+      body: { filter, dry_run: true },
+      signal,
+    }),
+  );
+  const { would_replay: exact, would_replay_at_least: atLeast } =
+    dryRun.data ?? {};
+  const amount =
+    (atLeast === undefined ? "" : "at least ") +
+    plural(exact ?? atLeast ?? 0, "delivery", "deliveries");
+  const ready = dryRun.data !== undefined && exact !== 0;
+  const { run, busy, error } = useAction();
+  const start = async () => {
+    const { id } = await api<Operation>("POST", "/v1/replays", {
+      body: { filter },
+    });
+    navigate(path`/operations/${id}`);
+  };
+  return (
+    <Dialog
+      title="Replay events"
+      onClose={close}
+      onSubmit={() => void (ready && run(start))}
+      footer={
+        <>
+          <button type="button" onClick={close}>
+            Go back
+          </button>
+          {ready && (
+            <button type="submit" class="primary" aria-disabled={busy}>
+              Replay {amount}
+            </button>
+          )}
+        </>
+      }
+    >
+      <Scope filter={props.filter} sinceLabel="Accepted since" />
+      {choose && (
+        <>
+          <Choice
+            label="Deliveries"
+            options={replayStatuses}
+            value={status}
+            set={setStatus}
+          />
+          <Choice
+            label="Accepted in"
+            options={sinceOptions}
+            value={age}
+            set={setAge}
+          />
+        </>
+      )}
+      <Load of={dryRun}>
+        {() => (
+          <p>
+            <strong>This creates {amount}.</strong> Each has a new{" "}
+            <code>webhook-id</code> and the full retry schedule. The replay runs
+            in the background and can be cancelled.
+          </p>
+        )}
+      </Load>
+      <ErrorNotice error={error} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,53 @@
+import type { VNode } from "preact";
+import { useResource } from "../../api/resource";
+import { useSession } from "../../api/session";
+import type { Endpoint } from "../../api/types";
+import { Facts } from "../../components/Layout";
+import { Notice } from "../../components/States";
+import { Time } from "../../components/Time";
+import { describeError } from "../../lib/explanations";
+import { path } from "../../lib/router";
+import { EndpointName } from "../endpoints/EndpointName";
+import { Restart } from "../endpoints/Restart";
+import type { Selection } from "./summary";
+
+/** Warns that deliveries to this endpoint would not be sent yet. */
+function Obstacle({ id }: { id: string }): VNode | null {
+  const health = useResource<Endpoint>(path`/v1/endpoints/${id}`).data?.health;
+  if (!health || (health.state === "healthy" && !health.paused)) return null;
+  const text =
+    health.state === "disabled"
+      ? "The endpoint is disabled, so its deliveries would be skipped."
+      : health.paused
+        ? "The endpoint is paused, so its deliveries would be held."
+        : "The circuit breaker is open, so deliveries would wait for a successful probe.";
+  const fix = <Restart kind="small" id={id} health={health} />;
+  return (
+    <Notice tone="warn" actions={fix}>
+      {text}
+    </Notice>
+  );
+}
+
+/** Spells out what a bulk action applies to. */
+export function Scope(props: { filter: Selection; sinceLabel: string }): VNode {
+  const { tenant, endpoint, type, error, since } = props.filter;
+  const oneTenant = useSession().tenant;
+  return (
+    <>
+      <Facts
+        items={[
+          ["Tenant", !oneTenant && (tenant ?? (!endpoint && "All tenants"))],
+          [
+            "Endpoint",
+            endpoint ? <EndpointName id={endpoint} /> : "All endpoints",
+          ],
+          ["Event type", type],
+          ["Cause", error && describeError(error)],
+          [props.sinceLabel, since && <Time exact at={since} />],
+        ]}
+      />
+      {endpoint && <Obstacle id={endpoint} />}
+    </>
+  );
+}
