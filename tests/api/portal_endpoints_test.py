@@ -34,7 +34,8 @@ class Fields(PortalCase):
                   "filter": {"type": ["a.b"]}, "headers": {"X-A": "1"},
                   "signature": "v1 v1a", "url": self.origin + "/mine"}
         created = self.allowed("POST", "/v1/endpoints", self.draft(
-            **fields, secret="whsec_" + "A" * 32, client_certificate=CERTIFICATE,
+            **fields, secret="whsec_" + "A" * 32,
+            client_certificate=CERTIFICATE,
             auth={"type": "bearer", "token": "t"}))
         for shown in created, self.allowed("PATCH", self.endpoint(), fields):
             self.assertEqual({name: shown[name] for name in fields}, fields)
@@ -48,7 +49,8 @@ class Fields(PortalCase):
                 before = self.api.call("GET", path)
                 for change in other, None:
                     problem = self.refused("PATCH", path, {name: change}, name)
-                    self.assertEqual(problem["errors"][0]["pointer"], f"/{name}")
+                    self.assertEqual(problem["errors"][0]["pointer"],
+                                     f"/{name}")
                 self.assertEqual(self.api.call("GET", path), before)
                 self.allowed("PATCH", path, {name: value})
                 after = self.allowed("PATCH", path, before)
@@ -83,8 +85,8 @@ class OperatorEndpoints(PortalCase):
             self.allowed("GET", path + "/health")
             for method, part in (
                     ("PATCH", ""), ("DELETE", ""), ("GET", "/secret"),
-                    ("POST", "/pause"), ("POST", "/resume"), ("POST", "/enable"),
-                    ("POST", "/test"), ("POST", "/secret/rotate")):
+                    ("POST", "/pause"), ("POST", "/resume"), ("POST", "/test"),
+                    ("POST", "/enable"), ("POST", "/secret/rotate")):
                 self.refused(method, path + part, {}, cause)
             self.refused("POST", f"/v1/events/{event}/replay",
                          {"endpoint_ids": [path.split("/")[-1]]}, cause)
@@ -197,7 +199,8 @@ class Health(RacingCase):
             else:
                 self.api.call("POST", f"{path}/{action}",
                               key=self.token if who == "portal" else "")
-                paused_by = {"pause": who, "resume": None}.get(action, paused_by)
+                paused_by = {"pause": who, "resume": None}.get(action,
+                                                               paused_by)
                 disabled = {"disable": True, "enable": False}.get(action,
                                                                   disabled)
             health = self.allowed("GET", path)["health"]
@@ -206,7 +209,7 @@ class Health(RacingCase):
                  health["state"] == "disabled"),
                 (paused_by is not None, paused_by == "portal", disabled))
 
-    def test_an_automatic_disable_can_be_undone_until_an_operator_confirms(self):
+    def test_an_automatic_disable_can_be_undone_unless_confirmed(self):
         path = self.endpoint(url=self.origin + "/gone")
 
         def let_the_receiver_disable_it():

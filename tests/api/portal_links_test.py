@@ -52,7 +52,8 @@ class Links(PortalCase):
             self.assertEqual("url" in session["endpoint_fields"], not read_only)
 
     def test_the_lifetime_has_a_default_and_bounds(self):
-        for options, seconds in (({}, 3600), ({"expires_in_seconds": "15m"}, 900),
+        for options, seconds in (({}, 3600),
+                                 ({"expires_in_seconds": "15m"}, 900),
                                  ({"expires_in_seconds": 604800}, 604800)):
             link = self.link(**options)
             entry, = self.api.call(
@@ -104,7 +105,8 @@ class Links(PortalCase):
         for method, path in (("POST", f"/v1/tenants/{self.other}/portal"),
                              ("DELETE", f"/v1/tenants/{self.other}/portal"),
                              ("DELETE", f"{own}/{foreign['id']}")):
-            self.assertEqual(self.api.request(method, path, key=key).status, 404)
+            response = self.api.request(method, path, key=key)
+            self.assertEqual(response.status, 404)
         self.assertEqual(self.status(foreign["token"]), 200)
 
     def test_a_link_beyond_the_limit_revokes_the_oldest(self):

@@ -137,8 +137,8 @@ class Routes(PortalCase):
                  {"endpoint_ids": [self.foreign["endpoints"]]}),
                 (f"/v1/events/{self.own['events']}/match",
                  {"endpoint": self.foreign["endpoints"]})):
-            self.assertEqual(
-                self.api.request("POST", path, body, key=self.token).status, 404)
+            response = self.api.request("POST", path, body, key=self.token)
+            self.assertEqual(response.status, 404)
         self.assertEqual(self.changes(), before)
 
     def test_a_replay_is_no_faster_than_the_default(self):

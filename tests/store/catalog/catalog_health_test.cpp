@@ -98,14 +98,14 @@ TEST_F(CatalogHealth, RefusesAnotherVersionAndLeavesItsHealthAlone) {
       store::operate_endpoint(calm, node_of(9), health_action::enable, "", {}));
 }
 
-// The engine locks an endpoint's health, then the endpoint. Whoever did it the
+// The engine locks an endpoint, then the endpoint's health. Whoever did it the
 // other way round would have both wait for each other.
 TEST_F(CatalogHealth, LocksAsTheEngineDoesAndSeesWhatItHasChanged) {
   const auto version =
       store::operate_endpoint(calm, id, health_action::enable, "", {})->version;
   postrider::testing::sql engine{url};
   engine("begin");
-  engine("select from postrider.endpoint_health for update");
+  engine("select from postrider.endpoint for no key update");
   bool conflict = false;
   std::thread operating{[&] {
     store::catalog mine{url};
@@ -120,7 +120,7 @@ TEST_F(CatalogHealth, LocksAsTheEngineDoesAndSeesWhatItHasChanged) {
                   "current_database() and wait_event_type = 'Lock'")
            == "1";
   }));
-  EXPECT_EQ(engine.state_of("update postrider.endpoint set version = version"),
+  EXPECT_EQ(engine.state_of("update postrider.endpoint_health set rung = 0"),
             "");
   engine("commit");
   operating.join();
