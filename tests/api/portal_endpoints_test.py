@@ -231,6 +231,19 @@ class Health(RacingCase):
         self.api.call("POST", path + "/disable")
         self.refused("POST", path + "/enable", {}, "an operator disabled")
 
+    def test_retries_and_replays_wait_for_an_operators_resume(self):
+        path = self.endpoint(url=self.origin + "/refuse")
+        first, second, _ = (self.deliver(self.tenant) for _ in range(3))
+        self.api.call("POST", path + "/pause")
+        self.allowed("POST", f"/v1/deliveries/{first['delivery']}/retry")
+        self.allowed("POST", f"/v1/deliveries/{second['delivery']}/reset")
+        self.allowed("POST", "/v1/dead-letters/retry", {"expect_count": 1})
+        self.allowed("POST", f"/v1/events/{first['event']}/replay",
+                     {"endpoint_ids": [first["endpoint"]]})
+        self.assertTrue(
+            poll(lambda: self.allowed("GET", path + "/health")["held"] == 4))
+        self.assertEqual(len(self.allowed("GET", "/v1/attempts")["data"]), 3)
+
     def test_an_operators_concurrent_action_wins(self):
         for action, method, part in (("disable", "POST", "/enable"),
                                      ("pause", "POST", "/pause"),
