@@ -4,6 +4,8 @@
 #include "actors/supervision/metered.hpp"
 #include "store/queue/backlog.hpp"
 
+#include <algorithm>
+
 namespace postrider::actors {
 
 namespace {
@@ -11,8 +13,10 @@ namespace {
 struct sampler_state;
 using sampler_ptr = metered_pointer<sampler_actor, sampler_state>;
 
-// Samples between two looks for the oldest queued delivery.
+// Samples between two looks for the oldest queued delivery, unless a look is
+// so quick that every sample can have one.
 constexpr unsigned oldest_every = 6;
+constexpr std::chrono::milliseconds quick_look{20};
 
 struct sampler_state {
   static constexpr const char* name = "sampler";
@@ -36,8 +40,11 @@ struct sampler_state {
       // sample while that lasts, and in the first one afterwards.
       const bool delivering = counters->leased;
       const bool oldest = !delivering || samples % oldest_every == 0;
+      const auto begun = std::chrono::steady_clock::now();
       const auto got = rows->take(oldest);
-      samples = delivering ? samples + 1 : 0;
+      const bool quick =
+          oldest && std::chrono::steady_clock::now() - begun < quick_look;
+      samples = delivering && !quick ? samples + 1 : 0;
       const auto age = [](const auto& of) { return of ? of->count() : 0; };
       to.queued = got.queued;
       to.retrying = got.retrying;
@@ -58,6 +65,12 @@ struct sampler_state {
       return true;
     });
     to.known = done.flag != caf::rt_error;
+    if (to.known)
+      static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+        rows->record(std::chrono::milliseconds{std::max<std::int64_t>(
+            to.oldest_queued_ms, to.oldest_retrying_ms)});
+        return true;
+      }));
   }
 
   sampler_ptr self;

@@ -46,10 +46,4 @@ tally_board::tallies tally_board::take() {
   return std::exchange(fresh_, {});
 }
 
-void tally_board::put_back(const tallies& what) {
-  const std::lock_guard lock{mutex_};
-  for (const auto& [endpoint, of] : what)
-    fresh_[endpoint].add(of.counts());
-}
-
 } // namespace postrider::actors

@@ -18,8 +18,6 @@ public:
   /// Skips the `fenced` deliveries: whoever records an outcome counts it.
   void add(const settlement_list& written, const id_list& fenced);
   tallies take();
-  /// Back, since they could not be stored.
-  void put_back(const tallies& what);
 
 private:
   std::mutex mutex_;

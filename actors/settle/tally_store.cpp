@@ -7,6 +7,7 @@
 #include <caf/actor_system.hpp>
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -21,8 +22,10 @@ using tally_store_ptr = metered_pointer<tally_store_actor, tally_store_state>;
 
 struct tally_store_state {
   static constexpr const char* name = "tally_store";
-  // A round takes no more than a hundredth of the time.
-  static constexpr milliseconds shortest_pause{5'000};
+  static constexpr milliseconds period{5'000};
+  static constexpr milliseconds margin{100};
+  static constexpr std::size_t most_unstored_rounds = 2h / period;
+  // Storing by endpoint takes no more than a hundredth of the time.
   static constexpr milliseconds longest_pause{300'000};
   static constexpr int rest = 100;
   static constexpr milliseconds uncounted_pause{2'000};
@@ -32,26 +35,56 @@ struct tally_store_state {
   explicit tally_store_state(tally_store_ptr owner) : self{owner} {}
 
   void round() {
-    const auto begun = steady_clock::now();
-    store();
-    if (begun >= next_upkeep)
-      upkeep(begun);
-    const auto took = ceil<milliseconds>(steady_clock::now() - begun);
-    self->delayed_send(self,
-                       std::clamp(took * rest, shortest_pause, longest_pause),
-                       atom::tick_v);
+    collect();
+    store_fine();
+    if (const auto begun = steady_clock::now(); begun >= next_store) {
+      store();
+      const auto pause = ceil<milliseconds>(steady_clock::now() - begun) * rest;
+      if (pause > period)
+        next_store = begun + std::min(pause, longest_pause);
+    }
+    if (steady_clock::now() >= next_upkeep)
+      upkeep();
+    schedule_round();
   }
 
-  void store() {
+  /// Rounds follow the database's clock, so that each ten-second step gets
+  /// exactly two from every node.
+  void schedule_round() {
+    const auto now = counters->database_now().time_since_epoch();
+    self->delayed_send(self, period - now % period + margin, atom::tick_v);
+  }
+
+  void collect() {
     const auto fresh = board->take();
     if (fresh.empty())
       return;
-    const auto done = watch.run<bool>(store_query::upkeep, [&] {
-      rows->add(fresh);
-      return true;
-    });
-    if (done.flag == caf::rt_error)
-      board->put_back(fresh);
+    auto& sum =
+        unstored_fine[floor<seconds>(counters->database_now()) - seconds{1}];
+    for (const auto& [endpoint, of] : fresh) {
+      sum.add(of.counts());
+      unstored[endpoint].add(of.counts());
+    }
+    if (unstored_fine.size() > most_unstored_rounds)
+      unstored_fine.erase(unstored_fine.begin());
+  }
+
+  void store_fine() {
+    if (!unstored_fine.empty())
+      static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+        rows->add_fine(unstored_fine);
+        unstored_fine.clear();
+        return true;
+      }));
+  }
+
+  void store() {
+    if (!unstored.empty())
+      static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+        rows->add(unstored);
+        unstored = {};
+        return true;
+      }));
   }
 
   void count_uncounted() {
@@ -68,11 +101,16 @@ struct tally_store_state {
                        atom::again_v);
   }
 
-  void upkeep(steady_clock::time_point now) {
-    const auto left =
-        watch.run<bool>(store_query::upkeep, [&] { return rows->forget(); });
-    if (left.flag != caf::rt_error)
-      next_upkeep = now + between_upkeeps;
+  /// Goes on in the next round until nothing is left to delete.
+  void upkeep() {
+    const auto begun = steady_clock::now();
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      while (rows->forget())
+        if (steady_clock::now() - begun >= period / rest)
+          return false;
+      next_upkeep = begun + between_upkeeps;
+      return true;
+    }));
   }
 
   tally_store_ptr self;
@@ -80,6 +118,9 @@ struct tally_store_state {
   counters_ptr counters;
   std::shared_ptr<tally_board> board;
   std::unique_ptr<store::tallies> rows;
+  tally_board::tallies unstored;
+  std::map<sys_seconds, tally> unstored_fine;
+  steady_clock::time_point next_store{};
   steady_clock::time_point next_upkeep{};
 };
 
@@ -93,12 +134,14 @@ tally_store(tally_store_ptr self, store_options options,
   st.board = std::move(board);
   st.counters = options.counters;
   self->delayed_send(self, tally_store_state::uncounted_pause, atom::again_v);
-  self->delayed_send(self, tally_store_state::shortest_pause, atom::tick_v);
+  st.schedule_round();
   return {
       [&st](atom::tick) { st.round(); },
       [&st](atom::again) { st.count_uncounted(); },
       [&st](atom::flush) {
+        st.collect();
         st.store();
+        st.store_fine();
         return true;
       },
   };

@@ -20,9 +20,9 @@ using tally_store_actor = caf::typed_actor<
     // Stores the board now, before a shutdown.
     caf::replies_to<atom::flush>::with<bool>>;
 
-/// Starts it: every 5 s, or less often when there is much to write. What a node
-/// has not stored when it crashes is missing from the statistics, and nowhere
-/// else.
+/// Starts it. It stores the node's total every 5 s, and the counts by endpoint
+/// too, or less often when there are many. What a node has not stored when it
+/// crashes is missing from the statistics, and nowhere else.
 tally_store_actor spawn_tally_store(caf::actor_system& system,
                                     store_options options,
                                     std::shared_ptr<tally_board> board);

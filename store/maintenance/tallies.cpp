@@ -2,6 +2,9 @@
 
 #include "store/pg/session.hpp"
 
+#include <fmt/core.h>
+
+#include <array>
 #include <string>
 #include <utility>
 #include <vector>
@@ -32,6 +35,25 @@ order by 1, 2
 on conflict (tenant, endpoint, at) do update
   set counts = postrider.add_counts(t.counts, excluded.counts))";
 
+constexpr const char* add_failures_sql = R"(
+insert into postrider.failing_endpoint as f (endpoint, failed_at, score)
+select endpoint, now(), failures
+from unnest($1::int8[], $2::int8[]) as g(endpoint, failures)
+order by 1
+on conflict (endpoint) do update
+  set failed_at = now(),
+      score = excluded.score + least(greatest(f.score, 0), 1e12)
+        * least(greatest(1 + postrider.ms_until(f.failed_at) / 3.6e6, 0), 1))";
+
+constexpr const char* add_fine_sql = R"(
+insert into postrider.fine_tally as t (at, counts)
+select date_bin('10 s', to_timestamp(at), timestamptz 'epoch'),
+       postrider.sum_counts(counts::int8[])
+from unnest($1::int8[], $2::text[]) as g(at, counts)
+group by 1 order by 1
+on conflict (at) do update
+  set counts = postrider.add_counts(t.counts, excluded.counts))";
+
 static_assert(tally::failed == 2 && tally::cancelled == 3);
 constexpr const char* add_uncounted_sql = R"(
 with taken as (
@@ -39,7 +61,16 @@ with taken as (
   where id = any(array(select id from postrider.uncounted_outcome
                        order by id limit $1::int4 for update skip locked))
   returning *, date_bin('5 min', least(greatest(at, 'epoch'), now()),
-                        timestamptz 'epoch') as bin
+                        timestamptz 'epoch') as bin,
+            date_bin('10 s', least(greatest(at, 'epoch'), now()),
+                     timestamptz 'epoch') as fine_bin
+), added_fine as (
+  insert into postrider.fine_tally as t (at, counts)
+  select fine_bin, array[0, 0, count(*) filter (where outcome <> 'cancelled'),
+                         count(*) filter (where outcome = 'cancelled')]
+  from taken group by 1 order by 1
+  on conflict (at) do update
+    set counts = postrider.add_counts(t.counts, excluded.counts)
 ), added as (
   insert into postrider.tally as t (tenant, endpoint, at, counts)
   select coalesce(e.tenant, ''), coalesce(o.endpoint, 0), o.bin,
@@ -54,18 +85,23 @@ with taken as (
 select event, number, outcome = 'cancelled' as cancelled, reason from taken)";
 
 constexpr const char* forget_sql = R"(
-delete from postrider.tally
+delete from postrider.{0}
 where ctid = any(array(
-  select ctid from postrider.tally where at < now() - interval '8 days'
+  select ctid from postrider.{0} where {1} < now() - interval '{2}'
   limit 1000 for update skip locked)))";
 
-// What tenants have sent is counted by days; nobody asks for more than the
-// last.
-constexpr const char* forget_days_sql = R"(
-delete from postrider.daily_bytes
-where ctid = any(array(
-  select ctid from postrider.daily_bytes where day < now() - interval '8 days'
-  limit 1000 for update skip locked)))";
+struct expiry {
+  const char* table;
+  const char* column;
+  const char* age;
+};
+constexpr std::array<expiry, 6> expiries{
+    {{"tally", "at", "8 days"},
+     {"daily_bytes", "day", "8 days"},
+     {"backlog_age", "at", "8 days"},
+     {"fine_tally", "at", "3 hours"},
+     {"failing_endpoint", "failed_at", "2 hours"},
+     {"health_change", "at", "30 days"}}};
 
 } // namespace
 
@@ -82,13 +118,34 @@ tallies::~tallies() = default;
 void tallies::add(const std::unordered_map<std::int64_t, tally>& fresh) {
   std::vector<std::int64_t> endpoints;
   std::vector<std::string> counts;
+  std::vector<std::int64_t> failing;
+  std::vector<std::int64_t> failures;
   for (const auto& [endpoint, of] : fresh) {
     endpoints.push_back(endpoint);
     counts.push_back(number_array(of.counts()));
+    if (const auto failed = of[tally::retried] + of[tally::failed]) {
+      failing.push_back(endpoint);
+      failures.push_back(failed);
+    }
   }
   impl_->link.run([&](pqxx::work& work) {
     work.exec(begin_adding_sql);
     work.exec_params0(add_sql, number_array(endpoints), text_array(counts));
+    if (!failing.empty())
+      work.exec_params0(add_failures_sql, number_array(failing),
+                        number_array(failures));
+  });
+}
+
+void tallies::add_fine(const std::map<std::chrono::sys_seconds, tally>& fresh) {
+  std::vector<std::int64_t> times;
+  std::vector<std::string> counts;
+  for (const auto& [at, of] : fresh) {
+    times.push_back(at.time_since_epoch().count());
+    counts.push_back(number_array(of.counts()));
+  }
+  impl_->link.run([&](pqxx::work& work) {
+    work.exec_params0(add_fine_sql, number_array(times), text_array(counts));
   });
 }
 
@@ -113,9 +170,12 @@ std::vector<settlement> tallies::add_uncounted(int limit) {
 
 bool tallies::forget() {
   return impl_->link.run([](pqxx::work& work) {
-    return work.exec(forget_sql).affected_rows()
-               + work.exec(forget_days_sql).affected_rows()
-           > 0;
+    bool any = false;
+    for (const auto& [table, column, age] : expiries)
+      any |=
+          work.exec(fmt::format(forget_sql, table, column, age)).affected_rows()
+          > 0;
+    return any;
   });
 }
 

@@ -4,7 +4,9 @@
 #include "store/database.hpp"
 #include "store/queue/settler.hpp"
 
+#include <chrono>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <unordered_map>
 #include <vector>
@@ -21,10 +23,12 @@ public:
   /// Adds them, by endpoint, to the present five minutes, and to the sums of
   /// their tenants and of all.
   void add(const std::unordered_map<std::int64_t, tally>& fresh);
+  /// Adds them to the installation's ten-second steps at these times.
+  void add_fine(const std::map<std::chrono::sys_seconds, tally>& fresh);
   /// Adds up to `limit` deliveries that ended outside a node's settler, and
   /// returns them. No other call, on any node, gets the same ones.
   std::vector<settlement> add_uncounted(int limit);
-  /// Deletes some that are older than eight days; false when none are left.
+  /// Deletes some statistics that have expired; false when none were left.
   bool forget();
 
 private:

@@ -22,6 +22,9 @@ constexpr int forget_after = 10; // looks for the oldest
 // Retries may stand before the first queued row; who has many of them gets
 // there within a few samples.
 constexpr int steps[] = {4, 64, 1'024};
+// The partitions that are stored as behind.
+constexpr std::size_t most_late = 30;
+constexpr milliseconds late_after = std::chrono::seconds{2};
 // A retry written now is due after the moment of the last sample, but for
 // transactions that took long to commit.
 constexpr microseconds commit_margin = std::chrono::minutes{5};
@@ -32,13 +35,19 @@ database briefly(database where) {
   return where;
 }
 
+std::vector<std::string> sampler_settings() {
+  auto out = statements::reader_settings();
+  out.emplace_back("set default_transaction_read_only = off");
+  return out;
+}
+
 } // namespace
 
 class backlog::impl {
 public:
   explicit impl(database where)
       : link_{briefly(std::move(where)),
-              {"postrider sampler", statements::reader_settings()}} {}
+              {"postrider sampler", sampler_settings()}} {}
 
   backlog_sample take(bool oldest) {
     auto out = look();
@@ -53,7 +62,24 @@ public:
     return out;
   }
 
+  void record(milliseconds longest_wait) {
+    pg::array deliveries{pg::type::int8};
+    pg::array endpoints{pg::type::int8};
+    for (const auto& [age, head] : late_) {
+      deliveries.int8(head.delivery);
+      endpoints.int8(head.endpoint);
+    }
+    link_.run(
+        statements::backlog_record,
+        pg::params{}.int8(longest_wait.count()).add(deliveries).add(endpoints));
+  }
+
 private:
+  struct late_head {
+    std::int64_t delivery;
+    std::int64_t endpoint;
+  };
+
   void forget() {
     after_.clear();
     due_after_ = 0;
@@ -123,6 +149,7 @@ private:
 
   std::optional<milliseconds> oldest_queued() {
     std::optional<milliseconds> out;
+    late_.clear();
     std::set<std::int16_t> wanted;
     for (const auto& [partition, after] : after_)
       wanted.insert(partition);
@@ -135,6 +162,10 @@ private:
           const auto accepted = time_of(rows.id(row, 2)).time_since_epoch();
           const auto age = as_milliseconds(now_) - accepted;
           out = std::max(out.value_or(milliseconds{0}), age);
+          if (age >= late_after)
+            late_.emplace(age, late_head{rows.int8(row, 1), rows.int8(row, 5)});
+          if (late_.size() > most_late)
+            late_.erase(late_.begin());
           continue;
         }
         after_[partition] = rows.int8(row, 3);
@@ -167,6 +198,7 @@ private:
   std::map<std::string, std::int64_t> snapshots_; ///< holder to start time
   /// How long the first scheduled delivery has been due without being queued.
   std::optional<milliseconds> overdue_;
+  std::multimap<milliseconds, late_head> late_;
   std::int64_t due_after_ = 0;
   std::int64_t now_ = 0;
   int samples_ = 0;
@@ -179,6 +211,10 @@ backlog::~backlog() = default;
 
 backlog_sample backlog::take(bool oldest) {
   return impl_->take(oldest);
+}
+
+void backlog::record(milliseconds longest_wait) {
+  impl_->record(longest_wait);
 }
 
 } // namespace postrider::store

@@ -52,6 +52,9 @@ public:
   /// Without `oldest` that of the queue is left out. Looking for it goes over
   /// whatever was delivered since it was looked for last and is not vacuumed.
   backlog_sample take(bool oldest = true);
+  /// Stores the longest wait for the API, with the partitions that were behind
+  /// at the last look for the oldest.
+  void record(std::chrono::milliseconds longest_wait);
 
 private:
   class impl;

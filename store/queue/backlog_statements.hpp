@@ -79,20 +79,44 @@ select concat_ws(' ', slot_name, xmin), null from pg_replication_slots
 where xmin is not null)"};
 
 /// From each partition its first rows behind an id: the first queued one of
-/// them, the last of them, and whether there may be more. A lateral join from
-/// an array, as `read_lagging`.
+/// them and its start, the last of them, whether there may be more, and the
+/// first one's endpoint. A lateral join from an array, as `read_lagging`. A
+/// replayed delivery starts at the replay, which its deadline shows.
 inline constexpr pg::statement backlog_heads{"backlog_heads", R"(
-select w.partition,
-       (array_agg(d.id order by d.id) filter (where d.due_at is null))[1],
-       (array_agg(d.start order by d.id) filter (where d.due_at is null))[1],
-       max(d.id), count(*) = $3::int4
-from unnest($1::int2[], $2::int8[]) as w(partition, after)
-cross join lateral (
-  select q.id, q.due_at,
-         coalesce(postrider.uuid_at(q.scheduled_for), q.event) as start
-  from postrider.delivery q
-  where q.partition = w.partition and q.id > w.after
-  order by q.id limit $3::int4) d
-group by w.partition)"};
+select h.partition, h.id, coalesce(
+         (select greatest(h.start, postrider.uuid_at(d.deadline - e.max_age))
+          from postrider.replayed r, postrider.endpoint e, postrider.delivery d
+          where (r.event, r.endpoint, r.delivery) = (h.start, h.endpoint, h.id)
+            and e.id = h.endpoint
+            and (d.partition, d.id) = (h.partition, h.id)), h.start),
+       h.last, h.more, h.endpoint
+from (
+  select w.partition,
+         (array_agg(d.id order by d.id) filter (where d.queued))[1] as id,
+         (array_agg(d.start order by d.id) filter (where d.queued))[1] as start,
+         (array_agg(d.endpoint order by d.id) filter (where d.queued))[1]
+           as endpoint,
+         max(d.id) as last, count(*) = $3::int4 as more
+  from unnest($1::int2[], $2::int8[]) as w(partition, after)
+  cross join lateral (
+    select q.id, q.endpoint, q.due_at is null as queued,
+           coalesce(postrider.uuid_at(q.scheduled_for), q.event) as start
+    from postrider.delivery q
+    where q.partition = w.partition and q.id > w.after
+    order by q.id limit $3::int4) d
+  group by w.partition) h)"};
+
+/// Losing a sample in a crash is harmless, so its commit waits for nothing.
+inline constexpr pg::statement backlog_record{"backlog_record", R"(
+with series as (
+  insert into postrider.backlog_age as a (at, max_ms)
+  values (date_bin('10 s', now(), timestamptz 'epoch'), $1::int8)
+  on conflict (at) do update set max_ms = greatest(a.max_ms, excluded.max_ms))
+insert into postrider.backlog_sample (sampled_at, oldest_ms, deliveries, endpoints)
+values (now(), $1::int8, $2::int8[], $3::int8[])
+on conflict (id) do update
+  set sampled_at = now(), oldest_ms = excluded.oldest_ms,
+      deliveries = excluded.deliveries, endpoints = excluded.endpoints
+returning set_config('synchronous_commit', 'off', true))"};
 
 } // namespace postrider::store::statements
