@@ -40,6 +40,7 @@ struct api_options {
   named_policies policies = {};
   portal_settings portal = {};
   bool tls = false; ///< whether the API listener serves HTTPS
+  std::string user_agent = "postrider"; ///< of requests to endpoints
 };
 
 struct service;

@@ -33,6 +33,8 @@ void add_dead_letters(CLI::App& root, action& chosen);
 void add_replay(CLI::App& root, action& chosen);
 void add_operations(CLI::App& root, action& chosen);
 void add_stats(CLI::App& root, action& chosen);
+void add_overview(CLI::App& root, action& chosen);
+void add_search(CLI::App& root, action& chosen);
 void add_tenants(CLI::App& root, action& chosen);
 void add_event_types(CLI::App& root, action& chosen);
 void add_keys(CLI::App& root, action& chosen);

@@ -60,6 +60,8 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_replay(root, chosen);
   add_operations(root, chosen);
   add_stats(root, chosen);
+  add_overview(root, chosen);
+  add_search(root, chosen);
   add_tenants(root, chosen);
   add_keys(root, chosen);
   add_portal(root, chosen);

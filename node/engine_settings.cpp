@@ -60,6 +60,11 @@ address_guard make_guard(const config::config& from) {
   return out;
 }
 
+std::string user_agent_of(const config::config& from) {
+  return from.http.user_agent.empty() ? "postrider/" + std::string{version()}
+                                      : from.http.user_agent;
+}
+
 retention_rules retention_of(const config::retention_config& from) {
   return {from.events, from.attempts,  from.dead_letters,
           from.keys,   from.audit_log, from.every};
@@ -79,9 +84,7 @@ actors::live_options live_options(const config::config& from) {
   out.http.body_limit = from.http.response_limit;
   out.http.excerpt_limit = from.http.response_excerpt;
   out.wire.header_prefix = from.delivery.header_prefix;
-  out.wire.user_agent = from.http.user_agent.empty()
-                            ? "postrider/" + std::string{version()}
-                            : from.http.user_agent;
+  out.wire.user_agent = user_agent_of(from);
   out.window = {from.delivery.window, from.delivery.window_bytes,
                 from.delivery.per_endpoint};
   out.poll_min = from.delivery.poll_min;

@@ -14,6 +14,9 @@ std::vector<ip_network> parse_networks(const std::vector<std::string>& texts);
 /// its database listen. Its networks were judged when it was read.
 address_guard make_guard(const config::config& from);
 
+/// The `User-Agent` of requests to endpoints.
+std::string user_agent_of(const config::config& from);
+
 retention_rules retention_of(const config::retention_config& from);
 
 /// What the engine is to go by until the next reload.

@@ -52,7 +52,8 @@ api::api_options api_options(const config::config& from,
           parse_networks(from.api.trusted_proxies),
           {},
           from.portal,
-          !from.api.tls_certificate.empty()};
+          !from.api.tls_certificate.empty(),
+          user_agent_of(from)};
 }
 
 net::http_server_options api_listener(const config::config& from) {

@@ -19,6 +19,9 @@ using std::chrono::milliseconds;
 constexpr milliseconds grain = 5min;
 constexpr milliseconds longest_span = 24h * 8;
 constexpr int most_points = 300;
+constexpr std::array<milliseconds, 3> fine_steps{10s, 30s, 1min};
+// Two hours, and some more for a client whose clock is behind.
+constexpr milliseconds longest_fine_span = 2h + 10min;
 
 constexpr std::array<std::pair<std::string_view, double>, 3> parts{
     {{"p50", 0.5}, {"p95", 0.95}, {"p99", 0.99}}};
@@ -88,11 +91,16 @@ void write_stats(json_writer& out, std::string_view window, time_ms since,
 /// What a chart wants: which numbers, of what, from when to when.
 struct chart {
   bool durations = false;
+  bool backlog_age = false;
   store::tally_filter of;
   time_ms until;
   milliseconds step{0};
   std::optional<store::tally_groups> by;
 };
+
+bool is_of_installation(const chart& what) {
+  return !what.of.tenant && !what.of.endpoint && !what.by;
+}
 
 std::optional<problem> read_groups(const query_values& query, chart& into) {
   const auto text = query.find("group_by");
@@ -123,9 +131,16 @@ std::optional<problem> read_step(const query_values& query, chart& into) {
   if (!text)
     return std::nullopt;
   const auto step = parse_duration(*text);
-  if (!step || *step % grain != 0ms || *step > 24h)
-    return bad_query(
-        "step must be a multiple of 5 minutes, such as 5m or 1h, at most 24h");
+  if (step && std::ranges::count(fine_steps, *step) > 0) {
+    if (!is_of_installation(into))
+      return bad_query("a step below 5m is available only for the whole "
+                       "installation, without tenant, endpoint or group_by");
+    if (now() - into.of.since > longest_fine_span)
+      return bad_query("a step below 5m needs a since within the last 2 hours");
+  } else if (!step || *step % grain != 0ms || *step > 24h) {
+    return bad_query("step must be 10s, 30s, 1m or a multiple of 5 minutes, "
+                     "such as 5m or 1h, at most 24h");
+  }
   if (span / *step > (into.by ? most_points : most_points * 8))
     return bad_query("step is too small for this time range");
   into.step = *step;
@@ -134,12 +149,14 @@ std::optional<problem> read_step(const query_values& query, chart& into) {
 
 std::variant<chart, problem> read_chart(const query_values& query) {
   chart out;
-  const std::vector<std::string> metrics{"deliveries", "duration_ms"};
+  const std::vector<std::string> metrics{"deliveries", "duration_ms",
+                                         "backlog_age"};
   const auto metric = query.find("metric").value_or(metrics.front());
   if (std::find(metrics.begin(), metrics.end(), metric) == metrics.end())
-    return bad_query("metric must be deliveries or duration_ms"
+    return bad_query("metric must be deliveries, duration_ms or backlog_age"
                      + config::did_you_mean(metric.substr(0, 64), metrics));
-  out.durations = metric == metrics.back();
+  out.durations = metric == "duration_ms";
+  out.backlog_age = metric == "backlog_age";
   out.of.tenant = query.find("tenant");
   if (auto refused = read_endpoint_id(query, out.of.endpoint))
     return *std::move(refused);
@@ -152,6 +169,9 @@ std::variant<chart, problem> read_chart(const query_values& query) {
     return bad_query("since must be before until, and no more than 8 days ago");
   if (auto refused = read_groups(query, out))
     return *std::move(refused);
+  if (out.backlog_age && !is_of_installation(out))
+    return bad_query("backlog_age is available only for the whole "
+                     "installation, without tenant, endpoint or group_by");
   if (auto refused = read_step(query, out))
     return *std::move(refused);
   out.of.since = floor_to(out.of.since, out.step);
@@ -222,6 +242,17 @@ void answer_groups(call& to, store::catalog& db, const chart& what) {
   answer_json(to, 200, std::move(out));
 }
 
+void answer_backlog_age(call& to, store::catalog& db, const chart& what) {
+  json_writer out;
+  begin_chart(out, what);
+  out.key("series").begin_object().key("max_seconds").begin_array();
+  for (const auto& age :
+       store::list_backlog_ages(db, what.of.since, what.until, what.step))
+    age ? out.seconds(age->count()) : out.null();
+  out.end_array().end_object().end_object();
+  answer_json(to, 200, std::move(out));
+}
+
 void get_endpoint_stats(call_ptr request) {
   const auto id = parse_endpoint_id(request->parameter);
   if (!id)
@@ -260,7 +291,12 @@ void get_series(call_ptr request) {
                                     call& of, store::catalog& db) {
     if (what.by)
       return answer_groups(of, db, what);
-    const auto rows = store::list_tallies(db, what.of);
+    if (what.backlog_age)
+      return answer_backlog_age(of, db, what);
+    const auto rows =
+        what.step < grain
+            ? store::list_fine_tallies(db, what.of.since, what.until)
+            : store::list_tallies(db, what.of);
     if (!rows)
       return answer(of, no_endpoint());
     json_writer out;
@@ -302,6 +338,9 @@ std::vector<member> lines() {
   for (const auto* name : {"p50", "p95", "p99"})
     out.push_back(
         {name, list_of(or_null(a_count)), "For the `duration_ms` metric."});
+  out.push_back({"max_seconds", list_of(or_null(a_number)),
+                 "For the `backlog_age` metric: the longest wait of a due "
+                 "delivery. Null if no node took a sample."});
   return out;
 }
 
@@ -333,14 +372,17 @@ std::vector<route> stats_routes() {
            .id = "get_series",
            .summary = "Get delivery metrics as time series",
            .query =
-               {{"metric", one_of({"deliveries", "duration_ms"}), ""},
+               {{"metric", one_of({"deliveries", "duration_ms", "backlog_age"}),
+                 "`backlog_age` is for the whole installation only."},
                 {"tenant", an_own_id, ""},
                 {"endpoint", id_of_kind("ep"), ""},
                 {"since", a_time,
                  "Defaults to 24 hours ago; at most 8 days ago."},
                 {"until", a_time, "Defaults to now."},
                 {"step", a_text,
-                 "A multiple of 5 minutes, from `5m` to `24h`."},
+                 "A multiple of 5 minutes, from `5m` to `24h`. For the whole "
+                 "installation and the last 2 hours also `10s`, `30s` or "
+                 "`1m`."},
                 {"group_by", one_of({"tenant", "endpoint"}),
                  "Returns one series per group with attempts, for up to 50 "
                  "groups."}},

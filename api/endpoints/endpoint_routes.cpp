@@ -7,6 +7,7 @@
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/endpoint_body.hpp"
+#include "api/endpoints/endpoint_query.hpp"
 #include "api/endpoints/endpoint_schemas.hpp"
 #include "api/endpoints/health_body.hpp"
 #include "api/endpoints/secret_body.hpp"
@@ -69,26 +70,12 @@ void post_endpoint(call_ptr request) {
 }
 
 void get_endpoints(call_ptr request) {
-  struct filter {
-    std::optional<std::string> tenant;
-    std::optional<store::health_filter> health;
-    std::optional<std::string> type;
-  };
   const auto who = request->who;
   answer_list(
-      std::move(request), {list_of_endpoints, 1},
-      [](const query_values& query) -> std::variant<filter, problem> {
-        filter out;
-        out.tenant = query.find("tenant");
-        if (auto refused = read_health_filter(query, out.health))
-          return *std::move(refused);
-        if (auto refused = read_type_pattern(query, out.type))
-          return *std::move(refused);
-        return out;
-      },
-      [](store::catalog& db, const filter& by, const list_place& place) {
-        auto found = store::list_endpoints(db, by.tenant, page_at(place),
-                                           by.health, by.type);
+      std::move(request), {list_of_endpoints, 1}, read_endpoint_filter,
+      [](store::catalog& db, const store::endpoint_filter& by,
+         const list_place& place) {
+        auto found = store::list_matching_endpoints(db, by, page_at(place));
         return list_page<store::endpoint_row>{std::move(found.rows),
                                               key_after(found.next)};
       },
@@ -274,20 +261,11 @@ std::vector<route> endpoint_routes() {
                               {409, "upgrade_in_progress"},
                               {422, "unknown_tenant"}}}},
       {"GET", "/v1/endpoints", get_endpoints, scope::read, belongs::to_filter,
-       operation{
-           .id = "list_endpoints",
-           .summary = "List endpoints, newest first",
-           .query =
-               {{"tenant", an_own_id, ""},
-                {"type", a_text,
-                 "Only endpoints subscribed to this event type, directly or "
-                 "through a pattern such as `order.*`."},
-                {"health",
-                 one_of({"healthy", "degraded", "suspended", "disabled",
-                         "paused"}),
-                 ""}},
-           .answer = &endpoint_shown,
-           .page = true}},
+       operation{.id = "list_endpoints",
+                 .summary = "List endpoints, newest first",
+                 .query = endpoint_filter_parameters(),
+                 .answer = &endpoint_shown,
+                 .page = true}},
       {"GET", "/v1/endpoints/{id}", get_endpoint, scope::read,
        belongs::to_endpoint,
        operation{.id = "get_endpoint",

@@ -130,6 +130,8 @@ private:
     for (const auto& one : said.query) {
       out_.begin_object();
       out_.key("name").string(one.name).key("in").string("query");
+      if (one.always)
+        out_.key("required").boolean(true);
       out_.text_if("description", one.about);
       out_.key("schema").raw(one.schema).end_object();
     }

@@ -88,6 +88,10 @@ void add_attempts(CLI::App& root, action& chosen) {
                   "  postrider attempts get att_…\n"
                   "  postrider attempts get att_… --json",
                   "/v1/attempts/{}", "Attempt ID");
+  add_get_command(*noun, chosen, "request",
+                  "Show the URL and headers of an attempt's request",
+                  "  postrider attempts request att_…",
+                  "/v1/attempts/{}/request", "Attempt ID");
 }
 
 } // namespace postrider::app

@@ -62,6 +62,8 @@ int show_series(const series_options& options) {
   if (options.metric == "duration_ms")
     columns.insert(columns.end(),
                    {{"P50 MS", "p50"}, {"P95 MS", "p95"}, {"P99 MS", "p99"}});
+  else if (options.metric == "backlog_age")
+    columns.push_back({"MAX SECONDS", "max_seconds"});
   else
     columns.insert(columns.end(), {{"SUCCEEDED", "succeeded"},
                                    {"RETRIED", "retried"},
@@ -91,7 +93,7 @@ void add_stats(CLI::App& root, action& chosen) {
       show_series);
   verb->add_option("--metric", given->metric,
                    "Metric to show (default deliveries)")
-      ->check(one_of({"deliveries", "duration_ms"}))
+      ->check(one_of({"deliveries", "duration_ms", "backlog_age"}))
       ->type_name("WHAT");
   add_tenant_option(*verb, given->tenant);
   add_endpoint_option(*verb, given->endpoint);
@@ -100,7 +102,8 @@ void add_stats(CLI::App& root, action& chosen) {
       ->type_name("TIME");
   verb->add_option("--until", given->until, "End time (exclusive)")
       ->type_name("TIME");
-  verb->add_option("--step", given->step, "Interval per row, at least 5m")
+  verb->add_option("--step", given->step,
+                   "Interval per row: 10s, 30s, 1m or a multiple of 5m")
       ->type_name("DURATION");
   verb->add_option("--group-by", given->group_by, "Group rows by this field")
       ->check(one_of({"tenant", "endpoint"}))

@@ -11,6 +11,20 @@ std::string action_path(const std::string& id, const char* verb) {
   return fmt::format("/v1/endpoints/{}/{}", path_segment(id), verb);
 }
 
+struct history_options : list_options {
+  std::string id;
+};
+
+int list_history(const history_options& options) {
+  return print_list(options, action_path(options.id, "health/history"),
+                    {{"AT", "at"},
+                     {"FROM", "from"},
+                     {"TO", "to"},
+                     {"CAUSE", "cause"},
+                     {"ORIGIN", "origin"},
+                     {"REASON", "reason"}});
+}
+
 struct operate_options : get_options {
   std::string reason;
 };
@@ -48,6 +62,12 @@ void add_endpoint_health(CLI::App& endpoints, action& chosen) {
                   "Show an endpoint's health, its lag and what limits it",
                   "  postrider endpoints health ep_…",
                   "/v1/endpoints/{}/health", "Endpoint ID");
+  auto [history, history_given] = add_client_command<history_options>(
+      endpoints, chosen, "history",
+      "List an endpoint's health changes, newest first",
+      "  postrider endpoints history ep_…", list_history);
+  add_id(*history, history_given->id, "Endpoint ID");
+  add_limit_options(*history, *history_given);
   const auto add = [&](const char* verb, const char* description,
                        const char* examples, const char* done) {
     const auto work = [verb, done](const operate_options& options) {

@@ -61,6 +61,8 @@ void add_endpoints(CLI::App& root, action& chosen) {
        {"IN FLIGHT", "max_in_flight"}},
       {tenant_list_filter,
        {"type", "TYPE", "Filter by subscribed event type"},
+       {"q", "TEXT", "Filter by part of the URL, description or uid"},
+       {"ids", "ID,...", "Only these endpoints, up to 100"},
        {"health",
         "STATE",
         "Filter by health state; paused matches any paused endpoint",

@@ -3,6 +3,7 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/endpoint_columns.hpp"
+#include "store/catalog/endpoint_filter.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/error.hpp"
 #include "store/pg/header_json.hpp"
@@ -99,6 +100,35 @@ std::string newest_wanting(bool of_tenant) {
       of_tenant ? "s.tenant = $4 and s.pattern" : "s.pattern || ''");
 }
 
+// Where a text search has to stop; null if it can reach the oldest endpoint.
+constexpr const char* lowest_searched_sql = R"(
+select case when max(id) - $3::int8 >= min(id) then max(id) - $3::int8 + 1 end
+from postrider.endpoint
+where id < $1::int8 and ($2::text is null or tenant = $2))";
+
+std::string among_ids(const std::vector<uuid>& ids,
+                      std::vector<std::string>& values) {
+  std::vector<std::string> texts;
+  for (const auto& id : ids)
+    texts.push_back(to_string(id));
+  values.push_back(text_array(texts));
+  return fmt::format("and e.id = any(array(select id from postrider.endpoint "
+                     "where public_id = any(${}::uuid[]))) ",
+                     values.size());
+}
+
+/// URLs and uids are ASCII, which the C collation folds much faster.
+std::string containing(const std::string& text, std::int64_t lowest,
+                       std::vector<std::string>& values) {
+  values.push_back(text);
+  return fmt::format(
+      R"(and e.id >= {1}
+         and (strpos(lower(e.url collate "C"), lower(${0} collate "C")) > 0
+              or strpos(lower(e.uid), lower(${0} collate "C")) > 0
+              or strpos(lower(e.description), lower(${0})) > 0) )",
+      values.size(), lowest);
+}
+
 endpoint_page endpoint_page_of(const pqxx::result& rows, int limit) {
   endpoint_page out;
   for (const auto& row : rows) {
@@ -184,38 +214,56 @@ endpoint_page list_endpoints(catalog& db,
                              const page& where,
                              std::optional<health_filter> health,
                              const std::optional<std::string>& type) {
+  return list_matching_endpoints(db, {tenant, health, type}, where);
+}
+
+endpoint_page list_matching_endpoints(catalog& db, const endpoint_filter& by,
+                                      const page& where) {
   const auto limit = bounded_limit(where);
   const auto before = where.before > 0
                           ? where.before
                           : std::numeric_limits<std::int64_t>::max();
-  auto sql = select_endpoint + health_condition(health);
-  // Of a type alone by its patterns; else along the index of those that are not
-  // healthy, or along all of them.
-  if (type && !health) {
-    sql += newest_wanting(tenant.has_value());
-  } else {
-    if (type)
-      sql += "and exists (select from postrider.subscription s "
-             "where s.endpoint = e.id and s.pattern = any($3::text[])) ";
-    if (tenant)
-      sql += fmt::format("and e.tenant = ${} ", type ? 4 : 3);
-    sql += health && *health != health_filter::healthy
-               ? "and h.endpoint < $1 order by h.endpoint desc limit $2"
-               : "and e.id < $1 order by e.id desc limit $2";
-  }
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](pqxx::work& work) {
     // One more than the page holds: whether there is a next one.
     std::vector<std::string> values{std::to_string(before),
                                     std::to_string(limit + 1)};
-    if (type)
+    if (by.type)
       values.push_back(text_of(
-          work.exec_params1("select postrider.patterns_of($1)", *type)[0]));
-    if (tenant)
-      values.push_back(*tenant);
+          work.exec_params1("select postrider.patterns_of($1)", *by.type)[0]));
+    if (by.tenant)
+      values.push_back(*by.tenant);
+    auto sql = select_endpoint + health_condition(by.health);
+    std::int64_t lowest = 0;
+    // Of a type alone by its patterns; else along the index of those that are
+    // not healthy, or along all of them.
+    if (by.type && !by.health && !by.text && by.ids.empty()) {
+      sql += newest_wanting(by.tenant.has_value());
+    } else {
+      if (by.type)
+        sql += "and exists (select from postrider.subscription s "
+               "where s.endpoint = e.id and s.pattern = any($3::text[])) ";
+      if (by.tenant)
+        sql += fmt::format("and e.tenant = ${} ", values.size());
+      if (!by.ids.empty())
+        sql += among_ids(by.ids, values);
+      if (by.text && by.ids.empty())
+        lowest = work.exec_params1(lowest_searched_sql, before, by.tenant,
+                                   endpoint_filter::most_searched)[0]
+                     .as<std::int64_t>(0);
+      if (by.text)
+        sql += containing(*by.text, lowest, values);
+      sql += by.health && *by.health != health_filter::healthy
+                 ? "and h.endpoint < $1 order by h.endpoint desc limit $2"
+                 : "and e.id < $1 order by e.id desc limit $2";
+    }
     walk_only(work);
-    return work.exec_params(sql, pqxx::prepare::make_dynamic_params(values));
+    auto out = endpoint_page_of(
+        work.exec_params(sql, pqxx::prepare::make_dynamic_params(values)),
+        limit);
+    if (out.next == 0)
+      out.next = lowest;
+    return out;
   });
-  return endpoint_page_of(rows, limit);
 }
 
 endpoint_page list_oldest_endpoints(catalog& db, const std::string& tenant,

@@ -22,6 +22,19 @@ where tenant = $1 and endpoint = $2::int8
                     'infinity')
 order by at limit $5::int4)";
 
+constexpr const char* fine_rows_sql = R"(
+select postrider.epoch_ms(at) as at, array_to_string(counts, ' ') as counts
+from postrider.fine_tally
+where at >= to_timestamp($1::int8 / 1e3) and at < to_timestamp($2::int8 / 1e3)
+order by at)";
+
+constexpr const char* backlog_ages_sql = R"(
+select (select max(least(greatest(max_ms, 0), 3153600000000))
+        from postrider.backlog_age
+        where at >= to_timestamp(step / 1e3)
+          and at < to_timestamp(least(step + $3::int8, $2::int8) / 1e3))
+from generate_series($1::int8, $2::int8 - 1, $3::int8) as step order by step)";
+
 // Each group is found from the one before it by a look at the key's index, not
 // by reading its rows. Before the first comes ($1, $2); behind a group whose
 // number is n its tenant has more where n is below $3. Who looks at too many
@@ -77,19 +90,47 @@ std::vector<std::int64_t> read_counts(std::string_view text) {
   return out;
 }
 
-std::vector<tally_row> rows_of(pqxx::work& work, const std::string& tenant,
-                               std::int64_t endpoint, const tally_filter& of) {
+std::vector<tally_row> read_tallies(const pqxx::result& rows) {
   std::vector<tally_row> out;
-  for (const auto& row :
-       work.exec_params(rows_sql, tenant, endpoint, number_of(of.since),
-                        number_of(of.until), most_rows)) {
+  for (const auto& row : rows) {
     out.push_back({time_of(row["at"]), {}});
     out.back().counts.add(read_counts(row["counts"].c_str()));
   }
   return out;
 }
 
+std::vector<tally_row> rows_of(pqxx::work& work, const std::string& tenant,
+                               std::int64_t endpoint, const tally_filter& of) {
+  return read_tallies(work.exec_params(rows_sql, tenant, endpoint,
+                                       number_of(of.since), number_of(of.until),
+                                       most_rows));
+}
+
 } // namespace
+
+std::vector<tally_row> list_fine_tallies(catalog& db, time_ms since,
+                                         time_ms until) {
+  return read_tallies(db.state().link.run([&](pqxx::work& work) {
+    return work.exec_params(fine_rows_sql, number_of(since), number_of(until));
+  }));
+}
+
+std::vector<std::optional<std::chrono::milliseconds>>
+list_backlog_ages(catalog& db, time_ms since, time_ms until,
+                  std::chrono::milliseconds step) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    walk_only(work);
+    return work.exec_params(backlog_ages_sql, number_of(since),
+                            number_of(until), step.count());
+  });
+  std::vector<std::optional<std::chrono::milliseconds>> out;
+  for (const auto& row : rows) {
+    out.emplace_back();
+    if (!row[0].is_null())
+      out.back().emplace(row[0].as<std::int64_t>());
+  }
+  return out;
+}
 
 std::optional<std::vector<tally_row>> list_tallies(catalog& db,
                                                    const tally_filter& of) {

@@ -43,6 +43,14 @@ std::optional<std::vector<tally_row>> list_tallies(catalog& db,
 /// than `tally_group::most`. The filter names no endpoint.
 std::optional<std::vector<tally_group>>
 list_tallies(catalog& db, const tally_filter& of, tally_groups by);
+/// Ten seconds each, of the whole installation; three hours are kept.
+std::vector<tally_row> list_fine_tallies(catalog& db, time_ms since,
+                                         time_ms until);
+/// The longest wait of a due delivery in each step from `since` to `until`;
+/// nothing for a step in which no node took a sample.
+std::vector<std::optional<std::chrono::milliseconds>>
+list_backlog_ages(catalog& db, time_ms since, time_ms until,
+                  std::chrono::milliseconds step);
 /// Since when the oldest event waits that is open for it.
 std::optional<time_ms> oldest_open(catalog& db, const uuid& endpoint);
 

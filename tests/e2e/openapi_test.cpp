@@ -95,6 +95,8 @@ protected:
     // An endpoint has such a key only where it was asked for.
     if (const auto end = path.find("/public-key"); end != path.npos)
       platform_.call("PATCH", path.substr(0, end), R"({"signature":"v1 v1a"})");
+    if (path == "/v1/search")
+      return check(one, path, there, platform_.call("GET", path + "?q=acme"));
     if (!one.said.contains("requestBody"))
       return check(one, path, there, platform_.call(one.method, path));
     for (const auto& [type, form] :

@@ -32,9 +32,11 @@ COLUMNS = """
                               'erased_at')"""
 LISTS = ("tenants", "endpoints", "events", "deliveries", "attempts", "series",
          "dead-letters", "dead-letters/summary", "event-types", "operations",
-         "api-keys", "audit-log", "nodes")
-DETAILS = {"endpoints": ("", "/health", "/stats", "/secret"),
-           "deliveries": ("", "/attempts"), "attempts": ("",), "events": ("",)}
+         "api-keys", "audit-log", "nodes", "overview", "search?q=acme",
+         "series?metric=backlog_age")
+DETAILS = {"endpoints": ("", "/health", "/stats", "/secret", "/health/history"),
+           "deliveries": ("", "/attempts"), "attempts": ("", "/request"),
+           "events": ("",)}
 
 
 class StoredRows(unittest.TestCase):
@@ -77,6 +79,8 @@ class StoredRows(unittest.TestCase):
         with psycopg.connect(self.db, autocommit=True) as connection:
             connection.execute("""insert into postrider.node (id, name)
                                   values (gen_random_uuid(), 'other')""")
+            connection.execute("""insert into postrider.failing_endpoint
+                select id, now(), 1 from postrider.endpoint on conflict do nothing""")
             connection.execute("update postrider.node set role = 'api'")
             for table, column, kind in connection.execute(COLUMNS).fetchall():
                 if kind in types:

@@ -1,0 +1,97 @@
+#include "api/common/list.hpp"
+#include "api/endpoints/lag.hpp"
+#include "api/routes.hpp"
+#include "store/catalog/overview.hpp"
+
+namespace postrider::api {
+
+namespace {
+
+void write_troubled(json_writer& out, const store::troubled_endpoint& one) {
+  out.begin_object();
+  out.key("id").string(endpoint_public_id(one.row.id));
+  out.owner(one.row.tenant);
+  out.key("url").string(one.row.url);
+  out.key("description").string(one.row.description);
+  out.key("state").string(to_string(one.row.health.state));
+  out.key("paused").boolean(one.row.health.paused);
+  write_lag(out, one.row, one.backlog);
+  out.key("failed_attempts").number(one.failed_attempts);
+  out.key("succeeded_attempts").number(one.succeeded_attempts);
+  out.end_object();
+}
+
+void write_overview(json_writer& out, const store::overview& found) {
+  out.begin_object();
+  out.key("oldest_due_seconds").seconds(found.oldest_due.count());
+  out.key("endpoints").begin_object();
+  out.key("degraded").number(found.degraded);
+  out.key("suspended").number(found.suspended);
+  out.key("disabled").number(found.disabled);
+  out.key("paused").number(found.paused);
+  out.end_object();
+  out.key("worst").begin_array();
+  for (const auto& one : found.worst)
+    write_troubled(out, one);
+  out.end_array().end_object();
+}
+
+void get_overview(call_ptr request) {
+  auto query = read_query(*request);
+  if (auto* refused = std::get_if<problem>(&query))
+    return answer(*request, std::move(*refused));
+  ask_store(std::move(request), [tenant = std::get<query_values>(query).find(
+                                     "tenant")](call& of, store::catalog& db) {
+    answer_json(of, 200,
+                render(write_overview, store::read_overview(db, tenant)));
+  });
+}
+
+std::string troubled_schema() {
+  return object_of(
+      {{"id", id_of_kind("ep"), "", always},
+       {"tenant", a_text, "", always},
+       {"url", a_text, "", always},
+       {"description", a_text, "", always},
+       {"state", one_of({"healthy", "degraded", "suspended", "disabled"}), "",
+        always},
+       {"paused", a_flag, "", always},
+       {"lag_seconds", a_number, "", always},
+       {"limited_by",
+        or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
+        "", always},
+       {"blocked_by", a_text, ""},
+       {"remedy", a_text, ""},
+       {"failed_attempts", a_count, "In the last hour.", always},
+       {"succeeded_attempts", a_count, "In the last hour.", always}});
+}
+
+const shape overview_shown{
+    "Overview",
+    "",
+    {{"oldest_due_seconds", a_number,
+      "The longest wait of a due delivery, excluding held, blocked and "
+      "backing-off ones.",
+      always},
+     {"endpoints",
+      object_of({{"degraded", a_count, "", always},
+                 {"suspended", a_count, "", always},
+                 {"disabled", a_count, "", always},
+                 {"paused", a_count, "", always}}),
+      "Number of endpoints in each state.", always},
+     {"worst", list_of(troubled_schema()),
+      "Up to 10 endpoints: those with an open circuit, then those that are "
+      "behind, failing, or paused with a backlog.",
+      always}}};
+
+} // namespace
+
+std::vector<route> overview_routes() {
+  return {{"GET", "/v1/overview", get_overview, scope::read, belongs::to_filter,
+           operation{.id = "get_overview",
+                     .summary = "Get the backlog age and the worst endpoints",
+                     .query = {{"tenant", an_own_id, ""}},
+                     .answer = &overview_shown}}};
+}
+
+} // namespace postrider::api

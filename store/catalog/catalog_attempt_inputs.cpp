@@ -1,0 +1,50 @@
+#include "store/catalog/attempt_inputs.hpp"
+#include "store/catalog/catalog_impl.hpp"
+#include "store/queue/reader.hpp"
+
+#include <array>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* attempt_inputs_sql = R"(
+select e.id, a.sequence, e.updated_at > a.started_at as changed,
+       case when e.deleted_at is null then e.url end as url
+from postrider.attempt a join postrider.endpoint e on e.id = a.endpoint
+where a.delivery = $1::int8 and a.number = $2::int2 and a.event = $3::uuid
+order by a.at limit 1)";
+
+} // namespace
+
+std::optional<attempt_inputs> find_attempt_inputs(catalog& db,
+                                                  const attempt_row& attempt) {
+  const auto found = db.state().link.run([&](pqxx::work& work) {
+    return work.exec_params(attempt_inputs_sql, attempt.delivery.id,
+                            attempt.number, to_string(attempt.event));
+  });
+  if (found.empty())
+    return std::nullopt;
+  attempt_inputs out;
+  out.current_url = text_of(found[0]["url"]);
+  out.endpoint_changed = found[0]["changed"].as<bool>();
+  out.row.id = attempt.delivery.id;
+  out.row.partition = attempt.delivery.partition;
+  out.row.endpoint = found[0]["id"].as<std::int64_t>();
+  out.row.event = attempt.event;
+  out.row.attempts = attempt.number;
+  out.row.sequence = found[0]["sequence"].as<std::int64_t>(0);
+  out.row.scheduled_as = attempt.scheduled_as;
+  // As the owner of its partition reads them, on a temporary connection.
+  reader rows{db.state().where};
+  rows.use_secret_keys(db.state().keys);
+  const auto endpoints = rows.endpoints(std::array{out.row.endpoint});
+  const auto events = rows.events(std::array{attempt.event});
+  if (endpoints.empty() || events.empty())
+    return std::nullopt;
+  out.to = endpoints.front();
+  out.event = events.begin()->second;
+  return out;
+}
+
+} // namespace postrider::store

@@ -1,0 +1,141 @@
+"""GET /v1/search, and the text and id filters of GET /v1/endpoints."""
+import unittest
+
+from harness import sql
+from insight_case import InsightCase
+
+
+class EndpointFilters(InsightCase):
+    def setUp(self):
+        super().setUp()
+        self.start()
+        self.billing = self.endpoint("/Billing", types=["invoice.*"])
+        self.shop = self.endpoint("/b", uid="Shop_EU", description="100% Café")
+        self.foreign = self.endpoint("/billing", "other")
+
+    def listed(self, **query):
+        return [row["id"] for row in self.get("/v1/endpoints", **query)["data"]]
+
+    def test_text_matches_url_description_and_uid(self):
+        self.assertEqual(self.listed(q=" BILL "), [self.foreign, self.billing])
+        for text in "shop_e", "0% café", "%", "_":
+            self.assertEqual(self.listed(q=text), [self.shop], text)
+        self.assertEqual(self.listed(q="bill", by="acme"), [self.billing])
+        self.assertEqual(self.listed(q="bill", type="a.b"), [self.foreign])
+        self.act(self.billing, "pause")
+        self.assertEqual(self.listed(q="bill", health="paused"), [self.billing])
+        self.assertIn(self.shop, self.cli("endpoints", "list", "--q", "shop"))
+        self.refused(400, "2048", "/v1/endpoints", q="x" * 2049)
+
+    def test_a_text_search_continues_after_its_limit(self):
+        sql(self.db, "alter table postrider.endpoint alter id restart 300000")
+        newest = self.endpoint("/billing")
+        page = self.get("/v1/endpoints", q="billing")
+        self.assertEqual([row["id"] for row in page["data"]], [newest])
+        rest = self.get("/v1/endpoints", q="billing", cursor=page["next_cursor"])
+        self.assertEqual((len(rest["data"]), rest["has_more"]), (2, False))
+
+    def test_ids(self):
+        ids = f"{self.billing}, {self.foreign},ep_{'0' * 26},"
+        self.assertEqual(self.listed(ids=ids), [self.foreign, self.billing])
+        self.assertEqual(self.listed(ids=ids, by="acme"), [self.billing])
+        self.assertEqual(self.listed(ids=ids, type="a.b"), [self.foreign])
+        self.assertEqual(self.listed(ids=ids, q="shop"), [])
+        self.refused(400, "ep_", "/v1/endpoints", ids="shop")
+        self.refused(400, "1 to 100", "/v1/endpoints", ids=",")
+        self.refused(400, "1 to 100", "/v1/endpoints",
+                     ids=",".join([self.shop] * 101))
+
+
+class Search(InsightCase):
+    def setUp(self):
+        super().setUp()
+        self.start()
+
+    def found(self, text, **query):
+        return [tuple(row[name] for name in ("kind", "id", "tenant", "label"))
+                for row in self.get("/v1/search", q=text, **query)["data"]]
+
+    def test_every_id_is_found_only_by_its_tenant(self):
+        endpoint = self.endpoint(uid="shop")
+        event = self.send(id="order-7")
+        attempt, = self.attempts()
+        operation = self.api.call("POST", "/v1/replays", {
+            "filter": {"tenant": "acme"}})["id"]
+        url = self.origin + "/ok"
+        for text, kind, name, label in (
+                (event, "event", event, "order.paid"),
+                (event.upper(), "event", event, "order.paid"),
+                ("order-7", "event", event, "order.paid"),
+                (self.received[0].headers["webhook-id"], "delivery",
+                 attempt["delivery"], "order.paid"),
+                (attempt["id"], "attempt", attempt["id"], "order.paid"),
+                (endpoint, "endpoint", endpoint, url),
+                ("shop", "endpoint", endpoint, url),
+                (url, "endpoint", endpoint, url),
+                (operation, "operation", operation, "replay"),
+                ("acme", "tenant", "acme", "Acme")):
+            with self.subTest(text):
+                expected = [(kind, name, "acme", label)]
+                for pasted in "{}", ' "{}",\n', "“ {} ”", "`{}`\u00a0":
+                    self.assertEqual(self.found(pasted.format(text)), expected)
+                self.assertEqual(self.found(text, by="acme"), expected)
+                self.assertEqual(self.found(text, by="other"), [])
+                self.assertEqual(self.found(text, tenant="other"), [])
+        self.assertEqual(self.found("order"), [])
+        self.assertIn(event, self.cli("search", "order-7"))
+        self.refused(403, "other", "/v1/search", "other", q="x", tenant="acme")
+        self.refused(400, "required", "/v1/search")
+        self.refused(400, "2048", "/v1/search", q="x" * 2049)
+
+    def test_a_producers_id_in_every_stored_form_and_tenant(self):
+        sql(self.db, """insert into postrider.source
+            (name, kind, owner_name, expires_at, state)
+            values ('shop', 'postgresql', 'a', now(), 'running')""")
+        self.api.call("PUT", "/v1/sources/hooks", {
+            "tenant": "acme", "provider": "github", "secret": "s"})
+        events = [self.send("other", id="17"), self.api.call(
+            "POST", "/v1/events", {"tenant": "acme", "type": "a", "payload": 1},
+            idempotency_key="17")["id"]]
+        for number, key in enumerate(("outbox:shop:17", "webhook hooks 17")):
+            events.append(self.send(id=f"k{number}"))
+            sql(self.db, "update postrider.event_key set key = %s where key = %s",
+                key, f"k{number}")
+        self.api.call("POST", "/api/v1/app/acme/msg",
+                      {"eventType": "a", "payload": {}}, idempotency_key="17")
+        found = [row[1] for row in self.found("17")]
+        self.assertEqual(len(found), 5)
+        self.assertLess(set(events), set(found))
+        self.assertEqual([row[1] for row in self.found("17", by="other")],
+                         events[:1])
+
+    def test_limits(self):
+        sql(self.db, """insert into postrider.tenant (id)
+                        select 't' || n from generate_series(1, 25) n""")
+        sql(self.db, "select postrider.publish(id, 'a', '1', key => 'k') "
+            "from postrider.tenant where id like 't%'")
+        result = self.get("/v1/search", q="k")
+        self.assertEqual((len(result["data"]), result["complete"]), (20, True))
+        sql(self.db, """insert into postrider.source
+            (name, kind, owner_name, expires_at, state)
+            select n, 'postgresql', 'a', now(), 'running'
+            from generate_series(1, 100) n;
+            insert into postrider.tenant (id)
+            select 'a' || n from generate_series(1, 500) n""")
+        self.assertEqual(self.get("/v1/search", q="k"),
+                         {"data": [], "complete": False})
+        self.assertEqual(len(self.found("k", tenant="t1")), 1)
+
+    def test_a_reused_tenant_id_finds_nothing_old(self):
+        endpoint = self.endpoint(uid="shop")
+        event = self.send(id="order-7")
+        attempt, = self.attempts()
+        self.api.call("DELETE", "/v1/tenants/acme?endpoints=delete")
+        self.api.call("PUT", "/v1/tenants/acme", {})
+        for text in (event, "order-7", endpoint, "shop", attempt["id"],
+                     attempt["delivery"]):
+            self.assertEqual(self.found(text, tenant="acme"), [], text)
+
+
+if __name__ == "__main__":
+    unittest.main()
