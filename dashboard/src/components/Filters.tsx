@@ -14,6 +14,8 @@ export interface Filter {
   placeholder?: string;
   /** Values and their labels; without them the filter is a text field. */
   options?: Record<string, string>;
+  /** The option that applies unless the URL has another, or "any". */
+  preset?: string;
 }
 
 export const optionsOf = (values: readonly string[]): Record<string, string> =>
@@ -57,18 +59,22 @@ export const endpointFilter: Filter = {
   placeholder: "ep_…",
 };
 
+function valueOf(filter: Filter, query: Record<string, string | undefined>) {
+  const value = query[filter.name]?.trim() || (filter.preset ?? "");
+  return filter.options && value === "any" ? "" : value;
+}
+
 /** The filters' values from the URL, as the API takes them. */
 export function useFilters(
   filters: Filter[],
 ): Record<string, string | undefined> {
   const { query } = useLocation();
-  const since = useMemo(() => sinceTime(query.since ?? ""), [query.since]);
-  return Object.fromEntries(
-    filters.map(({ name }) => [
-      name,
-      (name === "since" ? since : query[name]?.trim()) || undefined,
-    ]),
+  const values = Object.fromEntries(
+    filters.map((one) => [one.name, valueOf(one, query) || undefined]),
   );
+  const age = values.since;
+  const since = useMemo(() => age && sinceTime(age), [age]);
+  return since ? { ...values, since } : values;
 }
 
 function FilterField(props: { filter: Filter; value: string }): VNode {
@@ -77,7 +83,9 @@ function FilterField(props: { filter: Filter; value: string }): VNode {
   const [draft, setDraft] = useState<string | null>(null);
   const apply = ({ currentTarget }: { currentTarget: { value: string } }) => {
     setDraft(null);
-    setQuery({ [filter.name]: currentTarget.value.trim() });
+    setQuery({
+      [filter.name]: currentTarget.value.trim() || (filter.preset && "any"),
+    });
   };
   const options = filter.options && {
     "": "Any",
@@ -123,7 +131,7 @@ export function FilterBar({ filters }: { filters: Filter[] }): VNode {
           <FilterField
             key={filter.name}
             filter={filter}
-            value={query[filter.name] ?? ""}
+            value={valueOf(filter, query)}
           />
         ))}
       {filters.some(({ name }) => query[name]) && (

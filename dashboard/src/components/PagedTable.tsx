@@ -38,7 +38,7 @@ export function Paged<T>(
   props: PagedProps & { children: (rows: T[]) => ComponentChildren },
 ): VNode {
   const { cursor } = useLocation().query;
-  const query = { limit: 25, ...props.fixed, ...props.filters, cursor };
+  const query = { limit: 25, ...props.filters, ...props.fixed, cursor };
   const list = useLoader(
     withQuery(props.path, query),
     (signal) => loadPage<T>(props.path, query, signal),

@@ -45,7 +45,9 @@ function LastFailure({ id }: { id: string }): VNode | null {
 }
 
 function Stopped({ endpoint, health }: Props): VNode {
-  const restart = <Restart kind="primary" id={endpoint.id} health={health} />;
+  const restart = (
+    <Restart kind="primary" endpoint={endpoint} health={health} />
+  );
   const cause = (
     <>
       {describeHealthCause(health.cause ?? health.state)},{" "}

@@ -30,6 +30,7 @@ import { Diagnosis } from "./Diagnosis";
 import { EndpointControls } from "./EndpointControls";
 import { endpointTitle } from "./EndpointName";
 import { TypeTags } from "./EndpointsPage";
+import { isLocked } from "./Restart";
 
 function Figures({ id, health }: { id: string; health: Backlog }): VNode {
   const dead = useResource<{ count: number }>(
@@ -155,11 +156,17 @@ function Traffic({ id }: { id: string }): VNode {
   );
 }
 
-function Actions({ endpoint }: { endpoint: Endpoint }): VNode {
+function Actions({
+  endpoint,
+  locked,
+}: {
+  endpoint: Endpoint;
+  locked: boolean;
+}): VNode {
   const editable = mayChange(useSession(), endpoint);
   return (
     <>
-      <TestEndpoint endpoint={endpoint} />
+      {editable && !locked && <TestEndpoint endpoint={endpoint} />}
       <DialogButton label="Replay events" icon={History}>
         {(close) => (
           <ReplayDialog
@@ -185,13 +192,17 @@ export function EndpointPage({ id }: { id: string }): VNode {
   const shown = resource.data;
   const session = useSession();
   const health = backlog.data ?? shown?.health;
+  const locked = health !== undefined && isLocked(session, health);
   return (
     <Page
       title={shown ? endpointTitle(shown) : "Endpoint"}
       badge={health && <HealthBadge health={health} />}
       subtitle={shown && <Copyable text={shown.url} label="URL" />}
       back={{ href: href("/endpoints"), label: "Endpoints" }}
-      actions={shown && can(session, "manage") && <Actions endpoint={shown} />}
+      actions={
+        shown &&
+        can(session, "manage") && <Actions endpoint={shown} locked={locked} />
+      }
     >
       <Load of={resource}>
         {(endpoint) => (
@@ -212,7 +223,7 @@ export function EndpointPage({ id }: { id: string }): VNode {
                 <BreakerHistory id={id} health={health ?? endpoint.health} />
                 <Settings endpoint={endpoint} />
                 <EndpointSecret endpoint={endpoint} />
-                {mayChange(session, endpoint) && (
+                {mayChange(session, endpoint) && !locked && (
                   <EndpointControls
                     endpoint={endpoint}
                     health={health ?? endpoint.health}

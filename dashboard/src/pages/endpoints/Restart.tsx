@@ -1,27 +1,31 @@
 import { Play, RotateCw } from "lucide";
 import type { VNode } from "preact";
 import { api } from "../../api/client";
-import { can, useSession } from "../../api/session";
-import type { Health } from "../../api/types";
+import { type Session, useSession } from "../../api/session";
+import type { Endpoint, Health } from "../../api/types";
 import { ActionButton } from "../../components/Buttons";
 import { path } from "../../lib/router";
+import { mayChange } from "../../setup/endpoints/model";
+
+/** A customer cannot change an endpoint that an operator has stopped. */
+export const isLocked = (session: Session, health: Health): boolean =>
+  session.portal &&
+  ((health.state === "disabled" && health.origin === "operator") ||
+    (health.paused && !health.paused_by_portal));
 
 /** Enables, resumes or resets an endpoint, whichever stops its deliveries. */
 export function Restart(props: {
-  id: string;
+  endpoint: Endpoint;
   health: Health;
   kind: string;
 }): VNode | null {
-  const { id, health, kind } = props;
+  const { endpoint, health, kind } = props;
   const session = useSession();
   const disabled = health.state === "disabled";
   const paused = health.paused && !disabled;
-  const byOperator = disabled
-    ? health.origin === "operator"
-    : paused && !health.paused_by_portal;
-  if (session.portal && byOperator)
+  if (isLocked(session, health))
     return <span>Contact support to undo this.</span>;
-  if (!can(session, "manage")) return null;
+  if (!mayChange(session, endpoint)) return null;
   const [label, done] = disabled
     ? ["Enable", "The endpoint is enabled."]
     : paused
@@ -34,7 +38,10 @@ export function Restart(props: {
       label={label}
       done={done}
       action={() =>
-        api("POST", path`/v1/endpoints/${id}/${paused ? "resume" : "enable"}`)
+        api(
+          "POST",
+          path`/v1/endpoints/${endpoint.id}/${paused ? "resume" : "enable"}`,
+        )
       }
     />
   );

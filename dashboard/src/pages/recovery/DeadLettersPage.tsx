@@ -28,12 +28,13 @@ import { ReplayDialog } from "./ReplayDialog";
 import { RetryDialog } from "./RetryDialog";
 import type { Group, Selection, Summary } from "./summary";
 
-const filters: Filter[] = [
+/** Counting takes time per dead letter, so all tenants' start with one day. */
+const filtersFor = (allTenants: boolean): Filter[] => [
   { name: "error", label: "Cause", options: errorLabels },
   endpointFilter,
   typeFilter,
   tenantFilter,
-  sinceFilter,
+  allTenants ? { ...sinceFilter, preset: "24h" } : sinceFilter,
 ];
 
 const maxEndpointGroups = 10;
@@ -142,18 +143,25 @@ function Groups({ summary, open }: { summary: Summary; open: Open }): VNode {
 }
 
 export function DeadLettersPage(): VNode {
+  const { query } = useLocation();
+  const { tenant } = useSession();
+  const allTenants = !(tenant ?? query.tenant ?? query.endpoint);
+  const filters = filtersFor(allTenants);
   const values: Selection = useFilters(filters);
+  const preset = allTenants && !query.since;
+  const showOlder = (
+    <a href={href("/dead-letters", { ...query, cursor: null, since: "any" })}>
+      Include older ones
+    </a>
+  );
   const summary = useResource<Summary>(
     withQuery("/v1/dead-letters/summary", values),
-    30_000,
   );
   // Kept here, since a group's row disappears while it is being retried.
   const [dialog, setDialog] = useState<{ action: string; filter: Selection }>();
   const open: Open = (action, narrower) =>
     setDialog({ action, filter: { ...values, ...narrower } });
-  const { event, endpoint, result, attempts, ended } = deliveryColumns(
-    !useSession().tenant,
-  );
+  const { event, endpoint, result, attempts, ended } = deliveryColumns(!tenant);
   const actions = useCan("manage") && Boolean(summary.data?.count) && (
     <>
       <button onClick={() => open("replay")}>
@@ -175,6 +183,11 @@ export function DeadLettersPage(): VNode {
     >
       <Card flush>
         <FilterBar filters={filters} />
+        {preset && (
+          <p class="filter-note muted">
+            Showing dead letters of the last 24 hours. {showOlder}
+          </p>
+        )}
       </Card>
       <Load of={summary}>
         {(data) => data.count > 0 && <Groups summary={data} open={open} />}
@@ -184,9 +197,8 @@ export function DeadLettersPage(): VNode {
           <PagedTable<Delivery>
             caption="Dead letters"
             path="/v1/dead-letters"
-            filters={values}
-            fixed={{ include: "event" }}
-            refreshMs={30_000}
+            filters={{ ...values, ...(preset && { since: null }) }}
+            fixed={{ include: "event", since: values.since }}
             rowKey={(row) => row.id}
             rowHref={deliveryHref}
             columns={[event, endpoint, result, attempts, ended]}

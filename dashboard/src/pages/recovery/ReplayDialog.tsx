@@ -106,6 +106,7 @@ export function ReplayDialog(props: {
           />
         </>
       )}
+      {!dryRun.data && !dryRun.error && <p role="status">Counting…</p>}
       <Load of={dryRun}>
         {() => (
           <p>

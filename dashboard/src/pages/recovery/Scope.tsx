@@ -13,15 +13,17 @@ import type { Selection } from "./summary";
 
 /** Warns that deliveries to this endpoint would not be sent yet. */
 function Obstacle({ id }: { id: string }): VNode | null {
-  const health = useResource<Endpoint>(path`/v1/endpoints/${id}`).data?.health;
-  if (!health || (health.state === "healthy" && !health.paused)) return null;
+  const endpoint = useResource<Endpoint>(path`/v1/endpoints/${id}`).data;
+  if (!endpoint) return null;
+  const { health } = endpoint;
+  if (health.state === "healthy" && !health.paused) return null;
   const text =
     health.state === "disabled"
       ? "The endpoint is disabled, so its deliveries would be skipped."
       : health.paused
         ? "The endpoint is paused, so its deliveries would be held."
         : "The circuit breaker is open, so deliveries would wait for a successful probe.";
-  const fix = <Restart kind="small" id={id} health={health} />;
+  const fix = <Restart kind="small" endpoint={endpoint} health={health} />;
   return (
     <Notice tone="warn" actions={fix}>
       {text}
