@@ -13,10 +13,10 @@ namespace {
 struct sampler_state;
 using sampler_ptr = metered_pointer<sampler_actor, sampler_state>;
 
-// Samples between two looks for the oldest queued delivery, unless a look is
-// so quick that every sample can have one.
-constexpr unsigned oldest_every = 6;
-constexpr std::chrono::milliseconds quick_look{20};
+// Looking for the oldest queued delivery takes about a hundredth of the time
+// at most, but is done at least in every sixth sample.
+constexpr int oldest_rest = 100;
+constexpr std::int64_t most_skipped = 5;
 
 struct sampler_state {
   static constexpr const char* name = "sampler";
@@ -29,7 +29,7 @@ struct sampler_state {
       sample(to);
     } else {
       to.known = false;
-      samples = 0;
+      to_skip = 0;
     }
     self->delayed_send(self, period, atom::tick_v);
   }
@@ -39,12 +39,16 @@ struct sampler_state {
       // A node without its leases delivers nothing. Refresh the age in every
       // sample while that lasts, and in the first one afterwards.
       const bool delivering = counters->leased;
-      const bool oldest = !delivering || samples % oldest_every == 0;
+      const bool oldest = !delivering || to_skip == 0;
       const auto begun = std::chrono::steady_clock::now();
       const auto got = rows->take(oldest);
-      const bool quick =
-          oldest && std::chrono::steady_clock::now() - begun < quick_look;
-      samples = delivering && !quick ? samples + 1 : 0;
+      const auto took = std::chrono::steady_clock::now() - begun;
+      if (!delivering)
+        to_skip = 0;
+      else if (oldest)
+        to_skip = std::min(took * oldest_rest / period, most_skipped);
+      else
+        --to_skip;
       const auto age = [](const auto& of) { return of ? of->count() : 0; };
       to.queued = got.queued;
       to.retrying = got.retrying;
@@ -78,7 +82,7 @@ struct sampler_state {
   counters_ptr counters;
   store_watch watch;
   std::unique_ptr<store::backlog> rows;
-  unsigned samples = 0;
+  std::int64_t to_skip = 0; ///< samples until the next look for the oldest
 };
 
 sampler_actor::behavior_type sampler(sampler_ptr self, store_options options,

@@ -117,7 +117,9 @@ void count_attempts(pqxx::work& work, const std::optional<std::string>& tenant,
 std::vector<overview_candidate>
 find_worst(pqxx::work& work, const std::optional<std::string>& tenant,
            overview& into) {
-  work.exec0("set local jit = off; "
+  // Unlike `walk_only`, allows hash joins: thousands may be failing at once.
+  work.exec0("set local jit = off; set local enable_seqscan = off; "
+             "set local enable_bitmapscan = off; "
              "set local max_parallel_workers_per_gather = 0");
   const auto found = work.exec_params1(statements::overview_candidates, tenant);
   into.degraded = found["degraded"].as<std::int64_t>();

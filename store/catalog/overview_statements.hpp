@@ -41,13 +41,17 @@ with unhealthy as materialized (
   union all
   (select endpoint from failing order by score desc limit 50)
   union all
-  -- A sample has one endpoint for each partition; these may be behind it.
-  (select unnest(endpoints) from postrider.node_bottleneck
-   where sampled_at > now() - interval '15 s' and exists (select from late)
+  -- The sample may be 30 s old, and has one endpoint for each partition. Any
+  -- busy endpoint has the last two causes at times, without being behind.
+  (select b.endpoint
+   from postrider.node_bottleneck, unnest(endpoints, causes) as b(endpoint, cause)
+   where sampled_at > now() - interval '15 s' and cause <> 'circuit_breaker'
+     and (exists (select from late) or cause not in ('ordering', 'concurrency'))
    limit 200)
   union all
   (select endpoint from postrider.delivery
-   where due_at < now() - interval '5 s' order by due_at limit 50)
+   where due_at < now() - interval '5 s' and due_at < 'infinity'
+   order by due_at limit 50)
   union all
   -- Blocked in a strict stream.
   (select endpoint from postrider.delivery
