@@ -23,17 +23,24 @@ std::string not_replayed(std::string_view attempt) {
                      attempt);
 }
 
+// The bound on the time spares a lookup in the table of every earlier day. It
+// allows for a database clock that was set back.
+std::string last_end(std::string_view attempt) {
+  return fmt::format(" and not exists (select from postrider.attempt l "
+                     "where l.delivery = {0}.delivery and l.final "
+                     "and l.number > {0}.number "
+                     "and l.at > {0}.at - interval '2 h')",
+                     attempt);
+}
+
 dead_letter_query::dead_letter_query(const dead_letter_filter& filter)
     : condition_{// The second outcome names the index that holds few rows.
                  fmt::format("a.final and a.outcome = '{}' ",
                              to_string(state_of(filter)))
                  + "and a.outcome <> 'succeeded' "
                    "and not exists (select from postrider.delivery o "
-                   "where o.partition = a.partition and o.id = a.delivery) "
-                   "and not exists (select from postrider.attempt l "
-                   "where l.delivery = a.delivery and l.final "
-                   "and l.number > a.number)"
-                 + not_replayed("a")} {
+                   "where o.partition = a.partition and o.id = a.delivery)"
+                 + last_end("a") + not_replayed("a")} {
   const auto add = [this](const char* condition, std::string value) {
     condition_ += fmt::format(fmt::runtime(condition), bind(std::move(value)));
   };

@@ -13,6 +13,9 @@ namespace postrider::store {
 /// it. `attempt` is what the statement calls the final attempt.
 std::string not_replayed(std::string_view attempt);
 
+/// Leaves out an end after which the delivery was retried and ended again.
+std::string last_end(std::string_view attempt);
+
 /// The condition of a statement over final attempts, called `a`, that are
 /// dead letters: the delivery failed, and was neither put back nor replayed.
 class dead_letter_query {

@@ -72,6 +72,20 @@ class DeadLetterSummary(unittest.TestCase):
             api.call("GET", path, key=key)["by_error"],
             totals(one for one in letters if one["endpoint"] % 2))
 
+        # Two were retried with success: one days later, and one after the
+        # database's clock was set back into the previous day.
+        sql(db, """
+            select postrider.make_partition('attempt', day)
+            from unnest('{2025-12-31,2026-01-05}'::date[]) as day;
+            insert into postrider.attempt (delivery, endpoint, status, at,
+              started_at, event, partition, duration_ms, number, sent, final,
+              outcome)
+            select delivery, endpoint, 204, at + later, at + later, event, 0, 0,
+              1, true, true, 'succeeded'
+            from postrider.attempt join (values (1, interval '4 days'),
+              (2, '-1 hour')) as retried(delivery, later) using (delivery)""")
+        self.assertEqual(api.call("GET", path)["by_error"], totals(letters[2:]))
+
 
 if __name__ == "__main__":
     unittest.main()
