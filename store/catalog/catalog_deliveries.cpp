@@ -7,6 +7,22 @@
 
 namespace postrider::store {
 
+namespace {
+
+// Listing by endpoint reads up to a page of rows for each, deleted ones too.
+constexpr int most_endpoints_read = 250;
+
+bool has_many_endpoints(catalog& db, const std::string& tenant) {
+  return db.state().link.run([&](pqxx::work& work) {
+    return !work.exec_params("select from postrider.endpoint where tenant = $1 "
+                             "offset $2::int4 limit 1",
+                             tenant, most_endpoints_read)
+                .empty();
+  });
+}
+
+} // namespace
+
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
   const auto rows = db.state().link.run([&](pqxx::work& work) {
     const auto found = delivery_query{id}.run(work);
@@ -22,8 +38,11 @@ std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
   return out;
 }
 
-delivery_page list_deliveries(catalog& db, const delivery_filter& filter,
+delivery_page list_deliveries(catalog& db, const delivery_filter& wanted,
                               const page& where) {
+  auto filter = wanted;
+  filter.large_tenant = filter.tenant && !filter.endpoint && !filter.event
+                        && has_many_endpoints(db, *filter.tenant);
   if (needs_walk(filter)) {
     auto found = db.state().link.run(
         [&](pqxx::work& work) { return walk_deliveries(work, filter, where); });

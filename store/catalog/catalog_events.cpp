@@ -22,6 +22,8 @@ from postrider.event v )";
 // There is no index by tenant or type, which each event would pay for: a page
 // is looked for among so many of the latest, and the next one goes on there.
 constexpr int looked_at = 5'000;
+// Until the page is full.
+constexpr int most_looks = 20;
 
 const std::string list_sql = R"(
 with looked as materialized (
@@ -130,22 +132,27 @@ event_page list_events(catalog& db, const event_filter& filter,
   const auto most = bounded_limit(limit);
   const auto look = filter.tenant || filter.type ? looked_at : most + 1;
   return db.state().link.run([&](pqxx::work& work) {
-    const auto found = work.exec_params1(
-        list_sql, before ? std::optional{to_string(*before)} : std::nullopt,
-        number_of(filter.since), number_of(filter.until), look, filter.tenant,
-        filter.type, most + 1);
     event_page out;
-    for (const auto& row : work.exec_params(
-             select_event + "where id = any($1::uuid[]) order by id desc",
-             text_of(found["ids"]))) {
-      if (std::ssize(out.rows) == most) {
-        out.next = out.rows.back().id;
-        return out;
+    out.next = before;
+    for (int looks = 0; looks < most_looks; ++looks) {
+      const auto found = work.exec_params1(
+          list_sql,
+          out.next ? std::optional{to_string(*out.next)} : std::nullopt,
+          number_of(filter.since), number_of(filter.until), look, filter.tenant,
+          filter.type, most + 1 - std::ssize(out.rows));
+      for (const auto& row : work.exec_params(
+               select_event + "where id = any($1::uuid[]) order by id desc",
+               text_of(found["ids"]))) {
+        if (std::ssize(out.rows) == most) {
+          out.next = out.rows.back().id;
+          return out;
+        }
+        out.rows.push_back(read_event(row));
       }
-      out.rows.push_back(read_event(row));
-    }
-    if (found["looked"].as<int>() == look)
+      if (found["looked"].as<int>() < look)
+        return event_page{std::move(out.rows), std::nullopt};
       out.next = id_of(found["last"]);
+    }
     return out;
   });
 }

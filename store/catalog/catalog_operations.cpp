@@ -146,7 +146,8 @@ std::optional<replay_order> order_of(pqxx::work& work,
   return out;
 }
 
-replay_count count_of(pqxx::work& work, const replay_order& order) {
+replay_count count_of(pqxx::work& work, replay_order order) {
+  order.at_once = true;
   const auto row =
       replay_query{order, counted_at_most, counted_at_most}.count(work);
   return {row["made"].as<std::int64_t>(), !row["more"].as<bool>()};

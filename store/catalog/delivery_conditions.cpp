@@ -35,6 +35,10 @@ std::string delivery_query::of_event(const delivery_filter& filter) {
   if (filter.until)
     out += fmt::format(" and d.event < postrider.uuid_at({})",
                        bind_time(*filter.until));
+  if (filter.large_tenant)
+    out += " and (select t.tenant from postrider.endpoint t "
+           "where t.id = d.endpoint) = "
+           + bind(filter.tenant.value());
   if (filter.type)
     out += " and " + event_fits_type("d.event", bind(*filter.type));
   return out;

@@ -27,6 +27,10 @@ struct delivery_filter {
   std::optional<time_ms> since;      ///< the event was accepted at or after
   std::optional<time_ms> until;      ///< … before
 
+  /// Set by `list_deliveries`: the tenant has too many endpoints to read each
+  /// one's index, so its deliveries are picked from those of all tenants.
+  bool large_tenant = false;
+
   // What each row brings along.
   bool with_event = false;
   bool with_attempts = false;

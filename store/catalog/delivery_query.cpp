@@ -148,7 +148,7 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
   if (filter.endpoint) {
     scope = by_endpoints("public_id = " + bind(to_string(*filter.endpoint))
                          + "::uuid");
-  } else if (filter.tenant && !filter.event) {
+  } else if (filter.tenant && !filter.event && !filter.large_tenant) {
     scope = by_endpoints("tenant = " + bind(*filter.tenant));
   }
   if (scope.empty() && filter.state == delivery_state::held)

@@ -22,7 +22,8 @@ constexpr std::chrono::minutes disorder{10};
 /// Of the filter what an index leads to.
 delivery_filter indexed(const delivery_filter& filter) {
   delivery_filter out;
-  out.tenant = filter.tenant;
+  if (!filter.large_tenant)
+    out.tenant = filter.tenant;
   out.endpoint = filter.endpoint;
   out.event = filter.event;
   if (filter.state != delivery_state::queued)
@@ -151,7 +152,7 @@ bool needs_walk(const delivery_filter& filter) {
   const auto& dead = filter.dead;
   return filter.type || filter.status || filter.error || filter.attempts
          || filter.since || filter.until || dead.error || dead.reason
-         || dead.since || dead.until || !filter.replayed
+         || dead.since || dead.until || !filter.replayed || filter.large_tenant
          || filter.state == delivery_state::queued
          || filter.state == delivery_state::retrying;
 }

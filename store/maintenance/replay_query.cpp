@@ -74,8 +74,16 @@ void replay_query::by_delivery(const replay_order& order, int looks,
   std::string chosen;
   if (of.which != replay_choice::any)
     looked += fmt::format(" and a.outcome = '{}'", outcome);
-  if (of.which != replay_choice::succeeded && of.which != replay_choice::any)
+  if (of.which != replay_choice::succeeded && of.which != replay_choice::any) {
     looked += " and a.outcome <> 'succeeded'";
+    if (order.at_once && of.tenant)
+      looked += fmt::format(" and a.endpoint in (select id "
+                            "from postrider.endpoint where tenant = {})",
+                            bind(*of.tenant));
+    if (order.at_once && of.error)
+      looked += " and postrider.failure(a.status, a.error, a.reason) = "
+                + bind(*of.error);
+  }
   if (order.endpoints)
     looked += fmt::format(" and a.endpoint = ({}::int8[])[1]",
                           bind(*order.endpoints));
@@ -111,7 +119,8 @@ with looked as materialized (
     and a.at <= timestamptz 'epoch' + {}::int8 * interval '1 us' {}
     and not exists (select from postrider.attempt n
                     where n.endpoint = a.endpoint and n.delivery = a.delivery
-                      and n.final and n.number > a.number)
+                      and n.final and n.number > a.number
+                      and n.at > a.at - interval '2 h')
   order by a.delivery limit {}
 ), chosen as materialized (
   select l.delivery as ordinal, l.event, l.endpoint, {}

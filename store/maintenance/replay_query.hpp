@@ -18,6 +18,9 @@ struct replay_order {
   std::int64_t upto_delivery = 0;
   /// What ended or was accepted later is none of it: microseconds since 1970.
   std::int64_t created_at = 0;
+  /// Read in one go rather than in steps, so `looks` need not count the
+  /// failures of other tenants or errors.
+  bool at_once = false;
 };
 
 /// Finds the next part of what a replay has to make: walks an index from where

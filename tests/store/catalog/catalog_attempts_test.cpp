@@ -189,7 +189,7 @@ TEST_F(CatalogOfAttempts, OfTheEventsTheRareOnesAreFoundPageByPage) {
     ++pages;
   } while (from);
   EXPECT_EQ(found, 3u);
-  EXPECT_EQ(pages, 3);
+  EXPECT_EQ(pages, 1);
   std::set<std::string> all;
   do {
     const auto page = store::list_events(calm, {}, from, 1'000);

@@ -1,0 +1,105 @@
+"""Lists and counts that select a few rows from a large history."""
+import unittest
+
+from harness import database, node, poll, postrider, sql
+
+DELIVERIES = """
+insert into postrider.attempt (delivery, endpoint, event, partition, number,
+  duration_ms, sent, final, outcome, status, reason, started_at)
+select n, {endpoint}, postrider.uuid_at(now()), 0, 0, 0, true, true,
+  case when {failed} then 'failed' else 'succeeded' end,
+  case when {failed} then 400 else 204 end,
+  case when {failed} then 'rejected' end, now()
+from generate_series(1, {count}) as n;
+select setval('postrider.delivery_id', {count});
+insert into postrider.event (id, tenant, kind, type, content_type, deliveries,
+  payload)
+values (postrider.uuid_at(now()), 'small', 'event', 'a', 'text/plain', 0, '')"""
+
+
+def pages(api, path):
+    cursor = ""
+    while cursor is not None:
+        page = api.call("GET", path + (cursor and f"&cursor={cursor}"))
+        cursor = page["next_cursor"]
+        yield page["data"]
+
+
+def rows(api, path):
+    return [row for page in pages(api, path) for row in page]
+
+
+class LargeLists(unittest.TestCase):
+    def setUp(self):
+        self.db = self.enterContext(database())
+        postrider("migrate", "up", db=self.db)
+        # Endpoints 1 to 1,000 belong to the large tenant.
+        sql(self.db, """
+            select postrider.make_partitions(1);
+            insert into postrider.tenant (id) values ('large'), ('small');
+            insert into postrider.endpoint (public_id, tenant, partition, url)
+            select gen_random_uuid(),
+              case when n <= 1000 then 'large' else 'small' end, 0,
+              'https://h.example/'
+            from generate_series(1, 1100) as n order by n""")
+
+    def serve(self):
+        sql(self.db, "analyze")
+        return node(self.db, "node.role=api")
+
+    def attempts_read(self):
+        """Connections report their statistics when they end."""
+        self.assertTrue(poll(lambda: not sql(self.db, """
+            select from pg_stat_activity where datname = current_database()
+              and pid <> pg_backend_pid() and application_name <> ''""")))
+        return sql(self.db, """
+            select sum(seq_tup_read + idx_tup_fetch) from pg_stat_user_tables
+            where relname like 'attempt_2%'""")[0][0]
+
+    def test_a_large_tenants_deliveries_are_not_read_by_endpoint(self):
+        sql(self.db, DELIVERIES.format(
+            count=22_000, endpoint="1 + n % 1100", failed="n % 97 = 0"))
+        before = self.attempts_read()
+        with self.serve() as (api, _):
+            page = api.call("GET", "/v1/deliveries?tenant=large")["data"]
+        self.assertEqual([row["tenant"] for row in page], ["large"] * 50)
+        self.assertLess(self.attempts_read() - before, 5_000)
+
+        with self.serve() as (api, _):
+            for path in "deliveries?state=failed&", "dead-letters?":
+                everyones = rows(api, f"/v1/{path}limit=250")
+                self.assertEqual(len(everyones), 22_000 // 97)
+                for tenant in "large", "small":
+                    self.assertEqual(
+                        rows(api, f"/v1/{path}limit=7&tenant={tenant}"),
+                        [row for row in everyones if row["tenant"] == tenant])
+
+    def test_a_page_of_events_searches_100000(self):
+        sql(self.db, """
+            insert into postrider.event (id, tenant, kind, type, content_type,
+              deliveries, payload)
+            select postrider.uuid_at(now() - n * interval '1 ms'),
+              case when n % 9000 = 0 then 'small' else 'large' end, 'event',
+              'n' || n, 'text/plain', 0, ''
+            from generate_series(1, 110000) as n""")
+        with self.serve() as (api, _):
+            self.assertEqual(
+                [len(page) for page in pages(api, "/v1/events?tenant=small")],
+                [11, 1])
+            self.assertEqual(
+                [row["type"]
+                 for row in rows(api, "/v1/events?tenant=small&limit=5")],
+                [f"n{n}" for n in range(9000, 110000, 9000)])
+
+    def test_other_tenants_failures_do_not_end_a_replay_count(self):
+        sql(self.db, DELIVERIES.format(
+            count=200_003, failed="true",
+            endpoint="case when n > 200000 then 1001 else 1 end"))
+        with self.serve() as (api, _):
+            counted = api.call("POST", "/v1/replays", {
+                "filter": {"tenant": "small"}, "dry_run": True})
+        self.assertEqual(counted.get("would_replay"), 3, counted)
+
+
+if __name__ == "__main__":
+    unittest.main()
