@@ -6,7 +6,8 @@ namespace postrider::store::statements {
 
 /// The latest sample, unless the node that takes one every 5 s has stopped.
 inline constexpr const char* overview_sample = R"(
-select least(greatest(oldest_ms, 0), 3153600000000) from postrider.backlog_sample
+select least(greatest(oldest_ms, 0), 3153600000000)
+from postrider.backlog_sample
 where sampled_at between now() - interval '12 s' and now() + interval '1 s')";
 
 /// The counts by state, and the endpoints worth examining. `firsts` has for
@@ -20,8 +21,7 @@ with unhealthy as materialized (
     and e.deleted_at is null and ($1::text is null or e.tenant = $1)
 ), failing as materialized (
   select endpoint,
-         score * (1 - least(date_part('epoch', now()) - date_part('epoch', failed_at),
-                            3600) / 3700) as score
+         score * (1 - date_part('epoch', now() - failed_at) / 3700) as score
   from postrider.failing_endpoint
   where failed_at between now() - interval '1 h' and now() + interval '1 h'
     and ($1::text is null or endpoint in (select id from postrider.endpoint
@@ -44,7 +44,8 @@ with unhealthy as materialized (
   -- The sample may be 30 s old, and has one endpoint for each partition. Any
   -- busy endpoint has the last two causes at times, without being behind.
   (select b.endpoint
-   from postrider.node_bottleneck, unnest(endpoints, causes) as b(endpoint, cause)
+   from postrider.node_bottleneck,
+        unnest(endpoints, causes) as b(endpoint, cause)
    where sampled_at > now() - interval '15 s' and cause <> 'circuit_breaker'
      and (exists (select from late) or cause not in ('ordering', 'concurrency'))
    limit 200)
@@ -55,7 +56,8 @@ with unhealthy as materialized (
   union all
   -- Blocked in a strict stream.
   (select endpoint from postrider.delivery
-   where due_at > '6000-01-01' and due_at < 'infinity' order by due_at limit 200)
+   where due_at > '6000-01-01' and due_at < 'infinity'
+   order by due_at limit 200)
   union all
   (select id from postrider.endpoint where tenant = $1 and deleted_at is null
    order by id desc limit 1000)
@@ -96,7 +98,8 @@ select e.id, e.public_id, e.tenant, coalesce(h.state, 'healthy') as state,
           from (values (now(), $4::int4), ('6000-01-01', 1)) as w(after, most)
           cross join lateral (
             select blocked_at from postrider.delivery
-            where endpoint + 0 = e.id and state = 'retrying' and due_at > w.after
+            where endpoint + 0 = e.id and state = 'retrying'
+              and due_at > w.after
             order by due_at limit w.most) d)
        end as blocked_ms
 from unnest($2::int8[], $3::int8[]) as c(endpoint, first)
@@ -115,7 +118,8 @@ where e.deleted_at is null and ($1::text is null or e.tenant = $1))";
 /// The last hour's attempts and the bottleneck of the endpoints $2. Every
 /// attempt is in one of the duration buckets, which follow the four outcomes.
 inline constexpr const char* overview_attempts = R"(
-select e.id, sums.succeeded, greatest(sums.attempts - sums.succeeded, 0) as failed,
+select e.id, sums.succeeded,
+       greatest(sums.attempts - sums.succeeded, 0) as failed,
        (select b.causes[array_position(b.endpoints, e.id)]
         from postrider.partition p
         join postrider.node_bottleneck b on b.node = p.owner

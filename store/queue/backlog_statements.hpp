@@ -84,11 +84,10 @@ where xmin is not null)"};
 /// replayed delivery starts at the replay, which its deadline shows.
 inline constexpr pg::statement backlog_heads{"backlog_heads", R"(
 select h.partition, h.id, coalesce(
-         (select greatest(h.start, postrider.uuid_at(d.deadline - e.max_age))
-          from postrider.replayed r, postrider.endpoint e, postrider.delivery d
+         (select greatest(h.start, postrider.uuid_at(h.deadline - e.max_age))
+          from postrider.replayed r, postrider.endpoint e
           where (r.event, r.endpoint, r.delivery) = (h.start, h.endpoint, h.id)
-            and e.id = h.endpoint
-            and (d.partition, d.id) = (h.partition, h.id)), h.start),
+            and e.id = h.endpoint), h.start),
        h.last, h.more, h.endpoint
 from (
   select w.partition,
@@ -96,10 +95,12 @@ from (
          (array_agg(d.start order by d.id) filter (where d.queued))[1] as start,
          (array_agg(d.endpoint order by d.id) filter (where d.queued))[1]
            as endpoint,
+         (array_agg(d.deadline order by d.id) filter (where d.queued))[1]
+           as deadline,
          max(d.id) as last, count(*) = $3::int4 as more
   from unnest($1::int2[], $2::int8[]) as w(partition, after)
   cross join lateral (
-    select q.id, q.endpoint, q.due_at is null as queued,
+    select q.id, q.endpoint, q.deadline, q.due_at is null as queued,
            coalesce(postrider.uuid_at(q.scheduled_for), q.event) as start
     from postrider.delivery q
     where q.partition = w.partition and q.id > w.after
@@ -112,7 +113,8 @@ with series as (
   insert into postrider.backlog_age as a (at, max_ms)
   values (date_bin('10 s', now(), timestamptz 'epoch'), $1::int8)
   on conflict (at) do update set max_ms = greatest(a.max_ms, excluded.max_ms))
-insert into postrider.backlog_sample (sampled_at, oldest_ms, deliveries, endpoints)
+insert into postrider.backlog_sample
+  (sampled_at, oldest_ms, deliveries, endpoints)
 values (now(), $1::int8, $2::int8[], $3::int8[])
 on conflict (id) do update
   set sampled_at = now(), oldest_ms = excluded.oldest_ms,

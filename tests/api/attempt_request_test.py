@@ -1,4 +1,4 @@
-"""GET /v1/attempts/{id}/request shows what the receiver got, without secrets."""
+"""GET /v1/attempts/{id}/request shows what was sent, without secrets."""
 import json
 import unittest
 
@@ -40,10 +40,12 @@ class AttemptRequest(InsightCase):
             self.check(attempt, webhook, ("webhook-signature", "authorization",
                                           "X-Api-Key", "X-Session"))
         self.assertIn("order-7", self.cli("attempts", "request", attempt["id"]))
-        self.refused(404, "not found", REQUEST.format(id=attempt["id"]), "other")
+        self.refused(404, "not found", REQUEST.format(id=attempt["id"]),
+                     "other")
 
     def test_a_format_and_a_signature_in_another_header(self):
-        self.endpoint(format="cloudevents-binary", signature="header=X-Hub-Signature")
+        self.endpoint(format="cloudevents-binary",
+                      signature="header=X-Hub-Signature")
         self.send(deliver_at="2020-01-01T00:00:00Z")
         attempt, = self.attempts()
         signature, = (name for name in self.received[0].headers
@@ -62,16 +64,18 @@ class AttemptRequest(InsightCase):
         attempt = self.attempts()[0]["id"]
         for read_only, value in (False, "eu"), (True, MASK):
             self.keys["portal"] = self.api.call(
-                "POST", "/v1/tenants/acme/portal", {"read_only": read_only})["token"]
-            self.assertEqual(
-                self.get(REQUEST, attempt, "portal")["headers"]["X-Region"], value)
+                "POST", "/v1/tenants/acme/portal",
+                {"read_only": read_only})["token"]
+            request = self.get(REQUEST, attempt, "portal")
+            self.assertEqual(request["headers"]["X-Region"], value)
 
     def test_later_changes(self):
         endpoint = self.endpoint("/old-token")
         self.send()
         attempt = self.attempts()[0]["id"]
         self.api.call("PATCH", f"/v1/endpoints/{endpoint}", {
-            "url": self.origin + "/new", "headers": {"X-Copy": "is oauth-secret"},
+            "url": self.origin + "/new",
+            "headers": {"X-Copy": "is oauth-secret"},
             "auth": {"type": "oauth2", "token_url": self.origin + "/token",
                      "client_id": "a", "client_secret": "oauth-secret"}})
         request = self.get(REQUEST, attempt)
@@ -89,8 +93,9 @@ class AttemptRequest(InsightCase):
         self.send()
         attempt = self.attempts()[0]["id"]
         # Nothing is pending, so this broker is never dialled.
-        sql(self.db, "update postrider.endpoint_url set url = 'amqp://mq.invalid/';"
-            "update postrider.endpoint set url = 'amqp://mq.invalid/'")
+        sql(self.db, """
+            update postrider.endpoint_url set url = 'amqp://mq.invalid/';
+            update postrider.endpoint set url = 'amqp://mq.invalid/'""")
         request = self.get(REQUEST, attempt)
         self.assertEqual((request["method"], request["url"]),
                          (None, "amqp://mq.invalid/"))

@@ -48,7 +48,8 @@ class HealthHistory(InsightCase):
         self.refused(404, "not found", HISTORY.format(id=endpoint))
         count = "select count(*) from postrider.health_change"
         self.assertEqual(sql(self.db, count), [(1,)])
-        sql(self.db, "update postrider.health_change set at = now() - '31 d'::interval")
+        sql(self.db, "update postrider.health_change "
+            "set at = now() - interval '31 d'")
         self.start("node.name=second", "node.role=api")
         self.wait(lambda: sql(self.db, count) == [(0,)])
 

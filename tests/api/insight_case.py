@@ -69,7 +69,8 @@ class InsightCase(unittest.TestCase):
 
     def attempts(self, count=1, **query):
         """Waits for that many attempts, and returns them oldest first."""
-        self.wait(lambda: len(self.get("/v1/attempts", **query)["data"]) >= count)
+        self.wait(
+            lambda: len(self.get("/v1/attempts", **query)["data"]) >= count)
         return self.get("/v1/attempts", **query)["data"][::-1]
 
     def wait(self, condition):

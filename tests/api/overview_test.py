@@ -39,8 +39,8 @@ class Overview(InsightCase):
         self.assertEqual(
             (first["state"], first["limited_by"], first["description"]),
             ("degraded", "circuit_breaker", "Shop"))
-        self.assertEqual((third["failed_attempts"], third["succeeded_attempts"]),
-                         (1, 0))
+        self.assertEqual(
+            (third["failed_attempts"], third["succeeded_attempts"]), (1, 0))
         self.assertEqual((last["paused"], last["limited_by"]), (True, "paused"))
         self.assertIn(down, self.cli("overview"))
 
@@ -82,8 +82,8 @@ class Overview(InsightCase):
 
     def test_age_is_measured_while_no_node_samples(self):
         self.start("node.role=api")
-        with node(self.db, "node.name=worker", "delivery.lease=10m") as (other, _):
-            other.kill()
+        with node(self.db, "node.name=dead", "delivery.lease=10m") as (dead, _):
+            dead.kill()
         self.endpoint()
         self.send()
         self.wait(lambda: self.overview()["oldest_due_seconds"] > 0)
@@ -95,14 +95,16 @@ class Overview(InsightCase):
         self.start("node.role=api")
         self.act(self.endpoint(), "pause")
         sql(self.db, """
-            select postrider.publish('acme', 'a', '1') from generate_series(1, 2000);
+            select postrider.publish('acme', 'a', '1')
+            from generate_series(1, 2000);
             analyze postrider.delivery""")
 
         def rows_read():
             # A session's statistics are flushed when it ends.
             self.api.kill()
             self.wait(lambda: not sql(self.db, """
-                select 1 from pg_stat_activity where datname = current_database()
+                select 1 from pg_stat_activity
+                where datname = current_database()
                 and application_name like 'postrider%'"""))
             return sql(self.db, """
                 select seq_tup_read + idx_tup_fetch from pg_stat_user_tables
@@ -110,7 +112,7 @@ class Overview(InsightCase):
 
         before = rows_read()
         self.start("node.role=api", "node.name=second")
-        self.wait(lambda: sql(self.db, "select 1 from postrider.backlog_sample"))
+        self.wait(lambda: sql(self.db, "table postrider.backlog_sample"))
         for _ in range(100):
             self.overview()
         # The sampler reads some too.
@@ -124,8 +126,9 @@ class Overview(InsightCase):
             "postrider.uuid_at(now() - interval '1 day')")
         oldest = "select max(oldest_ms) / 1000 from postrider.backlog_sample"
         self.wait(lambda: (sql(self.db, oldest)[0][0] or 0) >= 86400)
-        sql(self.db, "insert into postrider.replayed (event, endpoint, delivery) "
-            "select event, endpoint, id from postrider.delivery")
+        sql(self.db, """
+            insert into postrider.replayed (event, endpoint, delivery)
+            select event, endpoint, id from postrider.delivery""")
         self.wait(lambda: sql(self.db, oldest)[0][0] < 3600)
 
 
@@ -137,8 +140,8 @@ class Series(InsightCase):
     def test_fine_steps_add_up_two_nodes(self):
         self.start("node.name=a")
         self.enterContext(node(self.db, "node.name=b"))
-        self.wait(lambda: [row["leases"] for row in self.get("/v1/nodes")["data"]]
-                  == [128, 128])
+        self.wait(lambda: [128, 128] == [
+            row["leases"] for row in self.get("/v1/nodes")["data"]])
         for _ in range(8):
             self.endpoint()
         self.endpoint("/400")
@@ -150,7 +153,8 @@ class Series(InsightCase):
         expected = {"succeeded": 16, "retried": 0, "failed": 2, "cancelled": 2}
         for step in "10s", "30s", "1m", "5m":
             self.wait(lambda step=step: expected == {
-                name: sum(line) for name, line in self.series(step=step).items()})
+                name: sum(line)
+                for name, line in self.series(step=step).items()})
         fine = self.get("/v1/series", step="10s", since=minutes_ago(120),
                         metric="duration_ms")
         self.assertEqual(fine["step_seconds"], 10)
@@ -173,7 +177,8 @@ class Series(InsightCase):
         with node(self.db, "node.name=worker"):
             self.wait(lambda: sampled()[-1] == 0)
         self.assertEqual(max(filter(None, ages("1h"))), max(sampled()))
-        self.assertIn("MAX SECONDS", self.cli("stats", "--metric", "backlog_age"))
+        self.assertIn("MAX SECONDS",
+                      self.cli("stats", "--metric", "backlog_age"))
 
     def test_refusals(self):
         self.start()
@@ -185,12 +190,13 @@ class Series(InsightCase):
             self.refused(400, "whole installation", "/v1/series",
                          metric="backlog_age", **scope)
         self.refused(400, "2 hours", "/v1/series", step="1m")
-        self.refused(400, "10s, 30s, 1m", "/v1/series", step="20s", since=recent)
+        self.refused(400, "10s, 30s, 1m", "/v1/series", step="20s",
+                     since=recent)
 
     def test_expired_rows_are_deleted_however_many(self):
         sql(self.db, """
-            create view old as select now() - n * interval '1 h' - interval '9 d'
-              as at from generate_series(1, 2500) n;
+            create view old as select now() - n * interval '1 h' as at
+              from generate_series(200, 2700) n;
             insert into postrider.tally select 'gone', 0, at, '{1}' from old;
             insert into postrider.fine_tally select at, '{1}' from old;
             insert into postrider.backlog_age select at, 1 from old""")

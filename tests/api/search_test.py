@@ -1,5 +1,8 @@
 """GET /v1/search, and the text and id filters of GET /v1/endpoints."""
+import json
 import unittest
+from contextlib import closing
+from http.client import HTTPConnection
 
 from harness import sql
 from insight_case import InsightCase
@@ -32,7 +35,8 @@ class EndpointFilters(InsightCase):
         newest = self.endpoint("/billing")
         page = self.get("/v1/endpoints", q="billing")
         self.assertEqual([row["id"] for row in page["data"]], [newest])
-        rest = self.get("/v1/endpoints", q="billing", cursor=page["next_cursor"])
+        rest = self.get("/v1/endpoints", q="billing",
+                        cursor=page["next_cursor"])
         self.assertEqual((len(rest["data"]), rest["has_more"]), (2, False))
 
     def test_ids(self):
@@ -99,7 +103,8 @@ class Search(InsightCase):
             idempotency_key="17")["id"]]
         for number, key in enumerate(("outbox:shop:17", "webhook hooks 17")):
             events.append(self.send(id=f"k{number}"))
-            sql(self.db, "update postrider.event_key set key = %s where key = %s",
+            sql(self.db,
+                "update postrider.event_key set key = %s where key = %s",
                 key, f"k{number}")
         self.api.call("POST", "/api/v1/app/acme/msg",
                       {"eventType": "a", "payload": {}}, idempotency_key="17")
@@ -108,6 +113,18 @@ class Search(InsightCase):
         self.assertLess(set(events), set(found))
         self.assertEqual([row[1] for row in self.found("17", by="other")],
                          events[:1])
+
+    def test_a_cloud_event_by_source_and_id(self):
+        key = self.api.call("POST", "/v1/api-keys", {
+            "tenant": "acme", "scopes": ["ingest"]})["key"]
+        with closing(HTTPConnection("127.0.0.1", self.api.port)) as connection:
+            connection.request("POST", "/v1/events", "{}", {
+                "Authorization": f"Bearer {key}", "ce-specversion": "1.0",
+                "Content-Type": "application/json", "ce-type": "a.b",
+                "ce-source": "/shop", "ce-id": "17"})
+            event = json.load(connection.getresponse())["id"]
+        self.assertEqual(self.found("/shop 17"),
+                         [("event", event, "acme", "a.b")])
 
     def test_limits(self):
         sql(self.db, """insert into postrider.tenant (id)

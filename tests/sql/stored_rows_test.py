@@ -80,7 +80,8 @@ class StoredRows(unittest.TestCase):
             connection.execute("""insert into postrider.node (id, name)
                                   values (gen_random_uuid(), 'other')""")
             connection.execute("""insert into postrider.failing_endpoint
-                select id, now(), 1 from postrider.endpoint on conflict do nothing""")
+                select id, now(), 1 from postrider.endpoint
+                on conflict do nothing""")
             connection.execute("update postrider.node set role = 'api'")
             for table, column, kind in connection.execute(COLUMNS).fetchall():
                 if kind in types:
