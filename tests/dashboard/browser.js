@@ -93,6 +93,7 @@ export async function expectAccessible(page, name) {
   const capture = async (view) => {
     if (!process.env.SCREENSHOTS || !name) return;
     const file = path.join(process.env.SCREENSHOTS, `${name}-${view}.png`);
+    await page.evaluate("scrollTo(0, 0)");
     await page.screenshot({ path: file, fullPage: true });
   };
   const nextFrame = () =>

@@ -2,14 +2,16 @@ import { FlaskConical } from "lucide";
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { api } from "../api/client";
+import { useResource } from "../api/resource";
 import { useSession } from "../api/session";
 import type { Endpoint, Health } from "../api/types";
 import { DialogButton } from "../components/Buttons";
 import { Code } from "../components/Code";
 import { Notice, sentence } from "../components/States";
-import { formatMillis, humanize } from "../lib/format";
+import { describeError } from "../lib/explanations";
+import { formatMillis } from "../lib/format";
 import { path } from "../lib/router";
-import { useEventTypes } from "./catalogue/types";
+import { type EventType, useEventTypes } from "./catalogue/types";
 import { mayChange } from "./endpoints/model";
 import { jsonText } from "./form/fields";
 import { FormDialog } from "./form/Forms";
@@ -30,7 +32,7 @@ function Result({ result }: { result: TestResult }): VNode {
   const succeeded = result.outcome === "succeeded";
   const cause = status
     ? `status ${status}`
-    : humanize(error ?? "confirmed by the broker");
+    : describeError(error ?? "confirmed by the broker");
   return (
     <>
       <Notice
@@ -67,7 +69,10 @@ function TestDialog(props: { id: string; close: () => void }): VNode {
     },
   ]);
   const type = types.find(({ name }) => name === form.values.type?.trim());
-  const sample = jsonText(type?.sample);
+  const { data } = useResource<EventType>(
+    type ? path`/v1/event-types/${type.name}` : null,
+  );
+  const sample = jsonText(data?.sample);
   const filled = useRef("");
   useLayoutEffect(() => {
     // Never over a payload that the user wrote.

@@ -1,7 +1,7 @@
 // Small pieces that several set-up pages share.
 import { type IconNode, Lock } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
-import { useSession } from "../api/session";
+import { can, useSession } from "../api/session";
 import { Code } from "../components/Code";
 import { Dialog } from "../components/Dialog";
 import { Icon } from "../components/Icon";
@@ -81,4 +81,10 @@ export function NotAllowed(): VNode {
 export function TenantLink({ id }: { id: string }): VNode {
   const { tenant } = useSession();
   return tenant ? <>{id}</> : <a href={href(path`/tenants/${id}`)}>{id}</a>;
+}
+
+/** Event types and tenants belong to the platform, not to one tenant. */
+export function useManagesPlatform(): boolean {
+  const session = useSession();
+  return can(session, "manage") && !session.tenant;
 }

@@ -1,5 +1,4 @@
 import { useResource } from "../../api/resource";
-import { can, useSession } from "../../api/session";
 import type { List } from "../../api/types";
 
 export interface EventType {
@@ -21,12 +20,6 @@ export const validationLabels = {
   reject: "Reject invalid events",
 };
 
-/** The first 100 types, as suggestions. A form works without them. */
+/** The first 250 types as suggestions, without their schemas and samples. */
 export const useEventTypes = (): EventType[] =>
-  useResource<List<EventType>>("/v1/event-types?limit=100").data?.data ?? [];
-
-/** Event types and tenants belong to the platform, not to one tenant. */
-export function useManagesPlatform(): boolean {
-  const session = useSession();
-  return can(session, "manage") && !session.tenant;
-}
+  useResource<List<EventType>>("/v1/event-types?limit=250").data?.data ?? [];

@@ -84,6 +84,8 @@ export function endpointChanges(form: Form, always: string[]): Body {
   const { values } = form;
   const kind = values.kind as TargetKind;
   const changed = changedMembers(form.initial, values);
+  // The SASL mechanism comes and goes with the login.
+  if (kind === "kafka" && changed.has("auth")) changed.add("target");
   const read = (member: string, value: unknown): unknown => {
     switch (member) {
       case "url":
@@ -94,7 +96,11 @@ export function endpointChanges(form: Form, always: string[]): Body {
         return target(form, kind, value);
       case "auth": {
         const type = authType(kind, values);
-        return type ? { ...credentials(form, member, value), type } : null;
+        // Some receivers take an API key as the user name, with no password.
+        const blank = type === "basic" && { password: "" };
+        return type
+          ? { ...blank, ...credentials(form, member, value), type }
+          : null;
       }
       case "client_certificate":
         return credentials(form, member, value);

@@ -1,5 +1,12 @@
 // The settings of an endpoint, by target kind.
-import { type Field, inSection, type Values, when } from "../form/fields";
+import {
+  type Field,
+  inSection,
+  numberField,
+  shortField,
+  type Values,
+  when,
+} from "../form/fields";
 import type { TargetKind } from "./model";
 
 export const sections = {
@@ -24,37 +31,29 @@ export const defaults: Values = {
   "auth/client_auth": "basic",
 };
 
-const short = (name: string, label: string, more?: Partial<Field>): Field => ({
-  name,
-  label,
-  half: true,
-  ...more,
-});
-const number = (name: string, label: string, placeholder: string): Field =>
-  short(name, label, { kind: "number", placeholder });
 const required = { required: true };
 const secret = { required: true, kind: "secret" } as const;
 
 const credentials: Record<string, Field[]> = {
   basic: [
-    short("auth/username", "User name", required),
-    short("auth/password", "Password", { kind: "secret" }),
+    shortField("auth/username", "User name", required),
+    shortField("auth/password", "Password", { kind: "secret" }),
   ],
   bearer: [{ name: "auth/token", label: "Token", ...secret }],
   oauth2: [
     { name: "auth/token_url", label: "Token URL", ...required },
-    short("auth/client_id", "Client id", required),
-    short("auth/client_secret", "Client secret", secret),
-    short("auth/scope", "Scope"),
-    short("auth/audience", "Audience"),
-    short("auth/client_auth", "Send the client secret", {
+    shortField("auth/client_id", "Client id", required),
+    shortField("auth/client_secret", "Client secret", secret),
+    shortField("auth/scope", "Scope"),
+    shortField("auth/audience", "Audience"),
+    shortField("auth/client_auth", "Send the client secret", {
       options: { basic: "As HTTP Basic", body: "In the form body" },
     }),
   ],
   aws: [
-    short("auth/access_key_id", "Access key id", required),
-    short("auth/secret_access_key", "Secret access key", secret),
-    short("auth/session_token", "Session token", {
+    shortField("auth/access_key_id", "Access key id", required),
+    shortField("auth/secret_access_key", "Secret access key", secret),
+    shortField("auth/session_token", "Session token", {
       kind: "secret",
       hint: "Only for temporary credentials.",
     }),
@@ -69,22 +68,22 @@ export function authType(kind: TargetKind, values: Values): string {
 }
 
 const brokerLogin = [
-  short("auth/username", "User name"),
-  short("auth/password", "Password", { kind: "secret" }),
+  shortField("auth/username", "User name"),
+  shortField("auth/password", "Password", { kind: "secret" }),
 ];
 
 export const brokerFields: Record<TargetKind, Field[]> = {
   http: [],
   amqp: [
-    short("target/exchange", "Exchange", {
+    shortField("target/exchange", "Exchange", {
       hint: "It must exist. Empty is the default exchange.",
     }),
-    short("target/routing_key", "Routing key", {
+    shortField("target/routing_key", "Routing key", {
       placeholder: "{type}",
       hint: "May contain {type} and {tenant}.",
     }),
     ...brokerLogin,
-    short("target/message_id", "Message id", {
+    shortField("target/message_id", "Message id", {
       options: {
         delivery: "The delivery's id",
         event_key: "The producer's own event id",
@@ -93,7 +92,7 @@ export const brokerFields: Record<TargetKind, Field[]> = {
   ],
   kafka: [
     ...brokerLogin,
-    short("target/sasl_mechanism", "SASL mechanism", {
+    shortField("target/sasl_mechanism", "SASL mechanism", {
       options: {
         PLAIN: "PLAIN",
         "SCRAM-SHA-256": "SCRAM-SHA-256",
@@ -104,7 +103,7 @@ export const brokerFields: Record<TargetKind, Field[]> = {
   ],
   sqs: [
     ...(credentials.aws ?? []),
-    short("target/region", "Region", { placeholder: "From the URL" }),
+    shortField("target/region", "Region", { placeholder: "From the URL" }),
   ],
 };
 
@@ -123,18 +122,18 @@ const authentication = (kind: TargetKind, values: Values): Field[] => [
     },
     ...(credentials[authType(kind, values)] ?? []),
   ),
-  short("client_certificate/certificate", "Client certificate", {
+  shortField("client_certificate/certificate", "Client certificate", {
     kind: "lines",
     hint: "For mutual TLS, in PEM format.",
   }),
-  short("client_certificate/key", "Private key", {
+  shortField("client_certificate/key", "Private key", {
     kind: "lines",
     hint: "In PEM format. It is encrypted and never shown again.",
   }),
 ];
 
 const message = (isNew: boolean): Field[] => [
-  short("format", "Body format", {
+  shortField("format", "Body format", {
     options: {
       raw: "The payload as it is",
       standard: "Standard Webhooks",
@@ -143,7 +142,7 @@ const message = (isNew: boolean): Field[] => [
       "cloudevents-binary": "CloudEvents, binary",
     },
   }),
-  short("signature", "Signature", {
+  shortField("signature", "Signature", {
     placeholder: "v1",
     suggestions: ["v1", "v1 v1a", "header=X-Hub-Signature-256 prefix=sha256="],
     hint: "v1 is the Standard Webhooks HMAC, and v1a adds Ed25519.",
@@ -173,16 +172,16 @@ const ordering = (values: Values): Field[] => [
       none: "Unordered, for the highest throughput",
     },
   },
-  short("ordering_key", "One stream for each", {
+  shortField("ordering_key", "One stream for each", {
     placeholder: "endpoint",
     suggestions: ["endpoint", "event", "header:X-Account", "json:/order/id"],
     hint: "endpoint, event (its ordering key), header:NAME or json:/POINTER.",
   }),
-  short("order_group", "Order group", {
+  shortField("order_group", "Order group", {
     hint: "Endpoints of a group share their streams.",
   }),
   ...when(values.ordering === "strict", {
-    ...number("gap_timeout_seconds", "Gap timeout in seconds", "60"),
+    ...numberField("gap_timeout_seconds", "Gap timeout in seconds", "60"),
     hint: "How long a stream waits for a failed event; 0 has no limit.",
   }),
   {
@@ -209,22 +208,28 @@ const retries = (kind: TargetKind): Field[] => [
   },
   ...when(
     kind === "http",
-    short("retry_statuses", "Statuses to retry", {
+    shortField("retry_statuses", "Statuses to retry", {
       placeholder: "404,408,425,429,5xx",
     }),
   ),
-  short("health_policy", "Circuit breaker policy", { placeholder: "default" }),
+  shortField("health_policy", "Circuit breaker policy", {
+    placeholder: "default",
+  }),
 ];
 
 const limits = (kind: TargetKind): Field[] => [
-  number("rate", "Requests per second", "Unlimited"),
-  number(
+  numberField("rate", "Requests per second", "Unlimited"),
+  numberField(
     "max_in_flight",
     "Concurrent requests",
     kind === "http" ? "32" : "256",
   ),
-  number("timeout_seconds", "Timeout in seconds", "Default"),
-  number("connect_timeout_seconds", "Connect timeout in seconds", "Default"),
+  numberField("timeout_seconds", "Timeout in seconds", "Default"),
+  numberField(
+    "connect_timeout_seconds",
+    "Connect timeout in seconds",
+    "Default",
+  ),
 ];
 
 const batches = (values: Values): Field[] => [
@@ -237,18 +242,18 @@ const batches = (values: Values): Field[] => [
   },
   ...when(
     values["batch/on"],
-    number("batch/max_events", "Events per request", "100"),
-    number("batch/max_bytes", "Bytes per request", "1048576"),
-    number("batch/max_wait_ms", "Wait to fill a batch, in ms", "0"),
+    numberField("batch/max_events", "Events per request", "100"),
+    numberField("batch/max_bytes", "Bytes per request", "1048576"),
+    numberField("batch/max_wait_ms", "Wait to fill a batch, in ms", "0"),
   ),
 ];
 
 const migration = (isNew: boolean): Field[] => [
   ...when(
     isNew,
-    short("uid", "Your id", { hint: "Unique within the tenant." }),
+    shortField("uid", "Your id", { hint: "Unique within the tenant." }),
   ),
-  short("profile", "Profile", {
+  shortField("profile", "Profile", {
     options: {
       "": "None",
       shop: "Shopware",

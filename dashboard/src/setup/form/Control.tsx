@@ -57,9 +57,12 @@ function Input(props: Props & { id: string; invalid: boolean }): VNode {
           onChange={(event) => set(event.currentTarget.checked ? "true" : "")}
         />
       );
+    case "prose":
+      return <textarea {...text} rows={2} />;
     case "json":
     case "lines": {
-      const rows = Math.min(Math.max(value.split("\n").length, 4), 18);
+      const lines = field.half ? 0 : value.split("\n").length;
+      const rows = Math.min(Math.max(lines, 4), 18);
       return <textarea {...text} class="mono" rows={rows} />;
     }
     case "secret":

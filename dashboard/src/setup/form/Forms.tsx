@@ -1,6 +1,7 @@
 import { ChevronRight } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { Badge } from "../../components/Badge";
 import { Dialog } from "../../components/Dialog";
 import { Icon } from "../../components/Icon";
 import { Card } from "../../components/Layout";
@@ -54,6 +55,20 @@ function Errors({ form }: { form: Form }): VNode {
   );
 }
 
+/** A field's default is empty, its placeholder or its first option. */
+const isCustomized = (form: Form, section: string) =>
+  form.fields.some((field) => {
+    const defaults = [
+      "",
+      field.placeholder,
+      Object.keys(field.options ?? {})[0],
+    ];
+    return (
+      field.section === section &&
+      !defaults.includes(form.values[field.name] ?? "")
+    );
+  });
+
 interface FormProps {
   form: Form;
   /** The label of the submit button. */
@@ -91,20 +106,23 @@ export function PageForm(
                 <Icon of={ChevronRight} />
                 <strong>{title}</strong>
                 <span class="muted">{summary}</span>
+                {isCustomized(form, title) && <Badge tone="info">Set</Badge>}
               </summary>
               <Fields form={form} section={title} />
             </details>
           ))}
         </div>
       )}
-      <Errors form={form} />
-      <div class="row">
-        <button type="submit" class="primary" aria-disabled={form.busy}>
-          {props.action}
-        </button>
-        <a class="button" href={props.cancel}>
-          Cancel
-        </a>
+      <div class="stack form-actions">
+        <Errors form={form} />
+        <div class="row">
+          <button type="submit" class="primary" aria-disabled={form.busy}>
+            {props.action}
+          </button>
+          <a class="button" href={props.cancel}>
+            Cancel
+          </a>
+        </div>
       </div>
     </form>
   );

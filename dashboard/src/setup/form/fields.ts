@@ -11,7 +11,15 @@ export interface Field {
   name: string;
   label: string;
   /** A line of text by default. */
-  kind?: "number" | "list" | "secret" | "check" | "lines" | "json" | "cards";
+  kind?:
+    | "number"
+    | "list"
+    | "secret"
+    | "check"
+    | "prose"
+    | "lines"
+    | "json"
+    | "cards";
   /** Values and their labels, which make it a choice. */
   options?: Record<string, string>;
   suggestions?: string[];
@@ -27,6 +35,18 @@ export interface Field {
   /** The title of the folded section that holds it. */
   section?: string;
 }
+
+export const shortField = (
+  name: string,
+  label: string,
+  more?: Partial<Field>,
+): Field => ({ name, label, half: true, ...more });
+
+export const numberField = (
+  name: string,
+  label: string,
+  placeholder: string,
+): Field => shortField(name, label, { kind: "number", placeholder });
 
 /** For conditional entries in a list of fields. */
 export const when = (shown: unknown, ...fields: Field[]): Field[] =>
@@ -59,10 +79,11 @@ export function valuesOf(source: object, prefix = ""): Values {
   const values: Values = {};
   for (const [key, value] of Object.entries(source) as [string, unknown][]) {
     const name = prefix + key;
+    const json = JSON.stringify(value);
     if (Array.isArray(value)) values[name] = value.join(", ");
     else if (typeof value === "string") values[name] = value;
-    else if (typeof value === "number") values[name] = String(value);
-    else if (value === true) values[name] = "true";
+    // A number, including an exact one from parseJson, or true.
+    else if (/^[-\dt]/.test(json)) values[name] = json;
     else if (value && !prefix)
       Object.assign(values, valuesOf(value, `${name}/`));
   }

@@ -3,7 +3,7 @@ import { api, ApiError } from "../../api/client";
 import { useResource } from "../../api/resource";
 import { useSession } from "../../api/session";
 import type { List } from "../../api/types";
-import { path } from "../../lib/router";
+import { href, path } from "../../lib/router";
 import { type Field, invalid } from "./fields";
 
 /** The tenant field with suggestions; none if the session has one tenant. */
@@ -17,6 +17,11 @@ export function useTenantField(wanted = true): Field[] {
     label: "Tenant",
     required: true,
     half: true,
+    hint: (
+      <>
+        One of your <a href={href("/tenants")}>tenants</a>.
+      </>
+    ),
     suggestions: tenants.data?.data.map(({ id }) => id) ?? [],
   };
   return shown ? [field] : [];
