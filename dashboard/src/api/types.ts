@@ -55,6 +55,7 @@ export interface Delivery {
 export interface Attempt {
   id: string;
   delivery: string;
+  /** From 0. */
   number: number;
   sent: boolean;
   outcome: string;

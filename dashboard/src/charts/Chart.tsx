@@ -141,7 +141,11 @@ function Plot(props: ChartProps): VNode {
   }, [inUtc]);
 
   useLayoutEffect(() => {
-    plot.current?.setData([props.times, ...props.lines.map((l) => l.values)]);
+    // A line of zeros would only cover the first line.
+    const drawn = props.lines.map(({ values }, index) =>
+      index === 0 || values.some(Boolean) ? values : values.map(() => null),
+    );
+    plot.current?.setData([props.times, ...drawn]);
   }, [props.times, props.lines, inUtc]);
 
   const time = hovered === null ? undefined : props.times[hovered];

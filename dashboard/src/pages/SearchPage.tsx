@@ -3,8 +3,9 @@ import type { VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { useResource } from "../api/resource";
 import { useSession } from "../api/session";
+import { FilterBar, tenantFilter } from "../components/Filters";
 import { Card, Page } from "../components/Layout";
-import { Empty, Load, Loading } from "../components/States";
+import { Empty, Load, Loading, Notice } from "../components/States";
 import { Table, TwoLines } from "../components/Table";
 import { humanize } from "../lib/format";
 import { href, path, redirect, useLocation, withQuery } from "../lib/router";
@@ -30,9 +31,10 @@ const pageOf = ({ kind, id }: Match) => path`/${sections[kind]}/${id}`;
 /** Opens the only match, or lists several. */
 export function SearchPage(): VNode {
   const { tenant } = useSession();
-  const q = useLocation().query.q?.trim() ?? "";
-  const result = useResource<{ data: Match[] }>(
-    q ? withQuery("/v1/search", { q }) : null,
+  const { query } = useLocation();
+  const q = query.q?.trim() ?? "";
+  const result = useResource<{ data: Match[]; complete: boolean }>(
+    q ? withQuery("/v1/search", { q, tenant: query.tenant }) : null,
   );
   const matches =
     result.data?.data.filter(({ kind }) => kind !== "tenant" || !tenant) ?? [];
@@ -78,7 +80,16 @@ export function SearchPage(): VNode {
   );
   return (
     <Page title="Search" subtitle={<code>{q}</code>}>
+      {result.data?.complete === false && (
+        <Notice tone="warn">
+          There are too many tenants to search them all. Enter the event's
+          tenant.
+        </Notice>
+      )}
       <Card flush>
+        {(query.tenant || result.data?.complete === false) && (
+          <FilterBar filters={[tenantFilter]} />
+        )}
         {q ? (
           <Load of={result}>
             {() => (only ? <Loading /> : matches.length ? table : nothing)}

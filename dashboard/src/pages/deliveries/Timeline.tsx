@@ -15,7 +15,8 @@ import { endpointHref } from "../endpoints/EndpointName";
 
 interface Request {
   method: string | null;
-  url: string;
+  url: string | null;
+  endpoint_changed: boolean;
   headers: Record<string, string>;
 }
 
@@ -46,14 +47,15 @@ function Exchange({ attempt }: { attempt: Attempt }): VNode {
           <p class="muted">Not available: {request.error.message}.</p>
         ) : (
           <Load of={request}>
-            {({ method, url, headers }) => (
+            {({ method, url, headers, endpoint_changed }) => (
               <>
                 <code>
                   {method} {url}
                 </code>
                 <Headers headers={headers} label="Request headers" />
                 <small>
-                  Rebuilt from the event and the endpoint's current settings.
+                  Rebuilt from the event and the endpoint's current settings
+                  {endpoint_changed && ", which have changed since"}.
                 </small>
               </>
             )}
@@ -92,7 +94,7 @@ function AttemptStep(props: { attempt: Attempt; expanded: boolean }): VNode {
       >
         <summary>
           <Icon of={ChevronRight} />
-          <strong>Attempt {attempt.number}</strong>
+          <strong>Attempt {attempt.number + 1}</strong>
           <span class="result">{resultOf(attempt)}</span>
           {attempt.sent && (
             <span class="muted">{formatMillis(attempt.duration_ms)}</span>

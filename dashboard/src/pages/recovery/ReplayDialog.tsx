@@ -41,7 +41,7 @@ function Choice(props: {
   );
 }
 
-/** Replays failed deliveries; with `choose`, the user picks which and since when. */
+/** Replays failed deliveries; with `choose`, the user picks which. */
 export function ReplayDialog(props: {
   filter: Selection;
   choose?: boolean;
@@ -49,9 +49,11 @@ export function ReplayDialog(props: {
 }): VNode {
   const { choose, close } = props;
   const [status, setStatus] = useState("failed");
-  const [age, setAge] = useState("24h");
+  const [age, setAge] = useState(choose ? "24h" : "");
   const since = useMemo(() => sinceTime(age), [age]);
-  const filter = { ...props.filter, status, ...(choose && { since }) };
+  // A dead letter's event may be days older than its failure.
+  const { since: failedSince, ...selection } = props.filter;
+  const filter = { ...selection, status, since: since || undefined };
   const dryRun = useLoader(JSON.stringify(filter), (signal) =>
     api<DryRun>("POST", "/v1/replays", {
       body: { filter, dry_run: true },
@@ -89,22 +91,26 @@ export function ReplayDialog(props: {
         </>
       }
     >
-      <Scope filter={props.filter} sinceLabel="Accepted since" />
+      <Scope filter={selection} />
       {choose && (
-        <>
-          <Choice
-            label="Deliveries"
-            options={replayStatuses}
-            value={status}
-            set={setStatus}
-          />
-          <Choice
-            label="Accepted in"
-            options={sinceOptions}
-            value={age}
-            set={setAge}
-          />
-        </>
+        <Choice
+          label="Deliveries"
+          options={replayStatuses}
+          value={status}
+          set={setStatus}
+        />
+      )}
+      <Choice
+        label="Events accepted"
+        options={{ ...sinceOptions, "": "Any time" }}
+        value={age}
+        set={setAge}
+      />
+      {failedSince && (
+        <p class="muted">
+          A replay selects events by when they were accepted, so the list's time
+          filter does not apply.
+        </p>
       )}
       {!dryRun.data && !dryRun.error && <p role="status">Counting…</p>}
       <Load of={dryRun}>

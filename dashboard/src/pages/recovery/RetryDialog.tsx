@@ -139,7 +139,7 @@ export function RetryDialog(props: {
       onSubmit={() => void start()}
       footer={footer}
     >
-      <Scope filter={filter} sinceLabel="Failed since" />
+      <Scope filter={filter} />
       {running ? (
         <ProgressView progress={running} busy={busy} />
       ) : (

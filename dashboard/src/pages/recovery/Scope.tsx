@@ -32,7 +32,7 @@ function Obstacle({ id }: { id: string }): VNode | null {
 }
 
 /** Spells out what a bulk action applies to. */
-export function Scope(props: { filter: Selection; sinceLabel: string }): VNode {
+export function Scope(props: { filter: Selection }): VNode {
   const { tenant, endpoint, type, error, since } = props.filter;
   const oneTenant = useSession().tenant;
   return (
@@ -46,7 +46,7 @@ export function Scope(props: { filter: Selection; sinceLabel: string }): VNode {
           ],
           ["Event type", type],
           ["Cause", error && describeError(error)],
-          [props.sinceLabel, since && <Time exact at={since} />],
+          ["Failed since", since && <Time exact at={since} />],
         ]}
       />
       {endpoint && <Obstacle id={endpoint} />}
