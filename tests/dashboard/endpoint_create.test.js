@@ -87,6 +87,7 @@ await dashboardSuite(async ({ node, receiver, test }) => {
       Pattern: `{"payload": {"account": [${big}]}}`,
       Method: { option: "User name and password" },
       "User name": "key",
+      Password: "hush",
       "Client certificate": pem("test-only-tls.crt"),
       "Private key": pem("test-only-tls.key"),
       "Body format": { option: "Envelope" },

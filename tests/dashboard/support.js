@@ -45,6 +45,10 @@ export async function dashboardSuite(body, settings = {}) {
         };
         try {
           await run({ page, open, clicks, problems });
+        } catch (error) {
+          const text = await page.innerText("body").catch(() => "");
+          console.error(`${page.url()} showed:\n${text.slice(0, 4000)}`);
+          throw error;
         } finally {
           await page.context().close();
           assert.deepEqual(problems, []);

@@ -96,11 +96,7 @@ export function endpointChanges(form: Form, always: string[]): Body {
         return target(form, kind, value);
       case "auth": {
         const type = authType(kind, values);
-        // Some receivers take an API key as the user name, with no password.
-        const blank = type === "basic" && { password: "" };
-        return type
-          ? { ...blank, ...credentials(form, member, value), type }
-          : null;
+        return type ? { ...credentials(form, member, value), type } : null;
       }
       case "client_certificate":
         return credentials(form, member, value);

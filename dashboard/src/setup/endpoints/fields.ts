@@ -37,7 +37,7 @@ const secret = { required: true, kind: "secret" } as const;
 const credentials: Record<string, Field[]> = {
   basic: [
     shortField("auth/username", "User name", required),
-    shortField("auth/password", "Password", { kind: "secret" }),
+    shortField("auth/password", "Password", secret),
   ],
   bearer: [{ name: "auth/token", label: "Token", ...secret }],
   oauth2: [
