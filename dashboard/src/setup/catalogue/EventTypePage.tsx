@@ -44,7 +44,9 @@ function Properties({ schema }: { schema: unknown }): VNode | null {
           {
             title: "Description",
             kind: "main",
-            cell: (row) => <span class="wrapped">{row.description}</span>,
+            cell: (row) => (
+              <span class="wrapped">{row.description || "–"}</span>
+            ),
           },
         ]}
       />

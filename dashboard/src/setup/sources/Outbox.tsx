@@ -73,7 +73,7 @@ function Failures({ source }: { source: OutboxSource }): VNode {
           {
             title: "Reason",
             kind: "main",
-            cell: (row) => <span class="wrapped">{row.reason}</span>,
+            cell: (row) => <span class="wrapped">{sentence(row.reason)}</span>,
           },
           { title: "Failed", cell: (row) => <Time at={row.failed_at} /> },
           {
