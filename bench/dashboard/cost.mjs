@@ -1,0 +1,100 @@
+// What an open overview page costs the node and PostgreSQL.
+import { setTimeout as sleep } from "node:timers/promises";
+
+import { signIn } from "./browser.mjs";
+import { underLoad } from "./load.mjs";
+import { median } from "./median.mjs";
+
+/**
+ * @typedef {import("./node.mjs").Node} Node
+ * @typedef {import("./browser.mjs").RecordedRequest} RecordedRequest
+ */
+
+const recordedWindows = 3;
+
+/**
+ * @param {Node} node
+ * @param {RecordedRequest[]} requests
+ * @param {number} window Which part of the recording to replay.
+ * @param {number} windowMs
+ */
+function replay(node, requests, window, windowMs) {
+  return Promise.all([
+    sleep(windowMs),
+    ...requests
+      .filter(({ ms }) => Math.floor(ms / windowMs) === window)
+      .map(async ({ ms, url }) => {
+        await sleep(ms % windowMs);
+        await node.call("GET", url.slice(node.origin.length));
+      }),
+  ]);
+}
+
+/**
+ * @param {Node} node
+ * @param {import("./node.mjs").Receiver} receiver
+ * @param {import("./browser.mjs").Browser} browser
+ * @param {{seconds: number, pairs: number}} windows
+ */
+export async function measureCost(node, receiver, browser, { seconds, pairs }) {
+  const windowMs = seconds * 1000;
+
+  /**
+   * @template T
+   * @param {() => Promise<T>} work
+   */
+  async function measure(work) {
+    const [cpu, received] = [node.cpu(), receiver.received()];
+    const start = performance.now();
+    const result = await work();
+    const elapsed = (performance.now() - start) / 1000;
+    return {
+      result,
+      rate: (receiver.received() - received) / elapsed,
+      cores: (node.cpu() - cpu) / elapsed,
+    };
+  }
+  const undisturbed = () => measure(() => sleep(windowMs));
+
+  const tab = await signIn(browser, `${node.origin}/ui/`, node.key);
+  await tab.leave();
+  const before = await undisturbed();
+  await tab.load("/");
+  const open = await measure(() => tab.record(recordedWindows * seconds));
+  await tab.leave();
+  const after = await undisturbed();
+  const requests = open.result;
+  if (requests.length === 0)
+    throw new Error("the open page made no request; raise --seconds");
+
+  const rounds = await underLoad(node, receiver, async () => {
+    await undisturbed(); // Warm-up.
+    const done = [];
+    for (let pair = 0; pair < pairs; pair++) {
+      // The order alternates, so that a drift in speed cancels out.
+      const first = pair % 2 === 0 ? await undisturbed() : undefined;
+      const withPage = await measure(() =>
+        replay(node, requests, pair % recordedWindows, windowMs),
+      );
+      done.push({ withPage, without: first ?? (await undisturbed()) });
+    }
+    return done;
+  });
+
+  // The lower baseline, so that background work cannot hide the page's cost.
+  const idleCores = Math.min(before.cores, after.cores);
+  const deliveringCores = median(rounds.map(({ without }) => without.cores));
+  const ratios = rounds.map((pair) => pair.withPage.rate / pair.without.rate);
+  return {
+    requests_per_second: requests.length / (recordedWindows * seconds),
+    cores_idle: idleCores,
+    cores_page_open: open.cores,
+    cores_delivering: deliveringCores,
+    cpu_percent: (100 * (open.cores - idleCores)) / deliveringCores,
+    rate_without_page: median(rounds.map(({ without }) => without.rate)),
+    rate_with_page: median(rounds.map(({ withPage }) => withPage.rate)),
+    rate_ratio: median(ratios),
+    rate_ratio_lowest: Math.min(...ratios),
+    rate_ratio_highest: Math.max(...ratios),
+  };
+}
