@@ -12,7 +12,7 @@ const { chromium } = createRequire(
 /**
  * @typedef {import("playwright-core").Browser} Browser
  * @typedef {{ms: number, heading: string, alert: string | undefined}} Usable
- * @typedef {{ms: number, url: string}} RecordedRequest
+ * @typedef {{ms: number, path: string}} RecordedRequest
  * @typedef {Awaited<ReturnType<typeof signIn>>} Tab
  */
 
@@ -96,8 +96,13 @@ export async function signIn(browser, address, token) {
       const requests = [];
       const start = performance.now();
       /** @param {import("playwright-core").Request} request */
-      const note = (request) =>
-        requests.push({ ms: performance.now() - start, url: request.url() });
+      const note = (request) => {
+        const { pathname, search } = new URL(request.url());
+        requests.push({
+          ms: performance.now() - start,
+          path: pathname + search,
+        });
+      };
       page.on("request", note);
       await sleep(seconds * 1000);
       page.off("request", note);

@@ -23,9 +23,9 @@ function replay(node, requests, window, windowMs) {
     sleep(windowMs),
     ...requests
       .filter(({ ms }) => Math.floor(ms / windowMs) === window)
-      .map(async ({ ms, url }) => {
+      .map(async ({ ms, path }) => {
         await sleep(ms % windowMs);
-        await node.call("GET", url.slice(node.origin.length));
+        await node.call("GET", path);
       }),
   ]);
 }
@@ -50,6 +50,7 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
     const elapsed = (performance.now() - start) / 1000;
     return {
       result,
+      elapsed,
       rate: (receiver.received() - received) / elapsed,
       cores: (node.cpu() - cpu) / elapsed,
     };
@@ -57,15 +58,25 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
   const undisturbed = () => measure(() => sleep(windowMs));
 
   const tab = await signIn(browser, `${node.origin}/ui/`, node.key);
+  const recordedSeconds = recordedWindows * seconds;
+  const requests = await tab.record(recordedSeconds);
   await tab.leave();
-  const before = await undisturbed();
-  await tab.load("/");
-  const open = await measure(() => tab.record(recordedWindows * seconds));
-  await tab.leave();
-  const after = await undisturbed();
-  const requests = open.result;
   if (requests.length === 0)
     throw new Error("the open page made no request; raise --seconds");
+
+  // At the page's own pace, its CPU is lost in that of an idle node's periodic
+  // work. So its requests are repeated without pauses.
+  const idle = await undisturbed();
+  const repeated = await measure(async () => {
+    const end = performance.now() + windowMs;
+    let repeats = 0;
+    for (; performance.now() < end; repeats++)
+      for (const { path } of requests) await node.call("GET", path);
+    return repeats;
+  });
+  const pageCores =
+    ((repeated.cores - idle.cores) * repeated.elapsed) /
+    (repeated.result * recordedSeconds);
 
   const rounds = await underLoad(node, receiver, async () => {
     await undisturbed(); // Warm-up.
@@ -81,16 +92,14 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
     return done;
   });
 
-  // The lower baseline, so that background work cannot hide the page's cost.
-  const idleCores = Math.min(before.cores, after.cores);
   const deliveringCores = median(rounds.map(({ without }) => without.cores));
   const ratios = rounds.map((pair) => pair.withPage.rate / pair.without.rate);
   return {
-    requests_per_second: requests.length / (recordedWindows * seconds),
-    cores_idle: idleCores,
-    cores_page_open: open.cores,
+    requests_per_second: requests.length / recordedSeconds,
+    cores_idle: idle.cores,
+    cores_for_page: pageCores,
     cores_delivering: deliveringCores,
-    cpu_percent: (100 * (open.cores - idleCores)) / deliveringCores,
+    cpu_percent: (100 * pageCores) / deliveringCores,
     rate_without_page: median(rounds.map(({ without }) => without.rate)),
     rate_with_page: median(rounds.map(({ withPage }) => withPage.rate)),
     rate_ratio: median(ratios),

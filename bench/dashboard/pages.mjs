@@ -9,11 +9,12 @@ import { median } from "./median.mjs";
  * @param {Node} node
  */
 async function sharedPages(node) {
-  const { data } = await node.call(
-    "GET",
-    "/v1/dead-letters?tenant=large&limit=1",
-  );
-  const { id, event, endpoint } = data[0];
+  /** @param {string} list */
+  const newest = async (list) =>
+    (await node.call("GET", `/v1/${list}?tenant=large&limit=1`)).data[0];
+  const { id, event, endpoint } = await newest("dead-letters");
+  const operation = await newest("operations");
+  const attempts = await node.call("GET", `/v1/deliveries/${id}/attempts`);
   const key = await node.psql(
     "-c",
     "select min(key) from postrider.event_key where tenant = 'large'",
@@ -27,18 +28,29 @@ async function sharedPages(node) {
     "/deliveries",
     "/deliveries?state=failed",
     `/deliveries/${id}`,
+    `/attempts/${attempts.data[0].id}`,
     "/endpoints",
     "/endpoints?health=suspended",
     "/endpoints?q=no-such-host",
     `/endpoints/${endpoint}`,
+    `/endpoints/${endpoint}/edit`,
     "/endpoints/new",
     "/dead-letters",
     "/operations",
+    `/operations/${operation.id}`,
     "/event-types",
+    "/event-types/order.created",
   ];
 }
 
-const operatorPages = ["/nodes", "/sources", "/tenants", "/keys", "/audit-log"];
+const operatorPages = [
+  "/nodes",
+  "/sources",
+  "/tenants",
+  "/tenants/large",
+  "/keys",
+  "/audit-log",
+];
 
 /**
  * @param {Node} node
