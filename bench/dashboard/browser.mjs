@@ -88,10 +88,11 @@ export async function signIn(browser, address, token) {
     leave: () => page.goto("about:blank"),
 
     /**
-     * The requests that the loaded page makes in the given time.
-     * @param {number} seconds
+     * The requests that the loaded page makes in three windows, or in as many
+     * more as it takes to make one.
+     * @param {number} windowMs
      */
-    async record(seconds) {
+    async record(windowMs) {
       /** @type {RecordedRequest[]} */
       const requests = [];
       const start = performance.now();
@@ -104,10 +105,15 @@ export async function signIn(browser, address, token) {
         });
       };
       page.on("request", note);
-      await sleep(seconds * 1000);
+      let windows = 0;
+      for (; windows < 3 || requests.length === 0; windows++) {
+        if (requests.length === 0 && windows * windowMs > 90_000)
+          throw new Error(`${page.url()} does not refresh itself`);
+        await sleep(windowMs);
+      }
       page.off("request", note);
       if (errors.length > 0) throw new Error(`${page.url()}: ${errors[0]}`);
-      return requests;
+      return { requests, windows };
     },
   };
 }

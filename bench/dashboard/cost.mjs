@@ -10,8 +10,6 @@ import { median } from "./median.mjs";
  * @typedef {import("./browser.mjs").RecordedRequest} RecordedRequest
  */
 
-const recordedWindows = 3;
-
 /**
  * @param {Node} node
  * @param {RecordedRequest[]} requests
@@ -34,7 +32,7 @@ function replay(node, requests, window, windowMs) {
  * @param {Node} node
  * @param {import("./node.mjs").Receiver} receiver
  * @param {import("./browser.mjs").Browser} browser
- * @param {{seconds: number, pairs: number}} windows
+ * @param {{seconds: number, pairs: number}} options
  */
 export async function measureCost(node, receiver, browser, { seconds, pairs }) {
   const windowMs = seconds * 1000;
@@ -58,11 +56,9 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
   const undisturbed = () => measure(() => sleep(windowMs));
 
   const tab = await signIn(browser, `${node.origin}/ui/`, node.key);
-  const recordedSeconds = recordedWindows * seconds;
-  const requests = await tab.record(recordedSeconds);
+  const { requests, windows } = await tab.record(windowMs);
   await tab.leave();
-  if (requests.length === 0)
-    throw new Error("the open page made no request; raise --seconds");
+  const recordedSeconds = windows * seconds;
 
   // At the page's own pace, its CPU is lost in that of an idle node's periodic
   // work. So its requests are repeated without pauses.
@@ -85,7 +81,7 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
       // The order alternates, so that a drift in speed cancels out.
       const first = pair % 2 === 0 ? await undisturbed() : undefined;
       const withPage = await measure(() =>
-        replay(node, requests, pair % recordedWindows, windowMs),
+        replay(node, requests, pair % windows, windowMs),
       );
       done.push({ withPage, without: first ?? (await undisturbed()) });
     }

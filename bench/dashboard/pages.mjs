@@ -55,9 +55,9 @@ const operatorPages = [
 /**
  * @param {Node} node
  * @param {import("./browser.mjs").Browser} browser
- * @param {number} loads Of each page.
+ * @param {{loads: number, pages: RegExp}} options
  */
-export async function timePages(node, browser, loads) {
+export async function timePages(node, browser, { loads, pages }) {
   const shared = await sharedPages(node);
   const { token } = await node.call("POST", "/v1/tenants/large/portal", {});
   const results = [];
@@ -67,15 +67,18 @@ export async function timePages(node, browser, loads) {
   ]) {
     const tab = await signIn(browser, node.origin + path, bearer);
     for (const hash of hashes) {
+      const page = `${path}#${hash}`;
+      if (!pages.test(page)) continue;
       const times = [];
       while (times.length < loads) times.push((await tab.load(hash)).ms);
       results.push({
-        page: `${path}#${hash}`,
+        page,
         median_ms: Math.round(median(times)),
         worst_ms: Math.round(Math.max(...times)),
       });
     }
     await tab.leave();
   }
+  if (results.length === 0) throw new Error(`no page matches ${pages}`);
   return results;
 }

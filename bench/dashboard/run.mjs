@@ -15,6 +15,7 @@ const usage = `Usage: bench/dashboard/run.mjs --dir DIR [OPTIONS]
   --dir DIR        Folder of the database; seeded if empty, otherwise reused
   --binary FILE    default: build/release/app/postrider
   --attempts N     Size of a new database (default: 10000000)
+  --pages REGEX    Load only matching pages, such as 'portal#/events'
   --loads N        Loads of each page (default: 5)
   --seconds N      Length of a measurement window (default: 10)
   --pairs N        Pairs of windows with and without an open page (default: 6)
@@ -33,6 +34,7 @@ function readOptions() {
       dir: text,
       binary: text,
       attempts: text,
+      pages: text,
       loads: text,
       seconds: text,
       pairs: text,
@@ -63,6 +65,7 @@ function readOptions() {
     attempts,
     port: seeded?.port ?? 0,
     binary: values.binary ?? "build/release/app/postrider",
+    pages: new RegExp(values.pages ?? ""),
     loads: whole("loads", 5),
     seconds: whole("seconds", 10),
     pairs: whole("pairs", 6),
@@ -94,7 +97,7 @@ async function measure(options) {
     browser = await launchBrowser();
     const cost = await measureCost(node, receiver, browser, options);
     print(cost);
-    const pages = await timePages(node, browser, options.loads);
+    const pages = await timePages(node, browser, options);
     console.table(pages);
     return { database, cost, pages };
   } finally {

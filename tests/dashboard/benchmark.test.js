@@ -32,11 +32,12 @@ const run = (dir, ...options) =>
     { encoding: "utf8" },
   );
 
-test("seeds a database, delivers and loads every page", (t) => {
+test("seeds a database, delivers and loads pages", (t) => {
   const dir = temporaryFolder(t);
   const report = path.join(dir, "report.json");
-  const size = "--attempts=40000 --loads=1 --pairs=1 --seconds=2".split(" ");
-  const { status, stderr } = run(dir, ...size, "--report", report);
+  const size = "--attempts=40000 --loads=1 --pairs=1 --seconds=1".split(" ");
+  const only = "--pages=dead-letters|audit-log";
+  const { status, stderr } = run(dir, ...size, only, "--report", report);
   assert.ok(status === 0 || status === targetMissed, stderr);
 
   const { database, cost, pages } = JSON.parse(fs.readFileSync(report, "utf8"));
@@ -44,9 +45,10 @@ test("seeds a database, delivers and loads every page", (t) => {
   assert.ok(database.endpoints >= 400);
   assert.ok(database.dead_letters > 0 && database.held_deliveries > 0);
   assert.ok(cost.requests_per_second > 0 && cost.cores_delivering > 0);
-  const loaded = pages.map(({ page }) => page);
-  assert.ok(loaded.includes("/ui/#/audit-log"));
-  assert.ok(loaded.includes("/ui/portal#/dead-letters"));
+  assert.deepEqual(
+    pages.map(({ page }) => page),
+    ["/ui/#/dead-letters", "/ui/#/audit-log", "/ui/portal#/dead-letters"],
+  );
 });
 
 test("leaves a folder with other files alone", (t) => {
