@@ -34,4 +34,6 @@ export function applyBrandColor(color: string): void {
   const dark = readableOn("#232733", color);
   const { style } = document.documentElement;
   style.setProperty("--accent", `light-dark(${light}, ${dark})`);
+  style.setProperty("--brand", color);
+  style.setProperty("--on-brand", luminance(color) > 0.18 ? "#000" : "#fff");
 }

@@ -53,7 +53,7 @@ const healthCauses: Record<string, string> = {
   idle: "Nothing was left to send",
   schedule_exhausted: "Every probe failed",
   max_suspended: "It was suspended for too long",
-  operator: "Changed by hand",
+  operator: "Changed manually",
 };
 
 const bottlenecks: Record<string, string> = {
