@@ -15,7 +15,8 @@ struct dev_options {
   std::chrono::milliseconds drain{10'000};
   std::string folder;     ///< empty: a temporary one, removed at the end
   std::uint16_t port = 0; ///< of the API; 0: any free one
-  std::string log_level = "warn";
+  /// At "warn", the intended 503s scroll the dashboard link off the screen.
+  std::string log_level = "error";
 };
 
 /// The whole of Postrider in one process, on a private PostgreSQL, with
