@@ -56,6 +56,7 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
   const undisturbed = () => measure(() => sleep(windowMs));
 
   const tab = await signIn(browser, `${node.origin}/ui/`, node.key);
+  await sleep(windowMs / 2); // Keeps refreshes away from the windows' edges.
   const { requests, windows } = await tab.record(windowMs);
   await tab.leave();
   const recordedSeconds = windows * seconds;

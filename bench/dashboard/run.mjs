@@ -75,8 +75,9 @@ function readOptions() {
 
 /** @param {Record<string, number>} figures */
 function print(figures) {
+  const { format } = new Intl.NumberFormat("en", { maximumFractionDigits: 4 });
   for (const [name, value] of Object.entries(figures))
-    console.log(name.padEnd(22), value.toLocaleString("en").padStart(12));
+    console.log(name.padEnd(22), format(value).padStart(12));
   console.log();
 }
 
