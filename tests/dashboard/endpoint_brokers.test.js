@@ -1,6 +1,6 @@
 // Creating and editing RabbitMQ, Kafka and SQS endpoints.
 import assert from "node:assert/strict";
-import { fill, press } from "./forms.js";
+import { expectError, fill, press } from "./forms.js";
 import { expectMembers, submitChanges, submitNew } from "./endpoint_form.js";
 import { dashboardSuite, expectAccessible } from "./support.js";
 
@@ -60,6 +60,23 @@ await dashboardSuite(
         await fill(page, { Description: name });
         assert.deepEqual(await submitChanges(page), { description: name });
       });
+
+    await test("names a missing login and a URL of another kind", async ({
+      page,
+      open,
+    }) => {
+      await open("/endpoints/new?tenant=acme");
+      await fill(page, { RabbitMQ: true, URL: `http://${host}/` });
+      await press(page, "Create endpoint");
+      await expectError(page, "User name", "is required");
+      await fill(page, { "User name": "relay", Password: "hush" });
+      await press(page, "Create endpoint");
+      await expectError(
+        page,
+        "URL",
+        "For RabbitMQ, enter a URL such as amqp://",
+      );
+    });
 
     await test("removes a Kafka login with its mechanism", async ({
       page,

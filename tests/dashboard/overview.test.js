@@ -115,6 +115,28 @@ await dashboardSuite(async (suite) => {
     await page.waitForURL(`**/#/endpoints/${id}/edit`);
   });
 
+  await test("failures show before the circuit opens", async ({
+    page,
+    open,
+  }) => {
+    const { id } = await given.endpoint("hanging", {
+      timeout_seconds: 1,
+      retry: "1h",
+    });
+    receiver.respond("/hanging", "hang");
+    await given.publish("hanging");
+    await open();
+    await page.getByText(/endpoints? failing most attempts/).waitFor();
+    await worst(page).getByRole("link", { name: "hanging" }).click();
+    await page.getByText("The receiver is failing").waitFor();
+    await page.getByRole("link", { name: "Response timed out" }).waitFor();
+    assert.equal((await given.health(id)).state, "healthy");
+
+    receiver.respond("/hanging", 204);
+    await given.publish("hanging");
+    await page.getByText("This endpoint is keeping up").waitFor();
+  });
+
   await test("a drained node is reported", async ({ page, open }) => {
     await open("/nodes");
     await loaded(page, "Nodes");

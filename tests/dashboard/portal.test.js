@@ -106,7 +106,7 @@ await dashboardSuite(async (suite) => {
 
   await test("only a customer's own pause can be undone", async ({ page }) => {
     await page.goto((await link()).url);
-    await page.getByRole("link", { name: "mine" }).click();
+    await page.getByRole("link", { name: "mine" }).first().click();
     await press(page, "Pause");
     await press(page, "Pause endpoint");
     await press(page, "Resume");
@@ -124,9 +124,36 @@ await dashboardSuite(async (suite) => {
     }
   });
 
+  await test("a second link replaces the first in its tab", async ({
+    page,
+  }) => {
+    await page.goto((await link()).url);
+    await page
+      .getByRole("table", { name: "Endpoints", exact: true })
+      .getByText("mine")
+      .first()
+      .waitFor();
+    await page.goto(
+      (
+        await node.call("POST", "/v1/tenants/globex/portal", {
+          read_only: true,
+        })
+      ).url,
+    );
+    for (const reloaded of [false, true]) {
+      if (reloaded) await page.reload();
+      await page.getByText("Read-only").waitFor();
+      await page
+        .getByRole("table", { name: "Worst endpoints" })
+        .getByRole("link", { name: "theirs" })
+        .waitFor();
+      assert.equal(await page.getByText("mine").count(), 0);
+    }
+  });
+
   await test("a revoked link stops working", async ({ page }) => {
     await page.goto((await link()).url);
-    await page.getByRole("link", { name: "mine" }).click();
+    await page.getByRole("link", { name: "mine" }).first().click();
     await node.call("DELETE", "/v1/tenants/acme/portal");
     await page.getByText("This link is no longer valid").waitFor();
     await expectAccessible(page, "portal-expired");
@@ -143,7 +170,7 @@ await dashboardSuite(async (suite) => {
       return page.frameLocator("iframe");
     };
     const portal = await embed((await link()).url);
-    await portal.getByRole("link", { name: "mine" }).waitFor();
+    await portal.getByRole("link", { name: "mine" }).first().waitFor();
 
     const withKey = await embed(`${node.api}/ui/portal#token=${node.key}`);
     await withKey.getByText("This link is no longer valid").waitFor();

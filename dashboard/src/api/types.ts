@@ -153,3 +153,15 @@ export interface Source {
   failed_rows?: number;
   last_error?: string;
 }
+
+export type Worst = Pick<Endpoint, "id" | "tenant" | "url" | "description"> &
+  Pick<Backlog, "state" | "paused" | "lag_seconds" | "limited_by"> & {
+    failed_attempts: number;
+    succeeded_attempts: number;
+  };
+
+export interface Overview {
+  oldest_due_seconds: number;
+  endpoints: Record<"degraded" | "suspended", number>;
+  worst: Worst[];
+}

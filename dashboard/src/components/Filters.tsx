@@ -64,13 +64,21 @@ function valueOf(filter: Filter, query: Record<string, string | undefined>) {
   return filter.options && value === "any" ? "" : value;
 }
 
+function useApplicable(filters: Filter[]): Filter[] {
+  const { tenant } = useSession();
+  return filters.filter((filter) => filter !== tenantFilter || !tenant);
+}
+
 /** The filters' values from the URL, as the API takes them. */
 export function useFilters(
   filters: Filter[],
 ): Record<string, string | undefined> {
   const { query } = useLocation();
   const values = Object.fromEntries(
-    filters.map((one) => [one.name, valueOf(one, query) || undefined]),
+    useApplicable(filters).map((one) => [
+      one.name,
+      valueOf(one, query) || undefined,
+    ]),
   );
   const age = values.since;
   const since = useMemo(() => age && sinceTime(age), [age]);
@@ -120,20 +128,18 @@ function FilterField(props: { filter: Filter; value: string }): VNode {
 /** Edits the filters in the URL. */
 export function FilterBar({ filters }: { filters: Filter[] }): VNode {
   const { query } = useLocation();
-  const { tenant } = useSession();
+  const shown = useApplicable(filters);
   const clear = () =>
     setQuery(Object.fromEntries(filters.map(({ name }) => [name, null])));
   return (
     <div class="filters" role="group" aria-label="Filters">
-      {filters
-        .filter((filter) => filter !== tenantFilter || !tenant)
-        .map((filter) => (
-          <FilterField
-            key={filter.name}
-            filter={filter}
-            value={valueOf(filter, query)}
-          />
-        ))}
+      {shown.map((filter) => (
+        <FilterField
+          key={filter.name}
+          filter={filter}
+          value={valueOf(filter, query)}
+        />
+      ))}
       {filters.some(({ name }) => query[name]) && (
         <button class="quiet" onClick={clear}>
           <Icon of={X} />

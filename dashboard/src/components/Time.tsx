@@ -19,12 +19,19 @@ export function formatTime(ms: number): string {
 }
 
 /** A relative time, with the exact one in its tooltip or beside it. */
-export function Time(props: { at?: string | null; exact?: boolean }): VNode {
+export function Time(props: {
+  at?: string | null;
+  exact?: boolean;
+  /** The time of something that has yet to happen, even if it is late. */
+  due?: boolean;
+}): VNode {
   useSignal(seconds);
   useSignal(utc);
   if (!props.at) return <span class="muted">–</span>;
   const ms = Date.parse(props.at);
-  const relative = formatRelative((ms - now()) / 1000);
+  const ahead = (ms - now()) / 1000;
+  const relative =
+    props.due && ahead < 1 ? "any moment now" : formatRelative(ahead);
   return props.exact ? (
     <span>
       <time dateTime={props.at} title={props.at}>

@@ -22,16 +22,18 @@ export const cleanToken = (text: string): string =>
   text.replace(/^[\s"'`]*(bearer\s+)?|[\s"'`]+$|[\u200b-\u200d]/gi, "");
 
 /** Moves a token from #token=… into storage, out of the URL and history. */
-function takeTokenFromUrl(): boolean {
-  if (!location.hash.startsWith("#token=")) return false;
-  const given = new URLSearchParams(location.hash.slice(1)).get("token") ?? "";
-  redirect("/");
+function takeToken(url: string): boolean {
+  const { hash } = new URL(url);
+  if (!hash.startsWith("#token=")) return false;
+  const given = new URLSearchParams(hash.slice(1)).get("token") ?? "";
   setToken(cleanToken(given) || null);
+  redirect("/");
   return true;
 }
 
 export function restoreToken(): void {
-  addEventListener("hashchange", takeTokenFromUrl);
-  if (!takeTokenFromUrl())
+  // By now the router may have redirected away from the event's URL.
+  addEventListener("hashchange", (event) => takeToken(event.newURL));
+  if (!takeToken(location.href))
     token.value = stored("session", name) ?? stored("local", name);
 }

@@ -77,6 +77,9 @@ function Exchange({ attempt }: { attempt: Attempt }): VNode {
               : "No response body."}
           </p>
         )}
+        {body?.includes("\ufffd") && (
+          <small>It has bytes that are not text; they show as �.</small>
+        )}
         {attempt.node && <small>Sent by node {attempt.node}.</small>}
       </div>
     </div>
@@ -118,13 +121,13 @@ function outlook(delivery: Delivery): ComponentChildren {
     case "retrying":
       return (
         <>
-          <strong>Next retry</strong> <Time exact at={delivery.due_at} />
+          <strong>Next retry</strong> <Time due exact at={delivery.due_at} />
         </>
       );
     case "scheduled":
       return (
         <>
-          <strong>Scheduled for</strong> <Time exact at={delivery.due_at} />
+          <strong>Scheduled for</strong> <Time due exact at={delivery.due_at} />
         </>
       );
     case "queued":

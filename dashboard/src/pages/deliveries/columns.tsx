@@ -44,7 +44,7 @@ export const deliveryColumns = (
           due_at &&
           state !== "held" && (
             <>
-              next attempt <Time at={due_at} />
+              next attempt <Time due at={due_at} />
             </>
           )
         }

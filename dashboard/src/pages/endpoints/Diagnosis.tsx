@@ -8,7 +8,7 @@ import type {
   Endpoint,
   List,
 } from "../../api/types";
-import { Notice } from "../../components/States";
+import { Load, Notice } from "../../components/States";
 import { Time } from "../../components/Time";
 import {
   describeBottleneck,
@@ -75,7 +75,7 @@ function Stopped({ endpoint, health }: Props): VNode {
         {health.next_trial_at && (
           <>
             {" "}
-            (next probe: <Time at={health.next_trial_at} />)
+            (next probe: <Time due at={health.next_trial_at} />)
           </>
         )}
         . If the receiver is fixed, reset the breaker to skip the wait.
@@ -83,7 +83,7 @@ function Stopped({ endpoint, health }: Props): VNode {
           <>
             {" "}
             If it keeps failing, the endpoint is disabled{" "}
-            <Time at={health.retire_at} />.
+            <Time due at={health.retire_at} />.
           </>
         )}
       </p>
@@ -113,7 +113,7 @@ function Blocker({ id, endpoint }: { id: string; endpoint: string }): VNode {
           {result && `Last result: ${result}. `}
           {data.state === "retrying" ? (
             <>
-              Next retry <Time at={data.due_at} />.{" "}
+              Next retry <Time due at={data.due_at} />.{" "}
             </>
           ) : (
             `It is ${data.state}. `
@@ -161,7 +161,6 @@ function Limited({
     !session.portal &&
     can(session, "manage") &&
     settingOf(limit, endpoint, session.tenant !== null);
-  const failing = limit === "circuit_breaker";
   const remedy = session.portal
     ? (portalRemedies[limit] ??
       "Events arrive faster than this limit allows. Contact support to raise it.")
@@ -179,15 +178,15 @@ function Limited({
       }
     >
       <p>
-        {failing ? "The receiver is failing or not responding." : remedy}
+        {remedy}
         {health.not_before && (
           <>
             {" "}
-            Sending continues <Time at={health.not_before} />.
+            Sending continues <Time due at={health.not_before} />.
           </>
         )}
       </p>
-      {failing && <LastFailure id={endpoint.id} />}
+      <LastFailure id={endpoint.id} />
     </Notice>
   );
 }
@@ -196,6 +195,10 @@ function Limited({
 export function Diagnosis(props: Props): VNode {
   const { endpoint, health } = props;
   const session = useSession();
+  const latest = useResource<List<Attempt>>(
+    withQuery("/v1/attempts", { endpoint: endpoint.id, limit: 1 }),
+    5000,
+  );
   const stopped = (health.state !== "healthy" || health.paused) && (
     <Stopped {...props} />
   );
@@ -209,8 +212,25 @@ export function Diagnosis(props: Props): VNode {
         {blocker}
       </>
     );
-  if (health.limited_by && (health.lag_seconds >= 1 || health.not_before))
-    return <Limited {...props} limit={health.limited_by} />;
+  const limit = health.limited_by;
+  if (
+    limit &&
+    limit !== "circuit_breaker" &&
+    (health.lag_seconds >= 1 || health.not_before)
+  )
+    return <Limited {...props} limit={limit} />;
+  if (!latest.data) return <Load of={latest}>{() => null}</Load>;
+  if (limit === "circuit_breaker" || latest.data.data[0]?.outcome === "failed")
+    return (
+      <Notice tone="warn" title="The receiver is failing or not responding">
+        <p>
+          The circuit breaker is still closed, so deliveries are sent and
+          retried on schedule. Once the receiver is fixed, check it with a test
+          event.
+        </p>
+        <LastFailure id={endpoint.id} />
+      </Notice>
+    );
   if (health.lag_seconds >= 10)
     return (
       <Notice

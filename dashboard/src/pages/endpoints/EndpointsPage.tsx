@@ -1,7 +1,8 @@
 import { Plus, Webhook } from "lucide";
 import type { VNode } from "preact";
+import { useResource } from "../../api/resource";
 import { useCan, useSession } from "../../api/session";
-import type { Endpoint } from "../../api/types";
+import type { Endpoint, Overview } from "../../api/types";
 import { HealthBadge } from "../../components/Badge";
 import {
   type Filter,
@@ -16,6 +17,7 @@ import { PagedTable } from "../../components/PagedTable";
 import { Empty } from "../../components/States";
 import { Time } from "../../components/Time";
 import { href } from "../../lib/router";
+import { WorstEndpoints } from "../overview/WorstEndpoints";
 import { endpointHref, EndpointLabel } from "./EndpointName";
 
 const filters: Filter[] = [
@@ -49,8 +51,19 @@ export function TypeTags(props: { types: string[]; max?: number }): VNode {
   );
 }
 
+/** The portal has no overview, so its first page shows what is wrong. */
+function Problems(): VNode | null {
+  const worst = useResource<Overview>("/v1/overview", 10_000).data?.worst;
+  if (!worst?.length) return null;
+  return (
+    <Card flush title="Needs attention">
+      <WorstEndpoints rows={worst} />
+    </Card>
+  );
+}
+
 export function EndpointsPage(): VNode {
-  const { tenant } = useSession();
+  const { tenant, portal } = useSession();
   const values = useFilters(filters);
   const create = useCan("manage") && (
     <a
@@ -67,6 +80,7 @@ export function EndpointsPage(): VNode {
       subtitle="Where events are delivered."
       actions={create}
     >
+      {portal && <Problems />}
       <Card flush>
         <FilterBar filters={filters} />
         <PagedTable<Endpoint>

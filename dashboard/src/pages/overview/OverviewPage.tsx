@@ -1,8 +1,8 @@
-import { ArrowDownToLine, CircleCheck } from "lucide";
+import { ArrowDownToLine } from "lucide";
 import type { VNode } from "preact";
 import { refreshAll, type Resource, useResource } from "../../api/resource";
 import { useCan, useSession } from "../../api/session";
-import type { Backlog, Endpoint, List, Node, Source } from "../../api/types";
+import type { Endpoint, List, Node, Overview, Source } from "../../api/types";
 import {
   BacklogChart,
   LatencyChart,
@@ -11,77 +11,16 @@ import {
   ThroughputChart,
 } from "../../charts/DeliveryCharts";
 import { sum, useMetrics, useRange } from "../../charts/series";
-import { Badge, HealthBadge, StateBadge } from "../../components/Badge";
+import { StateBadge } from "../../components/Badge";
 import { Card, Page } from "../../components/Layout";
 import { Empty, ErrorNotice, Loading, Notice } from "../../components/States";
 import { Table, TwoLines } from "../../components/Table";
-import { describeBottleneck } from "../../lib/explanations";
-import { formatCount, formatPercent, formatSeconds } from "../../lib/format";
+import { formatCount, formatSeconds } from "../../lib/format";
 import { href, path, useLocation, withQuery } from "../../lib/router";
-import { endpointHref, EndpointLabel } from "../endpoints/EndpointName";
 import { type Status, Verdict } from "./Verdict";
-
-type Worst = Pick<Endpoint, "id" | "tenant" | "url" | "description"> &
-  Pick<Backlog, "state" | "paused" | "lag_seconds" | "limited_by"> & {
-    failed_attempts: number;
-    succeeded_attempts: number;
-  };
-
-interface Overview {
-  oldest_due_seconds: number;
-  endpoints: Status["endpoints"];
-  worst: Worst[];
-}
+import { WorstEndpoints } from "./WorstEndpoints";
 
 const refreshMs = 10_000;
-
-function WorstEndpoints({ rows }: { rows: Worst[] }): VNode {
-  const { tenant } = useSession();
-  if (!rows.length)
-    return (
-      <Empty icon={CircleCheck} title="No endpoint is failing or behind" />
-    );
-  const failures = ({
-    failed_attempts: bad,
-    succeeded_attempts: good,
-  }: Worst) =>
-    bad ? `${formatPercent(bad / (bad + good))} (${formatCount(bad)})` : "–";
-  const state = (row: Worst) =>
-    row.state !== "healthy" || row.paused ? (
-      <HealthBadge health={row} />
-    ) : (
-      <Badge tone="warn">
-        {row.lag_seconds >= 5 || !row.failed_attempts ? "Behind" : "Errors"}
-      </Badge>
-    );
-  return (
-    <Table
-      caption="Worst endpoints"
-      rows={rows}
-      rowKey={(row) => row.id}
-      rowHref={(row) => endpointHref(row.id)}
-      columns={[
-        {
-          title: "Endpoint",
-          kind: "main",
-          cell: (row) => <EndpointLabel endpoint={row} />,
-        },
-        !tenant && { title: "Tenant", cell: (row) => row.tenant },
-        { title: "State", cell: state },
-        {
-          title: "Limited by",
-          cell: (row) => describeBottleneck(row.limited_by ?? "–"),
-        },
-        {
-          title: "Lag",
-          kind: "number",
-          cell: (row) => formatSeconds(row.lag_seconds),
-        },
-        { title: "Failed attempts, 1 h", kind: "number", cell: failures },
-      ]}
-    />
-  );
-}
 
 function SourceLag({ outboxes }: { outboxes: Source[] }): VNode {
   if (!outboxes.length)
@@ -199,8 +138,7 @@ export function OverviewPage(): VNode {
   const error = all.find((one) => one.error)?.error;
   const status: Status | undefined = overview.data &&
     metrics.data && {
-      oldestDueSeconds: overview.data.oldest_due_seconds,
-      endpoints: overview.data.endpoints,
+      overview: overview.data,
       failedDeliveries: sum(metrics.data.counts.failed),
       nodes: nodes.data?.data,
       outboxes,

@@ -1,12 +1,11 @@
 import type { VNode } from "preact";
-import type { Node, Source } from "../../api/types";
+import type { Node, Overview, Source } from "../../api/types";
 import { Notice } from "../../components/States";
 import { formatSeconds, plural } from "../../lib/format";
 import { href } from "../../lib/router";
 
 export interface Status {
-  oldestDueSeconds: number;
-  endpoints: Record<"degraded" | "suspended", number>;
+  overview: Overview;
   failedDeliveries: number;
   /** Undefined if the key may not list them. */
   nodes?: Node[];
@@ -24,7 +23,7 @@ interface Finding {
 const lagLimitSeconds = 60;
 
 function findingsOf(status: Status): Finding[] {
-  const { nodes, tenant } = status;
+  const { nodes, overview, tenant } = status;
   const findings: Finding[] = [];
   const add = (
     count: number,
@@ -47,9 +46,9 @@ function findingsOf(status: Status): Finding[] {
     const count = nodes?.filter((node) => node.state === state).length ?? 0;
     add(count, "node", state, { to: href("/nodes"), severe: true });
   }
-  if (status.oldestDueSeconds > lagLimitSeconds)
+  if (overview.oldest_due_seconds > lagLimitSeconds)
     findings.push({
-      text: `The oldest due delivery has waited ${formatSeconds(status.oldestDueSeconds)}`,
+      text: `The oldest due delivery has waited ${formatSeconds(overview.oldest_due_seconds)}`,
     });
   const troubled = status.outboxes.filter(
     ({ state, lag_seconds = 0, failed_rows }) =>
@@ -60,9 +59,14 @@ function findingsOf(status: Status): Finding[] {
     severe: true,
   });
   for (const health of ["suspended", "degraded"] as const)
-    add(status.endpoints[health], "endpoint", health, {
+    add(overview.endpoints[health], "endpoint", health, {
       to: href("/endpoints", { health, tenant }),
     });
+  const failing = overview.worst.filter(
+    (one) =>
+      one.state === "healthy" && one.failed_attempts > one.succeeded_attempts,
+  );
+  add(failing.length, "endpoint", "failing most attempts in the last hour", {});
   if (status.failedDeliveries)
     findings.push({
       text: `${plural(status.failedDeliveries, "delivery", "deliveries")} failed in this period`,

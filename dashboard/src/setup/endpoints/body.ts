@@ -16,6 +16,7 @@ import {
   type EndpointDetails,
   kindOfUrl,
   type TargetKind,
+  targets,
 } from "./model";
 
 export function valuesOfEndpoint(endpoint: EndpointDetails): Values {
@@ -68,6 +69,14 @@ function credentials(form: Form, member: string, value: unknown): Body | null {
   return given.length ? Object.fromEntries(given) : null;
 }
 
+function checkedUrl(typed: string, kind: TargetKind): string {
+  const url = completeUrl(typed, kind);
+  const { label, example } = targets[kind];
+  if (kindOfUrl(url) !== kind)
+    throw invalid("url", `For ${label}, enter a URL such as ${example}.`);
+  return url;
+}
+
 function target(form: Form, kind: TargetKind, value: unknown): Body {
   const settings = { ...(value as Body) };
   if (kind === "amqp") settings.exchange ??= "";
@@ -89,7 +98,7 @@ export function endpointChanges(form: Form, always: string[]): Body {
   const read = (member: string, value: unknown): unknown => {
     switch (member) {
       case "url":
-        return completeUrl(value as string, kind);
+        return checkedUrl(value as string, kind);
       case "headers":
         return headersPatch(form);
       case "target":

@@ -67,11 +67,6 @@ export function authType(kind: TargetKind, values: Values): string {
   return values["auth/username"] || values["auth/password"] ? "basic" : "";
 }
 
-const brokerLogin = [
-  shortField("auth/username", "User name"),
-  shortField("auth/password", "Password", { kind: "secret" }),
-];
-
 export const brokerFields: Record<TargetKind, Field[]> = {
   http: [],
   amqp: [
@@ -82,7 +77,7 @@ export const brokerFields: Record<TargetKind, Field[]> = {
       placeholder: "{type}",
       hint: "May contain {type} and {tenant}.",
     }),
-    ...brokerLogin,
+    ...(credentials.basic ?? []),
     shortField("target/message_id", "Message id", {
       options: {
         delivery: "The delivery's id",
@@ -91,7 +86,8 @@ export const brokerFields: Record<TargetKind, Field[]> = {
     }),
   ],
   kafka: [
-    ...brokerLogin,
+    shortField("auth/username", "User name"),
+    shortField("auth/password", "Password", { kind: "secret" }),
     shortField("target/sasl_mechanism", "SASL mechanism", {
       options: {
         PLAIN: "PLAIN",
