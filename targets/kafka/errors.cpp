@@ -36,7 +36,7 @@ outcome connection_outcome(rd_kafka_resp_err_t code, std::string_view text) {
     return {local_resources, "out of file descriptors"};
   if (says("timed out"))
     return {connect_timeout, "a broker did not respond in time"};
-  if (says("Disconnected") || says("reset by peer"))
+  if (says("Disconnected") || says("reset by peer") || says("Broken pipe"))
     return {connection_reset, "a broker closed the connection; it may require "
                               "TLS (kafkas://) or SASL (auth)"};
   return {connect_failed, "a bootstrap or advertised broker is unreachable"};

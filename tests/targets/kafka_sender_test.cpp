@@ -1,3 +1,4 @@
+#include "targets/kafka/errors.hpp"
 #include "targets/kafka/kafka_target.hpp"
 #include "targets/kafka/producer_pool.hpp"
 #include "tests/support/eventually.hpp"
@@ -192,6 +193,15 @@ TEST_F(KafkaSender, RefusesAHugeClusterBeforeItHasAThreadPerBroker) {
   EXPECT_EQ(result.get().detail,
             "the cluster advertises more than 128 brokers");
   EXPECT_LT(peak, max_brokers + 32);
+}
+
+TEST(KafkaErrors, AClosedConnectionIsAResetWhetherReadOrWritten) {
+  for (const auto* text :
+       {"Disconnected", "Receive failed: Connection reset by peer",
+        "Send failed: Broken pipe"})
+    EXPECT_EQ(connection_outcome(RD_KAFKA_RESP_ERR__TRANSPORT, text).error,
+              attempt_error::connection_reset)
+        << text;
 }
 
 } // namespace
