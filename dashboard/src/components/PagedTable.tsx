@@ -1,5 +1,6 @@
 import { SearchX } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
+import { useState } from "preact/hooks";
 import { api } from "../api/client";
 import { useLoader } from "../api/resource";
 import type { List } from "../api/types";
@@ -17,6 +18,8 @@ interface PagedProps {
   refreshMs?: number;
   /** Shown if the list is empty without any filter. */
   empty: ComponentChildren;
+  /** More advice for when a scan has found nothing yet. */
+  scanHint?: ComponentChildren;
 }
 
 // Each request scans a bounded number of rows, so a page can be empty although
@@ -39,17 +42,23 @@ export function Paged<T>(
 ): VNode {
   const { cursor } = useLocation().query;
   const query = { limit: 25, ...props.filters, ...props.fixed, cursor };
+  // A short page with more to come has used up a scan, too costly to repeat.
+  const [scanned, setScanned] = useState(false);
   const list = useLoader(
     withQuery(props.path, query),
-    (signal) => loadPage<T>(props.path, query, signal),
-    cursor ? 0 : props.refreshMs,
+    async (signal) => {
+      const page = await loadPage<T>(props.path, query, signal);
+      setScanned(page.has_more && page.data.length < query.limit);
+      return page;
+    },
+    cursor || scanned ? 0 : props.refreshMs,
   );
   const filtered = Object.values(props.filters ?? {}).some(Boolean);
   const empty = ({ has_more }: List<T>) =>
     has_more ? (
       <Empty icon={SearchX} title="No matches so far">
         Only part of the history was searched. Choose Next to continue, or
-        narrow the filters.
+        narrow the filters. {props.scanHint}
       </Empty>
     ) : filtered || cursor ? (
       <Empty icon={SearchX} title="No matches">

@@ -220,7 +220,13 @@ export function Diagnosis(props: Props): VNode {
   )
     return <Limited {...props} limit={limit} />;
   if (!latest.data) return <Load of={latest}>{() => null}</Load>;
-  if (limit === "circuit_breaker" || latest.data.data[0]?.outcome === "failed")
+  const [last] = latest.data.data;
+  // A failure from before a manual reset says nothing about the present.
+  const resetAt =
+    health.origin === "operator" ? Date.parse(health.since ?? "") : 0;
+  const failing =
+    last?.outcome === "failed" && Date.parse(last.ended_at ?? "") > resetAt;
+  if (limit === "circuit_breaker" || failing)
     return (
       <Notice tone="warn" title="The receiver is failing or not responding">
         <p>

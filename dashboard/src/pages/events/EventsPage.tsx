@@ -21,6 +21,7 @@ const filters = [typeFilter, tenantFilter, sinceFilter];
 
 export function EventsPage(): VNode {
   const { tenant, portal } = useSession();
+  const values = useFilters(filters);
   return (
     <Page
       title="Events"
@@ -31,7 +32,7 @@ export function EventsPage(): VNode {
         <PagedTable<Event>
           caption="Events"
           path="/v1/events"
-          filters={useFilters(filters)}
+          filters={values}
           refreshMs={10_000}
           rowKey={(row) => row.id}
           rowHref={(row) => href(path`/events/${row.id}`)}
@@ -59,6 +60,14 @@ export function EventsPage(): VNode {
               cell: (row) => <Time at={row.accepted_at} />,
             },
           ]}
+          scanHint={
+            <>
+              <a href={href("/deliveries", { tenant: values.tenant })}>
+                Deliveries
+              </a>{" "}
+              reaches further back.
+            </>
+          }
           empty={
             <Empty icon={Zap} title="No events yet">
               {portal ? (
