@@ -18,6 +18,10 @@ await dashboardSuite(async (suite) => {
     await open();
     await navigate(page, "Dead letters");
     await loaded(page, "Dead letters");
+    assert.equal(
+      await page.getByLabel("Time", { exact: true }).inputValue(),
+      "",
+    );
     await expectAccessible(page, "dead-letters");
     await press(cause(page, "Rejected (4xx)"), "Retry");
     await page.getByText("4 dead letters match").waitFor();
@@ -80,7 +84,12 @@ await dashboardSuite(async (suite) => {
       await press(page, "Stop");
       await route.continue();
     });
-    await open(`/dead-letters?endpoint=${id}`);
+    await open("/dead-letters");
+    await page.getByRole("link", { name: "Include older ones" }).click();
+    await page
+      .getByText("Only the last 24 hours")
+      .waitFor({ state: "detached" });
+    await page.goto(`${node.api}/ui/#/dead-letters?endpoint=${id}`);
     await press(page, "Retry all matching");
     await press(page, "Retry 5,200 deliveries");
     const report = await page.getByText(/Stopped: .* of 5,200/).textContent();

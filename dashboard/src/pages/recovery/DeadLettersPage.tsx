@@ -28,13 +28,12 @@ import { ReplayDialog } from "./ReplayDialog";
 import { RetryDialog } from "./RetryDialog";
 import type { Group, Selection, Summary } from "./summary";
 
-/** Counting takes time per dead letter, so all tenants' start with one day. */
-const filtersFor = (allTenants: boolean): Filter[] => [
+const filtersFor = (oneDay: boolean): Filter[] => [
   { name: "error", label: "Cause", options: errorLabels },
   endpointFilter,
   typeFilter,
   tenantFilter,
-  allTenants ? { ...sinceFilter, preset: "24h" } : sinceFilter,
+  oneDay ? { ...sinceFilter, preset: "24h" } : sinceFilter,
 ];
 
 const maxEndpointGroups = 10;
@@ -142,20 +141,39 @@ function Groups({ summary, open }: { summary: Summary; open: Open }): VNode {
   );
 }
 
+const busyDay = 1000;
+
+/**
+ * Counting takes time per dead letter. So unless the URL sets a time or an
+ * endpoint, only the last day is counted if that alone has many.
+ */
+function useSummary() {
+  const { query } = useLocation();
+  const given: Selection = useFilters(filtersFor(false));
+  const ofDay: Selection = useFilters(filtersFor(true));
+  const summaryOf = (values: Selection) =>
+    withQuery("/v1/dead-letters/summary", values);
+  const open = !query.since && !query.endpoint;
+  const day = useResource<Summary>(open ? summaryOf(ofDay) : null);
+  const oneDay = (day.data?.count ?? 0) >= busyDay;
+  const whole = !open || (day.data !== undefined && !oneDay);
+  const all = useResource<Summary>(whole ? summaryOf(given) : null);
+  return {
+    given,
+    oneDay,
+    values: oneDay ? ofDay : given,
+    summary: whole ? all : day,
+  };
+}
+
 export function DeadLettersPage(): VNode {
   const { query } = useLocation();
   const { tenant } = useSession();
-  const allTenants = !(tenant ?? query.tenant ?? query.endpoint);
-  const filters = filtersFor(allTenants);
-  const values: Selection = useFilters(filters);
-  const preset = allTenants && !query.since;
+  const { given, oneDay, values, summary } = useSummary();
   const showOlder = (
     <a href={href("/dead-letters", { ...query, cursor: null, since: "any" })}>
       Include older ones
     </a>
-  );
-  const summary = useResource<Summary>(
-    withQuery("/v1/dead-letters/summary", values),
   );
   // Kept here, since a group's row disappears while it is being retried.
   const [dialog, setDialog] = useState<{ action: string; filter: Selection }>();
@@ -182,10 +200,10 @@ export function DeadLettersPage(): VNode {
       actions={actions}
     >
       <Card flush>
-        <FilterBar filters={filters} />
-        {preset && (
+        <FilterBar filters={filtersFor(oneDay)} />
+        {oneDay && (
           <p class="filter-note muted">
-            Showing dead letters of the last 24 hours. {showOlder}
+            Only the last 24 hours are counted. {showOlder}
           </p>
         )}
       </Card>
@@ -197,8 +215,8 @@ export function DeadLettersPage(): VNode {
           <PagedTable<Delivery>
             caption="Dead letters"
             path="/v1/dead-letters"
-            filters={{ ...values, ...(preset && { since: null }) }}
-            fixed={{ include: "event", since: values.since }}
+            filters={given}
+            fixed={{ include: "event" }}
             rowKey={(row) => row.id}
             rowHref={deliveryHref}
             columns={[event, endpoint, result, attempts, ended]}
