@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <limits>
+#include <utility>
 
 namespace postrider::store {
 
@@ -46,6 +47,7 @@ public:
     const auto too_new =
         filter_.until ? place_of(*filter_.until + disorder) : before_;
     const auto end = clock::now() + patience;
+    bool may_skip = filter_.large_tenant && !filter_.state;
     for (auto range = first_range;; range *= 2) {
       if (before_ > too_new)
         before_ = std::max(too_new, newest_replay_in_span() + 1);
@@ -57,7 +59,9 @@ public:
       before_ = top->id.id + 1;
       if (look(std::max<std::int64_t>(before_ - range, 1)))
         return std::move(out_);
-      if (clock::now() >= end) {
+      if (std::exchange(may_skip, false) && out_.rows.empty()) {
+        before_ = above_tenants_newest();
+      } else if (clock::now() >= end) {
         out_.next = before_;
         return std::move(out_);
       }
@@ -94,6 +98,27 @@ where event >= postrider.uuid_at(timestamptz 'epoch' + $1::int8 * interval '1 ms
     return work_
         .exec_params1(sql, number_of(filter_.since).value_or(0),
                       number_of(filter_.until), before_)[0]
+        .as<std::int64_t>();
+  }
+
+  /// Skips other tenants' deliveries while a large tenant has been quiet. It
+  /// costs a lookup per endpoint, so with too many it returns `before_`.
+  std::int64_t above_tenants_newest() {
+    constexpr int most_endpoints = 20'000;
+    constexpr const char* sql = R"(
+with s as materialized (
+  select id from postrider.endpoint where tenant = $1 limit $3::int4 + 1)
+select case when (select count(*) from s) > $3::int4 then $2::int8 else (
+  select 1 + coalesce(max(greatest(
+    (select max(id + 0) from postrider.delivery
+     where endpoint = s.id and id + 0 < $2::int8),
+    (select max(id + 0) from postrider.scheduled_delivery
+     where endpoint = s.id and id + 0 < $2::int8),
+    (select max(delivery) from postrider.attempt
+     where endpoint = s.id and final and delivery < $2::int8))), 0) from s)
+  end)";
+    work_.exec0("set local jit = off");
+    return work_.exec_params1(sql, filter_.tenant, before_, most_endpoints)[0]
         .as<std::int64_t>();
   }
 

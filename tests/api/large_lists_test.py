@@ -74,6 +74,18 @@ class LargeLists(unittest.TestCase):
                         rows(api, f"/v1/{path}limit=7&tenant={tenant}"),
                         [row for row in everyones if row["tenant"] == tenant])
 
+    def test_a_quiet_large_tenant_skips_newer_deliveries(self):
+        sql(self.db, DELIVERIES.format(
+            count=60_000, failed="false",
+            endpoint="case when n <= 30 then n else 1001 end"))
+        before = self.attempts_read()
+        with self.serve() as (api, _):
+            page = api.call("GET", "/v1/deliveries?tenant=large")
+        self.assertEqual([row["tenant"] for row in page["data"]],
+                         ["large"] * 30)
+        self.assertFalse(page["has_more"])
+        self.assertLess(self.attempts_read() - before, 20_000)
+
     def test_a_page_of_events_searches_100000(self):
         sql(self.db, """
             insert into postrider.event (id, tenant, kind, type, content_type,
