@@ -20,7 +20,8 @@ std::string dead_loop(const std::vector<named_loop>& loops,
   for (const auto& one : loops) {
     const nanoseconds ticked{
         one.meters->ticked.load(std::memory_order_relaxed)};
-    if (now - ticked > limits.loop)
+    // Zero: its thread is still starting.
+    if (ticked.count() != 0 && now - ticked > limits.loop)
       return "event loop " + one.name + " is stalled";
   }
   return {};

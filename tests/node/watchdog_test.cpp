@@ -55,6 +55,15 @@ struct Watchdog : ::testing::Test {
   watchdog dog{to, [this] { return signs.moved(); }};
 };
 
+TEST(Vitals, ALoopIsStalledOnlyAfterItHasStarted) {
+  net::loop_meters loop;
+  const vitals signs{{{"api", &loop}},
+                     [] { return std::vector<actors::actor_reading>{}; }};
+  EXPECT_TRUE(signs.checks().front().ok);
+  loop.tick(std::chrono::steady_clock::now() - 11s);
+  EXPECT_FALSE(signs.checks().front().ok);
+}
+
 TEST_F(Watchdog, IsSilentWhileALoopDoesNotTurn) {
   EXPECT_TRUE(pings(5s));
   std::promise<void> door;
