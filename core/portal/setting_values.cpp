@@ -73,8 +73,9 @@ std::optional<std::string> parse_frame_origin(std::string_view text,
   if (plain == "*")
     return "would let every site embed the portal: list the origins";
   const auto slashes = plain.find("://");
-  const bool wildcard =
-      slashes != plain.npos && plain.compare(slashes, 5, "://*.") == 0;
+  if (slashes == plain.npos)
+    return "is not an origin such as https://app.example.com: add the scheme";
+  const bool wildcard = plain.compare(slashes, 5, "://*.") == 0;
   if (wildcard)
     plain.erase(slashes + 3, 2);
   const auto parsed = parse_url(plain);
