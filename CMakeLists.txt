@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(postrider VERSION 0.1.0 LANGUAGES CXX)
+project(postrider VERSION 0.2.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -7,22 +7,48 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/cmake")
 
-option(POSTRIDER_TESTS "Build the tests" ON)
+option(POSTRIDER_TESTS "Build the tests" OFF)
 option(POSTRIDER_BENCH "Build the micro benchmarks" OFF)
 option(POSTRIDER_FUZZ "Build the fuzz targets and nothing else" OFF)
 set(POSTRIDER_SANITIZE "" CACHE STRING "Sanitizers, as -fsanitize= takes them")
+if(NOT CMAKE_BUILD_TYPE AND NOT POSTRIDER_FUZZ)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug or Release" FORCE)
+endif()
+
+# Another compiler may warn about something new, which must not stop its user.
+set(tested_compiler OFF)
+if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES
+    "^(GNU (12|14)|Clang (14|19))[.]")
+  set(tested_compiler ON)
+endif()
+option(POSTRIDER_WERROR "Treat warnings as errors" ${tested_compiler})
+
+find_program(CCACHE ccache)
+if(CCACHE AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
+  set(CMAKE_CXX_COMPILER_LAUNCHER env "CCACHE_BASEDIR=${CMAKE_SOURCE_DIR}"
+    CCACHE_DEPEND=1 CCACHE_NOHASHDIR=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
+    "${CCACHE}")
+endif()
 
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3.0 REQUIRED)
+if(POLICY CMP0167)
+  cmake_policy(SET CMP0167 NEW) # Boost's own package file
+endif()
 set(Boost_NO_WARN_NEW_VERSIONS ON)
-find_package(Boost 1.81 EXACT REQUIRED COMPONENTS url)
+find_package(Boost 1.81 REQUIRED COMPONENTS url)
 find_package(PkgConfig REQUIRED)
-find_package(CAF 0.17.6 REQUIRED)
-find_package(fmt REQUIRED)
+find_package(CAF 0.17.6...<0.18 REQUIRED)
+find_package(fmt 9.1 REQUIRED)
 find_package(nlohmann_json REQUIRED)
-pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
-pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)
-pkg_check_modules(SIMDJSON REQUIRED IMPORTED_TARGET simdjson)
+pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx>=6.4)
+if(PQXX_VERSION VERSION_GREATER_EQUAL 7)
+  # It deprecates exec_params and binarystring, and 6.4 lacks their successors.
+  target_compile_options(PkgConfig::PQXX INTERFACE -Wno-deprecated-declarations)
+endif()
+pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq>=14)
+pkg_check_modules(SIMDJSON REQUIRED IMPORTED_TARGET simdjson>=3.0)
 pkg_check_modules(CARES REQUIRED IMPORTED_TARGET libcares>=1.18)
 pkg_check_modules(SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq>=0.11)
@@ -55,7 +81,8 @@ find_program(MOLD mold)
 add_library(postrider_flags INTERFACE)
 target_include_directories(postrider_flags INTERFACE "${CMAKE_SOURCE_DIR}")
 target_compile_options(postrider_flags INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wold-style-cast -Werror
+  -Wall -Wextra -Wpedantic -Wconversion -Wold-style-cast
+  $<$<BOOL:${POSTRIDER_WERROR}>:-Werror>
   # What one source of a united target has for itself, another may have as the
   # name of a variable.
   $<$<NOT:$<BOOL:$<TARGET_PROPERTY:UNITY_BUILD>>>:-Wshadow>

@@ -1,4 +1,4 @@
-option(POSTRIDER_UNITE "Compile several sources as one unit" OFF)
+option(POSTRIDER_UNITE "Compile several sources as one unit" ON)
 
 # The names that a clang-formatted source declares in anonymous namespaces.
 function(postrider_private_names source out)

@@ -6,8 +6,9 @@ target_link_libraries(postrider_test_support
   PUBLIC postrider_flags postrider_core GTest::gtest
   PRIVATE fmt::fmt OpenSSL::SSL OpenSSL::Crypto)
 
-find_program(POSTRIDER_INITDB initdb REQUIRED
-  HINTS /usr/lib/postgresql/15/bin PATH_SUFFIXES bin)
+file(GLOB postgres_versions /usr/lib/postgresql/*/bin)
+list(SORT postgres_versions COMPARE NATURAL ORDER DESCENDING)
+find_program(POSTRIDER_INITDB initdb REQUIRED HINTS ${postgres_versions})
 get_filename_component(postgres_bin "${POSTRIDER_INITDB}" DIRECTORY)
 add_library(postrider_test_postgres STATIC EXCLUDE_FROM_ALL
   postgres.cpp postgres_process.cpp)
