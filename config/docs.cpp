@@ -56,7 +56,8 @@ may have any letter case. For encodings and size limits, see
 
 Each secret can be read from a file: `api.key_file = "/etc/postrider/api.key"`,
 `POSTRIDER_API__KEY_FILE`. `credential:NAME` is the file `NAME` in
-`$CREDENTIALS_DIRECTORY` (systemd's `LoadCredential=`). Setting both a secret
+`$CREDENTIALS_DIRECTORY` (systemd's `LoadCredential=`), or in `/etc/postrider`
+if that variable is not set. Setting both a secret
 and its file in the same source is an error. So is a secret in `--set`, where
 other local users could read it. A world-readable file causes a warning.
 Except in `include`, a relative path starts at the working directory.

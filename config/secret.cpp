@@ -19,14 +19,15 @@ secret_content read_secret_file(const std::string& name,
                                 const environment& variables,
                                 std::size_t binary_limit) {
   std::string path = name;
+  std::string hint;
   if (path.starts_with(credential)) {
+    // Commands such as `migrate up` read the service's configuration without
+    // systemd, so they use the files that the unit loads.
     const auto folder = find(variables, "CREDENTIALS_DIRECTORY");
     if (!folder)
-      return {{},
-              "names a credential, but CREDENTIALS_DIRECTORY is not set (use "
-              "LoadCredential= in the unit, or a file path)",
-              false};
-    path = *folder + "/" + path.substr(credential.size());
+      hint = " (CREDENTIALS_DIRECTORY is not set)";
+    path = folder.value_or("/etc/postrider") + "/"
+           + path.substr(credential.size());
   }
   if (path.empty())
     return {{}, "is empty: name a file, or remove the setting", false};
@@ -38,7 +39,7 @@ secret_content read_secret_file(const std::string& name,
       return {{}, path + " is empty", false};
     return {std::move(text), {}, file.world_readable()};
   } catch (const input_error& error) {
-    return {{}, "cannot read " + path + ": " + error.what(), false};
+    return {{}, "cannot read " + path + ": " + error.what() + hint, false};
   }
 }
 

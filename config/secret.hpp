@@ -16,8 +16,9 @@ struct secret_content {
   bool for_everyone = false;
 };
 /// The content of a secret's file (at most 64 KiB), or what is wrong.
-/// `credential:NAME` stands for `$CREDENTIALS_DIRECTORY/NAME`. With a
-/// `binary_limit`, the exact bytes up to that size.
+/// `credential:NAME` stands for `$CREDENTIALS_DIRECTORY/NAME`, by default
+/// `/etc/postrider/NAME`. With a `binary_limit`, the exact bytes up to that
+/// size.
 secret_content read_secret_file(const std::string& name,
                                 const environment& variables,
                                 std::size_t binary_limit = 0);

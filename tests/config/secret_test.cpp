@@ -99,6 +99,12 @@ TEST_F(ConfigSecret, IsFoundAmongTheCredentialsOfTheUnit) {
   EXPECT_EQ(good(text).api.key, "from-a-credential");
 }
 
+TEST_F(ConfigSecret, CredentialIsLookedUpInEtcWithoutSystemd) {
+  EXPECT_EQ(only("[api]\nkey_file = \"credential:no-such-key\"\n").what,
+            "api.key_file: cannot read /etc/postrider/no-such-key: No such "
+            "file or directory (CREDENTIALS_DIRECTORY is not set)");
+}
+
 TEST_F(ConfigSecret, FileThatIsMissingOrEmptyIsNamed) {
   EXPECT_EQ(
       only("[api]\nkey_file = \"/nowhere/key\"\n").what,
