@@ -1,0 +1,22 @@
+# From the repository root: docker build -f deploy/docker/Dockerfile -t postrider .
+FROM debian:bookworm-slim AS build
+WORKDIR /src
+COPY . .
+RUN deploy/package
+
+FROM debian:bookworm-slim
+COPY --from=build /src/build/postrider_*.deb /tmp/
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive \
+    apt-get install -y --no-install-recommends /tmp/postrider_*.deb \
+ && rm -rf /tmp/postrider_*.deb /var/lib/apt/lists/* \
+ && groupadd --gid 10001 postrider \
+ && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /nonexistent \
+    --shell /usr/sbin/nologin postrider
+# Numeric, so that Kubernetes can verify runAsNonRoot.
+USER 10001:10001
+ENV POSTRIDER_API__LISTEN=0.0.0.0:8080 POSTRIDER_ADMIN__LISTEN=0.0.0.0:9090
+EXPOSE 8080 9090
+HEALTHCHECK --interval=10s --start-period=30s CMD ["postrider", "health"]
+ENTRYPOINT ["postrider"]
+CMD ["serve"]
