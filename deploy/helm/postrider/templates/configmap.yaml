@@ -1,0 +1,9 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "postrider.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "postrider.labels" . | nindent 4 }}
+data:
+  postrider.toml: |
+    {{- include "postrider.config" . | trim | nindent 4 }}

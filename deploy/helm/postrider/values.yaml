@@ -1,0 +1,96 @@
+image:
+  # No image is published: build deploy/docker/Dockerfile and push it.
+  repository: postrider
+  # Empty: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+
+# Required: a Secret in the release's namespace with the keys database_url,
+# secret_key and api_key. In `config`, credential:KEY is the file of any key.
+existingSecret: ""
+
+# postrider.toml, written as YAML; see docs/configuration.md. It is stored in a
+# ConfigMap, so give secrets as files.
+config:
+  storage:
+    url_file: credential:database_url
+    secret_key_file: credential:secret_key
+  api:
+    key_file: credential:api_key
+  node:
+    # Without a CPU limit, the default would follow the host's core count.
+    threads: 2
+  # The termination grace period is the sum of these plus 10 s.
+  shutdown:
+    delay: 5s
+    timeout: 20s
+
+# Each pod uses up to 15 database connections.
+api:
+  replicas: 2
+  resources:
+    requests: {cpu: 250m, memory: 256Mi}
+    limits: {memory: 1Gi}
+
+worker:
+  replicas: 2
+  resources:
+    requests: {cpu: 250m, memory: 256Mi}
+    limits: {memory: 1Gi}
+
+migration:
+  # Options of `postrider migrate up`, such as --offline.
+  extraArgs: []
+  resources:
+    requests: {cpu: 100m, memory: 64Mi}
+    limits: {memory: 512Mi}
+
+# For the API and the workers separately.
+podDisruptionBudget:
+  enabled: true
+  maxUnavailable: 1
+
+service:
+  type: ClusterIP
+  port: 8080
+  annotations: {}
+
+# Also set config.api.trusted_proxies to the network of the ingress controller.
+ingress:
+  enabled: false
+  className: ""
+  host: ""
+  # Path prefixes. [/in] exposes only incoming webhooks.
+  paths: [/]
+  # Secret with the host's certificate. Empty: no TLS section.
+  tlsSecret: ""
+  annotations: {}
+
+# Needs the Prometheus Operator.
+podMonitor:
+  enabled: false
+  interval: 15s
+  labels: {}
+
+# For the API and worker pods.
+podAnnotations: {}
+podLabels: {}
+
+# The rest applies to every pod, including the migration job's.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+imagePullSecrets: []
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
+serviceAccountName: default
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  # Secret files belong to root, and are readable by this group.
+  fsGroup: 10001
+  seccompProfile:
+    type: RuntimeDefault
