@@ -295,6 +295,7 @@ private:
     out.node.partition.tenants->use_budget(options_.budget);
     out.node.partition.around = real_world();
     out.node.partition.log = options_.log;
+    out.node.partition.tracer = options_.tracer;
     out.node.partition.counters = counters_;
     out.ingest_connections = options_.ingest_connections;
     out.query_connections = options_.query_connections;

@@ -24,6 +24,10 @@ namespace postrider::store {
 class catalog;
 }
 
+namespace postrider::tracing {
+class tracer;
+}
+
 namespace postrider::actors {
 
 struct engine_options {
@@ -49,6 +53,7 @@ struct engine_options {
   bool notify = true;                 ///< hears and tells of new events
   live_options live;
   log_sink log;
+  std::shared_ptr<tracing::tracer> tracer = {}; ///< null: tracing is off
 };
 
 /// The engine behind plain functions: who holds it need not know of actors.

@@ -24,6 +24,7 @@ struct log_fields {
   std::string_view error;
   std::chrono::milliseconds duration{-1};
   std::string_view type = {}; ///< of the event
+  std::string trace_id = {};
 };
 
 /// Reports failed attempts, under a rate limit of its own.

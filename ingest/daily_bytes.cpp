@@ -1,3 +1,4 @@
+#include "ingest/ingest_spans.hpp"
 #include "ingest/pipeline.hpp"
 #include "store/catalog/tenants.hpp"
 
@@ -70,6 +71,8 @@ void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
 void ingest_pipeline::submit(std::vector<new_event> events,
                              ingest_callback done) {
   refresh_limits(intake_limits::time_point::clock::now());
+  if (tracer_)
+    done = trace_ingest(tracer_, events, std::move(done));
   if (!days_.limited())
     return validated_.submit(std::move(events), std::move(done));
   auto all = count_all(days_, std::move(events));

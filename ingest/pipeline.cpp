@@ -9,8 +9,11 @@
 
 namespace postrider {
 
-ingest_pipeline::ingest_pipeline(ingest_fn commit, query_fn query)
-    : query_{std::move(query)}, validated_{std::move(commit), [] {}} {
+ingest_pipeline::ingest_pipeline(ingest_fn commit, query_fn query,
+                                 std::shared_ptr<tracing::tracer> tracer)
+    : query_{std::move(query)},
+      tracer_{std::move(tracer)},
+      validated_{std::move(commit), [] {}} {
   if (query_)
     validated_ = api::with_judged_events(std::move(validated_.submit), query_);
 }

@@ -12,6 +12,10 @@
 #include <string>
 #include <vector>
 
+namespace postrider::tracing {
+class tracer;
+}
+
 namespace postrider {
 
 /// The path of every event into a node, whatever its source: the tenant's rate
@@ -20,7 +24,8 @@ namespace postrider {
 class ingest_pipeline : public std::enable_shared_from_this<ingest_pipeline> {
 public:
   /// `query` reads schemas and per-tenant limits; without it there are none.
-  explicit ingest_pipeline(ingest_fn commit, query_fn query = {});
+  explicit ingest_pipeline(ingest_fn commit, query_fn query = {},
+                           std::shared_ptr<tracing::tracer> tracer = {});
 
   /// The limits of tenants that have none of their own; 0 is unlimited.
   void configure(double events_per_second, std::int64_t daily_bytes);
@@ -50,6 +55,7 @@ private:
   void refresh_limits(intake_limits::time_point now);
 
   query_fn query_;
+  std::shared_ptr<tracing::tracer> tracer_; ///< null: tracing is off
   api::validating_ingest validated_;
   intake_limits rates_;
   daily_intake days_;

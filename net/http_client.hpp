@@ -53,6 +53,9 @@ struct http_client_options {
   std::size_t max_connections = 4096;
   /// See `accept_known_server`. For calls to our own API, never for deliveries.
   std::string known_server = {};
+  /// Applies the search list of resolv.conf. Never for names from tenants.
+  /// `apply` does not change it.
+  bool search_domains = false;
 };
 
 /// Options with the trust store made of them.

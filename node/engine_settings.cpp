@@ -113,7 +113,8 @@ std::chrono::milliseconds stalled_after(const config::delivery_config& from) {
 }
 
 actors::engine_options engine_options(const config::config& from,
-                                      actors::log_sink log) {
+                                      actors::log_sink log,
+                                      std::shared_ptr<tracing::tracer> tracer) {
   actors::engine_options out;
   out.database_url = from.storage.url;
   out.statement_timeout = from.storage.statement_timeout;
@@ -135,6 +136,7 @@ actors::engine_options engine_options(const config::config& from,
   out.query_connections = has_api ? from.storage.query_connections : 0;
   out.live = live_options(from);
   out.log = std::move(log);
+  out.tracer = std::move(tracer);
   return out;
 }
 

@@ -26,7 +26,8 @@ actors::live_options live_options(const config::config& from);
 std::chrono::milliseconds stalled_after(const config::delivery_config& from);
 
 /// All of it.
-actors::engine_options engine_options(const config::config& from,
-                                      actors::log_sink log);
+actors::engine_options
+engine_options(const config::config& from, actors::log_sink log,
+               std::shared_ptr<tracing::tracer> tracer = {});
 
 } // namespace postrider::app

@@ -18,6 +18,7 @@
 #include "node/resources/resource_sync.hpp"
 #include "node/server_settings.hpp"
 #include "node/source_options.hpp"
+#include "node/tracing/span_exporter.hpp"
 #include "node/vitals.hpp"
 
 #include <algorithm>
@@ -37,9 +38,10 @@ public:
         can_reload_{again != nullptr},
         lines_{config_.log.level, config_.node.name, log_file},
         log_{lines_.sink()},
-        engine_{engine_options(config_, log_)},
+        spans_{config_.node.name, log_},
+        engine_{engine_options(config_, log_, spans_.tracer())},
         ingest_{std::make_shared<ingest_pipeline>(
-            std::bind_front(&impl::commit, this), queries())},
+            std::bind_front(&impl::commit, this), queries(), spans_.tracer())},
         policies_{policies_in(started)},
         calls_{options_for(config_), ports()},
         listeners_{config_, calls_},
@@ -114,6 +116,7 @@ public:
     calls_.end_waits();
     clean_ = engine_.stop();
     listeners_.stop();
+    spans_.stop();
     admin_.stop();
     log_(clean_ ? actors::level::info : actors::level::warn, "node",
          clean_ ? "stopped" : "stopped with work left in flight");
@@ -127,6 +130,7 @@ public:
     }
     hurry_.notify_all();
     engine_.stop_now();
+    spans_.stop_now();
   }
 
   bool moved() { return vitals_.moved(); }
@@ -325,6 +329,7 @@ private:
             listeners_.incoming_server(),
             admin_,
             lines_,
+            spans_,
             reloader_.status(),
             [this] {
               return leaving_  ? metrics::node_state::draining
@@ -354,6 +359,7 @@ private:
   std::condition_variable hurry_;
   bool hurried_ = false;
   bool clean_ = true;
+  span_exporter spans_;
   actors::engine engine_;
   std::shared_ptr<ingest_pipeline> ingest_;
   api::named_policies policies_;

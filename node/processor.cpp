@@ -10,6 +10,7 @@
 #include "node/process/stop_signals.hpp"
 #include "node/resources/resource_sync.hpp"
 #include "node/source_options.hpp"
+#include "node/tracing/span_exporter.hpp"
 #include "store/maintenance/due_work.hpp"
 #include "store/migrator.hpp"
 
@@ -51,6 +52,7 @@ public:
       : config_{started.whole},
         options_{options},
         lines_{config_.log.level, config_.node.name, STDERR_FILENO},
+        spans_{config_.node.name, lines_.sink()},
         engine_{settings()},
         resources_{started, lines_.sink(), [this] { engine_.changed(); }},
         sources_{supervisor_options()},
@@ -83,7 +85,7 @@ public:
 
 private:
   actors::engine_options settings() const {
-    auto out = engine_options(config_, lines_.sink());
+    auto out = engine_options(config_, lines_.sink(), spans_.tracer());
     out.role = "process";
     out.budget = budget_;
     if (!config_.sources.empty())
@@ -251,14 +253,21 @@ private:
     budget_->refill(0);
     sources_.stop();
     if (hurry_)
-      engine_.stop_now();
+      stop_now();
     const std::jthread listener{[this](const std::stop_token& done) {
       bool first = stopped_by_ != "signal";
       while (!done.stop_requested())
         if (signals_.wait_for(check_every) && !std::exchange(first, false))
-          engine_.stop_now();
+          stop_now();
     }};
-    return engine_.stop();
+    const bool clean = engine_.stop();
+    spans_.stop();
+    return clean;
+  }
+
+  void stop_now() {
+    engine_.stop_now();
+    spans_.stop_now();
   }
 
   stop_signals signals_; ///< first: threads inherit the signal mask
@@ -267,10 +276,11 @@ private:
   const steady_clock::time_point began_ = steady_clock::now();
   std::shared_ptr<attempt_budget> budget_ = std::make_shared<attempt_budget>();
   log lines_;
+  span_exporter spans_;
   actors::engine engine_;
   std::shared_ptr<ingest_pipeline> ingest_ = std::make_shared<ingest_pipeline>(
       std::bind_front(&actors::engine::ingest, &engine_),
-      std::bind_front(&actors::engine::query, &engine_));
+      std::bind_front(&actors::engine::query, &engine_), spans_.tracer());
   resource_sync resources_;
   actors::source_supervisor sources_;
   store::due_work due_;

@@ -1,5 +1,6 @@
 #include "actors/partition/attempt_log.hpp"
 
+#include "actors/partition/attempt_spans.hpp"
 #include "core/public_id.hpp"
 #include "targets/http/wire.hpp"
 
@@ -52,10 +53,13 @@ std::string failure_text(const settlement_plan& plan,
 
 } // namespace
 
-void write_attempt(const log_sink& log, const work& what,
+void write_attempt(const partition_options& options, const work& what,
                    const settlement_plan& plan, const attempt_result* result,
                    std::chrono::milliseconds duration) {
-  const auto fields = about(what, result, duration);
+  const auto& log = options.log;
+  auto fields = about(what, result, duration);
+  if (options.tracer && what.event)
+    fields.trace_id = trace_id_of(*options.tracer, *what.event);
   if (result)
     log(level::debug, component, "the receiver " + answer_of(*result), fields);
   if (plan.state == delivery_state::failed

@@ -32,6 +32,7 @@ struct open_attempt {
   bool probe = false;      ///< of a circuit that is open in memory
   int concurrency = 1;     ///< see `health_sign`
   batch_place batch = {};
+  std::uint64_t span = 0; ///< of the attempt that runs; 0: not sampled
 };
 
 using batch_members = std::vector<open_attempt*>;

@@ -1,5 +1,6 @@
 #include "actors/partition/partition.hpp"
 
+#include "actors/partition/attempt_spans.hpp"
 #include "actors/partition/partition_state.hpp"
 #include "core/failpoint.hpp"
 #include "core/ordering/withdrawal.hpp"
@@ -133,7 +134,10 @@ bool partition_state::begin(const delivery& row, http_job_list& jobs) {
   }
   POSTRIDER_FAILPOINT("partition.begin." + open.what.event->type);
   // May fail, and nothing has begun then.
-  start_request(of, open, encode(open.what), jobs);
+  start_request(of, open,
+                options.tracer ? encode_traced(open)
+                               : encode(open.what, *open.what.event),
+                jobs);
   return true;
 }
 
@@ -151,11 +155,20 @@ void partition_state::start_request(guard& of, open_attempt& open,
                   std::make_shared<attempt_ticket>(inbox, open.ticket)});
 }
 
-targets::message partition_state::encode(const work& what) {
+targets::message partition_state::encode_traced(open_attempt& open) {
+  auto traceparent = start_span(*options.tracer, open);
+  if (traceparent.empty())
+    return encode(open.what, *open.what.event);
+  auto event = *open.what.event;
+  event.traceparent = std::move(traceparent);
+  return encode(open.what, event);
+}
+
+targets::message partition_state::encode(const work& what,
+                                         const event_content& event) {
   const auto began = steady_clock::now();
   auto out = targets::target_of(*what.to).encode(
-      {*what.to, what.row, options.around.wall_clock()}, *what.event,
-      options.wire);
+      {*what.to, what.row, options.around.wall_clock()}, event, options.wire);
   meters().signing.observe(steady_clock::now() - began);
   meters().signed_v1.add(what.to->keys.size());
   return out;

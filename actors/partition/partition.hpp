@@ -17,6 +17,10 @@
 #include <functional>
 #include <memory>
 
+namespace postrider::tracing {
+class tracer;
+}
+
 namespace postrider::actors {
 
 /// What the outside world lends to an actor: the wall clock (for what is
@@ -52,6 +56,7 @@ struct partition_options {
   std::shared_ptr<const std::atomic<std::int64_t>> begin_before = {};
   /// Requests still in flight this much later are aborted.
   std::chrono::milliseconds abort_after{0};
+  std::shared_ptr<tracing::tracer> tracer = {}; ///< null: tracing is off
 };
 
 /// Whom the driver of a partition deals with.

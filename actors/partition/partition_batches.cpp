@@ -1,3 +1,4 @@
+#include "actors/partition/attempt_spans.hpp"
 #include "actors/partition/partition_state.hpp"
 #include "core/failpoint.hpp"
 #include "core/ordering/batch_builder.hpp"
@@ -100,6 +101,11 @@ void partition_state::send_batch(guard& of, open_attempt& leader,
       options.wire);
   meters().signing.observe(steady_clock::now() - began);
   meters().signed_v1.add(to.keys.size());
+  // Only in a header: a retry must have the same body.
+  if (options.tracer)
+    if (const auto first = start_spans(*options.tracer, members);
+        !first.empty())
+      request.headers.add("traceparent", first);
   leader.batch.bytes = request.body->size();
   start_request(of, leader, std::move(request), jobs);
   for (auto* open : members) {

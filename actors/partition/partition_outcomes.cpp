@@ -1,4 +1,5 @@
 #include "actors/partition/attempt_log.hpp"
+#include "actors/partition/attempt_spans.hpp"
 #include "actors/partition/partition_state.hpp"
 #include "core/crypto/redaction.hpp"
 #include "core/ordering/withdrawal.hpp"
@@ -50,6 +51,11 @@ bool partition_state::finished(std::int64_t ticket, attempt_result& result) {
     handling = 0;
     return true;
   }
+  if (options.tracer && (open.span != 0 || !open.batch.members.empty()))
+    end_spans(*options.tracer,
+              open.batch.members.empty() ? batch_members{&open}
+                                         : attempts.members_of(open),
+              result, now() - open.started);
   if (!open.batch.members.empty()) {
     const bool moves_on = finish_batch(open, result);
     handling = 0;
@@ -172,7 +178,7 @@ void partition_state::settle(const open_attempt& open,
   out.duration = result.timings.total > 0ms
                      ? result.timings.total
                      : duration_cast<milliseconds>(now() - open.started);
-  log_attempt(options.log, open.what, plan, &result, out.duration);
+  log_attempt(options, open.what, plan, &result, out.duration);
   if (plan.state != delivery_state::succeeded) {
     // Without a response, the column holds the explanation of the error.
     out.response =
@@ -192,7 +198,7 @@ void partition_state::settle_unsent(const work& what,
     out.then = store::settlement::step::none;
     health().held.add();
   } else {
-    log_attempt(options.log, what, plan, nullptr, {});
+    log_attempt(options, what, plan, nullptr, {});
   }
   keep(std::move(out));
 }

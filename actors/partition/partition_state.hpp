@@ -69,7 +69,9 @@ struct partition_state {
   bool begin(const delivery& row, http_job_list& jobs);
   void start_request(guard& of, open_attempt& open, targets::message&& request,
                      http_job_list& jobs);
-  targets::message encode(const work& what);
+  targets::message encode(const work& what, const event_content& event);
+  /// Also starts the attempt's span, whose context the receiver gets.
+  targets::message encode_traced(open_attempt& open);
   std::chrono::milliseconds timeout_of(const endpoint& to) const;
   std::chrono::milliseconds connect_timeout_of(const endpoint& to) const;
   /// Why a delivery ends without a request; nothing when it may be sent.

@@ -7,6 +7,7 @@
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
 #include "node/resources/resource_plan.hpp"
+#include "node/tracing/collector.hpp"
 #include "store/error.hpp"
 #include "store/pg/hosts.hpp"
 
@@ -66,6 +67,7 @@ int check(const check_options& options) {
     read.faults.push_back(
         read.about("storage.url", std::string{"is an "} + error.what()));
   }
+  find_collector(from.variables, read.warnings);
   print_faults(read, read.faults.empty() ? "the configuration is valid"
                                          : "nothing was applied");
   if (!read.faults.empty())

@@ -103,8 +103,10 @@ dns_lookup::~dns_lookup() {
 }
 
 void dns_lookup::start(const std::string& name,
-                       const std::optional<name_server>& server) {
-  if (const int status = open_channel(server); status != ARES_SUCCESS)
+                       const std::optional<name_server>& server,
+                       bool search_domains) {
+  if (const int status = open_channel(server, search_domains);
+      status != ARES_SUCCESS)
     return finish(failed_lookup(status));
   ares_addrinfo_hints hints{};
   hints.ai_family = AF_UNSPEC;
@@ -120,13 +122,15 @@ void dns_lookup::start(const std::string& name,
   ares_getaddrinfo(channel_, name.c_str(), nullptr, &hints, completed, this);
 }
 
-int dns_lookup::open_channel(const std::optional<name_server>& server) {
+int dns_lookup::open_channel(const std::optional<name_server>& server,
+                             bool search_domains) {
   static const int initialized = ares_library_init(ARES_LIB_INIT_ALL);
   if (initialized != ARES_SUCCESS)
     return initialized;
   std::string hosts_file_then_dns = "fb";
   ares_options options{};
-  options.flags = ARES_FLAG_NOSEARCH | ARES_FLAG_NOALIASES;
+  options.flags =
+      (search_domains ? 0 : ARES_FLAG_NOSEARCH) | ARES_FLAG_NOALIASES;
   options.timeout = first_timeout_ms;
   options.tries = tries_per_server;
   options.lookups = hosts_file_then_dns.data();
@@ -139,7 +143,7 @@ int dns_lookup::open_channel(const std::optional<name_server>& server) {
   const int status = ares_init_options(
       &channel_, &options,
       ARES_OPT_FLAGS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_LOOKUPS
-          | ARES_OPT_DOMAINS | ARES_OPT_SOCK_STATE_CB);
+          | (search_domains ? 0 : ARES_OPT_DOMAINS) | ARES_OPT_SOCK_STATE_CB);
   if (status != ARES_SUCCESS || !server)
     return status;
   ares_addr_port_node only{};

@@ -15,8 +15,8 @@ struct ares_channeldata;
 
 namespace postrider::net::client {
 
-/// One c-ares lookup on the I/O loop: the hosts file, then A and AAAA queries
-/// without search domains. Destroying it cancels it.
+/// One c-ares lookup on the I/O loop: the hosts file, then A and AAAA queries.
+/// Destroying it cancels it.
 ///
 /// Each lookup has its own channel (about 75 KiB), because c-ares 1.18 cannot
 /// cancel a single query, reads resolv.conf only once per channel, and sends
@@ -32,7 +32,8 @@ public:
   dns_lookup& operator=(const dns_lookup&) = delete;
 
   /// Queries `server`, or the servers in resolv.conf if there is none.
-  void start(const std::string& name, const std::optional<name_server>& server);
+  void start(const std::string& name, const std::optional<name_server>& server,
+             bool search_domains);
   /// Drives retransmissions and timeouts; call it several times a second.
   void tick();
 
@@ -40,7 +41,8 @@ private:
   struct watched_socket;
   enum class direction { read, write };
 
-  int open_channel(const std::optional<name_server>& server);
+  int open_channel(const std::optional<name_server>& server,
+                   bool search_domains);
   void socket_changed(int fd, bool read, bool write);
   void watch(const std::shared_ptr<watched_socket>& socket, direction way);
   void finish(lookup_result result);

@@ -11,8 +11,11 @@ namespace postrider::net::client {
 
 resolver::resolver(boost::asio::io_context& io,
                    const std::optional<name_server>& server,
-                   http_client_meters& meters)
-    : io_{io}, server_{server}, meters_{meters} {
+                   http_client_meters& meters, bool search_domains)
+    : io_{io},
+      server_{server},
+      meters_{meters},
+      search_domains_{search_domains} {
   POSTRIDER_IF_FAILS("resolver.own_server",
                      const auto port =
                          std::atoi(std::getenv("FAILPOINT_NAME_SERVER_PORT"));
@@ -39,7 +42,7 @@ void resolver::resolve(const std::string& name, std::weak_ptr<void> caller,
   entry.lookup = std::make_shared<dns_lookup>(
       io_,
       [this, name](const lookup_result& result) { completed(name, result); });
-  entry.lookup->start(name, server_);
+  entry.lookup->start(name, server_, search_domains_);
 }
 
 void resolver::tick() {

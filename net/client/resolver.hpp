@@ -23,8 +23,8 @@ class resolver {
 public:
   /// Queries `server`, or the system's name servers if there is none.
   resolver(boost::asio::io_context& io,
-           const std::optional<name_server>& server,
-           http_client_meters& meters);
+           const std::optional<name_server>& server, http_client_meters& meters,
+           bool search_domains = false);
 
   /// Calls `done` later on the loop, unless `caller` has expired by then. The
   /// caller is kept alive during the call and enforces its own deadline.
@@ -57,6 +57,7 @@ private:
   boost::asio::io_context& io_;
   std::optional<name_server> server_;
   http_client_meters& meters_;
+  bool search_domains_;
   dns_cache cache_;
   std::unordered_map<std::string, pending> pending_;
 };

@@ -53,6 +53,7 @@ std::string log_line(std::chrono::system_clock::time_point at,
   out.text_if("endpoint", about.endpoint);
   if (about.attempt >= 0)
     out.key("attempt").number(about.attempt);
+  out.text_if("trace_id", about.trace_id);
   out.text_if("error", about.error);
   if (about.duration.count() >= 0)
     out.key("duration_ms").number(about.duration.count());

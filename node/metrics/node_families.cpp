@@ -37,6 +37,13 @@ void add_node(page& to, const sources& from) {
       static_cast<double>(lines.dropped), {{"reason", "unwritable"}});
   to.counter("postrider_log_lines_dropped_total", "",
              static_cast<double>(lines.left_out), {{"reason", "too_many"}});
+  const auto spans = from.spans.counted();
+  for (const auto& [result, value] : {std::pair{"exported", spans.exported},
+                                      {"failed", spans.failed},
+                                      {"dropped", spans.dropped}})
+    to.counter("postrider_trace_spans_total",
+               "Sampled spans, by what became of them.",
+               static_cast<double>(value), {{"result", result}});
   to.counter("postrider_actor_restarts_total",
              "Actor restarts after a failure.",
              static_cast<double>(from.engine.state().restarts));

@@ -6,6 +6,7 @@
 #include "net/http_server.hpp"
 #include "node/log/log.hpp"
 #include "node/reload/reload_status.hpp"
+#include "node/tracing/span_exporter.hpp"
 
 #include <cstddef>
 #include <functional>
@@ -30,6 +31,7 @@ struct sources {
   const net::http_server* incoming; ///< null unless configured
   const net::http_server& admin;
   const log& lines;
+  const span_exporter& spans;
   const reload_status& reloads;
   std::function<node_state()> state;
   std::function<metrics::limits()> limits;

@@ -49,6 +49,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     limits/token_bucket_test.cpp
     http/url_agreement_test.cpp
     http/url_test.cpp
+    tracing/tracing_test.cpp
     uuid_test.cpp
     ordering/withdrawal_test.cpp tally_test.cpp
     limits/daily_intake_test.cpp limits/intake_limits_test.cpp limits/turns_test.cpp

@@ -14,6 +14,7 @@ set(sources
   api/openapi/shape.cpp
   api/svix/openapi_import.cpp
   config/nearest.cpp
+  config/tracing.cpp
   core/attempt.cpp
   core/cloud_event.cpp
   core/crypto/base64.cpp
@@ -46,6 +47,8 @@ set(sources
   core/text/text_decoder.cpp
   core/text_encoding.cpp
   core/timestamp.cpp
+  core/tracing/otlp_response.cpp
+  core/tracing/trace_context.cpp
   core/utf8.cpp
   core/uuid.cpp
   core/retry/duration.cpp

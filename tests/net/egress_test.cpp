@@ -247,6 +247,29 @@ void replace(const char* file, const std::string& text) {
   std::filesystem::remove(name);
 }
 
+TEST_F(Egress, UsesSearchDomainsOnlyOnRequest) {
+  const auto collector = outside(always(answer(200)));
+  const auto body = [&] {
+    ASSERT_EQ(unshare(CLONE_NEWNS), 0);
+    ASSERT_EQ(mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr), 0);
+    replace("/etc/resolv.conf",
+            "search a.svc.example svc.example\noptions ndots:5\n");
+    dns_server names{[](const dns_question& one) -> std::optional<addresses> {
+      if (one.name != "otel.monitoring.svc.example")
+        return std::nullopt;
+      return addresses{trap_network::public_v4};
+    }};
+    auto options = asking(names);
+    http_client plain{options};
+    EXPECT_EQ(post(plain, "http://otel.monitoring/").error,
+              attempt_error::dns_failure);
+    options.search_domains = true;
+    http_client searching{options};
+    EXPECT_EQ(post(searching, "http://otel.monitoring/").status, 200);
+  };
+  world_->at_home([&] { std::thread{body}.join(); });
+}
+
 TEST_F(Egress, ChecksHostsFileAddressesAndUsesNoSearchDomain) {
   const auto shop = outside(always(answer(200)));
   const auto body = [&] {
