@@ -196,7 +196,8 @@ void bench_stage::remove_endpoints() {
   }
 }
 
-void bench_stage::start_node(const std::string& extra_config) {
+void bench_stage::start_node(const std::string& extra_config,
+                             const std::vector<std::string>& variables) {
   auto config_file = options_.config_file;
   if (!extra_config.empty()) {
     const auto includes =
@@ -209,7 +210,7 @@ void bench_stage::start_node(const std::string& extra_config) {
                                << extra_config;
   }
   node_ = std::make_unique<node_handle>(config_file, options_.settings,
-                                        folder_.path());
+                                        folder_.path(), "node.log", variables);
   say(fmt::format("the node is process {}, the receiver {}", node_->pid(),
                   receiver_->pid()));
 }

@@ -113,8 +113,9 @@ public:
   }
 
   /// Builds the node; it waits for its `go`. `extra_config` is TOML that it
-  /// reads in addition to the config file.
-  void start_node(const std::string& extra_config = {});
+  /// reads in addition to the config file; `variables` are `NAME=value`.
+  void start_node(const std::string& extra_config = {},
+                  const std::vector<std::string>& variables = {});
   /// Lets it end politely, with what is under way, and the others too; throws
   /// when one can't.
   void stop_node();

@@ -34,13 +34,15 @@ std::vector<std::string> command_line(const std::string& config_file,
 node_handle::node_handle(const std::string& config_file,
                          const std::vector<std::string>& settings,
                          const std::filesystem::path& folder,
-                         const std::string& log)
+                         const std::string& log,
+                         const std::vector<std::string>& variables)
     : log_{folder / log},
       process_{{.arguments = command_line(config_file, settings, folder),
                 .user = {},
                 .folder = {},
                 .log = log_.string(),
-                .piped = true}} {
+                .piped = true,
+                .variables = variables}} {
   std::istringstream words{process_.read_line().value_or("")};
   std::string word;
   words >> word >> port_;

@@ -18,7 +18,8 @@ public:
   node_handle(const std::string& config_file,
               const std::vector<std::string>& settings,
               const std::filesystem::path& folder,
-              const std::string& log = "node.log");
+              const std::string& log = "node.log",
+              const std::vector<std::string>& variables = {});
 
   pid_t pid() const noexcept { return process_.pid(); }
   std::string api_url() const;

@@ -93,6 +93,29 @@ void add_scheduled(CLI::App& bench, action& chosen) {
   run_with(*command, chosen, options, bench_scheduled);
 }
 
+void add_tracing(CLI::App& bench, action& chosen) {
+  auto* command = bench.add_subcommand(
+      "tracing", "Measure what OpenTelemetry tracing costs in CPU time");
+  auto options = std::make_shared<given<tracing_options>>();
+  auto& own = options->own;
+  own.events = 50'000;
+  add_count(*command, "--events", own.events, 10'000'000, "Events per round");
+  add_count(*command, "--rounds", own.rounds, 99,
+            "Pairs of runs; the median ratio is reported");
+  add_percent(*command, "--sample", own.sample, 100,
+              "Share of events to trace");
+  add_percent(*command, "--max-overhead", own.most_overhead, 1000,
+              "Fail above this much more CPU time");
+  add_bench_options(*command, options->all);
+  command->footer(
+      "Publishes over HTTP and delivers, with tracing off and on in turns.\n"
+      "Spans go to a collector in this process, which discards them.\n\n"
+      "EXAMPLES\n"
+      "  postrider bench tracing\n"
+      "  postrider bench tracing --sample 100 --max-overhead 50");
+  run_with(*command, chosen, options, bench_tracing);
+}
+
 } // namespace
 
 void add_bench_features(CLI::App& bench, action& chosen) {
@@ -100,6 +123,7 @@ void add_bench_features(CLI::App& bench, action& chosen) {
   add_filters(bench, chosen);
   add_batches(bench, chosen);
   add_scheduled(bench, chosen);
+  add_tracing(bench, chosen);
 }
 
 } // namespace postrider::app

@@ -31,6 +31,9 @@ struct prepared {
     for (const auto& one : options.arguments)
       arguments.push_back(const_cast<char*>(one.c_str()));
     arguments.push_back(nullptr);
+    // The first of two with the same name counts.
+    for (const auto& one : options.variables)
+      variables.push_back(const_cast<char*>(one.c_str()));
     for (char** one = environ; *one; ++one)
       if (!std::string_view{*one}.starts_with("PG"))
         variables.push_back(*one);

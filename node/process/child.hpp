@@ -21,6 +21,8 @@ struct child_options {
   std::string log = {};
   /// With pipes to its standard input and from its standard output.
   bool piped = false;
+  /// `NAME=value`; each replaces ours of that name.
+  std::vector<std::string> variables = {};
 };
 
 /// A child process in a process group of its own, so that Ctrl-C on the

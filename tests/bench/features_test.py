@@ -1,4 +1,4 @@
-"""The benchmarks of sources, filters, batches and scheduling run and count."""
+"""The benchmarks of optional features run and count."""
 import json
 import os
 import subprocess
@@ -49,6 +49,13 @@ class FeatureBenchmarksTest(unittest.TestCase):
             self.counts("scheduled", "--scheduled", "1500", "--endpoints", "8",
                         *SMALL),
             {"nothing scheduled": 200, "beside scheduled deliveries": 200})
+
+    def test_tracing(self):
+        self.assertEqual(
+            self.counts("tracing", "--events", "200", "--rounds", "1",
+                        "--endpoints", "8", "--sample", "50",
+                        "--max-overhead", "1000"),
+            {"tracing off": 200, "tracing on": 200})
 
 
 if __name__ == "__main__":

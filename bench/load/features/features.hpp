@@ -45,4 +45,13 @@ struct scheduled_options {
 bench_report bench_scheduled(bench_stage& stage,
                              const scheduled_options& options);
 
+struct tracing_options : ingest_options {
+  std::size_t rounds = 9;
+  double sample = 1;        ///< percent
+  double most_overhead = 3; ///< percent
+};
+
+/// Compares the CPU time of ingest and delivery with and without tracing.
+bench_report bench_tracing(bench_stage& stage, const tracing_options& options);
+
 } // namespace postrider::app
