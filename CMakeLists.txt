@@ -33,11 +33,10 @@ endif()
 
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3.0 REQUIRED)
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW) # Boost's own package file
-endif()
-set(Boost_NO_WARN_NEW_VERSIONS ON)
-find_package(Boost 1.81 REQUIRED COMPONENTS url)
+find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS url)
+# Its definitions matter only on Windows, and would keep the targets that do not
+# link it from sharing a precompiled header with those that do.
+set_target_properties(Boost::url PROPERTIES INTERFACE_COMPILE_DEFINITIONS "")
 find_package(PkgConfig REQUIRED)
 find_package(CAF 0.17.6...<0.18 REQUIRED)
 find_package(fmt 9.1 REQUIRED)

@@ -26,11 +26,12 @@ parse_http_date(std::string_view text, std::chrono::sys_seconds now) {
   static const RE2 asctime{weekday + " " + month + R"( ([ \d]\d))" + time
                            + R"((\d{4}))"};
 
+  const re2::StringPiece whole{text.data(), text.size()};
   calendar_time at;
   std::string name;
   std::string day;
   const auto day_first = [&](const RE2& form) {
-    return RE2::FullMatch(text, form, &day, &name, &at.year, &at.hour,
+    return RE2::FullMatch(whole, form, &day, &name, &at.year, &at.hour,
                           &at.minute, &at.second);
   };
   if (day_first(rfc850)) {
@@ -42,7 +43,7 @@ parse_http_date(std::string_view text, std::chrono::sys_seconds now) {
     if (at.year > this_year + 50)
       at.year -= 100;
   } else if (!day_first(imf)
-             && !RE2::FullMatch(text, asctime, &name, &day, &at.hour,
+             && !RE2::FullMatch(whole, asctime, &name, &day, &at.hour,
                                 &at.minute, &at.second, &at.year)) {
     if (const auto other = parse_time(text))
       return std::chrono::ceil<std::chrono::seconds>(*other);

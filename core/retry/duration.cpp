@@ -39,7 +39,8 @@ std::optional<milliseconds> parse_duration(std::string_view text,
                                            milliseconds longest) {
   static const RE2 term{R"((\d+)(?:\.(\d{1,9}))? *([A-Za-z]+) *)"};
   constexpr std::int64_t billion = 1'000'000'000;
-  re2::StringPiece rest{trim_pasted(text)};
+  text = trim_pasted(text);
+  re2::StringPiece rest{text.data(), text.size()};
   milliseconds total{0};
   auto previous = milliseconds::max();
   std::int64_t count = 0;

@@ -28,7 +28,9 @@ std::optional<seconds> parse_retry_after(std::string_view value,
       time && std::chrono::abs(*time - now) < std::chrono::years{1};
   std::string digits;
   std::string fraction;
-  if (!is_near && RE2::FullMatch(text, delay, &digits, &fraction)) {
+  if (!is_near
+      && RE2::FullMatch({text.data(), text.size()}, delay, &digits,
+                        &fraction)) {
     std::int64_t count = 0;
     for (const char c : digits)
       count = std::min(count * 10 + (c - '0'), most_seconds);

@@ -140,17 +140,20 @@ int dns_lookup::open_channel(const std::optional<name_server>& server,
   };
   // ares_getaddrinfo searches despite NOSEARCH, so the domain list is set
   // empty.
-  const int status = ares_init_options(
-      &channel_, &options,
-      ARES_OPT_FLAGS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_LOOKUPS
-          | (search_domains ? 0 : ARES_OPT_DOMAINS) | ARES_OPT_SOCK_STATE_CB);
+  int given = ARES_OPT_FLAGS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES
+              | ARES_OPT_LOOKUPS | (search_domains ? 0 : ARES_OPT_DOMAINS)
+              | ARES_OPT_SOCK_STATE_CB;
+#ifdef ARES_OPT_QUERY_CACHE
+  // Newer versions would keep answers for up to an hour, below our own cache.
+  options.qcache_max_ttl = 0;
+  given |= ARES_OPT_QUERY_CACHE;
+#endif
+  const int status = ares_init_options(&channel_, &options, given);
   if (status != ARES_SUCCESS || !server)
     return status;
-  ares_addr_port_node only{};
-  only.family = AF_INET;
-  only.udp_port = only.tcp_port = server->port;
-  std::memcpy(&only.addr.addr4, server->address.bytes.data() + 12, 4);
-  return ares_set_servers_ports(channel_, &only);
+  const auto only =
+      to_string(server->address) + ":" + std::to_string(server->port);
+  return ares_set_servers_ports_csv(channel_, only.c_str());
 }
 
 void dns_lookup::tick() {

@@ -1,6 +1,7 @@
 #include "store/pg/session.hpp"
 
 #include "store/error.hpp"
+#include "store/pg/adopted.hpp"
 #include "store/pg/link.hpp"
 #include "store/pg/socket_guard.hpp"
 #include "store/pg/sqlstate.hpp"
@@ -13,42 +14,6 @@
 namespace postrider::store {
 
 namespace {
-
-// Hands libpqxx a connection that was opened by our rules, once: by itself it
-// would connect anew behind our back.
-class given_once : public pqxx::connectionpolicy {
-public:
-  explicit given_once(PGconn* opened)
-      : connectionpolicy{std::string{}}, opened_{opened} {}
-
-  handle do_startconnect(handle known) override {
-    if (known == nullptr)
-      known = std::exchange(opened_, nullptr);
-    if (known == nullptr)
-      throw pqxx::broken_connection{"the connection to the database was lost"};
-    return known;
-  }
-  handle do_completeconnect(handle known) override { return known; }
-  handle do_dropconnect(handle known) noexcept override {
-    PQfinish(known);
-    return nullptr;
-  }
-  handle do_disconnect(handle known) noexcept override {
-    return do_dropconnect(known);
-  }
-
-private:
-  PGconn* opened_;
-};
-
-class adopted : private given_once, public pqxx::connection_base {
-public:
-  explicit adopted(PGconn* opened)
-      : given_once{opened}, connection_base{static_cast<given_once&>(*this)} {
-    init();
-  }
-  ~adopted() noexcept { close(); }
-};
 
 // The message without its detail, which may quote a row.
 std::string first_line(std::string_view text) {

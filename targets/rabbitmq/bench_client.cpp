@@ -1,7 +1,6 @@
 #include "targets/rabbitmq/bench_client.hpp"
 
-#include <amqp.h>
-#include <amqp_tcp_socket.h>
+#include "targets/rabbitmq/librabbitmq.hpp"
 
 #include <memory>
 #include <span>

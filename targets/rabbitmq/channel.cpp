@@ -1,8 +1,7 @@
 #include "targets/rabbitmq/channel.hpp"
 
 #include "targets/broker_target.hpp"
-
-#include <amqp.h>
+#include "targets/rabbitmq/librabbitmq.hpp"
 
 #include <algorithm>
 #include <utility>

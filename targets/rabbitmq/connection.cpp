@@ -2,8 +2,7 @@
 
 #include "core/http/percent_encoding.hpp"
 #include "targets/broker_target.hpp"
-
-#include <amqp.h>
+#include "targets/rabbitmq/librabbitmq.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "targets/rabbitmq/frame_reader.hpp"
 
-#include <amqp.h>
+#include "targets/rabbitmq/librabbitmq.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,8 +2,7 @@
 
 #include "core/version.hpp"
 #include "targets/broker_target.hpp"
-
-#include <amqp.h>
+#include "targets/rabbitmq/librabbitmq.hpp"
 
 #include <array>
 #include <charconv>

@@ -45,7 +45,8 @@ void try_pattern(const std::string& pattern, const std::string& text) {
         build_automata(tree, budget),
         [&](const auto& automaton) { return automaton.matches(text); });
     if (const auto portable = portable_pattern(tree))
-      always(re2::RE2::PartialMatch(text, *portable) == matched,
+      always(re2::RE2::PartialMatch({text.data(), text.size()}, *portable)
+                 == matched,
              "the automata agree with RE2");
   } catch (const pattern_error& error) {
     always(*error.what() != '\0', "a refusal says why");
