@@ -114,7 +114,8 @@ class CleanMachine(unittest.TestCase):
             systemd-run --unit=receiver postrider listen 127.0.0.1:9900""")
         wait_for(lambda: "changed: guard.allow" in self.journal())
         self.shell(f"""export {CONFIG}
-            postrider endpoints create http://localhost:9900/ --tenant acme
+            postrider endpoints create http://localhost:9900/ --tenant acme \\
+              --types order.paid
             postrider send order.paid --tenant acme --data 1 --wait
             systemctl stop receiver""")
 

@@ -24,13 +24,12 @@ class Root:
         # A private /run keeps systemd-nspawn's state off the host.
         return ["unshare", "--mount", "sh", "-c",
                 'mount -t tmpfs tmpfs /run && exec "$@"', "sh",
+                "env", "SYSTEMD_NSPAWN_TMPFS_TMP=0",
                 "systemd-nspawn", "--quiet", "--register=no", "--keep-unit",
                 "--console=pipe", f"--directory={self.path}", *options]
 
     def shell(self, script, *options):
-        # systemd-nspawn would hide the root's /tmp.
-        return run(*self.nspawn(f"--bind={self.path}/tmp:/tmp",
-                                f"--chdir={self.settings['WORKDIR']}",
+        return run(*self.nspawn(f"--chdir={self.settings['WORKDIR']}",
                                 *options, "sh", "-ec", script))
 
     def copy_from(self, folder, pattern, target):
