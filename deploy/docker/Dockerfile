@@ -1,4 +1,4 @@
-# From the repository root: docker build -f deploy/docker/Dockerfile -t postrider .
+# The build context is the repository root; see docs/containers.md.
 FROM debian:bookworm-slim AS build
 WORKDIR /src
 COPY . .
