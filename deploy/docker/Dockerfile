@@ -11,7 +11,7 @@ RUN apt-get update \
     apt-get install -y --no-install-recommends /tmp/postrider_*.deb \
  && rm -rf /tmp/postrider_*.deb /var/lib/apt/lists/* \
  && groupadd --gid 10001 postrider \
- && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /nonexistent \
+ && useradd --uid 10001 --gid 10001 --no-create-home --home-dir / \
     --shell /usr/sbin/nologin postrider
 # Numeric, so that Kubernetes can verify runAsNonRoot.
 USER 10001:10001

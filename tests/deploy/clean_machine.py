@@ -34,9 +34,13 @@ def wait_for(condition):
 
 
 def child_of(process, name):
-    return wait_for(lambda: subprocess.run(
-        ["pgrep", "--parent", str(process.pid), "--exact", name],
-        capture_output=True, text=True).stdout.strip())
+    def find():
+        assert process.poll() is None, f"{name} exited"
+        return subprocess.run(
+            ["pgrep", "--parent", str(process.pid), "--exact", name],
+            capture_output=True, text=True).stdout.strip()
+
+    return wait_for(find)
 
 
 def documented_service_setup():
