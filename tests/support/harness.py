@@ -132,9 +132,16 @@ def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
             "retention.events=0s", "retention.attempts=0s", "retention.keys=0s",
             "retention.dead_letters=0s", "retention.audit_log=0s", *settings):
         command += ["--set", setting]
+    with serving(command, environment(db)) as clients:
+        yield clients
+
+
+@contextmanager
+def serving(command: list[Any],
+            variables: dict[str, str]) -> Iterator[tuple[Client, Client]]:
+    """Like `node`, for any `serve` command line."""
     with tempfile.NamedTemporaryFile() as output, subprocess.Popen(
-            command, env=environment(db), stdout=output,
-            stderr=output) as process:
+            command, env=variables, stdout=output, stderr=output) as process:
         log = Path(output.name)
 
         def find_ports() -> re.Match[str] | None:

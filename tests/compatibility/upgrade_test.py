@@ -1,0 +1,299 @@
+"""docs/upgrading.md, applied to running nodes of the real release."""
+import random
+import re
+import tempfile
+import unittest
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
+from pathlib import Path
+
+from psycopg2.errors import ObjectNotInPrerequisiteState
+
+from harness import (BINARY, MASTER_KEY, TIMEOUT, database, environment, poll,
+                     postrider, serving, sql)
+from procedures import commands, shell
+from release_binary import (OLD, old_postrider, settings, skip_without_release,
+                            write_config)
+from traffic import (TENANT, TYPES, Producer, Receiver, await_events, number_of,
+                     over_http, over_sql)
+
+KINDS = ("healthy", "flaky", "healthy", "failing", "healthy", "paused",
+         "rejecting")
+SECRET_HEADER = {"X-Api-Key": "test-only"}
+TOMORROW = "select to_json(now() + interval '1 day')"
+SCHEDULE = """select from postrider.publish('acme', 'later.on', '{}'::text,
+                                            deliver_at => now() + '1 day')"""
+
+
+class Node:
+    """A host with a configuration file, whose service runs either binary."""
+
+    def __init__(self, name, folder, db):
+        self.name = name
+        self.config = folder / f"{name}.toml"
+        write_config(self.config, **settings(name), shutdown={"delay": "3s"},
+                     storage={"url": db, "secret_key_file": str(MASTER_KEY)})
+        self.service = ExitStack()
+        self.clients = None
+        self.starts = 0
+        self.log = []
+
+    def start(self, binary):
+        self.binary = binary
+        self.starts += 1
+        # The User-Agent tells which process sent a request.
+        self.agent = f"{self.name}/{self.starts}"
+        self.api, self.admin = self.clients = self.service.enter_context(
+            serving([binary, "serve", "--config", self.config], environment()
+                    | {"POSTRIDER_HTTP__USER_AGENT": self.agent}))
+
+    def stop(self):
+        if self.clients:
+            self.api.process.terminate()
+            self.api.process.wait(TIMEOUT)
+            self.clients = None
+            self.log += self.api.log.read_text().splitlines()
+        self.service.close()
+
+    def shell(self, script):
+        return shell(script, self.config.parent,
+                     POSTRIDER_CONFIG=str(self.config),
+                     POSTRIDER_URL=f"http://127.0.0.1:{self.api.port}",
+                     POSTRIDER_ADMIN_URL=f"http://127.0.0.1:{self.admin.port}")
+
+
+class RollingUpgrade(unittest.TestCase):
+    def setUp(self):
+        self.db = self.enterContext(database())
+        self.receiver = self.enterContext(Receiver())
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.nodes = [Node(name, folder, self.db) for name in "abc"]
+        self.accepted_by = Counter()
+        self.unused = {"tenant": TENANT, "types": ["never.published"],
+                       "url": f"http://127.0.0.1:{self.receiver.server_port}/"}
+        old_postrider("migrate", "up", "--config", self.nodes[0].config)
+        for node in self.nodes:
+            self.addCleanup(node.stop)
+        self.on_every_node(lambda node: node.start(OLD))
+
+    def on_every_node(self, action):
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(action, self.nodes))
+
+    def test_three_nodes_under_load(self):
+        a, b, c = self.nodes
+        check, migrate, restart, confirm = commands("upgrading.md", "Procedure")
+        self.create_endpoints(a.api)
+        with ExitStack() as load:
+            self.start_producers(load)
+            self.await_every_state(a.api)
+            self.dead_letter = a.api.call(
+                "GET", "/v1/dead-letters")["data"][0]["id"]
+            self.exercise()
+
+            self.assertEqual(self.schema(), 36)
+            a.shell(check)
+            a.shell(migrate)
+            self.assertGreater(self.schema(), 36)
+            self.exercise()
+
+            for node in self.nodes:
+                self.restart(node, BINARY, restart)
+                self.exercise()
+            # The rollback, and the upgrade again.
+            for binary in OLD, BINARY:
+                self.restart(b, binary, restart)
+                self.exercise()
+            listed = a.shell(confirm)
+            version = postrider("--version").strip()
+            self.assertEqual(
+                [("active" in line, version in line)
+                 for line in listed.splitlines() if "VERSION" not in line],
+                [(True, True)] * 3, listed)
+
+            self.await_every_state(a.api)
+            self.recover(a.api)
+            for name, response in self.try_new_features(a.api):
+                self.assertLess(response.status, 300, (name, response.body))
+            sql(self.db, SCHEDULE)
+            await_events(self.producers, 10)
+        self.check_deliveries(c.api)
+        self.check_logs()
+
+    def schema(self):
+        return sql(self.db, "select max(number) from postrider.migration")[0][0]
+
+    def create_endpoints(self, api):
+        self.key = api.call("POST", "/v1/api-keys", {
+            "name": "shop", "scopes": ["ingest"]})["key"]
+        api.call("PUT", f"/v1/tenants/{TENANT}", {})
+        api.call("PUT", f"/v1/event-types/{TYPES[0]}", {
+            "validate": "reject",
+            "schema": {"type": "object", "required": ["key"], "properties": {
+                "key": {"type": "string", "pattern": "^[a-z]+-[0-9]+$"}}}})
+        # Spreads the endpoints over the partitions of all nodes.
+        sql(self.db, "alter table postrider.endpoint alter id set increment 7")
+        for type in TYPES:
+            for kind in KINDS:
+                self.receiver.subscribe(api, kind, type, headers=SECRET_HEADER)
+        for endpoint in self.receiver.ids("paused"):
+            api.call("POST", f"/v1/endpoints/{endpoint}/pause", {})
+
+        def flaky(request):
+            # The first events of one producer fail throughout the upgrade.
+            fails = (request.key in [f"http-{n}" for n in range(len(TYPES))]
+                     or number_of(request.key) % 7 == 6
+                     and request.number("Attempt") == 0)
+            return 500 if fails else 204
+
+        self.receiver.behaviour = {
+            "flaky": flaky, "failing": lambda _: 503,
+            "rejecting": lambda request:
+                400 if number_of(request.key) % 9 == 0 else 204}
+
+    def balance(self):
+        """A load balancer: any node whose /readyz succeeds."""
+        for node in random.sample(self.nodes, len(self.nodes)):
+            with suppress(OSError):
+                if (clients := node.clients) and clients[1].request(
+                        "GET", "/readyz").status == 200:
+                    self.accepted_by[node.agent] += 1
+                    return clients[0]
+        raise AssertionError("no node is ready")
+
+    def start_producers(self, stack):
+        self.producers = [
+            stack.enter_context(Producer(name, publish)) for name, publish in (
+                ("http", over_http(self.balance, self.key)),
+                ("sql", stack.enter_context(over_sql(self.db))),
+                ("batch", stack.enter_context(over_sql(self.db, batch=True))))]
+
+    def await_every_state(self, api):
+        """Retries, open circuits, held deliveries and dead letters exist."""
+        for kind, state in (("flaky", "retrying"), ("failing", "held"),
+                            ("paused", "held"), ("rejecting", "failed")):
+            for endpoint in self.receiver.ids(kind):
+                path = f"/v1/deliveries?endpoint={endpoint}&state={state}"
+                self.assertTrue(poll(lambda: api.call("GET", path)["data"]),
+                                (kind, state))
+
+    def restart(self, node, binary, script):
+        service, wait = script.split("\n", 1)
+        self.assertEqual(service, "systemctl restart postrider")
+        node.stop()
+        node.start(binary)
+        node.shell(wait)
+
+    def exercise(self):
+        """Keeps this mix of versions until each node has done every job."""
+        print("running:", *("old" if node.binary == OLD else "new"
+                            for node in self.nodes), "on schema", self.schema())
+        since = len(self.receiver.requests)
+        self.accepted_by.clear()
+        self.on_every_node(lambda node: self.manage(node.api))
+        await_events(self.producers, 10)
+
+        def idle():
+            sent = Counter(request.headers["User-Agent"]
+                           for request in self.receiver.requests[since:])
+            return [node.agent for node in self.nodes
+                    if sent[node.agent] < 30
+                    or self.accepted_by[node.agent] < 5]
+
+        self.assertTrue(poll(lambda: not idle()), idle())
+        new = [node for node in self.nodes if node.binary != OLD]
+        if 0 < len(new) < len(self.nodes):
+            for name, response in self.try_new_features(new[0].api):
+                self.assertEqual((response.status, response.json().get("code")),
+                                 (409, "upgrade_in_progress"), name)
+            self.assertRaises(ObjectNotInPrerequisiteState, sql, self.db,
+                              SCHEDULE)
+
+    def manage(self, api):
+        """Reads and writes what the other version also reads and writes."""
+        for path in ("endpoints", "events", "deliveries", "attempts", "nodes",
+                     "dead-letters", "dead-letters/summary", "audit-log",
+                     "tenants", "api-keys", "event-types", "operations",
+                     "series?metric=deliveries"):
+            api.call("GET", f"/v1/{path}")
+        for kind in "healthy", "failing":
+            path = f"/v1/endpoints/{random.choice(self.receiver.ids(kind))}"
+            api.call("PATCH", path, {"headers": SECRET_HEADER})
+            api.call("GET", f"{path}/health")
+            api.call("GET", f"{path}/stats")
+        path = "/v1/endpoints/" + api.call("POST", "/v1/endpoints",
+                                           self.unused)["id"]
+        for action in "secret/rotate", "pause", "resume", "disable", "enable":
+            api.call("POST", f"{path}/{action}", {})
+        api.call("DELETE", path)
+
+    def try_new_features(self, api):
+        for fields in (
+                {"ordering": "strict"}, {"order_group": "app"},
+                {"ordering_key": "json:/key"}, {"commit_order": True},
+                {"stream_sequence": True}, {"format": "envelope"},
+                {"profile": "relay"}, {"filter": {"payload": {"a": [1]}}},
+                {"batch": {}}):
+            yield fields, api.request("POST", "/v1/endpoints",
+                                      self.unused | fields)
+        for method, path, body in (
+                ("POST", f"deliveries/{self.dead_letter}/reset", None),
+                ("POST", f"tenants/{TENANT}/portal", {}),
+                ("PUT", "sources/github", {
+                    "tenant": TENANT, "provider": "github",
+                    "secret": "test-only-" * 3}),
+                ("PUT", "event-types/tree.grown", {"schema": {
+                    "properties": {"branch": {"$ref": "#"}}}}),
+                ("POST", "events", {
+                    "tenant": TENANT, "type": "later.on", "payload": {},
+                    "deliver_at": sql(self.db, TOMORROW)[0][0]})):
+            yield path, api.request(method, f"/v1/{path}", body)
+
+    def recover(self, api):
+        self.receiver.behaviour = {}
+        for endpoint in self.receiver.ids("paused"):
+            api.call("POST", f"/v1/endpoints/{endpoint}/resume", {})
+        # The release's backoff has grown to a minute or more by now.
+        for endpoint in self.receiver.ids("failing"):
+            api.call("POST", f"/v1/endpoints/{endpoint}/enable", {})
+
+    def check_deliveries(self, api):
+        accepted = {key: event for producer in self.producers
+                    for key, event in producer.accepted.items()}
+        # One was reset as a new feature.
+        dead = sum(one.status == 400 for one in self.receiver.requests) - 1
+        self.assertTrue(poll(lambda: dead == api.call(
+            "GET", "/v1/dead-letters/summary")["count"]))
+        api.call("POST", "/v1/dead-letters/retry",
+                 {"tenant": TENANT, "expect_count": dead})
+        self.receiver.await_all(accepted)
+        self.assertTrue(poll(lambda: not sql(
+            self.db, "select from postrider.delivery")))
+        self.assertEqual(sql(self.db, "select count(*) from postrider.attempt"),
+                         [(len(self.receiver.requests),)])
+        self.receiver.check_contents(accepted)
+        # The reset one is attempt 0 for the second time.
+        reset = [one for one in self.receiver.requests
+                 if one.headers["webhook-id"] == self.dead_letter]
+        self.assertEqual([one.status for one in reset], [400, 204])
+        reset[1].headers.replace_header("X-Postrider-Attempt", "1")
+        self.receiver.check_no_duplicates()
+        self.receiver.check_order()
+        self.assertEqual({request.headers["X-Api-Key"]
+                          for request in self.receiver.requests}, {"test-only"})
+        print(len(accepted), "events,", len(self.receiver.requests), "requests")
+
+    def check_logs(self):
+        self.on_every_node(Node.stop)
+        for node in self.nodes:
+            stops = [line for line in node.log if '"msg":"stopped"' in line]
+            self.assertEqual(len(stops), node.starts)
+            self.assertEqual([line for line in node.log if re.search(
+                '"level":"(error|critical)"|database operation failed', line)],
+                [])
+
+
+if __name__ == "__main__":
+    skip_without_release()
+    unittest.main()
