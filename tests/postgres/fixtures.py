@@ -109,6 +109,14 @@ def server(command, folder, url, stop):
             process.send_signal(stop)
 
 
+def postgres(folder):
+    """Runs the cluster in `folder/data` and yields its superuser URL."""
+    return server([PROGRAMS / "postgres", "-D", "data", "-k", folder,
+                   "--listen_addresses=", "--wal_level=logical"], folder,
+                  f"host={folder} user=postgres dbname=postgres",
+                  signal.SIGQUIT)
+
+
 @contextmanager
 def cluster():
     """Yields the superuser URL of a new cluster with logical replication."""
@@ -117,10 +125,7 @@ def cluster():
             [PROGRAMS / "initdb", "data", "--username=postgres", "--auth=trust",
              "--encoding=UTF8", "--locale=C", "--no-sync"],
             cwd=folder, user=SERVER_USER)
-        with server([PROGRAMS / "postgres", "-D", "data", "-k", folder,
-                     "--listen_addresses=", "--wal_level=logical"], folder,
-                    f"host={folder} user=postgres dbname=postgres",
-                    signal.SIGQUIT) as url:
+        with postgres(folder) as url:
             yield url
 
 
