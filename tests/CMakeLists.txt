@@ -101,3 +101,5 @@ foreach(script IN LISTS scripts)
     set_tests_properties(${name} PROPERTIES RESOURCE_LOCK rabbitmq TIMEOUT 360)
   endif()
 endforeach()
+# It restarts nodes five times, and the release's binary is not optimized.
+set_tests_properties(compatibility.upgrade PROPERTIES TIMEOUT 360)
