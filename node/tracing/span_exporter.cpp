@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <atomic>
 #include <future>
 #include <thread>
 #include <utility>
@@ -92,7 +93,8 @@ public:
     std::unique_lock lock{mutex_};
     stopping_ = true;
     changed_.notify_all();
-    changed_.wait_for(lock, flush_limit, [this] { return flushed_; });
+    changed_.wait_for(lock, flush_limit, [this] { return flushed_.load(); });
+    flushed_ = true;
     lock.unlock();
     client_.stop();
     thread_.join();
@@ -125,7 +127,11 @@ private:
   }
 
   void export_batch(const std::vector<tracing::span>& spans) {
-    const auto result = post_with_retries(encode(spans));
+    attempt_result result;
+    result.error = attempt_error::cancelled;
+    // Encoding the rest of a long queue would take seconds.
+    if (!flushed_)
+      result = post_with_retries(encode(spans));
     const auto lost =
         is_exported(result) ? std::min<std::uint64_t>(
             tracing::rejected_spans(result.body_excerpt), spans.size())
@@ -215,7 +221,7 @@ private:
   std::mutex mutex_;
   std::condition_variable changed_;
   bool stopping_ = false;
-  bool flushed_ = false;
+  std::atomic<bool> flushed_{false}; ///< or given up; written under `mutex_`
   std::thread thread_;
 };
 

@@ -20,7 +20,8 @@ class ExportTest(TracingCase):
         self.collector = self.enterContext(Collector(mutual_tls=True))
         self.start(
             EXPORTER_OTLP_TRACES_ENDPOINT=f"{self.collector.url}/in?a=1",
-            EXPORTER_OTLP_PROTOCOL="HTTP/JSON", EXPORTER_OTLP_COMPRESSION="gzip",
+            EXPORTER_OTLP_PROTOCOL="HTTP/JSON",
+            EXPORTER_OTLP_COMPRESSION="gzip",
             EXPORTER_OTLP_HEADERS="Authorization=Basic%20YQ==, x-team = a+b",
             EXPORTER_OTLP_CERTIFICATE=str(TLS_CERT),
             EXPORTER_OTLP_CLIENT_CERTIFICATE=str(TLS_CERT),
@@ -71,9 +72,9 @@ class ExportTest(TracingCase):
     def test_delivers_while_the_collector_refuses_connections(self):
         closed = self.enterContext(socket.socket())
         closed.bind(("127.0.0.1", 0))
-        self.start(
-            EXPORTER_OTLP_ENDPOINT=f"http://127.0.0.1:{closed.getsockname()[1]}",
-            BSP_EXPORT_TIMEOUT="1000")
+        port = closed.getsockname()[1]
+        self.start(EXPORTER_OTLP_ENDPOINT=f"http://127.0.0.1:{port}",
+                   BSP_EXPORT_TIMEOUT="1000")
         self.endpoint()
         self.deliver(5)
         self.assertTrue(poll(lambda: self.counted("failed") == 10))
@@ -96,7 +97,8 @@ class ExportTest(TracingCase):
 
     def test_a_request_times_out_and_is_repeated(self):
         answers = [self.collector.hang]
-        self.collector.answer = lambda: answers.pop()() if answers else (200, b"")
+        self.collector.answer = lambda: (
+            answers.pop()() if answers else (200, b""))
         self.start(EXPORTER_OTLP_TIMEOUT="2000")
         self.publish()
         self.assertTrue(poll(lambda: self.counted("exported") == 1))
@@ -121,7 +123,8 @@ class ExportTest(TracingCase):
         for name, value in (("EXPORTER_OTLP_PROTOCOL", "grpc"),
                             ("EXPORTER_OTLP_CERTIFICATE", str(MASTER_KEY)),
                             ("EXPORTER_OTLP_CLIENT_KEY", str(TLS_KEY))):
-            with otel(EXPORTER_OTLP_ENDPOINT=self.collector.url, **{name: value}):
+            with otel(EXPORTER_OTLP_ENDPOINT=self.collector.url,
+                      **{name: value}):
                 checked = subprocess.run(
                     [BINARY, "check-config", "--embedded"], env=environment(),
                     text=True, capture_output=True, check=True)

@@ -29,7 +29,9 @@ REQUEST = {1: ("resourceSpans", [{
 
 
 def varint(first: int, rest: Iterator[int]) -> int:
-    return first if first < 128 else first - 128 + 128 * varint(next(rest), rest)
+    if first < 128:
+        return first
+    return first - 128 + 128 * varint(next(rest), rest)
 
 
 def from_protobuf(data: bytes, fields: dict[int, Any]) -> dict[str, Any]:
@@ -127,7 +129,8 @@ class Collector:
     def spans(self, name: str = "") -> list[dict[str, Any]]:
         """In the order in which they started."""
         return sorted((span for export in list(self.accepted)
-                       for span in export.spans() if name in ("", span["name"])),
+                       for span in export.spans()
+                       if name in ("", span["name"])),
                       key=lambda span: int(span["startTimeUnixNano"]))
 
     def wait_for(self, count: int, name: str = "") -> list[dict[str, Any]]:

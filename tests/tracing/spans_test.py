@@ -3,9 +3,13 @@ import json
 import subprocess
 import tempfile
 import unittest
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
+from unittest import mock
 
-from harness import BINARY, MASTER_KEY, TLS_CERT, environment, poll, sql
+from harness import (API_KEY, BINARY, MASTER_KEY, TLS_CERT, database,
+                     environment, node, poll, sql)
 from kafka_mock import MockCluster, ensure_topic, records
 from tracing_case import PARENT, SAMPLED, TRACE, TracingCase, otel, traceparent
 
@@ -46,6 +50,7 @@ class SpansTest(TracingCase):
             "service.instance.id": "front", "postrider.tenant": "acme",
             "postrider.event.id": event["id"], "postrider.event.type": "paid",
             "postrider.ingest.deliveries": 1})
+        delivery = self.webhooks[0].headers["webhook-id"]
         for number, span in enumerate(attempts):
             self.assert_has(span, {
                 "name": "POST", "kind": 3, "traceId": TRACE,
@@ -54,7 +59,7 @@ class SpansTest(TracingCase):
                 "http.response.status_code": 503, "server.address": "127.0.0.1",
                 "http.request.resend_count": number or None,
                 "postrider.endpoint.id": endpoint["id"],
-                "postrider.delivery.id": self.webhooks[0].headers["webhook-id"]})
+                "postrider.delivery.id": delivery})
             self.assertLess(int(span["startTimeUnixNano"]),
                             int(span["endTimeUnixNano"]))
         self.assertEqual(sent, [traceparent(span) for span in attempts])
@@ -63,7 +68,8 @@ class SpansTest(TracingCase):
     def test_off_without_an_endpoint_or_when_disabled(self):
         expected = []
         for variables in ({"EXPORTER_OTLP_ENDPOINT": ""},
-                          {"SDK_DISABLED": " True"}, {"TRACES_EXPORTER": "none"}):
+                          {"SDK_DISABLED": " True"},
+                          {"TRACES_EXPORTER": "none"}):
             self.start(**variables)
             if not expected:
                 self.endpoint(ordering="fifo")
@@ -105,6 +111,52 @@ class SpansTest(TracingCase):
         attempt, = self.collector.wait_for(1, "POST")
         self.assert_has(attempt, {"parentSpanId": spans[0]["spanId"],
                                   "status": None, "error.type": None})
+
+    def test_cloud_events_and_both_kinds_of_source_have_an_ingest_span(self):
+        app = self.enterContext(database())
+        sql(app, """
+            create table outbox as select '1' as id, 'paid' as type,
+              '{}' as payload, 'a' as aggregateid, %s as headers,
+              null::timestamptz as published_at;
+            alter table outbox add primary key (id)""",
+            json.dumps({"traceparent": SAMPLED}))
+        file = self.enterContext(tempfile.NamedTemporaryFile("w"))
+        file.write(f"""
+            [[tenant]]
+            id = "acme"
+            [[source]]
+            name = "shop"
+            kind = "postgresql-outbox"
+            url = "{app}"
+            tenant = "acme"
+            columns = {{ headers = "headers", order = "id" }}
+            [[source]]
+            name = "git"
+            tenant = "acme"
+            provider = "gitlab"
+            secret = "a-token-of-some-length"
+            """)
+        file.flush()
+        with otel(EXPORTER_OTLP_ENDPOINT=self.collector.url,
+                  BSP_SCHEDULE_DELAY="20"), mock.patch(
+                      "harness.environment", lambda db: environment(db) | {
+                          "POSTRIDER_CONFIG": file.name}):
+            api, _ = self.enterContext(node(self.db))
+        for path, headers in (
+                ("/in/git", {"X-Gitlab-Token": "a-token-of-some-length"}),
+                ("/v1/events", {
+                    "Authorization": f"Bearer {API_KEY.read_text().strip()}",
+                    "ce-specversion": "1.0", "ce-id": "1", "ce-source": "/a",
+                    "ce-type": "cloud", "ce-tenant": "acme"})):
+            with closing(HTTPConnection("127.0.0.1", api.port)) as connection:
+                connection.request("POST", path, "{}", headers | {
+                    "Content-Type": "application/json", "traceparent": SAMPLED})
+                response = connection.getresponse()
+                self.assertLess(response.status, 300, response.read())
+        self.assertCountEqual(
+            [(span["postrider.event.type"], span["parentSpanId"])
+             for span in self.collector.wait_for(3)],
+            [(kind, PARENT) for kind in ("paid", "webhook", "cloud")])
 
     def test_an_unsampled_parent_is_forwarded_unchanged(self):
         unsampled = f"00-{TRACE}-{PARENT}-00"
@@ -148,12 +200,13 @@ class SpansTest(TracingCase):
         self.assertTrue(poll(lambda: len(self.collector.spans()) >= 4))
         first, retry = self.webhooks[:2]
         self.assertEqual(first.body, retry.body)
-        self.assertEqual([item["traceparent"] for item in json.loads(first.body)],
-                         [SAMPLED, other])
+        self.assertEqual(
+            [item["traceparent"] for item in json.loads(first.body)],
+            [SAMPLED, other])
         for number, request in enumerate((first, retry)):
-            leader, companion = (span for span in self.collector.spans()
-                                 if span["postrider.attempt"] == number)
-            self.assertEqual(request.headers["traceparent"], traceparent(leader))
+            leader, companion = self.collector.spans()[2 * number:][:2]
+            self.assertEqual(request.headers["traceparent"],
+                             traceparent(leader))
             self.assert_has(companion, {
                 "traceId": "1" * 32, "postrider.batch.size": 2,
                 "links": [{"traceId": TRACE, "spanId": leader["spanId"]}]})

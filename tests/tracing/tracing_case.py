@@ -70,8 +70,8 @@ class TracingCase(unittest.TestCase):
 
     def counted(self, result: str) -> int:
         page = self.admin.request("GET", "/metrics").body.decode()
-        return int(re.findall(
-            rf'postrider_trace_spans_total{{result="{result}"}} (\d+)', page)[0])
+        series = f'postrider_trace_spans_total{{result="{result}"}}'
+        return int(re.findall(series + r" (\d+)", page)[0])
 
     def logged(self, component: str) -> list[dict[str, Any]]:
         assert self.api.log
