@@ -8,7 +8,7 @@ namespace postrider::api {
 
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string json_string(std::string_view text) {
   json_writer out;
   out.string(text);
   return out.take();
@@ -68,7 +68,7 @@ shape patch_of(const shape& whole, std::string name, std::string about,
 std::string with_description(std::string schema, std::string_view about) {
   if (about.empty())
     return schema;
-  const auto text = R"("description":)" + quoted(about);
+  const auto text = R"("description":)" + json_string(about);
   return schema.insert(1, schema == "{}" ? text : text + ',');
 }
 
@@ -97,7 +97,7 @@ std::string number_from(double lowest, double highest) {
 std::string one_of(const std::vector<std::string_view>& words) {
   std::string out = R"({"type":"string","enum":[)";
   for (const auto word : words)
-    out.append(out.back() == '[' ? "" : ",").append(quoted(word));
+    out.append(out.back() == '[' ? "" : ",").append(json_string(word));
   return out + "]}";
 }
 
@@ -119,11 +119,12 @@ std::string object_of(const std::vector<member>& members) {
   std::string required;
   for (const auto& one : members) {
     properties.append(properties.empty() ? "" : ",")
-        .append(quoted(one.name))
+        .append(json_string(one.name))
         .append(":")
         .append(with_description(one.schema, one.about));
     if (one.always)
-      required.append(required.empty() ? "" : ",").append(quoted(one.name));
+      required.append(required.empty() ? "" : ",")
+          .append(json_string(one.name));
   }
   return R"({"type":"object","properties":{)" + properties + R"(},"required":[)"
          + required + R"(]})";

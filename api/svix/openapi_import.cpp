@@ -19,7 +19,7 @@ constexpr int max_nesting = 128;
 constexpr std::string_view components_prefix = "#/components/schemas/";
 
 /// Null if `object` has no such member or is not an object.
-const json& child(const json& object, const std::string& name) {
+const json& child(const json& object, std::string_view name) {
   static const json absent;
   const auto found = object.find(name);
   return found == object.end() ? absent : *found;
