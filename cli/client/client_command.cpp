@@ -17,9 +17,16 @@ struct filtered_list_options : list_options {
   std::map<std::string, std::string> values; ///< by filter name
 };
 
+// CLI11 2.4 refuses to add --q beside -q, although it parses both. So the
+// option is added under another name, which only a subclass may change.
+struct long_names : CLI::Option {
+  static auto& of(CLI::Option& option) { return option.*&long_names::lnames_; }
+};
+
 CLI::Option* add_list_filter(CLI::App& command, const list_filter& filter,
                              std::string& into) {
-  auto* option = command.add_option("--" + filter.name, into, filter.help);
+  auto* option = command.add_option("--unnamed", into, filter.help);
+  long_names::of(*option) = {filter.name};
   if (!filter.choices.empty())
     option->check(one_of(filter.choices));
   return option->envname(filter.environment_variable)
