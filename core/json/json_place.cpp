@@ -2,6 +2,8 @@
 
 #include <simdjson.h>
 
+#include <string>
+
 namespace postrider::api {
 
 namespace {
@@ -108,10 +110,14 @@ std::size_t find_control(std::string_view text) {
 } // namespace
 
 std::size_t find_json_fault(std::string_view text) {
-  simdjson::padded_string copy{text};
+  const auto first = std::min(text.find_first_not_of(" \t\r\n"), text.size());
+  // Newer versions of simdjson do not enter a root that the last token does not
+  // close.
+  const simdjson::padded_string copy{
+      std::string{text} + (text.substr(first).starts_with('[') ? " ]" : " }")};
   ondemand::parser parser;
   // Deep enough to reach the level at which the text is refused.
-  if (parser.allocate(text.size(), max_depth + 2))
+  if (parser.allocate(copy.size(), max_depth + 2))
     return text.size();
   ondemand::document document;
   if (auto error = parser.iterate(copy).get(document))
@@ -120,7 +126,7 @@ std::size_t find_json_fault(std::string_view text) {
   reader read;
   ondemand::value root;
   if (document.get_value().get(root))
-    return std::min(text.find_first_not_of(" \t\r\n"), text.size());
+    return first;
   auto error = read.read(root);
   const char* at = nullptr;
   if (is_of_a_token(error))

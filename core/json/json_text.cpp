@@ -17,10 +17,24 @@ using simdjson::error_code;
 
 constexpr std::string_view space = " \t\r\n";
 
+/// Newer versions of simdjson have a code of its own for an integer beyond 64
+/// bits, which older ones report like any other number they cannot hold.
+template <class Code>
+Code as_number_error(Code error) {
+  if constexpr (requires { Code::BIGINT_ERROR; })
+    return error == Code::BIGINT_ERROR ? Code::NUMBER_ERROR : error;
+  else
+    return error;
+}
+
 error_code judge(std::string_view text, bool padded) {
+  // Newer versions of simdjson would skip it.
+  if (without_bom(text).size() != text.size())
+    return error_code::TAPE_ERROR;
   // Its memory is kept: some 15 times the largest text of the thread.
   thread_local simdjson::dom::parser parser;
-  return parser.parse(text.data(), text.size(), !padded).error();
+  return as_number_error(
+      parser.parse(text.data(), text.size(), !padded).error());
 }
 
 std::string_view describe(error_code error) {
@@ -87,6 +101,10 @@ json_fault explain(error_code error, std::string_view text) {
     break;
   }
   auto place = find_json_fault(text);
+  // Newer versions of simdjson take a misplaced comma for a bad number.
+  if (error == error_code::NUMBER_ERROR
+      && text.find_first_of("-0123456789", place) != place)
+    error = error_code::TAPE_ERROR;
   if (place == text.size() && error == error_code::TAPE_ERROR)
     return {place, "unexpected end of JSON input"};
   // The parser stops either at the offending token or just after it.
