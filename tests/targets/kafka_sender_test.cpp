@@ -52,6 +52,8 @@ protected:
   /// The topic `stalled` has no leader.
   void start(int brokers = 1) {
     cluster = rd_kafka_mock_cluster_new(host, brokers);
+    for (const auto* topic : {"a", "b"})
+      rd_kafka_mock_topic_create(cluster, topic, 4, 1);
     rd_kafka_mock_topic_create(cluster, "stalled", 1, 1);
     rd_kafka_mock_partition_set_leader(cluster, "stalled", 0, -1);
     loop = std::make_shared<net::http_client>(options);
