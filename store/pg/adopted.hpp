@@ -52,7 +52,7 @@ public:
       : given_once{opened}, connection_base{static_cast<given_once&>(*this)} {
     init();
   }
-  ~adopted() noexcept { close(); }
+  ~adopted() noexcept override { close(); }
 };
 
 #endif

@@ -51,12 +51,13 @@ class EmbeddedPrograms(unittest.TestCase):
                       self.failure(self.installation(9), "/usr/bin"))
 
     def test_the_right_version_is_found_in_path(self):
-        self.assertIn("stand-in 99 was started",
-                      self.failure(self.installation(98), self.installation(99)))
+        said = self.failure(self.installation(98), self.installation(99))
+        self.assertIn("stand-in 99 was started", said)
 
     def test_pg_config_names_a_folder_outside_path(self):
-        write_program(self.root / "bin/pg_config", f"echo {self.installation(99)}")
-        self.assertIn("stand-in 99 was started", self.failure(self.root / "bin"))
+        folder = self.root / "bin"
+        write_program(folder / "pg_config", f"echo {self.installation(99)}")
+        self.assertIn("stand-in 99 was started", self.failure(folder))
 
 
 if __name__ == "__main__":
