@@ -143,6 +143,7 @@ void submit_message(const call_ptr& request, new_event event,
     return answer(*request, *std::move(refused));
   if (!event.key.empty())
     event.fingerprint = fingerprint_of(event);
+  inherit_trace(event, request->request.find("traceparent"));
   store::event_row row;
   row.tenant = event.tenant;
   row.key = event.key;

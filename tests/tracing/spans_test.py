@@ -94,6 +94,21 @@ class SpansTest(TracingCase):
             2 * [(TRACE, PARENT), (own, None)])
         self.assertCountEqual(self.delivered(4), map(traceparent, spans))
 
+    def test_every_publishing_route_continues_the_header(self):
+        self.start()
+        event = {"tenant": "acme", "type": "paid", "payload": {}}
+        routes = {"/v1/events": event, "/v1/events/batch": [event],
+                  "/api/v1/app/acme/msg": {"eventType": "paid", "payload": {}}}
+        for path, body in routes.items():
+            with closing(HTTPConnection("127.0.0.1", self.api.port)) as http:
+                http.request("POST", path, json.dumps(body), {
+                    "Authorization": f"Bearer {API_KEY.read_text().strip()}",
+                    "Content-Type": "application/json", "traceparent": SAMPLED})
+                self.assertLess(http.getresponse().status, 300, path)
+        self.assertEqual([(span["traceId"], span.get("parentSpanId"))
+                          for span in self.collector.wait_for(3, "ingest")],
+                         3 * [(TRACE, PARENT)])
+
     def test_republishing_and_rejection(self):
         self.start()
         self.endpoint()
