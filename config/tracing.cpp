@@ -251,9 +251,14 @@ private:
   double ratio(const variable& from) {
     if (from.value.empty())
       return 1;
+    // Misreading "1%" or "0,01" as invalid would sample everything.
+    const bool percent = from.value.ends_with('%');
+    std::string text{trim(std::string_view{from.value}.substr(
+        0, from.value.size() - (percent ? 1 : 0)))};
+    std::ranges::replace(text, ',', '.');
     char* end = nullptr;
-    const auto value = std::strtod(from.value.c_str(), &end);
-    if (end == from.value.c_str() + from.value.size() && value >= 0
+    const auto value = std::strtod(text.c_str(), &end) / (percent ? 100 : 1);
+    if (!text.empty() && end == text.c_str() + text.size() && value >= 0
         && value <= 1)
       return value;
     warn(from, "must be a number from 0 to 1, such as 0.01; using 1");

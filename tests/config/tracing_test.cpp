@@ -80,6 +80,15 @@ TEST_F(OtelVariables, ReadsEverySampler) {
     }
 }
 
+TEST_F(OtelVariables, ReadsARatioAsPeopleWriteIt) {
+  for (const auto* ratio : {"0.015", "0,015", "1.5%", "1,5 %", "1.5e-2"}) {
+    const auto read = with(
+        {{"TRACES_SAMPLER", "traceidratio"}, {"TRACES_SAMPLER_ARG", ratio}});
+    EXPECT_DOUBLE_EQ(read.value().sampler.ratio, 0.015) << ratio;
+    EXPECT_TRUE(warnings_.empty()) << ratio;
+  }
+}
+
 TEST_F(OtelVariables, BoundsEveryLimit) {
   const auto read = with({{"BSP_MAX_QUEUE_SIZE", "100"},
                           {"BSP_MAX_EXPORT_BATCH_SIZE", "101"},
@@ -123,7 +132,7 @@ TEST_F(OtelVariables, WarnsOfABadValueWithoutRepeatingIt) {
     EXPECT_EQ(warnings_[0].where, "OTEL_" + name);
     EXPECT_EQ(warnings_[0].what.find("hidden"), std::string::npos) << name;
   }
-  for (const auto* ratio : {"1%", "0,5", "2", "-0.1", "nan"}) {
+  for (const auto* ratio : {"101%", "%", "0,5,1", "2", "-0.1", "nan"}) {
     const auto read = with(
         {{"TRACES_SAMPLER", "traceidratio"}, {"TRACES_SAMPLER_ARG", ratio}});
     EXPECT_EQ(read.value().sampler.ratio, 1) << ratio;
