@@ -2,6 +2,7 @@
 
 #include "cli/command.hpp"
 #include "cli/options.hpp"
+#include "node/tracing/collector.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -53,6 +54,12 @@ void add_dev(CLI::App& root, action& chosen) {
         if (name == "POSTRIDER_CONFIG" || config::key_of_variable(name))
           print_warning(name
                         + " has no effect on dev: use serve --embedded DIR");
+      // The default log level would hide them.
+      std::vector<config::fault> tracing_warnings;
+      if (all->options.log_level == "error")
+        find_collector(config::process_environment(), tracing_warnings);
+      for (const auto& one : tracing_warnings)
+        print_warning(one.where + ": " + one.what);
       if (all->duration.count() > 0)
         all->options.duration = all->duration;
       return run_dev(all->options);

@@ -119,6 +119,14 @@ class ExportTest(TracingCase):
         attempt, = self.collector.wait_for(1, "POST")
         self.assertEqual(attempt["parentSpanId"], ingest["spanId"])
 
+    def test_the_demo_names_a_bad_variable(self):
+        with otel(EXPORTER_OTLP_ENDPOINT=self.collector.url,
+                  EXPORTER_OTLP_PROTOCOL="grpc"):
+            demo = subprocess.run(
+                [BINARY, "dev", "--rate=0", "--for=1s"], env=environment(),
+                text=True, capture_output=True, check=True)
+        self.assertIn("OTEL_EXPORTER_OTLP_PROTOCOL: grpc", demo.stderr)
+
     def test_a_bad_variable_is_named_and_the_node_starts(self):
         for name, value in (("EXPORTER_OTLP_PROTOCOL", "grpc"),
                             ("EXPORTER_OTLP_CERTIFICATE", str(MASTER_KEY)),
