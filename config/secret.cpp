@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include <unistd.h>
+
 namespace postrider::config {
 
 namespace {
@@ -19,13 +21,12 @@ secret_content read_secret_file(const std::string& name,
                                 const environment& variables,
                                 std::size_t binary_limit) {
   std::string path = name;
-  std::string hint;
+  bool outside_systemd = false;
   if (path.starts_with(credential)) {
     // Commands such as `migrate up` read the service's configuration without
     // systemd, so they use the files that the unit loads.
     const auto folder = find(variables, "CREDENTIALS_DIRECTORY");
-    if (!folder)
-      hint = " (CREDENTIALS_DIRECTORY is not set)";
+    outside_systemd = !folder;
     path = folder.value_or("/etc/postrider") + "/"
            + path.substr(credential.size());
   }
@@ -39,6 +40,9 @@ secret_content read_secret_file(const std::string& name,
       return {{}, path + " is empty", false};
     return {std::move(text), {}, file.world_readable()};
   } catch (const input_error& error) {
+    const auto* hint = outside_systemd && ::access(path.c_str(), F_OK) != 0
+                           ? " (CREDENTIALS_DIRECTORY is not set)"
+                           : "";
     return {{}, "cannot read " + path + ": " + error.what() + hint, false};
   }
 }

@@ -15,7 +15,7 @@ struct health_options : client_options {
 std::string address_of(const health_options& options) {
   if (!options.url.empty())
     return options.url;
-  const auto found = node_settings(options.config);
+  const auto found = node_settings(options.config, needed_secrets::none);
   return found && found->admin.port != 0 ? callable(found->admin)
                                          : "http://127.0.0.1:9090";
 }

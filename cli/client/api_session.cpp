@@ -31,7 +31,9 @@ api_session::place find_place(const client_options& options) {
   // environment of a node on this machine it comes with that node's address.
   const bool address = out.url.empty();
   if (address || !options.config.empty()) {
-    const auto found = node_settings(options.config);
+    const auto found = node_settings(options.config,
+                                     out.token.empty() ? needed_secrets::api_key
+                                                       : needed_secrets::none);
     if (address && found && found->api.listen.port != 0)
       out.url =
           callable(found->api.listen, !found->api.tls_certificate.empty());

@@ -10,8 +10,16 @@
 
 namespace postrider::app {
 
-std::optional<config::config> node_settings(const std::string& file) {
+std::optional<config::config> node_settings(const std::string& file,
+                                            needed_secrets needs) {
   auto read = config::read({file, config::process_environment(), {}});
+  if (needs != needed_secrets::all)
+    std::erase_if(read.faults, [needs](const config::fault& one) {
+      const auto& key = one.key;
+      return key == "storage.url" || key == "storage.secret_key"
+             || key == "api.tls_key" || key == "http.proxy_credentials"
+             || (key == "api.key" && needs == needed_secrets::none);
+    });
   if (read.faults.empty())
     return std::move(read.whole);
   if (file.empty()) {

@@ -39,13 +39,15 @@ check_results all_checks(const doctor_options& options) {
   check_results out{check_open_files(), check_resolver(options.resolve)};
   std::optional<config::config> settings;
   try {
-    settings = node_settings(options.config);
+    settings = node_settings(options.config, needed_secrets::all);
     if (!settings)
       out.push_back({"configuration", verdict::fail,
                      "an environment variable has an invalid value",
                      "postrider check-config"});
   } catch (const std::exception& fault) {
-    out.push_back({"configuration", verdict::fail, fault.what(),
+    const std::string text = fault.what();
+    out.push_back({"configuration", verdict::fail,
+                   text.substr(0, text.find('\n')),
                    "postrider check-config FILE"});
   }
   out.push_back(check_certificates(settings ? settings->http.ca_file : ""));

@@ -121,7 +121,8 @@ class CleanMachine(unittest.TestCase):
             postrider endpoints create http://localhost:9900/ --tenant acme \\
               --types order.paid
             postrider send order.paid --tenant acme --data 1 --wait
-            systemctl stop receiver""")
+            systemctl stop receiver
+            runuser -u nobody -- postrider health --ready""")
 
     def check_package_changes(self):
         pid = "systemctl show --value -p MainPID postrider"
