@@ -153,6 +153,21 @@ Timed out.
 .TP
 130, 143
 Interrupted, terminated.
+.SH ENVIRONMENT
+.TP
+.BI POSTRIDER_ SECTION __ KEY
+Overrides a key of the configuration file.
+.TP
+.B OTEL_*
+The standard OpenTelemetry variables, which turn on tracing.
+.SH FILES
+.TP
+.I /etc/postrider/postrider.toml
+The configuration of the systemd service. Other commands read it only if
+\fB\-\-config\fR or \fBPOSTRIDER_CONFIG\fR names it.
+.TP
+.I /usr/share/doc/postrider/
+The manual; start with installation.md.
 )";
 
 } // namespace
