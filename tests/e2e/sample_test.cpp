@@ -42,8 +42,9 @@ TEST_F(Sample, IsSignedAsADeliveryAndMarked) {
   ASSERT_EQ(shop.arrivals().size(), 1u);
   const auto got = shop.arrivals().front();
   EXPECT_EQ(got.find("X-Postrider-Test"), "true");
-  EXPECT_EQ(got.find("X-Postrider-Event-Id"), said.at("event"));
-  EXPECT_EQ(got.find("webhook-id"), said.at("webhook_id"));
+  EXPECT_EQ(got.find("X-Postrider-Event-Id"),
+            said.at("event").get<std::string>());
+  EXPECT_EQ(got.find("webhook-id"), said.at("webhook_id").get<std::string>());
   EXPECT_TRUE(verify_signature(
       *signing_key::parse(here.secret()), got.find("webhook-id"),
       got.find("webhook-timestamp"), got.find("webhook-signature"), got.body,
@@ -55,7 +56,7 @@ TEST_F(Sample, IsSignedAsADeliveryAndMarked) {
   EXPECT_EQ(own.at("type"), "order.paid");
   EXPECT_EQ(shop.arrivals().back().body, R"({"n":  1})");
   EXPECT_EQ(shop.arrivals().back().find("X-A"), "b");
-  EXPECT_NE(own.at("webhook_id"), said.at("webhook_id"));
+  EXPECT_NE(own.at("webhook_id"), said.at("webhook_id").get<std::string>());
 }
 
 TEST_F(Sample, CarriesTheOAuthTokenOfItsEndpoint) {
