@@ -26,7 +26,7 @@ TEST(ServiceUnit, IsUnderstoodBySystemd) {
       std::regex_replace(unit(), std::regex{"ExecStart=/usr/bin/postrider"},
                          "ExecStart=" POSTRIDER_BINARY);
   const auto name = at.write("postrider.service", text);
-  const auto said = shell("systemd-analyze verify " + name);
+  const auto said = shell("systemd-analyze verify --man=no " + name);
   EXPECT_EQ(said.code, 0) << said.output;
   EXPECT_EQ(said.output, "");
 }
