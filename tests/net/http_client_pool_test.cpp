@@ -121,8 +121,16 @@ TEST(HttpClientPool, NeverFailsOnAStaleConnection) {
       client.send(request_to(there.url()), next);
   };
   client.send(request_to(there.url()), next);
-  EXPECT_TRUE(eventually([&] { return delivered + failed == rounds; }));
+  // One deadline for all rounds would test the speed of the machine.
+  while (delivered + failed < rounds) {
+    const int before = delivered + failed;
+    if (!eventually([&] {
+          return delivered + failed >= std::min(before + 100, rounds);
+        }))
+      break;
+  }
   client.stop();
+  EXPECT_EQ(delivered, rounds);
   EXPECT_EQ(failed, 0);
 }
 
