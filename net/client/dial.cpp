@@ -78,12 +78,13 @@ std::deque<ip_address> interleaved(const std::vector<ip_address>& found) {
 
 dial::dial(dial_tools tools, url where,
            std::shared_ptr<const endpoint_extras> as,
-           steady::time_point deadline, callback done)
+           steady::time_point deadline, callback done, dial_peer peer)
     : tools_{std::move(tools)},
       where_{std::move(where)},
       as_{std::move(as)},
       deadline_{deadline},
       done_{std::move(done)},
+      peer_{std::move(peer)},
       lap_from_{steady::now()} {}
 
 std::chrono::milliseconds dial::lap(request_times& meter) {
@@ -234,7 +235,7 @@ void dial::candidate_failed(attempt_error error, std::string detail) {
 
 void dial::begin_tls() {
   auto tls = tools_.settings->tls.connect(
-      where_, result_.link->socket().native_handle());
+      where_, result_.link->socket().native_handle(), peer_.offer_http2);
   if (!tls)
     return fail(attempt_error::local_resources, "TLS setup failed");
   if (as_ && as_->identity && !show_identity(tls.get(), *as_->identity))

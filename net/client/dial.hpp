@@ -27,6 +27,12 @@ struct dial_tools {
   http_client_meters& meters;
 };
 
+/// What a TLS handshake depends on besides the URL and our certificate.
+struct dial_peer {
+  std::string tenant;       ///< sessions are resumed only within one
+  bool offer_http2 = false; ///< ALPN offers h2 before http/1.1
+};
+
 struct dial_result {
   std::optional<transport> link; ///< connected, TLS done; absent on failure
   attempt_error error = attempt_error::none;
@@ -48,7 +54,7 @@ public:
   /// `done` is called once, never from within `start`, unless `cancel` was
   /// called before.
   dial(dial_tools tools, url where, std::shared_ptr<const endpoint_extras> as,
-       steady::time_point deadline, callback done);
+       steady::time_point deadline, callback done, dial_peer peer = {});
 
   void bypass_proxy() { direct_ = true; } ///< before `start`
   void start();
@@ -100,6 +106,7 @@ private:
   std::shared_ptr<const endpoint_extras> as_; ///< may be null
   steady::time_point deadline_;
   callback done_;
+  dial_peer peer_;
   bool direct_ = false;
   phase phase_ = phase::resolving;
   steady::time_point lap_from_;

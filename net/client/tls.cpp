@@ -22,6 +22,14 @@ bool send_name(SSL* tls, const std::string& name) {
          == 1;
 }
 
+bool offer_protocols(SSL* tls, bool http2) {
+  const std::string_view list = http2 ? "\x02h2\x08http/1.1" : "\x08http/1.1";
+  return SSL_set_alpn_protos(
+             tls, reinterpret_cast<const unsigned char*>(list.data()),
+             static_cast<unsigned>(list.size()))
+         == 0;
+}
+
 // Parsing it takes a tenth of a second, so all clients share it.
 X509_STORE* system_store() {
   static const std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)> store{
@@ -81,8 +89,6 @@ tls_context::tls_context(const std::string& ca_file)
   SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE
                                 | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER
                                 | SSL_MODE_RELEASE_BUFFERS);
-  static constexpr unsigned char http_1_1[] = "\x08http/1.1";
-  SSL_CTX_set_alpn_protos(context, http_1_1, sizeof http_1_1 - 1);
   if (ca_file.empty()) {
     SSL_CTX_set1_cert_store(context, system_store());
     return;
@@ -95,9 +101,11 @@ tls_context::tls_context(const std::string& ca_file)
   }
 }
 
-ssl_ptr tls_context::connect(const url& where, int socket) const {
+ssl_ptr tls_context::connect(const url& where, int socket,
+                             bool offer_http2) const {
   ssl_ptr tls{SSL_new(context_.get())};
-  if (!tls || SSL_set_fd(tls.get(), socket) != 1)
+  if (!tls || SSL_set_fd(tls.get(), socket) != 1
+      || !offer_protocols(tls.get(), offer_http2))
     return nullptr;
   SSL_set_connect_state(tls.get());
   auto* verify = SSL_get0_param(tls.get());
@@ -141,6 +149,13 @@ bool show_identity(ssl_st* tls, const client_identity& who) {
     good = SSL_ctrl(tls, SSL_CTRL_CHAIN_CERT, 1, more.get()) == 1;
   ERR_clear_error();
   return good;
+}
+
+bool selected_http2(const ssl_st* tls) {
+  const unsigned char* name = nullptr;
+  unsigned size = 0;
+  SSL_get0_alpn_selected(tls, &name, &size);
+  return size == 2 && name[0] == 'h' && name[1] == '2';
 }
 
 tls_fault explain_tls(const ssl_st* tls) {

@@ -28,7 +28,7 @@ public:
   /// The client's side of a handshake on `socket`, which will fail unless the
   /// peer proves to be `where.host`, by name or by IP address. Empty when out
   /// of memory.
-  ssl_ptr connect(const url& where, int socket) const;
+  ssl_ptr connect(const url& where, int socket, bool offer_http2) const;
 
   ssl_ctx_st* native_handle() { return context_.get(); }
 
@@ -39,6 +39,9 @@ private:
 /// Has the certificate shown to a peer that asks for one. False when it can't
 /// be used.
 bool show_identity(ssl_st* tls, const client_identity& who);
+
+/// ALPN has selected h2.
+bool selected_http2(const ssl_st* tls);
 
 /// Why TLS failed.
 struct tls_fault {

@@ -43,6 +43,8 @@ public:
   void secure(ssl_ptr tls) { tls_ = std::move(tls); }
   bool secured() const { return tls_ != nullptr; }
   state handshake();
+  /// After the handshake: the peer has chosen HTTP/2.
+  bool negotiated_http2() const { return tls_ && selected_http2(tls_.get()); }
   /// Why TLS `failed`, asked right after it did.
   tls_fault fault() const { return explain_tls(tls_.get()); }
 
