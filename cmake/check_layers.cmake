@@ -8,7 +8,7 @@ set(layers "core" "net store config" "ingest targets" "sources" "api actors"
   "node" "bench/load" "cli" "app")
 # <pattern of the header>=<folder that owns it>
 set(owners "caf/=actors" "pqxx|libpq=store" "boost/asio|boost/beast|ares=net"
-  "prometheus/=node/metrics" "toml=config" "CLI/=cli"
+  "nghttp2/=net/client/http2" "prometheus/=node/metrics" "toml=config" "CLI/=cli"
   "amqp=targets/rabbitmq" "librdkafka/=targets/kafka"
   "mysql|mariadb|errmsg=store/mysql")
 

@@ -223,6 +223,10 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .null_if = "the node's default applies",
        .column = "connect_timeout_ms"},
       structs.connect_timeout...);
+  row({.name = "http2",
+       .option = "--http2",
+       .help = "Offer HTTP/2 to an https receiver; false always uses HTTP/1.1"},
+      structs.http2...);
 }
 
 } // namespace postrider

@@ -25,6 +25,7 @@ struct endpoint_settings {
   bool stream_sequence = false;
   std::string format = "raw";
   std::string profile;
+  bool http2 = true;
 };
 
 /// All stored fields. The engine parses the ones added here, or ignores them.
@@ -78,6 +79,7 @@ struct endpoint_fields {
   std::optional<std::string> target = {};
   std::optional<std::string> filter = {};
   std::optional<std::string> batch = {};
+  std::optional<bool> http2 = {};
   /// JSON, if `health_policy` is not built in.
   std::optional<std::string> health_rules = {};
   // Only Svix routes change these two.

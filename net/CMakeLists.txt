@@ -3,7 +3,8 @@ postrider_library(postrider_net)
 target_link_libraries(postrider_net
   PUBLIC postrider_flags postrider_core
   PRIVATE OpenSSL::SSL OpenSSL::Crypto Boost::headers Boost::url
-          nlohmann_json::nlohmann_json PkgConfig::CARES ZLIB::ZLIB)
+          nlohmann_json::nlohmann_json PkgConfig::CARES PkgConfig::NGHTTP2
+          ZLIB::ZLIB)
 postrider_precompile(postrider_net LIKE postrider_core)
 # Instrumented, Beast's optionals look to GCC as if they were read unset.
 if(POSTRIDER_SANITIZE)

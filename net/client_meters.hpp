@@ -20,6 +20,11 @@ struct alignas(64) http_client_meters {
   count opened; ///< connections
   count reused; ///< requests on a connection that was there
   count fresh;  ///< requests on one that was made for them
+  count http1_requests;
+  count http2_requests;
+  count unprocessed; ///< HTTP/2 requests that were refused and sent again
+  count tls_full;
+  count tls_resumed;
   request_times connect;
   request_times tls;
   request_times dns; ///< as a request waits for it

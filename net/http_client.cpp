@@ -164,7 +164,10 @@ http_client_settings make_settings(http_client_options options) {
 }
 
 http_client::http_client(http_client_options options)
-    : impl_{std::make_unique<impl>(make_settings(std::move(options)))} {}
+    : http_client{make_settings(std::move(options))} {}
+
+http_client::http_client(http_client_settings settings)
+    : impl_{std::make_unique<impl>(std::move(settings))} {}
 
 http_client::~http_client() {
   stop();

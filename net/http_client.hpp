@@ -86,6 +86,8 @@ struct http_request {
   bool whole_answer = false; ///< keeps up to 64 KiB of the response body
   /// Converts a compressed, UTF-16 or Latin-1 response body to UTF-8.
   bool text_response = false;
+  bool http2 = false;      ///< offers it by ALPN; has no effect without TLS
+  std::string tenant = {}; ///< TLS sessions are resumed only within one tenant
 };
 
 struct http_client_gauges {
@@ -103,10 +105,15 @@ struct http_client_gauges {
 /// bytes is never used again. As soon as a complete status line was read it is
 /// the result's status, whatever happens afterwards; a response that is not
 /// complete one second later is cut off and the connection closed.
+///
+/// Over HTTP/2 these rules apply to the request's stream. A request that the
+/// server declares unprocessed is also resent, a bounded number of times.
 class http_client {
 public:
   /// Throws `std::runtime_error` when the CA file can't be used.
   explicit http_client(http_client_options options);
+  /// Clients that share settings also share TLS sessions.
+  explicit http_client(http_client_settings settings);
   ~http_client();
   http_client(const http_client&) = delete;
   http_client& operator=(const http_client&) = delete;

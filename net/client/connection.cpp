@@ -51,6 +51,7 @@ void connection::start(exchange_ptr work) {
   POSTRIDER_FAILPOINT("client.begins");
   if (too_late(request, steady::now()))
     return give_up_soon();
+  owner_.meters().http1_requests.add();
   POSTRIDER_FAILPOINT("client.connected");
   POSTRIDER_IF_FAILS(
       "client.half_sent",

@@ -47,8 +47,10 @@ void token_desk::submit(exchange_ptr work) {
 
 void token_desk::ask(const http_request& waiting) {
   const auto of = waiting.extras->token;
+  auto question = token_question(*of, waiting.headers.find("user-agent"));
+  question.tenant = waiting.tenant;
   requests_.submit(std::make_unique<exchange>(
-      token_question(*of, waiting.headers.find("user-agent")),
+      std::move(question),
       [this, of](const attempt_result& result) { answered(*of, result); }));
 }
 

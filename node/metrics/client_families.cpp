@@ -40,6 +40,21 @@ void add_client(page& to, const sources& from) {
              sum(loops, &http_client_meters::reused), {{"reused", "yes"}});
   to.counter(reused, "", sum(loops, &http_client_meters::fresh),
              {{"reused", "no"}});
+  constexpr auto requests = "postrider_client_requests_total";
+  to.counter(requests, "Outbound requests, by protocol.",
+             sum(loops, &http_client_meters::http1_requests),
+             {{"protocol", "http1"}});
+  to.counter(requests, "", sum(loops, &http_client_meters::http2_requests),
+             {{"protocol", "http2"}});
+  to.counter("postrider_client_requests_unprocessed_total",
+             "HTTP/2 requests that the receiver refused without processing.",
+             sum(loops, &http_client_meters::unprocessed));
+  constexpr auto handshakes = "postrider_tls_handshakes_total";
+  to.counter(handshakes, "Completed outbound TLS handshakes.",
+             sum(loops, &http_client_meters::tls_resumed),
+             {{"resumed", "true"}});
+  to.counter(handshakes, "", sum(loops, &http_client_meters::tls_full),
+             {{"resumed", "false"}});
   const std::pair<const char*, request_times http_client_meters::*> phases[] = {
       {"dns", &http_client_meters::dns},
       {"connect", &http_client_meters::connect},

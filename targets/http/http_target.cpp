@@ -29,7 +29,11 @@ public:
                             job.timeout, "POST", std::move(job.begin_before),
                             job.to->extras, job.abort_after},
           std::move(job.done));
-      out.back().first.text_response = true;
+      auto& request = out.back().first;
+      request.text_response = true;
+      request.http2 = job.to->http2;
+      if (request.target.tls)
+        request.tenant = job.to->tenant;
     }
     loop_->send(std::move(out));
   }

@@ -60,7 +60,8 @@ net::http_request batch_request(const attempt_job& like,
           .begin_before = like.begin_before,
           .extras = like.to->extras,
           .abort_after = like.abort_after,
-          .whole_answer = true};
+          .whole_answer = true,
+          .tenant = like.to->tenant};
 }
 
 void fail_unfinished(batch& sent, const std::exception& error) {

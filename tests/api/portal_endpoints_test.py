@@ -18,7 +18,7 @@ CLOSED = {
     "ordering_key": ("event", "header:x"), "gap_timeout_seconds": (5, 0),
     "order_group": ("a", "b"), "profile": ("shop", "relay"),
     "health_policy": ("shop", "default"), "commit_order": (True, False),
-    "stream_sequence": (True, False)}
+    "stream_sequence": (True, False), "http2": (False, True)}
 CERTIFICATE = {"certificate": TLS_CERT.read_text(), "key": TLS_KEY.read_text()}
 
 

@@ -20,7 +20,7 @@ TEST(HttpClientGuard, DialsNoLoopbackUnlessAllowed) { // I8, J-01, J-10
   six.address = "::1";
   six.port = there.port();
   receiver there_too{always(answer(200)), six};
-  http_client client{{}};
+  http_client client{http_client_options{}};
   for (const auto* host : {"127.0.0.1", "localhost", "a.localhost", "[::1]",
                            "[::ffff:127.0.0.1]", "[::127.0.0.1]", "0.0.0.0",
                            "[::]", "[64:ff9b::7f00:1]", "[2002:7f00:1::1]"}) {

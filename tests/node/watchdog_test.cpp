@@ -33,7 +33,7 @@ struct Watchdog : ::testing::Test {
 
   notify_socket manager{"@postrider-watchdog-" + std::to_string(getpid()),
                         300ms};
-  net::http_client client{{}};
+  net::http_client client{net::http_client_options{}};
   net::http_server server{
       {}, [](net::server_request, const net::http_server::respond& respond) {
         respond({});
