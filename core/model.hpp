@@ -146,6 +146,9 @@ struct delivery {
   /// its due time in microseconds since 1970. Otherwise 0.
   std::int64_t scheduled_as = 0;
   std::int64_t scheduled_for = 0;
+  /// The `ctid` of its row when it was read, as block << 16 | offset; 0:
+  /// unknown. Only a hint, since an update or a table rewrite moves the row.
+  std::int64_t location = 0;
 
   /// What its public id is made of.
   delivery_ref ref() const {

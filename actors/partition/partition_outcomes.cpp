@@ -227,6 +227,7 @@ partition_state::settlement_of(const work& what,
   out.wait = plan.wait;
   out.moved_from = what.row.moved_from;
   out.scheduled_for = what.row.scheduled_for;
+  out.location = what.row.location;
   describe_stream(what, out);
   // Operators are told of it by this name.
   if (plan.reason == end_reason::exhausted

@@ -34,6 +34,7 @@ public:
   std::int16_t int2(int row, int column) const;
   std::int32_t int4(int row, int column) const;
   std::int64_t int8(int row, int column) const;
+  std::int64_t tid(int row, int column) const; ///< block << 16 | offset
   double float8(int row, int column) const;
   bool boolean(int row, int column) const;
   uuid id(int row, int column) const;

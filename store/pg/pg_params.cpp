@@ -71,6 +71,14 @@ array& array::int8(std::int64_t value) {
   return integer(value);
 }
 
+array& array::tid(std::int64_t value) {
+  append(out_, std::int32_t{6});
+  append(out_, static_cast<std::uint32_t>(value >> 16));
+  append(out_, static_cast<std::uint16_t>(value));
+  ++size_;
+  return *this;
+}
+
 array& array::boolean(bool value) {
   return integer(static_cast<std::int8_t>(value ? 1 : 0));
 }

@@ -19,6 +19,7 @@ enum class type : std::uint32_t {
   int2 = 21,
   int4 = 23,
   text = 25,
+  tid = 27,
   timestamptz = 1184,
   uuid = 2950,
   jsonb = 3802,
@@ -37,6 +38,7 @@ public:
   array& int2(std::int16_t value);
   array& int4(std::int32_t value);
   array& int8(std::int64_t value);
+  array& tid(std::int64_t value); ///< block << 16 | offset
   array& boolean(bool value);
   array& id(const uuid& value);
   /// Of `text` and `bytea` arrays.

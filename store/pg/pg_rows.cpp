@@ -47,6 +47,12 @@ std::int64_t rows::int8(int row, int column) const {
   return decoded<std::int64_t>(fixed(row, column, 8));
 }
 
+std::int64_t rows::tid(int row, int column) const {
+  const char* bytes = fixed(row, column, 6);
+  return std::int64_t{decoded<std::uint32_t>(bytes)} << 16
+         | decoded<std::uint16_t>(bytes + 4);
+}
+
 double rows::float8(int row, int column) const {
   return std::bit_cast<double>(int8(row, column));
 }

@@ -59,6 +59,7 @@ struct settlement {
   std::optional<std::chrono::milliseconds> since_outage = {};
   std::optional<std::uint16_t> moved_from = {}; ///< see `delivery`
   std::int64_t scheduled_for = 0;               ///< see `delivery`
+  std::int64_t location = 0;                    ///< see `delivery`
 };
 
 struct settled {
