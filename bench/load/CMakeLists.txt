@@ -9,6 +9,6 @@ postrider_library(postrider_bench "${commit}")
 add_dependencies(postrider_bench postrider_commit)
 target_link_libraries(postrider_bench
   PUBLIC postrider_node
-  PRIVATE nlohmann_json::nlohmann_json fmt::fmt)
+  PRIVATE nlohmann_json::nlohmann_json fmt::fmt OpenSSL::Crypto)
 postrider_precompile(postrider_bench LIKE postrider_store)
 postrider_unite(postrider_bench)

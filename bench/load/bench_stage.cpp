@@ -75,6 +75,11 @@ bench_stage::bench_stage(const stage_options& options)
   receiver.streams = options_.streams;
   receiver_ = std::make_unique<receiver_handle>(
       receiver, (folder_.path() / "receiver.log").string());
+  if (!options_.nginx.modes.empty()) {
+    options_.verify_every = 0;
+    nginx_ = std::make_unique<nginx_receiver>(
+        options_.nginx, folder_.path(), options_.endpoints, first_delivery_);
+  }
   remove_endpoints();
   add_endpoints(options_.groups);
 }
@@ -161,6 +166,8 @@ void bench_stage::make_endpoint(store::catalog& catalog,
   auto fields = group.fields;
   fields.url = group.black_hole ? receiver_->black_hole_url(number)
                                 : receiver_->url(number);
+  if (nginx_ && !group.black_hole)
+    fields.url = nginx_->url(group.mode, number);
   if (!group.url.empty())
     fields.url = group.url;
   fields.types = {to.type};
@@ -196,6 +203,21 @@ void bench_stage::remove_endpoints() {
   }
 }
 
+arrival_totals bench_stage::arrivals() {
+  return nginx_ ? nginx_->log().totals() : receiver_->totals();
+}
+
+pid_t bench_stage::receiver_pid() const {
+  return nginx_ ? nginx_->pid() : receiver_->pid();
+}
+
+std::vector<std::string> bench_stage::node_settings() const {
+  auto settings = options_.settings;
+  if (nginx_)
+    settings.push_back("http.ca_file=" + nginx_->ca_file().string());
+  return settings;
+}
+
 void bench_stage::start_node(const std::string& extra_config,
                              const std::vector<std::string>& variables) {
   auto config_file = options_.config_file;
@@ -209,10 +231,11 @@ void bench_stage::start_node(const std::string& extra_config,
     std::ofstream{config_file} << "include = " << includes << '\n'
                                << extra_config;
   }
-  node_ = std::make_unique<node_handle>(config_file, options_.settings,
-                                        folder_.path(), "node.log", variables);
+  node_ = std::make_unique<node_handle>(options_.node_binary, config_file,
+                                        node_settings(), folder_.path(),
+                                        "node.log", variables);
   say(fmt::format("the node is process {}, the receiver {}", node_->pid(),
-                  receiver_->pid()));
+                  receiver_pid()));
 }
 
 void bench_stage::stop(node_handle& one) {
@@ -239,8 +262,8 @@ void bench_stage::start_at_work(std::size_t nodes) {
   start_node();
   for (std::size_t i = 2; i <= nodes; ++i)
     others_.push_back(std::make_unique<node_handle>(
-        options_.config_file, options_.settings, folder_.path(),
-        fmt::format("node-{}.log", i)));
+        options_.node_binary, options_.config_file, node_settings(),
+        folder_.path(), fmt::format("node-{}.log", i)));
   settle();
   node_->go();
   for (const auto& one : others_)
@@ -266,7 +289,7 @@ meter bench_stage::start_meter(const std::vector<metered>& others) {
       postgres_ ? postgres_->pid() : parent_of_same_name(database_->backend());
   if (server != 0)
     processes.push_back({"postgresql", server, true});
-  processes.push_back({"receiver", receiver_->pid(), false});
+  processes.push_back({"receiver", receiver_pid(), false});
   processes.push_back({"load", ::getpid(), false});
   for (const auto& other : others) {
     std::erase_if(processes,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "bench/load/bench_report.hpp"
+#include "bench/load/https/nginx_receiver.hpp"
 #include "bench/load/load_tally.hpp"
 #include "bench/load/load_target.hpp"
 #include "bench/load/meter.hpp"
@@ -37,6 +38,7 @@ struct endpoint_group {
   std::string url = {};    ///< empty: the stage's receiver
   bool fifo = true;
   endpoint_fields fields = {}; ///< settings that the members above do not cover
+  nginx_mode mode = nginx_mode::http2; ///< if the stage has nginx
 };
 
 struct stage_options {
@@ -56,6 +58,8 @@ struct stage_options {
   bool fan_out = false; ///< each event goes to every endpoint
   std::size_t streams = 0; ///< as in `bench_receiver_options`
   std::string wal_level;   ///< of a private database; empty: its default
+  std::string node_binary; ///< empty: this program
+  nginx_options nginx;     ///< if it has modes, nginx replaces the receiver
 };
 
 /// The work was ended by Ctrl-C or SIGTERM.
@@ -102,6 +106,10 @@ public:
   /// Those whose receiver never answers.
   const std::vector<std::int64_t>& sick_ids() const noexcept { return sick_; }
   receiver_handle& receiver() noexcept { return *receiver_; }
+  /// Only if the options ask for it.
+  nginx_receiver& nginx() noexcept { return *nginx_; }
+  /// Of nginx if there is one, otherwise of the receiver.
+  arrival_totals arrivals();
   node_handle& node() noexcept { return *node_; }
 
   /// Creates endpoints, numbered after the existing ones. The stage's receiver
@@ -112,6 +120,8 @@ public:
     return keys_;
   }
 
+  /// For the nodes started from now on; empty: this program.
+  void use_node_binary(const std::string& file) { options_.node_binary = file; }
   /// Builds the node; it waits for its `go`. `extra_config` is TOML that it
   /// reads in addition to the config file; `variables` are `NAME=value`.
   void start_node(const std::string& extra_config = {},
@@ -168,6 +178,8 @@ private:
   std::uint64_t out_of_order(const tallies& from);
   static void stop(node_handle& one);
   void open_database();
+  pid_t receiver_pid() const;
+  std::vector<std::string> node_settings() const;
   void make_endpoint(store::catalog& catalog, const endpoint_group& group);
   void remove_endpoints();
 
@@ -186,6 +198,7 @@ private:
   std::vector<std::int64_t> sick_;
   std::vector<std::int64_t> answered_; ///< the others
   std::unique_ptr<receiver_handle> receiver_;
+  std::unique_ptr<nginx_receiver> nginx_;
   std::unique_ptr<node_handle> node_;
   std::vector<std::unique_ptr<node_handle>> others_; ///< beside it
 };

@@ -9,13 +9,13 @@ bench_phase measure_work(bench_stage& stage, const std::string& name,
                          const std::function<bench_stage::ending()>& wait) {
   bench_phase phase;
   phase.name = name;
-  const auto before = stage.receiver().totals().unique;
+  const auto before = stage.arrivals().unique;
   auto meter = stage.start_meter();
   const auto began = monotonic_now();
   begin();
   const auto end = wait();
   phase.used = meter.stop(static_cast<double>(end.at - began) / 1e6);
-  phase.count = stage.receiver().totals().unique - before;
+  phase.count = stage.arrivals().unique - before;
   return phase;
 }
 

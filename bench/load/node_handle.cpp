@@ -13,11 +13,14 @@ namespace postrider::app {
 
 namespace {
 
-std::vector<std::string> command_line(const std::string& config_file,
+std::vector<std::string> command_line(const std::string& binary,
+                                      const std::string& config_file,
                                       const std::vector<std::string>& settings,
                                       const std::filesystem::path& folder) {
-  std::vector<std::string> words{own_program(), "bench", "node", "--folder",
-                                 folder.string()};
+  std::vector<std::string> words{
+      binary.empty() ? own_program()
+                     : std::filesystem::absolute(binary).string(),
+      "bench", "node", "--folder", folder.string()};
   if (!config_file.empty()) {
     words.emplace_back("--config");
     words.push_back(std::filesystem::absolute(config_file).string());
@@ -31,18 +34,20 @@ std::vector<std::string> command_line(const std::string& config_file,
 
 } // namespace
 
-node_handle::node_handle(const std::string& config_file,
+node_handle::node_handle(const std::string& binary,
+                         const std::string& config_file,
                          const std::vector<std::string>& settings,
                          const std::filesystem::path& folder,
                          const std::string& log,
                          const std::vector<std::string>& variables)
     : log_{folder / log},
-      process_{{.arguments = command_line(config_file, settings, folder),
-                .user = {},
-                .folder = {},
-                .log = log_.string(),
-                .piped = true,
-                .variables = variables}} {
+      process_{
+          {.arguments = command_line(binary, config_file, settings, folder),
+           .user = {},
+           .folder = {},
+           .log = log_.string(),
+           .piped = true,
+           .variables = variables}} {
   std::istringstream words{process_.read_line().value_or("")};
   std::string word;
   words >> word >> port_;

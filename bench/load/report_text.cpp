@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace postrider::app {
 
 namespace {
@@ -113,8 +115,13 @@ std::string to_text(const bench_report& report) {
     text += fmt::format("SKIPPED: {}\n", one);
   for (const auto& one : report.faults)
     text += fmt::format("FAULT: {}\n", one);
+  const bool unverified =
+      std::ranges::any_of(report.settings, [](const auto& setting) {
+        return setting.first == "verify_every" && setting.second == "0";
+      });
   if (report.faults.empty())
-    text += "no losses, no duplicates, in order, signatures valid\n";
+    text += fmt::format("no losses, no duplicates, in order, signatures {}\n",
+                        unverified ? "not checked" : "valid");
   return text;
 }
 

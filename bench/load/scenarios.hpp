@@ -10,8 +10,11 @@ namespace postrider::app {
 
 struct deliver_options {
   std::uint64_t events = 100'000;
+  bool https = false; ///< to nginx
+  bool http1 = false; ///< nginx does not offer HTTP/2
 };
 
+void set_up(const deliver_options& options, stage_options& stage);
 /// Writes a backlog, lets the node go, and measures until the receiver has
 /// everything and the database says that nothing is left.
 bench_report bench_deliver(bench_stage& stage, const deliver_options& options);

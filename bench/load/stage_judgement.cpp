@@ -28,7 +28,7 @@ bench_stage::ending bench_stage::wait_until_delivered(std::uint64_t events,
   auto moved = monotonic_now();
   std::int64_t closed = 0; // when the database first said that nothing is open
   for (;;) {
-    const auto now = receiver_->totals();
+    const auto now = arrivals();
     bar.show(now.unique);
     if (const auto taken = now.unique + now.duplicates; taken != before) {
       before = taken;
@@ -53,7 +53,7 @@ bench_stage::ending bench_stage::wait_until_requested(std::uint64_t requests,
   std::uint64_t before = 0;
   auto moved = monotonic_now();
   for (;;) {
-    const auto now = receiver_->totals().arrived;
+    const auto now = arrivals().arrived;
     bar.show(now);
     if (now >= requests)
       return {true, monotonic_now()};
@@ -68,8 +68,8 @@ bench_stage::ending bench_stage::wait_until_requested(std::uint64_t requests,
 }
 
 std::uint64_t bench_stage::out_of_order(const tallies& from) {
-  if (from.empty())
-    return receiver_->totals().inversions;
+  if (from.empty() || nginx_)
+    return arrivals().inversions;
   const auto all = receiver_->overtakings();
   return static_cast<std::uint64_t>(
       std::count_if(all.begin(), all.end(), [&](const overtaking& one) {
@@ -84,7 +84,7 @@ void bench_stage::judge(std::uint64_t accepted, bench_report& report,
                         bench_phase& phase, const tallies& from,
                         std::uint64_t left_open) {
   pause(200ms); // for what might come twice
-  const auto seen = receiver_->totals();
+  const auto seen = arrivals();
   const auto open = static_cast<std::uint64_t>(database_->open(answered_));
   const auto stored = database_->since(answered_, first_delivery_);
   const auto misplaced = out_of_order(from);
@@ -126,7 +126,7 @@ void bench_stage::judge(std::uint64_t accepted, bench_report& report,
 }
 
 void bench_stage::judge_attempts(bench_report& report, bench_phase& phase) {
-  const auto came = receiver_->totals().arrived;
+  const auto came = arrivals().arrived;
   const auto sent =
       static_cast<std::uint64_t>(database_->since(all_, first_delivery_).sent);
   if (sent != came)
@@ -145,6 +145,8 @@ bench_report bench_stage::start_report(const std::string& scenario) {
                      {"endpoints", std::to_string(options_.endpoints)},
                      {"payload", std::to_string(options_.payload)},
                      {"verify_every", std::to_string(options_.verify_every)}};
+  if (!options_.node_binary.empty())
+    report.settings.emplace_back("node_binary", options_.node_binary);
   for (const auto& one : options_.settings)
     report.settings.emplace_back("set", one);
   return report;

@@ -16,6 +16,13 @@ void add_deliver(CLI::App& bench, action& chosen) {
   auto options = std::make_shared<given<deliver_options>>();
   add_bounded(*command, "--events", options->own.events,
               CLI::Range(1, 100'000'000), "Events in the backlog");
+  auto* https = command->add_flag("--https", options->own.https,
+                                  "Deliver over TLS to a private nginx");
+  command
+      ->add_flag("--http1", options->own.http1,
+                 "Make nginx offer only HTTP/1.1, not HTTP/2")
+      ->needs(https);
+  add_nginx_option(*command, options->all.stage.nginx)->needs(https);
   add_bench_options(*command, options->all);
   command->footer(
       "Writes a backlog, then runs VACUUM and CHECKPOINT. Measures from node\n"
@@ -24,6 +31,7 @@ void add_deliver(CLI::App& bench, action& chosen) {
       "deliveries.\n\n"
       "EXAMPLES\n"
       "  postrider bench deliver\n"
+      "  postrider bench deliver --https\n"
       "  postrider bench deliver --events 1000000 --endpoints 1000\n"
       "  postrider bench deliver --assert 'rate>20000' --report run.json");
   run_with(*command, chosen, options, bench_deliver);
@@ -116,6 +124,7 @@ void add_bench(CLI::App& root, action& chosen) {
   add_deliver(*command, chosen);
   add_ingest(*command, chosen);
   add_e2e(*command, chosen);
+  add_bench_tls(*command, chosen);
   add_bench_realistic(*command, chosen);
   add_bench_isolation(*command, chosen);
   add_bench_extremes(*command, chosen);

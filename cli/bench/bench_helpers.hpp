@@ -88,6 +88,11 @@ void add_producer_ways(CLI::App& command, std::vector<producer_way>& into);
 
 void add_bench_features(CLI::App& bench, action& chosen);
 
+void add_bench_tls(CLI::App& bench, action& chosen);
+
+/// `--nginx`: the program's path.
+CLI::Option* add_nginx_option(CLI::App& command, nginx_options& into);
+
 inline void add_keep_p99(CLI::App& command, isolation_bounds& bounds) {
   add_duration_option(command, "--keep-p99", bounds.most_delay,
                       "Fail if p99 rises by more than this (default 50ms)");

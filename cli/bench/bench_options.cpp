@@ -65,6 +65,11 @@ void add_bench_options(CLI::App& command, bench_options& into,
       .add_option("--dir", stage.folder,
                   "Directory for the private database (default: temporary)")
       ->type_name("DIR");
+  command
+      .add_option("--node-binary", stage.node_binary,
+                  "Run the node from another postrider binary")
+      ->check(CLI::ExistingFile.description(""))
+      ->type_name("FILE");
   add_config_option(command, stage.config_file);
   add_set_option(command, stage.settings);
   command

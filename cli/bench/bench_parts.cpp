@@ -1,3 +1,4 @@
+#include "bench/load/https/nginx_receiver.hpp"
 #include "bench/load/receiver_process.hpp"
 #include "cli/bench/bench_options.hpp"
 #include "cli/bench/node_process.hpp"
@@ -27,6 +28,13 @@ void add_bench_parts(CLI::App& bench, action& chosen) {
       ->check(arrival_fault_name());
   receiver->callback([&chosen, options] {
     chosen = [options] { return run_bench_receiver(*options); };
+  });
+  auto* nginx = bench.add_subcommand("nginx")->group("");
+  auto server = std::make_shared<nginx_options>();
+  server->modes = {nginx_mode::http2};
+  nginx->add_option("--nginx", server->program);
+  nginx->callback([&chosen, server] {
+    chosen = [server] { return run_bench_nginx(*server); };
   });
   auto* node = bench.add_subcommand("node")->group("");
   auto folder = std::make_shared<std::string>();

@@ -10,6 +10,8 @@
 #include <stdexcept>
 #include <vector>
 
+#include <netinet/in.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 namespace postrider::app {
@@ -63,6 +65,41 @@ fs::path find_rabbitmq(const std::string& folder) {
   throw std::runtime_error{
       "RabbitMQ was not found: install the package rabbitmq-server, name its "
       "folder with --rabbitmq, or skip it with --only sources,memory"};
+}
+
+fs::path find_nginx(const std::string& named) {
+  if (!named.empty()) {
+    if (!is_executable(named) || !fs::is_regular_file(named))
+      throw std::runtime_error{
+          fmt::format("--nginx: {} is not an executable file", named)};
+    return fs::absolute(named);
+  }
+  for (const auto& file : {find_on_path("nginx"), fs::path{"/usr/sbin/nginx"},
+                           in_repository("build/tools/nginx")})
+    if (is_executable(file))
+      return file;
+  throw std::runtime_error{"nginx was not found: install the package nginx, or "
+                           "name the program with --nginx"};
+}
+
+std::vector<std::uint16_t> free_loopback_ports(std::size_t count) {
+  std::vector<std::uint16_t> ports(count);
+  std::vector<int> sockets; // stay open, so that the ports differ
+  for (auto& port : ports) {
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    auto* generic = reinterpret_cast<sockaddr*>(&address);
+    socklen_t size = sizeof address;
+    sockets.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    if (::bind(sockets.back(), generic, size) != 0
+        || ::getsockname(sockets.back(), generic, &size) != 0)
+      throw std::runtime_error{"cannot find a free loopback port"};
+    port = ntohs(address.sin_port);
+  }
+  for (const int socket : sockets)
+    ::close(socket);
+  return ports;
 }
 
 peer_programs find_peers(const std::string& folder) {

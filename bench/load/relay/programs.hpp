@@ -1,7 +1,10 @@
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace postrider::app {
 
@@ -9,6 +12,13 @@ namespace postrider::app {
 /// build tree's tools, Debian's folder and PATH. Throws `std::runtime_error`
 /// that says what to install.
 std::filesystem::path find_rabbitmq(const std::string& folder);
+
+/// Checks `named`. If that is empty, it searches PATH, Debian's folder and the
+/// build tree's tools. Throws `std::runtime_error` that says what to install.
+std::filesystem::path find_nginx(const std::string& named);
+
+/// Distinct ports for a server that cannot choose its own.
+std::vector<std::uint16_t> free_loopback_ports(std::size_t count);
 
 struct peer_programs {
   std::filesystem::path node;

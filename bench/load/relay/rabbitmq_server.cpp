@@ -6,7 +6,6 @@
 
 #include <fmt/format.h>
 
-#include <array>
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
@@ -14,36 +13,12 @@
 #include <stdexcept>
 #include <vector>
 
-#include <netinet/in.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
 namespace postrider::app {
 
 namespace fs = std::filesystem;
 using namespace std::chrono_literals;
 
 namespace {
-
-std::array<std::uint16_t, 3> free_loopback_ports() {
-  std::array<std::uint16_t, 3> ports{};
-  std::vector<int> sockets; // stay open, so that the ports differ
-  for (auto& port : ports) {
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    auto* generic = reinterpret_cast<sockaddr*>(&address);
-    socklen_t size = sizeof address;
-    sockets.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-    if (::bind(sockets.back(), generic, size) != 0
-        || ::getsockname(sockets.back(), generic, &size) != 0)
-      throw std::runtime_error{"cannot find a free port for RabbitMQ"};
-    port = ntohs(address.sin_port);
-  }
-  for (const int socket : sockets)
-    ::close(socket);
-  return ports;
-}
 
 std::string random_password() {
   std::string out;
@@ -92,8 +67,8 @@ rabbitmq_server::rabbitmq_server(const fs::path& program, bench_stage& stage)
   fs::remove_all(folder);
   fs::create_directory(folder);
   fs::permissions(folder, fs::perms::owner_all);
-  const auto [port, mapper_port, cluster_port] = free_loopback_ports();
-  port_ = port;
+  const auto ports = free_loopback_ports(3);
+  port_ = ports[0];
   std::ofstream{folder / "plugins"} << "[].\n";
   // A disk alarm would block the baseline publishers without a timeout.
   std::ofstream{folder / "server.conf"} << fmt::format(
@@ -101,10 +76,10 @@ rabbitmq_server::rabbitmq_server(const fs::path& program, bench_stage& stage)
       "disk_free_limit.absolute = 0\n",
       port_, user, password_);
   const auto log = folder / "output";
-  child_options options{
-      .arguments = rabbitmq_environment(folder, mapper_port, cluster_port),
-      .folder = folder.string(),
-      .log = log.string()};
+  child_options options{.arguments =
+                            rabbitmq_environment(folder, ports[1], ports[2]),
+                        .folder = folder.string(),
+                        .log = log.string()};
   // Otherwise RabbitMQ would start a port mapper that outlives it.
   options.arguments.emplace_back("epmd");
   port_mapper_.emplace(options);
