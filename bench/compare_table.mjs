@@ -1,6 +1,6 @@
 // Formats the results of bench/compare:
 //   postrider REPORT | peer LINE                     one run as a JSON line
-//   deliver|latency RUNS REPORT PEERS EVENTS PAYLOAD NAME
+//   deliver|https|latency RUNS REPORT PEERS EVENTS PAYLOAD NAME
 //                                                    NAME.md and NAME.json
 import { readFileSync, writeFileSync } from 'node:fs';
 
@@ -18,6 +18,7 @@ function ofPostrider(report) {
     perSecond: Math.round(phase.per_second),
     cpu: { sender: round(cpu.node), database: round(cpu.postgresql), receiver: round(cpu.receiver) },
     ...(arrived && { ms: { p50: arrived.p50 / 1000, p99: arrived.p99 / 1000, max: arrived.max / 1000 } }),
+    http2Requests: phase.facts?.http2_requests,
     otherCores: round(phase.other_cores, 2),
     right: report.good,
   };
@@ -74,6 +75,13 @@ const tables = {
       ];
     },
   },
+};
+
+tables.https = {
+  title: 'Draining a backlog over HTTPS to nginx',
+  about: tables.deliver.about,
+  columns: ['protocol', ...tables.deliver.columns],
+  cells: (runs, ours) => [runs.every((run) => run.http2Requests > 0) ? 'HTTP/2' : 'HTTP/1.1', ...tables.deliver.cells(runs, ours)],
 };
 
 function versionsOf(peers) {

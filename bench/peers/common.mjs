@@ -1,5 +1,6 @@
 // Shared by the queues. services.sh exports the ports; `postrider bench relay`
 // sets the URLs of its own database and receiver instead.
+import { readFileSync } from "node:fs";
 import { Pool } from "undici";
 
 /**
@@ -22,7 +23,14 @@ export const postgres = {
 export const redis = { host, port: Number(process.env.PEERS_REDISPORT) };
 export const sinkUrl = `http://${host}:${process.env.PEERS_SINKPORT}`;
 const hook = new URL(process.env.PEERS_HOOKURL ?? `${sinkUrl}/hook`);
-const http = new Pool(hook.origin, { connections: 64, pipelining: 1 });
+const caFile = process.env.PEERS_CA_FILE;
+const allowH2 = process.env.PEERS_HTTP2 === "1";
+const http = new Pool(hook.origin, {
+  connections: 64,
+  pipelining: 1,
+  allowH2,
+  ...(caFile && { connect: { ca: readFileSync(caFile), preferH2: allowH2 } }),
+});
 
 /** @param {unknown} payload An Event, as the queue returns it. */
 export async function deliver(payload) {
@@ -33,7 +41,10 @@ export async function deliver(payload) {
     body: JSON.stringify(event),
     headers: {
       "content-type": "application/json",
-      "x-seq": String(event.seq),
+      // nginx logs the second name, whose numbers start at 1.
+      ...(caFile
+        ? { "x-postrider-sequence": String(event.seq + 1) }
+        : { "x-seq": String(event.seq) }),
       "x-ts": String(event.ts),
     },
   });

@@ -1,20 +1,18 @@
-// drive.mjs QUEUE deliver|latency EVENTS PAYLOAD_BYTES WORKERS
+// drive.mjs QUEUE deliver|https|latency EVENTS PAYLOAD_BYTES WORKERS
 // Measures one run and prints it as JSON. See docs/benchmarks.md for the method.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
-import { loadQueue, postgres, sinkUrl } from "./common.mjs";
+import { loadQueue, postgres } from "./common.mjs";
 import { machineCpu, processCpu } from "./cpu.mjs";
+import { resetSink, startNginx } from "./receivers.mjs";
 
 const [name, scenario, ...sizes] = process.argv.slice(2);
 const [events, payloadBytes, workerCount] = sizes.map(Number);
 const batchSize = 100;
 const steadyRate = 200;
 const drainTimeoutMs = 180_000;
-
-/** @type {(path: string) => Promise<Record<string, number>>} */
-const sink = async (path) => (await fetch(sinkUrl + path)).json();
 
 /** @param {number} seq */
 function makeEvent(seq) {
@@ -27,9 +25,11 @@ function makeEvent(seq) {
 
 const pool = new pg.Pool({ ...postgres, max: 4 });
 const producer = await (await loadQueue(name)).setup(pool);
-await sink(`/reset?n=${events}`);
+const hook = await (scenario === "https" ? startNginx() : resetSink(events));
+const env = { ...process.env, ...hook.env };
+const script = new URL("worker.mjs", import.meta.url);
 const workers = Array.from({ length: workerCount }, () =>
-  fork(new URL("worker.mjs", import.meta.url), [name]).on("exit", (code) => {
+  fork(script, [name], { env }).on("exit", (code) => {
     throw new Error(`a ${name} worker exited with ${code}`);
   }),
 );
@@ -42,10 +42,10 @@ async function startWorkers() {
 }
 
 function sample() {
-  const { PEERS_REDIS_PID, PEERS_PG_PID, PEERS_SINK_PID } = process.env;
+  const { PEERS_REDIS_PID, PEERS_PG_PID } = process.env;
   const sender = processCpu(workers.map(({ pid }) => Number(pid)));
   const database = processCpu([Number(PEERS_REDIS_PID || PEERS_PG_PID)]);
-  const receiver = processCpu([Number(PEERS_SINK_PID)]);
+  const receiver = processCpu([hook.pid]);
   const { user, system } = process.cpuUsage();
   const ours = sender + database + receiver + (user + system) / 1e6;
   const seconds = performance.now() / 1000;
@@ -82,7 +82,7 @@ async function publishSteadily() {
 
 async function waitUntilDrained() {
   const timeout = AbortSignal.timeout(drainTimeoutMs);
-  while (!timeout.aborted && (await sink("/stats")).unique < events)
+  while (!timeout.aborted && (await hook.stats()).unique < events)
     await sleep(40);
   while (!timeout.aborted && (await producer.remaining()) > 0) await sleep(5);
   return !timeout.aborted;
@@ -92,7 +92,7 @@ const steady = scenario === "latency";
 const before = await (steady ? publishSteadily() : startWithBacklog());
 const drained = await waitUntilDrained();
 const after = sample();
-const { unique, dup, p50, p99, max } = await sink("/stats?full");
+const { unique, dup, p50, p99, max, http2 } = await hook.stats(true);
 const seconds = after.seconds - before.seconds;
 /** @param {"sender" | "database" | "receiver"} part */
 const microsEach = (part) =>
@@ -106,6 +106,7 @@ console.log(
       receiver: microsEach("receiver"),
     },
     ...(steady && { ms: { p50: p50 / 1e3, p99: p99 / 1e3, max: max / 1e3 } }),
+    http2Requests: http2,
     otherCores: Number(((after.others - before.others) / seconds).toFixed(2)),
     right: drained && dup === 0,
   }),
