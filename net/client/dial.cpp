@@ -1,6 +1,5 @@
 #include "net/client/dial.hpp"
 
-#include "core/endpoint_extras.hpp"
 #include "core/failpoint.hpp"
 #include "net/client/settings.hpp"
 #include "net/this_machine.hpp"
@@ -233,37 +232,6 @@ void dial::candidate_failed(attempt_error error, std::string detail) {
     fail(result_.error, std::move(result_.detail));
 }
 
-void dial::begin_tls() {
-  auto tls = tools_.settings->tls.connect(
-      where_, result_.link->socket().native_handle(), peer_.offer_http2);
-  if (!tls)
-    return fail(attempt_error::local_resources, "TLS setup failed");
-  if (as_ && as_->identity && !show_identity(tls.get(), *as_->identity))
-    return fail(attempt_error::tls_failure,
-                "cannot load the endpoint's client certificate");
-  phase_ = phase::handshaking;
-  result_.link->secure(std::move(tls));
-  shake();
-}
-
-void dial::shake() {
-  switch (result_.link->handshake()) {
-  case transport::state::done:
-    result_.tls = lap(tools_.meters.tls);
-    return finish();
-  case transport::state::want_read:
-    return wait_for(tcp_socket::wait_read);
-  case transport::state::want_write:
-    return wait_for(tcp_socket::wait_write);
-  default:
-    break;
-  }
-  const auto fault = result_.link->fault();
-  fail(fault.certificate ? attempt_error::tls_certificate
-                         : attempt_error::tls_failure,
-       fault.what);
-}
-
 void dial::wait_for(tcp_socket::wait_type what) {
   result_.link->socket().async_wait(
       what, [self = shared_from_this()](error_code) {
@@ -275,6 +243,8 @@ void dial::wait_for(tcp_socket::wait_type what) {
 }
 
 void dial::tick(steady::time_point now) {
+  if (const auto second = fallback_)
+    second->tick(now);
   if (now >= deadline_) {
     switch (phase_) {
     case phase::resolving:
@@ -284,6 +254,7 @@ void dial::tick(steady::time_point now) {
     case phase::tunnelling:
       return fail(attempt_error::connect_timeout, "connect timed out");
     case phase::handshaking:
+    case phase::falling_back:
       return fail(attempt_error::tls_failure, "TLS handshake timed out");
     case phase::over:
       return;
@@ -291,9 +262,21 @@ void dial::tick(steady::time_point now) {
   }
   if (phase_ == phase::connecting && now >= next_at_ && !addresses_.empty())
     connect_next();
+  if (phase_ == phase::handshaking && now >= next_at_ && offered_session_)
+    dial_without_session();
+}
+
+void dial::extend_deadline(steady::duration by) {
+  deadline_ += by;
+  if (phase_ == phase::handshaking)
+    next_at_ += by;
+  if (fallback_)
+    fallback_->deadline_ += by;
 }
 
 void dial::cancel() {
+  if (const auto second = std::exchange(fallback_, nullptr))
+    second->cancel();
   phase_ = phase::over;
   done_ = nullptr;
   candidates_.clear();
@@ -316,6 +299,8 @@ void dial::fail(attempt_error error, std::string detail) {
 }
 
 void dial::finish() {
+  if (const auto second = std::exchange(fallback_, nullptr))
+    second->cancel();
   phase_ = phase::over;
   candidates_.clear();
   if (result_.link)

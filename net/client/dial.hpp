@@ -27,12 +27,6 @@ struct dial_tools {
   http_client_meters& meters;
 };
 
-/// What a TLS handshake depends on besides the URL and our certificate.
-struct dial_peer {
-  std::string tenant;       ///< sessions are resumed only within one
-  bool offer_http2 = false; ///< ALPN offers h2 before http/1.1
-};
-
 struct dial_result {
   std::optional<transport> link; ///< connected, TLS done; absent on failure
   attempt_error error = attempt_error::none;
@@ -46,7 +40,9 @@ struct dial_result {
 /// dials the judged ones in turn (the next one after 250 ms or a failure) and
 /// does the TLS handshake, with a certificate of ours where `as` has one. Where
 /// there is a proxy, it is the one that is dialled and asked for the judged
-/// addresses. Lives on the loop's thread.
+/// addresses. If a handshake that offered a session fails, or takes half of the
+/// time left, a second connection tries without one. Lives on the loop's
+/// thread.
 class dial : public std::enable_shared_from_this<dial> {
 public:
   using callback = std::function<void(dial_result)>;
@@ -60,7 +56,7 @@ public:
   void start();
   /// Called every few dozen milliseconds: deadline and next address.
   void tick(steady::time_point now);
-  void extend_deadline(steady::duration by) { deadline_ += by; }
+  void extend_deadline(steady::duration by);
   void cancel();
   /// What it goes by from its first to its last step.
   const http_client_settings& settings() const { return tools_.settings; }
@@ -72,6 +68,7 @@ private:
     connecting,
     tunnelling,
     handshaking,
+    falling_back,
     over
   };
 
@@ -96,6 +93,8 @@ private:
   void reached();
   void begin_tls();
   void shake();
+  void dial_without_session();
+  void fell_back(dial_result result);
   void wait_for(tcp_socket::wait_type what);
   void fail(attempt_error error, std::string detail);
   void finish();
@@ -108,6 +107,9 @@ private:
   callback done_;
   dial_peer peer_;
   bool direct_ = false;
+  bool may_resume_ = true;
+  bool offered_session_ = false;   ///< and no `fallback_` was started yet
+  std::shared_ptr<dial> fallback_; ///< the same without a session
   phase phase_ = phase::resolving;
   steady::time_point lap_from_;
   steady::time_point next_at_;

@@ -2,6 +2,8 @@
 
 #include "core/http/address.hpp"
 #include "core/text/input_file.hpp"
+#include "net/client/tls_groups.hpp"
+#include "net/client/tls_state.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/err.h>
@@ -65,67 +67,6 @@ void load_ca_file(X509_STORE* store, const std::string& path) {
     throw input_error{"it must contain one or more in PEM format"};
 }
 
-} // namespace
-
-void ssl_release::operator()(ssl_st* tls) const {
-  SSL_free(tls);
-}
-void ssl_release::operator()(ssl_ctx_st* context) const {
-  SSL_CTX_free(context);
-}
-
-tls_context::tls_context(const std::string& ca_file)
-    : context_{SSL_CTX_new(TLS_client_method())} {
-  if (!context_)
-    throw std::runtime_error{"OpenSSL initialization failed"};
-  auto* context = context_.get();
-  SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
-  SSL_CTX_set_security_level(context, 2);
-  SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
-  // A resumed session would skip the check of the certificate.
-  SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
-  SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION
-                                   | SSL_OP_NO_COMPRESSION);
-  SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE
-                                | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER
-                                | SSL_MODE_RELEASE_BUFFERS);
-  if (ca_file.empty()) {
-    SSL_CTX_set1_cert_store(context, system_store());
-    return;
-  }
-  try {
-    load_ca_file(SSL_CTX_get_cert_store(context), ca_file);
-  } catch (const input_error& error) {
-    throw std::runtime_error{"cannot read certificates from the CA file '"
-                             + ca_file + "'; " + error.what()};
-  }
-}
-
-ssl_ptr tls_context::connect(const url& where, int socket,
-                             bool offer_http2) const {
-  ssl_ptr tls{SSL_new(context_.get())};
-  if (!tls || SSL_set_fd(tls.get(), socket) != 1
-      || !offer_protocols(tls.get(), offer_http2))
-    return nullptr;
-  SSL_set_connect_state(tls.get());
-  auto* verify = SSL_get0_param(tls.get());
-  bool bound = false;
-  if (where.literal) {
-    bound = X509_VERIFY_PARAM_set1_ip_asc(verify, where.host.c_str()) == 1;
-  } else {
-    // The subject's common name is no host name.
-    X509_VERIFY_PARAM_set_hostflags(verify,
-                                    X509_CHECK_FLAG_NEVER_CHECK_SUBJECT
-                                        | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
-    bound = X509_VERIFY_PARAM_set1_host(verify, where.host.data(),
-                                        where.host.size())
-                == 1
-            && send_name(tls.get(), where.host);
-  }
-  // Without the name to check, any certificate would do.
-  return bound ? std::move(tls) : nullptr;
-}
-
 bool show_identity(ssl_st* tls, const client_identity& who) {
   const auto over = [](const std::string& text) {
     return std::unique_ptr<BIO, decltype(&BIO_free_all)>{
@@ -151,6 +92,128 @@ bool show_identity(ssl_st* tls, const client_identity& who) {
   return good;
 }
 
+// Decoding a private key costs more than a resumed handshake, which needs none.
+int on_certificate_request(SSL* tls, void*) noexcept {
+  auto& state = state_of(tls);
+  state.identity_unusable =
+      state.identity && !show_identity(tls, *state.identity);
+  return state.identity_unusable ? 0 : 1;
+}
+
+int on_new_session(SSL* tls, SSL_SESSION* session) noexcept {
+  try {
+    if (auto& resumption = state_of(tls).resumption)
+      resumption->store(tls, session);
+  } catch (const std::bad_alloc&) {
+    // The next handshake is a full one.
+  }
+  return 0; // no reference is kept
+}
+
+long on_socket_call(BIO* socket, int call, const char*, std::size_t wanted, int,
+                    long, int result, std::size_t* got) noexcept {
+  if (call == (BIO_CB_READ | BIO_CB_RETURN))
+    reinterpret_cast<tls_state*>(BIO_get_callback_arg(socket))->socket_empty =
+        result > 0 ? *got < wanted : BIO_should_retry(socket) != 0;
+  return result;
+}
+
+std::string session_key(const url& where, const std::string& tenant,
+                        const client_identity* identity) {
+  // Only the last part can contain a NUL.
+  return where.host + '\0' + std::to_string(where.port) + '\0' + tenant + '\0'
+         + (identity ? identity->id : "");
+}
+
+} // namespace
+
+void ssl_release::operator()(ssl_st* tls) const {
+  const std::unique_ptr<tls_state> state{
+      static_cast<tls_state*>(SSL_get_ex_data(tls, 0))};
+  SSL_free(tls);
+}
+void ssl_release::operator()(ssl_ctx_st* context) const {
+  SSL_CTX_free(context);
+}
+
+tls_context::tls_context(const std::string& ca_file)
+    : context_{SSL_CTX_new(TLS_client_method())},
+      sessions_{std::make_shared<tls_session_cache>()} {
+  if (!context_)
+    throw std::runtime_error{"OpenSSL initialization failed"};
+  auto* context = context_.get();
+  SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
+  SSL_CTX_set_security_level(context, 2);
+  SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
+  prefer_fast_group(context);
+  SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT
+                                              | SSL_SESS_CACHE_NO_INTERNAL);
+  SSL_CTX_sess_set_new_cb(context, on_new_session);
+  SSL_CTX_set_cert_cb(context, on_certificate_request, nullptr);
+  SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
+  // One system call for all records that have arrived, not two for each.
+  SSL_CTX_set_read_ahead(context, 1);
+  SSL_CTX_set_mode(context, SSL_MODE_ENABLE_PARTIAL_WRITE
+                                | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER
+                                | SSL_MODE_RELEASE_BUFFERS);
+  if (ca_file.empty()) {
+    SSL_CTX_set1_cert_store(context, system_store());
+    return;
+  }
+  try {
+    load_ca_file(SSL_CTX_get_cert_store(context), ca_file);
+  } catch (const input_error& error) {
+    throw std::runtime_error{"cannot read certificates from the CA file '"
+                             + ca_file + "'; " + error.what()};
+  }
+}
+
+ssl_ptr tls_context::connect(const url& where, int socket,
+                             const dial_peer& peer,
+                             std::shared_ptr<const client_identity> identity,
+                             bool may_resume) const {
+  ssl_ptr tls{SSL_new(context_.get())};
+  auto owned = std::make_unique<tls_state>();
+  if (!tls || SSL_set_ex_data(tls.get(), 0, owned.get()) != 1)
+    return nullptr;
+  auto* state = owned.release(); // `ssl_release` deletes it
+  if (SSL_set_fd(tls.get(), socket) != 1
+      || !offer_protocols(tls.get(), peer.offer_http2))
+    return nullptr;
+  BIO_set_callback_ex(SSL_get_rbio(tls.get()), on_socket_call);
+  BIO_set_callback_arg(SSL_get_rbio(tls.get()), reinterpret_cast<char*>(state));
+  state->identity = std::move(identity);
+  if (!peer.tenant.empty())
+    state->resumption.emplace(
+        sessions_, session_key(where, peer.tenant, state->identity.get()));
+  if (state->resumption && may_resume)
+    state->resumption->offer(tls.get());
+  else
+    SSL_set_options(tls.get(), SSL_OP_NO_TICKET);
+  SSL_set_connect_state(tls.get());
+  auto* verify = SSL_get0_param(tls.get());
+  bool bound = false;
+  if (where.literal) {
+    bound = X509_VERIFY_PARAM_set1_ip_asc(verify, where.host.c_str()) == 1;
+  } else {
+    // The subject's common name is no host name.
+    X509_VERIFY_PARAM_set_hostflags(verify,
+                                    X509_CHECK_FLAG_NEVER_CHECK_SUBJECT
+                                        | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
+    bound = X509_VERIFY_PARAM_set1_host(verify, where.host.data(),
+                                        where.host.size())
+                == 1
+            && send_name(tls.get(), where.host);
+  }
+  // Without the name to check, any certificate would do.
+  return bound ? std::move(tls) : nullptr;
+}
+
+bool offered_session(const ssl_st* tls) {
+  const auto& resumption = state_of(tls).resumption;
+  return resumption && resumption->offered();
+}
+
 bool selected_http2(const ssl_st* tls) {
   const unsigned char* name = nullptr;
   unsigned size = 0;
@@ -158,18 +221,25 @@ bool selected_http2(const ssl_st* tls) {
   return size == 2 && name[0] == 'h' && name[1] == '2';
 }
 
+bool received_alert() {
+  const auto code = ERR_peek_last_error();
+  return ERR_GET_LIB(code) == ERR_LIB_SSL
+         && ERR_GET_REASON(code) > SSL_AD_REASON_OFFSET;
+}
+
 tls_fault explain_tls(const ssl_st* tls) {
   tls_fault result;
   const auto code = ERR_peek_last_error();
   const auto verified = SSL_get_verify_result(tls);
-  if (verified != X509_V_OK) {
+  if (state_of(tls).identity_unusable) {
+    result.what = "cannot load the endpoint's client certificate";
+  } else if (verified != X509_V_OK) {
     result.certificate = true;
     result.what = X509_verify_cert_error_string(verified);
   } else {
     const char* reason = ERR_reason_error_string(code);
     result.what = reason ? reason : "connection closed by peer";
-    result.alert = ERR_GET_LIB(code) == ERR_LIB_SSL
-                   && ERR_GET_REASON(code) > SSL_AD_REASON_OFFSET;
+    result.alert = received_alert();
   }
   ERR_clear_error();
   return result;

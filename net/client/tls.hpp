@@ -17,8 +17,18 @@ struct ssl_release {
 };
 using ssl_ptr = std::unique_ptr<ssl_st, ssl_release>;
 
-/// What all TLS connections of a client share: trust and rules. At least TLS
-/// 1.2, no session is kept or resumed, no renegotiation.
+/// What a TLS handshake depends on besides the URL and our certificate.
+struct dial_peer {
+  std::string tenant;       ///< empty: no session is kept or resumed
+  bool offer_http2 = false; ///< ALPN offers h2 before http/1.1
+};
+
+class tls_session_cache;
+
+/// What all TLS connections of a client share: trust, rules and sessions. At
+/// least TLS 1.2, no renegotiation, no early data. A session is resumed only in
+/// the context that verified it, for the same host, port, tenant and client
+/// certificate. Thread-safe.
 class tls_context {
 public:
   /// Trusts the certificates in `ca_file` (PEM), or the system's when empty.
@@ -27,21 +37,26 @@ public:
 
   /// The client's side of a handshake on `socket`, which will fail unless the
   /// peer proves to be `where.host`, by name or by IP address. Empty when out
-  /// of memory.
-  ssl_ptr connect(const url& where, int socket, bool offer_http2) const;
+  /// of memory. `identity`, if any, is shown to a peer that asks for one.
+  ssl_ptr connect(const url& where, int socket, const dial_peer& peer,
+                  std::shared_ptr<const client_identity> identity,
+                  bool may_resume) const;
 
   ssl_ctx_st* native_handle() { return context_.get(); }
 
 private:
   std::unique_ptr<ssl_ctx_st, ssl_release> context_;
+  std::shared_ptr<tls_session_cache> sessions_;
 };
 
-/// Has the certificate shown to a peer that asks for one. False when it can't
-/// be used.
-bool show_identity(ssl_st* tls, const client_identity& who);
+/// The handshake will try to resume a session.
+bool offered_session(const ssl_st* tls);
 
 /// ALPN has selected h2.
 bool selected_http2(const ssl_st* tls);
+
+/// This thread's last TLS call failed because the peer sent an alert.
+bool received_alert();
 
 /// Why TLS failed.
 struct tls_fault {

@@ -1,5 +1,7 @@
 #include "net/client/transport.hpp"
 
+#include "net/client/tls_state.hpp"
+
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <sys/socket.h>
@@ -23,6 +25,13 @@ iovec slice(std::string_view text) {
   return {const_cast<char*>(text.data()), text.size()};
 }
 
+// SSL_get_error looks at the thread's queue: leftovers would mislead it.
+// Looking is much cheaper than clearing.
+void clear_tls_errors() {
+  if (ERR_peek_error() != 0)
+    ERR_clear_error();
+}
+
 } // namespace
 
 transport::~transport() {
@@ -40,19 +49,39 @@ transport::outcome transport::of_tls(int result) {
   case SSL_ERROR_ZERO_RETURN:
     return {state::end};
   default:
+    // Under TLS 1.3 a server can refuse a session after our handshake is done.
+    if (resumed() && received_alert())
+      suspend_resumption();
     return {state::failed};
   }
 }
 
 transport::state transport::handshake() {
-  // SSL_get_error looks at the thread's queue: leftovers would mislead it.
-  ERR_clear_error();
-  return of_tls(SSL_do_handshake(tls_.get())).what;
+  clear_tls_errors();
+  const auto result = of_tls(SSL_do_handshake(tls_.get())).what;
+  auto& resumption = state_of(tls_.get()).resumption;
+  if (resumption && result != state::want_read && result != state::want_write)
+    resumption->conclude(result == state::done && resumed());
+  return result;
+}
+
+bool transport::resumed() const {
+  return SSL_session_reused(tls_.get()) == 1;
+}
+
+void transport::suspend_resumption() {
+  if (auto& resumption = state_of(tls_.get()).resumption)
+    resumption->suspend();
+}
+
+bool transport::drained() const {
+  return tls_ && state_of(tls_.get()).socket_empty
+         && SSL_has_pending(tls_.get()) == 0;
 }
 
 transport::outcome transport::read(char* into, std::size_t room) {
   if (tls_) {
-    ERR_clear_error();
+    clear_tls_errors();
     const auto most = std::min<std::size_t>(room, 1 << 20);
     return of_tls(SSL_read(tls_.get(), into, static_cast<int>(most)));
   }
@@ -70,7 +99,7 @@ transport::outcome transport::read(char* into, std::size_t room) {
 transport::outcome transport::write(std::string_view head,
                                     std::string_view body) {
   if (tls_) {
-    ERR_clear_error();
+    clear_tls_errors();
     const auto next = head.empty() ? body : head;
     const auto most = std::min<std::size_t>(next.size(), 1 << 20);
     return of_tls(SSL_write(tls_.get(), next.data(), static_cast<int>(most)));
@@ -104,7 +133,12 @@ void transport::close() {
   if (handle_ < 0)
     return;
   if (tls_ && SSL_is_init_finished(tls_.get())) {
-    ERR_clear_error();
+    clear_tls_errors();
+    // A ticket may have arrived behind the response.
+    const auto& resumption = state_of(tls_.get()).resumption;
+    if (char next = 0; resumption && !resumption->stored_any()
+                       && SSL_version(tls_.get()) >= TLS1_3_VERSION)
+      SSL_peek(tls_.get(), &next, 1);
     SSL_shutdown(tls_.get());
   }
   tls_.reset();

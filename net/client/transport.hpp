@@ -45,10 +45,17 @@ public:
   state handshake();
   /// After the handshake: the peer has chosen HTTP/2.
   bool negotiated_http2() const { return tls_ && selected_http2(tls_.get()); }
+  /// After the handshake: it resumed a session.
+  bool resumed() const;
+  /// For a while, connections like this one offer no session.
+  void suspend_resumption();
   /// Why TLS `failed`, asked right after it did.
   tls_fault fault() const { return explain_tls(tls_.get()); }
 
   outcome read(char* into, std::size_t room);
+  /// Under TLS: the last `read` emptied the socket and OpenSSL's buffer, so
+  /// another finds nothing before the next readiness edge. False when plain.
+  bool drained() const;
   /// Sends some of `head` followed by `body`.
   outcome write(std::string_view head, std::string_view body);
 

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "core/crypto/client_identity.hpp"
+#include "net/client/tls_resumption.hpp"
+
+#include <openssl/ssl.h>
+
+#include <memory>
+#include <optional>
+
+namespace postrider::net::client {
+
+/// What OpenSSL's callbacks need of one connection; freed with its `SSL`.
+struct tls_state {
+  std::optional<tls_resumption> resumption;
+  std::shared_ptr<const client_identity> identity;
+  bool identity_unusable = false;
+  bool socket_empty = false; ///< the last read from it took all there was
+};
+
+/// For an `SSL` that `tls_context::connect` made.
+inline tls_state& state_of(const SSL* tls) {
+  return *static_cast<tls_state*>(SSL_get_ex_data(tls, 0));
+}
+
+} // namespace postrider::net::client
