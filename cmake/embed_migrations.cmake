@@ -2,7 +2,7 @@
 set(rows "")
 foreach(file IN LISTS FILES)
   get_filename_component(name "${file}" NAME_WE)
-  if(NOT name MATCHES "^([0-9][0-9][0-9][0-9])_[a-z0-9_]+$")
+  if(NOT name MATCHES "^([0-9][0-9][0-9][0-9])_[a-z_]+$")
     message(FATAL_ERROR "${file}: a migration is called 0001_name.sql")
   endif()
   math(EXPR number "1${CMAKE_MATCH_1} - 10000")
