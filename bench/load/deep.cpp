@@ -3,12 +3,14 @@
 #include "bench/load/measured_work.hpp"
 #include "bench/load/payload.hpp"
 #include "bench/load/progress.hpp"
+#include "bench/load/rounds.hpp"
 #include "bench/load/scenarios.hpp"
 #include "store/bench/bench_rows.hpp"
 
 #include <algorithm>
 #include <optional>
 #include <span>
+#include <utility>
 
 namespace postrider::app {
 
@@ -29,8 +31,9 @@ public:
                 parts.number_digits, parts.moment_digits};
   }
 
-  /// Writes a backlog and drains so much of it.
-  bench_phase part(const std::string& name, std::uint64_t backlog);
+  void add_backlog(std::uint64_t backlog);
+  /// Measures a new node that drains a part of the backlog.
+  bench_phase part(const std::string& name);
   void hold_rows();
   void hold_horizon() { rows_->hold_horizon(); }
   std::uint64_t left() const { return written_ - drained_; }
@@ -74,11 +77,15 @@ void deep_run::hold_rows() {
   write(stage_.sick_ids(), options_.held, true, "writing held deliveries");
 }
 
-bench_phase deep_run::part(const std::string& name, std::uint64_t backlog) {
+void deep_run::add_backlog(std::uint64_t backlog) {
   const auto& all = stage_.endpoint_ids();
   write(std::span{all}.first(all.size() - stage_.sick_ids().size()), backlog,
         false, "writing the backlog");
   written_ += backlog;
+}
+
+bench_phase deep_run::part(const std::string& name) {
+  const auto backlog = left();
   stage_.start_node();
   stage_.settle();
   stage_.pause(300ms);
@@ -109,13 +116,23 @@ bench_report bench_deep(bench_stage& stage, const deep_options& options) {
   report.settings.emplace_back("drain", std::to_string(options.drain));
   report.settings.emplace_back("held", std::to_string(options.held));
   report.settings.emplace_back("snapshot", options.snapshot ? "held" : "none");
+  report.settings.emplace_back("rounds", std::to_string(options.rounds));
   deep_run run{stage, options};
-  report.phases.push_back(run.part("small backlog", options.drain));
+  std::vector<bench_phase> rounds;
+  while (rounds.size() < options.rounds) {
+    run.add_backlog(options.drain);
+    rounds.push_back(run.part("small backlog"));
+  }
+  report.phases.push_back(median_cpu_round(std::exchange(rounds, {})));
   if (options.held > 0)
     run.hold_rows();
   if (options.snapshot)
     run.hold_horizon();
-  auto phase = run.part("deep backlog", options.backlog);
+  while (rounds.size() < options.rounds) {
+    run.add_backlog(options.backlog - run.left());
+    rounds.push_back(run.part("deep backlog"));
+  }
+  auto phase = median_cpu_round(std::move(rounds));
   bench_phase whole;
   whole.name = phase.name;
   stage.judge(run.drained(), report, whole, {}, run.left());

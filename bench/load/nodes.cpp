@@ -5,6 +5,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace postrider::app {
 
 namespace {
@@ -32,9 +34,26 @@ bench_report bench_nodes(bench_stage& stage, const nodes_options& options) {
   auto report = stage.start_report("nodes");
   report.settings.emplace_back("events", std::to_string(options.events));
   report.settings.emplace_back("nodes", std::to_string(options.nodes));
-  report.phases.push_back(part(stage, 1, 0, options.events));
-  auto phase = part(stage, options.nodes, options.events, options.events);
-  stage.judge(2 * options.events, report, phase);
+  report.settings.emplace_back("rounds", std::to_string(options.rounds));
+  std::vector<std::pair<bench_phase, bench_phase>> rounds(options.rounds);
+  std::uint64_t written = 0;
+  bool several = false; // one, several, several, one: a drift favours neither
+  const auto measure = [&](auto& round) {
+    (several ? round.second : round.first) =
+        part(stage, several ? options.nodes : 1, written, options.events);
+    written += options.events;
+  };
+  for (auto& round : rounds) {
+    measure(round);
+    several = !several;
+    measure(round);
+  }
+  std::ranges::sort(rounds, {}, [](const auto& round) {
+    return round.second.used.cpu() / std::max(round.first.used.cpu(), 1e-9);
+  });
+  auto [alone, phase] = rounds.at(rounds.size() / 2);
+  report.phases.push_back(std::move(alone));
+  stage.judge(written, report, phase);
   stage.judge_attempts(report, phase);
   report.phases.push_back(std::move(phase));
   judge_cpu("one node", "cpu_percent_of_one_node", options.tolerance, report);

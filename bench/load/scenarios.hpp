@@ -164,6 +164,7 @@ struct deep_options {
   std::uint64_t drain = 100'000; ///< of it; as many are the small backlog
   std::uint64_t held = 0;        ///< deliveries held beside it
   bool snapshot = false;         ///< another session holds one meanwhile
+  std::size_t rounds = 5;
   double tolerance = 10;         ///< percent of CPU for one
 };
 
@@ -187,7 +188,8 @@ struct nodes_options {
   std::size_t endpoints = 256;
   std::size_t nodes = 3;
   std::uint64_t events = 100'000;
-  double tolerance = 15; ///< percent of CPU for one
+  std::size_t rounds = 5;
+  double tolerance = 10; ///< percent of CPU for one
 };
 
 void set_up(const nodes_options& options, stage_options& stage);

@@ -123,6 +123,8 @@ void add_deep(CLI::App& bench, action& chosen) {
               "Additional held deliveries");
   command->add_flag("--snapshot", own.snapshot,
                     "Hold a snapshot in another session, like a long query");
+  add_count(*command, "--rounds", own.rounds, 99,
+            "Repetitions of each phase; the median is reported");
   add_percent(*command, "--keep-cpu", own.tolerance, 1e6,
               "Fail if CPU per delivery rises by more than this");
   add_bench_options(*command, options->all, false);
@@ -172,6 +174,8 @@ void add_several_nodes(CLI::App& bench, action& chosen) {
   add_count(*command, "--endpoints", own.endpoints, 100'000,
             "Number of endpoints");
   add_count(*command, "--events", own.events, 100'000'000, "Events per phase");
+  add_count(*command, "--rounds", own.rounds, 99,
+            "Pairs of runs; the one with the median ratio is reported");
   add_percent(*command, "--keep-cpu", own.tolerance, 1e6,
               "Fail if CPU per delivery rises by more than this");
   add_bench_options(*command, options->all, false);

@@ -88,9 +88,10 @@ TEST(BenchIdle, CountsWhatEndpointsCostThatNothingComesFor) {
 }
 
 TEST(BenchDeep, DrainsAPartOfADeepBacklogBesideHeldRowsAndASnapshot) {
-  const auto run = bench_on_given({"deep", "--endpoints", "16", "--backlog",
-                                   "3000", "--drain", "500", "--held", "200",
-                                   "--snapshot", "--keep-cpu", "1000000"});
+  const auto run =
+      bench_on_given({"deep", "--endpoints", "16", "--backlog", "3000",
+                      "--drain", "500", "--held", "200", "--snapshot",
+                      "--rounds", "2", "--keep-cpu", "1000000"});
   ASSERT_EQ(run.status, 0) << run.output;
   const auto& phases = run.report.at("phases");
   EXPECT_EQ(names_of(phases),
@@ -99,14 +100,15 @@ TEST(BenchDeep, DrainsAPartOfADeepBacklogBesideHeldRowsAndASnapshot) {
   EXPECT_GE(phases[1].at("count"), 500);
   const auto& facts = phases[1].at("facts");
   EXPECT_EQ(facts.at("backlog"), 3000);
-  EXPECT_GE(facts.at("unique"), 1000);
+  EXPECT_GE(facts.at("unique"), 2000);
   EXPECT_EQ(facts.at("requests"), facts.at("attempts_sent"));
 }
 
 TEST(BenchDeep, FailsWhenSomethingCameTwice) {
-  const auto run = bench_on_given(
-      {"deep", "--endpoints", "16", "--backlog", "600", "--drain", "300",
-       "--receiver-fault", "repeat", "--fault-seed", "7", "--keep-cpu", "1e6"});
+  const auto run =
+      bench_on_given({"deep", "--endpoints", "16", "--backlog", "600",
+                      "--drain", "300", "--rounds", "1", "--receiver-fault",
+                      "repeat", "--fault-seed", "7", "--keep-cpu", "1e6"});
   EXPECT_EQ(run.status, 8) << run.output;
   EXPECT_NE(run.output.find("more than once"), std::string::npos);
 }
@@ -123,20 +125,21 @@ TEST(BenchStrict, DrainsWithEachOrderingAndLeavesBlockedStreamsAlone) {
 }
 
 TEST(BenchNodes, DeliversTheSameWithOneNodeAndWithThree) {
-  const auto run = bench_on_given(
-      {"nodes", "--endpoints", "16", "--events", "600", "--keep-cpu", "1e6"});
+  const auto run =
+      bench_on_given({"nodes", "--endpoints", "16", "--events", "600",
+                      "--rounds", "2", "--keep-cpu", "1e6"});
   ASSERT_EQ(run.status, 0) << run.output;
   const auto& phases = run.report.at("phases");
   EXPECT_EQ(names_of(phases), (std::vector<std::string>{"1 node", "3 nodes"}));
   EXPECT_TRUE(phases[1].at("cpu_us_each").contains("node 3"));
   EXPECT_GT(phases[1].at("facts").at("cpu_percent_of_one_node"), 0);
-  expect_all_delivered(phases[1].at("facts"), 1200);
+  expect_all_delivered(phases[1].at("facts"), 2400);
 }
 
 TEST(BenchNodes, FailsWhenSomethingCameTwiceBetweenThem) {
-  const auto run = bench_on_given({"nodes", "--endpoints", "16", "--events",
-                                   "600", "--receiver-fault", "repeat",
-                                   "--fault-seed", "7", "--keep-cpu", "1e6"});
+  const auto run = bench_on_given(
+      {"nodes", "--endpoints", "16", "--events", "600", "--receiver-fault",
+       "repeat", "--rounds", "1", "--fault-seed", "7", "--keep-cpu", "1e6"});
   EXPECT_EQ(run.status, 8) << run.output;
   EXPECT_NE(run.output.find("more than once"), std::string::npos);
 }
