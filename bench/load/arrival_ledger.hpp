@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 namespace postrider::app {
@@ -63,6 +64,11 @@ public:
     return overtakings_;
   }
   const log_histogram& latencies() const noexcept { return latencies_; }
+  /// These two hand over what was collected, and start again.
+  std::vector<overtaking> take_overtakings() {
+    return std::exchange(overtakings_, {});
+  }
+  log_histogram take_latencies() { return std::exchange(latencies_, {}); }
   /// Of what was taken.
   const arrival_pace& pace() const noexcept { return pace_; }
   std::size_t endpoints() const noexcept { return last_.size(); }

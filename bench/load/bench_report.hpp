@@ -50,12 +50,25 @@ struct bench_compared {
   double ratio = 1; ///< of now to base
 };
 
+/// One interval of a long run. Sizes and counts of rows are those at its end.
+struct load_window {
+  std::int64_t end_ms = 0; ///< since the start of the run
+  std::int64_t delivered = 0;
+  std::int64_t p50_us = 0;
+  std::int64_t p99_us = 0;
+  std::int64_t node_bytes = 0;  ///< resident
+  std::int64_t queue_bytes = 0; ///< the delivery table and its indexes
+  std::int64_t pending = 0;
+  std::int64_t old_tables = 0; ///< that retention has yet to drop
+};
+
 struct bench_report {
   std::string scenario;
   std::vector<std::pair<std::string, std::string>> settings;
   std::map<std::string, std::string> postgresql;
   std::vector<bench_phase> phases;
   std::vector<kind_result> kinds; ///< of `realistic` only
+  std::vector<load_window> windows; ///< of `sustained` only
   /// What makes the run a failure: losses, duplicates, inversions, ….
   std::vector<std::string> faults;
   std::vector<bench_verdict> verdicts;

@@ -14,10 +14,10 @@ void load_tally::accepted(const load_portion& one) {
   const std::lock_guard guard{mutex_};
   counts_.accepted += one.count;
   const auto end = one.first + one.count;
-  if (end > accepted_.size())
-    accepted_.resize(std::max<std::size_t>(end, accepted_.size() * 2));
-  for (auto number = one.first; number < end; ++number)
-    accepted_[number] = now;
+  if (end > first_ + accepted_.size())
+    accepted_.resize(end - first_);
+  for (auto number = std::max(one.first, first_); number < end; ++number)
+    accepted_[number - first_] = now;
   if (one.intended >= measure_from_)
     latencies_.add(now - one.intended);
 }
@@ -45,7 +45,15 @@ log_histogram load_tally::latencies() const {
 
 std::int64_t load_tally::accepted_at(std::uint64_t number) const {
   const std::lock_guard guard{mutex_};
-  return number < accepted_.size() ? accepted_[number] : 0;
+  const bool known = number >= first_ && number - first_ < accepted_.size();
+  return known ? accepted_[number - first_] : 0;
+}
+
+void load_tally::forget_below(std::uint64_t number) {
+  const std::lock_guard guard{mutex_};
+  for (; first_ < number && !accepted_.empty(); ++first_)
+    accepted_.pop_front();
+  first_ = std::max(first_, number);
 }
 
 } // namespace postrider::app

@@ -4,9 +4,9 @@
 #include "bench/load/log_histogram.hpp"
 
 #include <cstdint>
+#include <deque>
 #include <mutex>
 #include <string>
-#include <vector>
 
 namespace postrider::app {
 
@@ -32,13 +32,16 @@ public:
   log_histogram latencies() const;
   /// When the event was accepted; 0 when it was not.
   std::int64_t accepted_at(std::uint64_t number) const;
+  /// Frees what `accepted_at` knows of earlier events; it returns 0 for them.
+  void forget_below(std::uint64_t number);
 
 private:
   mutable std::mutex mutex_;
   std::int64_t measure_from_;
   load_counts counts_;
   log_histogram latencies_;
-  std::vector<std::int64_t> accepted_; ///< by number
+  std::uint64_t first_ = 0;
+  std::deque<std::int64_t> accepted_; ///< by number, from `first_`
 };
 
 } // namespace postrider::app

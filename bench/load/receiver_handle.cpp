@@ -118,8 +118,8 @@ arrival_totals receiver_handle::totals() {
   return t;
 }
 
-std::vector<overtaking> receiver_handle::overtakings() {
-  std::istringstream numbers{ask("overtakings")};
+std::vector<overtaking> receiver_handle::ask_pairs(const std::string& line) {
+  std::istringstream numbers{ask(line)};
   std::vector<overtaking> all;
   for (overtaking one; numbers >> one.number >> one.intended;)
     all.push_back(one);
@@ -135,9 +135,9 @@ receiver_handle::pace receiver_handle::paced() {
   return all;
 }
 
-log_histogram receiver_handle::latencies() {
+log_histogram receiver_handle::ask_histogram(const std::string& line) {
   log_histogram read;
-  if (!read.unpack(ask("latencies")))
+  if (!read.unpack(ask(line)))
     throw std::runtime_error{"invalid response from the benchmark's receiver"};
   return read;
 }

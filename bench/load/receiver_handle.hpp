@@ -34,8 +34,13 @@ public:
   void hold();
   void release();
   arrival_totals totals();
-  std::vector<overtaking> overtakings();
-  log_histogram latencies();
+  std::vector<overtaking> overtakings() { return ask_pairs("overtakings"); }
+  log_histogram latencies() { return ask_histogram("latencies"); }
+  /// The receiver forgets what these two return.
+  std::vector<overtaking> take_overtakings() {
+    return ask_pairs("take-overtakings");
+  }
+  log_histogram take_latencies() { return ask_histogram("take-latencies"); }
 
   /// What was taken since the moment of `measure_from`.
   struct pace {
@@ -47,6 +52,8 @@ public:
 private:
   void tell(const std::string& line);
   std::string ask(const std::string& line);
+  std::vector<overtaking> ask_pairs(const std::string& line);
+  log_histogram ask_histogram(const std::string& line);
 
   child process_;
   std::uint16_t port_ = 0;

@@ -161,13 +161,16 @@ std::string bench_receiver::obey(const std::string& line) {
     return fmt::format("{} {} {} {} {} {} {} {} {} {}\n", t.arrived, t.unique,
                        t.duplicates, t.inversions, t.retries, t.turned_away,
                        t.foreign, t.verified, t.forged, t.last);
-  } else if (verb == "overtakings") {
+  } else if (verb == "overtakings" || verb == "take-overtakings") {
     std::string answer;
-    for (const auto& one : ledger_.overtakings())
+    for (const auto& one : verb == "overtakings" ? ledger_.overtakings()
+                                                 : ledger_.take_overtakings())
       answer += fmt::format("{} {} ", one.number, one.intended);
     return answer + "\n";
   } else if (verb == "latencies") {
     return ledger_.latencies().pack() + "\n";
+  } else if (verb == "take-latencies") {
+    return ledger_.take_latencies().pack() + "\n";
   } else {
     obey_answer(verb, words);
   }

@@ -38,6 +38,8 @@ struct bench_receiver_options {
 ///     stats                 the totals, in the order of `arrival_totals`
 ///     overtakings           pairs of number and intended
 ///     latencies             the histogram, packed
+///     take-overtakings      as `overtakings`, and forgets them
+///     take-latencies        as `latencies`, and forgets them
 ///     pace                  the peak and the count of each second
 ///
 /// Ends with its input. Returns the exit code.

@@ -110,6 +110,15 @@ std::string to_json(const bench_report& report) {
       {"phases", phases}};
   for (const auto& one : report.kinds)
     whole["kinds"][one.kind] = kind_json(one);
+  for (const auto& one : report.windows)
+    whole["windows"].push_back({{"end_ms", one.end_ms},
+                                {"delivered", one.delivered},
+                                {"p50_us", one.p50_us},
+                                {"p99_us", one.p99_us},
+                                {"node_bytes", one.node_bytes},
+                                {"queue_bytes", one.queue_bytes},
+                                {"pending", one.pending},
+                                {"old_tables", one.old_tables}});
   return whole.dump(2) + "\n";
 }
 

@@ -88,6 +88,7 @@ void add_producer_ways(CLI::App& command, std::vector<producer_way>& into);
 
 void add_bench_features(CLI::App& bench, action& chosen);
 
+void add_bench_sustained(CLI::App& bench, action& chosen);
 void add_bench_tls(CLI::App& bench, action& chosen);
 
 /// `--nginx`: the program's path.

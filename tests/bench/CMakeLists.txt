@@ -1,5 +1,6 @@
 postrider_test(bench_parts_test UNITE LABEL unit
-  SOURCES arrival_ledger_test.cpp arrival_pace_test.cpp assertion_test.cpp
+  SOURCES access_log_test.cpp arrival_ledger_test.cpp arrival_pace_test.cpp
+          assertion_test.cpp flatness_test.cpp
           comparison_test.cpp load_plan_test.cpp log_histogram_test.cpp
           payload_test.cpp realistic_parts_test.cpp
   LIBRARIES postrider_bench nlohmann_json::nlohmann_json)

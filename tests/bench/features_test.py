@@ -1,29 +1,15 @@
 """The benchmarks of optional features run and count."""
-import json
-import os
-import subprocess
-import tempfile
 import unittest
-from pathlib import Path
 
-from harness import BINARY, database, environment
+from bench_run import BenchTest
 
 SMALL = ("--events", "200", "--rounds", "1", "--keep-rate", "0")
 
 
-class FeatureBenchmarksTest(unittest.TestCase):
+class FeatureBenchmarksTest(BenchTest):
     def counts(self, *arguments, code=0):
-        folder = self.enterContext(tempfile.TemporaryDirectory())
-        url, report = Path(folder, "url"), Path(folder, "report.json")
-        url.write_text(self.enterContext(database()))
-        os.chmod(url, 0o600)
-        done = subprocess.run(
-            [BINARY, "bench", *arguments, "--database-url-file", url,
-             "--report", report],
-            text=True, capture_output=True, env=environment())
-        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return {phase["name"]: phase["count"]
-                for phase in json.loads(report.read_text())["phases"]}
+                for phase in self.bench(*arguments, code=code)["phases"]}
 
     def test_incoming(self):
         self.assertEqual(self.counts("incoming", *SMALL),

@@ -48,5 +48,15 @@ TEST(LoadTally, CountsALateAnswerFromTheIntendedMoment) {
   EXPECT_EQ(tally.accepted_at(1), 0);
 }
 
+TEST(LoadTally, ForgetsEarlyEventsButStillCountsThem) {
+  load_tally tally;
+  tally.forget_below(100);
+  tally.accepted({.first = 99, .count = 4});
+  tally.forget_below(102);
+  EXPECT_EQ(tally.counts().accepted, 4U);
+  for (std::uint64_t number = 98; number < 105; ++number)
+    EXPECT_EQ(tally.accepted_at(number) != 0, number == 102) << number;
+}
+
 } // namespace
 } // namespace postrider::app

@@ -1,0 +1,30 @@
+"""Runs `postrider bench` on a new database."""
+import json
+import os
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from harness import BINARY, database, environment
+
+
+class BenchTest(unittest.TestCase):
+    def bench(self, *arguments, code=0):
+        """Returns the report, if one was written, and sets `self.output`."""
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        url, report = Path(folder, "url"), Path(folder, "report.json")
+        url.write_text(self.enterContext(database()))
+        os.chmod(url, 0o600)
+        done = subprocess.run(
+            [BINARY, "bench", *arguments, "--database-url-file", url,
+             "--report", report],
+            text=True, capture_output=True, env=environment())
+        self.output = done.stdout + done.stderr
+        self.assertIn(done.returncode,
+                      code if isinstance(code, tuple) else (code,), self.output)
+        return json.loads(report.read_text()) if report.exists() else None
+
+    @staticmethod
+    def missed(report):
+        return [one["assert"] for one in report["asserts"] if not one["met"]]
