@@ -64,6 +64,25 @@ function(postrider_test name)
   endforeach()
 endfunction()
 
+# postrider_test_over_http2(<name> LABEL <label> TESTS <pattern>...
+#   [EXCEPT <pattern>...])
+# Runs these tests again as http2.<test>; see support/http2_mode.hpp.
+function(postrider_test_over_http2 name)
+  cmake_parse_arguments(arg "" "LABEL" "TESTS;EXCEPT" ${ARGN})
+  list(JOIN arg_TESTS ":" tests)
+  list(JOIN arg_EXCEPT ":" except)
+  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
+    TEST_PREFIX http2. TEST_FILTER "${tests}-${except}"
+    TEST_LIST ${name}_HTTP2_TESTS PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180
+    ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
+  if(arg_LABEL STREQUAL "unit")
+    add_test(NAME ${name}/http2
+      COMMAND ${name} "--gtest_filter=${tests}-${except}")
+    set_tests_properties(${name}/http2 PROPERTIES LABELS unit-program
+      TIMEOUT 300 ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
+  endif()
+endfunction()
+
 add_library(postrider_test_headers OBJECT headers.cpp)
 target_link_libraries(postrider_test_headers PRIVATE postrider_flags
   GTest::gtest fmt::fmt)

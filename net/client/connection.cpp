@@ -13,26 +13,10 @@ namespace postrider::net::client {
 
 namespace {
 
-// For the headers and body, once the status line has decided the attempt.
-constexpr std::chrono::seconds body_grace{1};
 // Below this, one TLS record for head and body costs less than two.
 constexpr std::size_t joined_body = 12 * 1024;
 
-bool too_late(const http_request& request, steady::time_point at) {
-  return request.begin_before
-         && at.time_since_epoch().count()
-                >= request.begin_before->load(std::memory_order_relaxed);
-}
-
 } // namespace
-
-connection::connection(pool& owner, http_client_settings settings,
-                       std::span<char> scratch, origin where, transport link)
-    : owner_{owner},
-      settings_{std::move(settings)},
-      scratch_{scratch},
-      where_{std::move(where)},
-      link_{std::move(link)} {}
 
 void connection::start(exchange_ptr work) {
   work_ = std::move(work);
@@ -62,10 +46,11 @@ void connection::start(exchange_ptr work) {
 
 void connection::give_up_soon() {
   // Whoever has started this still works with it.
-  boost::asio::post(link_.socket().get_executor(), [self = shared_from_this()] {
-    if (self->work_)
-      self->give_up(attempt_error::cancelled);
-  });
+  boost::asio::post(link_.socket().get_executor(),
+                    [this, self = shared_from_this()] {
+                      if (work_)
+                        give_up(attempt_error::cancelled);
+                    });
 }
 
 void connection::push() {
@@ -96,7 +81,9 @@ void connection::pull() {
       return;
     if (what != transport::state::done)
       return broken(what);
-    const bool all = !link_.secured() && bytes < scratch_.size() && !ended_;
+    const bool all =
+        !ended_
+        && (link_.secured() ? link_.drained() : bytes < scratch_.size());
     take({scratch_.data(), bytes});
     if (all)
       return; // the next edge is still to come
@@ -135,7 +122,7 @@ void connection::broken(transport::state how) {
 }
 
 void connection::complete() {
-  const auto self = shared_from_this();
+  const auto self = std::static_pointer_cast<connection>(shared_from_this());
   attempt_result result;
   reader_->move_into(result);
   if (work_->request.text_response)
@@ -172,7 +159,7 @@ void connection::give_up(attempt_error error) {
   reader_.reset();
   auto work = std::move(work_);
   close();
-  owner_.closed(*self);
+  owner_.closed(*this);
   settle(std::move(work), std::move(result));
 }
 
@@ -197,12 +184,6 @@ void connection::cancel() {
   // The request must not reach the receiver after another node has taken over.
   link_.discard_unsent();
   give_up(attempt_error::cancelled);
-}
-
-void connection::close() {
-  if (!std::exchange(closed_, true))
-    owner_.tells_no_more(*this);
-  link_.close();
 }
 
 void connection::ready(bool ended) {

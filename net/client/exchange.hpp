@@ -15,6 +15,9 @@ struct exchange {
   steady::time_point started;
   steady::time_point deadline;
   attempt_timings timings;
+  /// A reused connection was lost under it, so it gets one new connection.
+  bool needs_fresh = false;
+  int refusals = 0; ///< see `http2::max_refusals`
 
   exchange(http_request what, http_client::callback whom)
       : request{std::move(what)},
@@ -23,6 +26,16 @@ struct exchange {
         deadline{started + request.timeout} {}
 };
 using exchange_ptr = std::unique_ptr<exchange>;
+
+/// For the headers and body, once the status has decided the attempt.
+inline constexpr std::chrono::seconds body_grace{1};
+
+/// Whether the request's `begin_before` has passed at that time.
+inline bool too_late(const http_request& request, steady::time_point at) {
+  return request.begin_before
+         && at.time_since_epoch().count()
+                >= request.begin_before->load(std::memory_order_relaxed);
+}
 
 /// Which certificate of ours the request's connection shows; empty: none.
 inline std::string_view identity_of(const http_request& whose) {

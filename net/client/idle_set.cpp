@@ -1,40 +1,8 @@
 #include "net/client/idle_set.hpp"
 
 #include <algorithm>
-#include <functional>
 
 namespace postrider::net::client {
-
-namespace {
-
-std::size_t hash(bool tls, std::string_view host, std::uint16_t port) {
-  return std::hash<std::string_view>{}(host)*31
-         + (static_cast<std::size_t>(port) * 2 + (tls ? 1 : 0))
-               * 0x9e3779b97f4aU;
-}
-
-template <class A, class B>
-bool same(const A& a, const B& b) {
-  return a.port == b.port && a.tls == b.tls && a.broker == b.broker
-         && a.host == b.host;
-}
-
-} // namespace
-
-std::size_t idle_set::by_place::operator()(const origin& where) const {
-  return hash(where.tls, where.host, where.port);
-}
-std::size_t idle_set::by_place::operator()(const http_request& whose) const {
-  const auto& where = whose.target;
-  return hash(where.tls, where.host, where.port);
-}
-bool idle_set::by_place::operator()(const origin& a, const origin& b) const {
-  return same(a, b) && a.identity == b.identity;
-}
-bool idle_set::by_place::operator()(const http_request& a,
-                                    const origin& b) const {
-  return same(a.target, b) && identity_of(a) == b.identity;
-}
 
 void idle_set::put(const connection_ptr& which) {
   origins_[which->where()].push_back(which);
@@ -51,7 +19,7 @@ connection_ptr idle_set::take(const http_request& for_whom) {
   return result;
 }
 
-void idle_set::remove(const connection& which) {
+void idle_set::remove(const pooled_connection& which) {
   const auto found = origins_.find(which.where());
   if (found == origins_.end())
     return;

@@ -14,7 +14,7 @@ public:
   void put(const connection_ptr& which);
   connection_ptr take(const http_request& for_whom);
   /// Takes that very one out; nothing happens when it is not in.
-  void remove(const connection& which);
+  void remove(const pooled_connection& which);
   std::size_t size() const { return size_; }
   /// Those beyond `most` of an origin that nobody has asked for since.
   std::vector<connection_ptr> surplus(std::size_t most,
@@ -23,18 +23,7 @@ public:
   void sweep();
 
 private:
-  struct by_place {
-    using is_transparent = void;
-    std::size_t operator()(const origin& where) const;
-    std::size_t operator()(const http_request& whose) const;
-    bool operator()(const origin& a, const origin& b) const;
-    bool operator()(const http_request& a, const origin& b) const;
-    bool operator()(const origin& a, const http_request& b) const {
-      return (*this)(b, a);
-    }
-  };
-
-  std::unordered_map<origin, std::vector<connection_ptr>, by_place, by_place>
+  std::unordered_map<origin, std::vector<connection_ptr>, by_origin, by_origin>
       origins_;
   std::size_t size_ = 0;
 };

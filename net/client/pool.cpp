@@ -1,6 +1,7 @@
 #include "net/client/pool.hpp"
 
 #include "core/failpoint.hpp"
+#include "net/client/http2/limits.hpp"
 #include "net/client/request_head.hpp"
 #include "net/client/settings.hpp"
 
@@ -13,6 +14,12 @@ namespace {
 
 constexpr std::size_t most_waiting = 100'000;
 constexpr std::size_t scratch_size = 64 * 1024;
+
+bool may_offer_http2(const http_request& request) {
+  return request.target.tls
+         && request.target.target.size() + request.headers.text().size()
+                <= http2::max_request_head;
+}
 
 } // namespace
 
@@ -50,8 +57,10 @@ void pool::submit(exchange_ptr work) {
   POSTRIDER_IF_FAILS("defect.success_first", attempt_result early;
                      early.status = 200; work->done(std::move(early)));
   keep_time();
-  if (!serve(work)) {
-    if (waiting_.size() == most_waiting)
+  work->request.http2 = work->request.http2 && may_offer_http2(work->request);
+  // If it overtook those that wait, busy sessions would never make room.
+  if (!waiting_.empty() || !serve(work)) {
+    if (waiting_.size() >= most_waiting)
       return settle(std::move(work), attempt_error::local_resources,
                     "connection pool queue is full");
     waiting_.push_back(std::move(work));
@@ -60,7 +69,9 @@ void pool::submit(exchange_ptr work) {
 }
 
 bool pool::serve(exchange_ptr& work) {
-  if (reuse(work))
+  if (work->request.http2 && multiplex(work))
+    return true;
+  if (!work->needs_fresh && reuse(work))
     return true;
   if (open() >= options().max_connections && !retire_any_idle())
     return false;
@@ -107,43 +118,68 @@ void pool::begin_dial(exchange_ptr work) {
   which->connecting = std::make_shared<dial>(
       dial_tools{io_, names_, settings_, *meters_}, request.target,
       request.extras, deadline,
-      [this, which](dial_result result) { dialled(which, std::move(result)); });
+      [this, which](dial_result result) { dialled(which, std::move(result)); },
+      dial_peer{request.tenant, request.http2});
+  if (request.http2) {
+    which->to = &http2_origins_[origin_of(request)];
+    which->to->dials.push_back(which);
+  }
   which->work = std::move(work);
   which->connecting->start();
 }
 
-void pool::dialled(std::list<dialling>::iterator which, dial_result result) {
-  discount_stall(steady::now());
-  auto work = std::move(which->work);
-  // The dial is in the middle of this call and must outlive it.
-  const auto done = std::move(which->connecting);
+pool::dialling pool::take_dial(dial_position which) {
+  auto taken = std::move(*which);
+  if (taken.to != nullptr)
+    std::erase(taken.to->dials, which);
   dials_.erase(which);
-  work->timings.dns = result.dns;
-  work->timings.connect = result.connect;
-  work->timings.tls = result.tls;
-  if (!result.link) {
-    serve_waiting();
-    count();
-    return settle(std::move(work), result.error, std::move(result.detail));
-  }
-  const auto& target = work->request.target;
-  auto made = std::make_shared<connection>(
-      *this, done->settings(), scratch_,
-      origin{target.tls, target.host, target.port,
-             std::string{identity_of(work->request)}, target.broker},
-      std::move(*result.link));
-  if (!ready_.add(made)) {
-    serve_waiting();
-    count();
-    return settle(std::move(work), attempt_error::local_resources,
-                  "cannot register the socket with epoll");
-  }
+  return taken;
+}
+
+void pool::dialled(dial_position which, dial_result result) {
+  discount_stall(steady::now());
+  // The dial is in the middle of this call and must outlive it.
+  auto done = take_dial(which);
+  done.work->timings.dns = result.dns;
+  done.work->timings.connect = result.connect;
+  done.work->timings.tls = result.tls;
+  if (!result.link)
+    fail_dial(done, result.error, std::move(result.detail));
+  else if (done.to != nullptr && result.link->negotiated_http2())
+    start_session(done, std::move(*result.link));
+  else
+    start_connection(done, std::move(*result.link));
+}
+
+void pool::fail_dial(dialling& done, attempt_error error, std::string detail) {
+  release_followers(done, steady::time_point::max());
+  serve_waiting();
+  count();
+  settle(std::move(done.work), error, std::move(detail));
+}
+
+void pool::start_connection(dialling& done, transport link) {
+  const auto made = std::make_shared<connection>(
+      *this, done.connecting->settings(), scratch_,
+      origin_of(done.work->request), std::move(link));
+  if (!enlist(made))
+    return fail_dial(done, attempt_error::local_resources,
+                     "cannot register the socket with epoll");
+  meters_->fresh.add();
+  made->start(std::move(done.work));
+  if (done.to != nullptr)
+    done.to->streams = 0;
+  release_followers(done, steady::time_point::max());
+  count();
+}
+
+bool pool::enlist(const pooled_ptr& made) {
+  if (!ready_.add(made))
+    return false;
   made->slot = connections_.size();
   connections_.push_back(made);
   meters_->opened.add();
-  meters_->fresh.add();
-  made->start(std::move(work));
-  count();
+  return true;
 }
 
 void pool::became_idle(const connection_ptr& which) {
@@ -164,18 +200,20 @@ void pool::closed(connection& which) {
 
 void pool::went_stale(connection& which, exchange_ptr work) {
   forget(which);
+  work->needs_fresh = true;
   begin_dial(std::move(work));
   count();
 }
 
-void pool::retire(const connection_ptr& which) {
+void pool::retire(const pooled_ptr& which) {
   which->close();
   idles_.remove(*which);
+  forget_session(*which);
   forget(*which);
 }
 
 bool pool::retire_any_idle() {
-  if (idles_.size() == 0)
+  if (idles_.size() + idle_sessions_ == 0)
     return false;
   // Starts where the last search ended, so that it is short on average.
   for (std::size_t i = 0; i < connections_.size(); ++i) {
@@ -189,7 +227,7 @@ bool pool::retire_any_idle() {
   return false;
 }
 
-void pool::forget(connection& which) {
+void pool::forget(pooled_connection& which) {
   const auto slot = which.slot;
   connections_.back()->slot = slot;
   std::swap(connections_[slot], connections_.back());
@@ -197,9 +235,9 @@ void pool::forget(connection& which) {
 }
 
 void pool::count() {
-  idle_.store(idles_.size(), std::memory_order_relaxed);
-  active_.store(connections_.size() - idles_.size() + dials_.size()
-                    + waiting_.size(),
+  const auto unused = idles_.size() + idle_sessions_;
+  idle_.store(unused, std::memory_order_relaxed);
+  active_.store(connections_.size() - unused + dials_.size() + waiting_.size(),
                 std::memory_order_relaxed);
 }
 

@@ -3,6 +3,7 @@
 #include "net/client/connection.hpp"
 #include "net/client/dial.hpp"
 #include "net/client/exchange.hpp"
+#include "net/client/http2/session.hpp"
 #include "net/client/idle_set.hpp"
 #include "net/client/readiness.hpp"
 #include "net/client/stream_set.hpp"
@@ -12,6 +13,7 @@
 #include <atomic>
 #include <deque>
 #include <list>
+#include <unordered_map>
 #include <vector>
 
 namespace postrider::net::client {
@@ -52,25 +54,68 @@ public:
   /// request goes out once more, on a fresh one. (C-14)
   void went_stale(connection& which, exchange_ptr work);
   /// It closes its socket.
-  void tells_no_more(connection& which) { ready_.remove(which); }
+  void tells_no_more(pooled_connection& which) { ready_.remove(which); }
+
+  /// An HTTP/2 session reports after each of its steps, for the last time with
+  /// `closed`. `resend` are requests that it gives back, oldest first.
+  void session_changed(http2::session& which, bool closed,
+                       std::vector<exchange_ptr> resend);
+  void count_idle_session(bool idle) {
+    idle_sessions_ = idle ? idle_sessions_ + 1 : idle_sessions_ - 1;
+  }
+  /// The session's origin gets HTTP/1.1 for `http2::fallback_period`.
+  void fall_back(const http2::session& which);
+  /// The loop's buffer for HTTP/2 frames, used within one call only.
+  std::string& output() { return output_; }
 
 private:
+  static constexpr std::chrono::seconds surplus_after{1};
+
+  struct http2_origin;
+  /// A request that expects to share the connection that another one dials.
+  struct follower {
+    exchange_ptr work;
+    steady::time_point until; ///< then it dials for itself
+  };
   struct dialling {
     std::shared_ptr<dial> connecting;
     exchange_ptr work;
+    http2_origin* to = nullptr; ///< if it offers HTTP/2
+    std::vector<follower> followers;
+  };
+  using dial_position = std::list<dialling>::iterator;
+  /// An origin to which HTTP/2 is offered. Kept while it has sessions or dials.
+  struct http2_origin {
+    std::vector<http2::session_ptr> sessions;
+    std::vector<dial_position> dials;
+    /// Per connection; 0 unless the origin is known to speak HTTP/2.
+    std::size_t streams = 0;
+    steady::time_point remember_until;
+    steady::time_point http1_until;
   };
 
   bool serve(exchange_ptr& work);
   void serve_waiting();
   bool reuse(exchange_ptr& work);
   void begin_dial(exchange_ptr work);
-  void dialled(std::list<dialling>::iterator which, dial_result result);
-  void retire(const connection_ptr& which);
+  dialling take_dial(dial_position which);
+  void dialled(dial_position which, dial_result result);
+  void fail_dial(dialling& done, attempt_error error, std::string detail);
+  void start_connection(dialling& done, transport link);
+  bool enlist(const pooled_ptr& made);
+  void retire(const pooled_ptr& which);
   bool retire_any_idle();
-  void forget(connection& which);
+  void forget(pooled_connection& which);
   std::size_t open() const { return connections_.size() + dials_.size(); }
   void count();
   const http_client_options& options() const;
+
+  bool multiplex(exchange_ptr& work);
+  void start_session(dialling& done, transport link);
+  void release_followers(dialling& of, steady::time_point due_by);
+  void resubmit(std::vector<exchange_ptr> requests);
+  void forget_session(const pooled_connection& which);
+  void sweep_origins(steady::time_point now);
 
   void keep_time();
   void tick();
@@ -83,8 +128,12 @@ private:
   resolver names_;
   std::vector<char> scratch_;
   readiness ready_;
-  std::vector<connection_ptr> connections_;
-  idle_set idles_;
+  std::string output_;
+  std::vector<pooled_ptr> connections_;
+  idle_set idles_; ///< HTTP/1.1 only
+  std::size_t idle_sessions_ = 0;
+  std::unordered_map<origin, http2_origin, by_origin, by_origin> http2_origins_;
+  steady::time_point next_origin_sweep_;
   stream_set streams_;
   std::list<dialling> dials_;
   std::deque<exchange_ptr> waiting_;

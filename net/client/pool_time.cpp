@@ -9,7 +9,6 @@ namespace postrider::net::client {
 namespace {
 
 constexpr std::chrono::milliseconds look_every{50};
-constexpr std::chrono::seconds surplus_after{1};
 
 } // namespace
 
@@ -34,6 +33,10 @@ void pool::discount_stall(steady::time_point now) {
   for (auto& each : dials_) {
     each.work->deadline += stall;
     each.connecting->extend_deadline(stall);
+    for (auto& [work, until] : each.followers) {
+      work->deadline += stall;
+      until += stall;
+    }
   }
 }
 
@@ -44,6 +47,7 @@ void pool::tick() {
   ready_.poll();
   tick_connections(now);
   for (auto each = dials_.begin(); each != dials_.end();) {
+    release_followers(*each, now);
     // It may end and leave the list in this call.
     const auto connecting = (each++)->connecting;
     connecting->tick(now);
@@ -57,6 +61,7 @@ void pool::tick() {
        idles_.surplus(options().max_idle_per_origin, now - surplus_after))
     retire(each);
   idles_.sweep();
+  sweep_origins(now);
   count();
   if (open() > 0 || !waiting_.empty() || !streams_.empty())
     keep_time();
@@ -96,10 +101,10 @@ void pool::shut_down() {
   for (auto& each : std::exchange(waiting_, {}))
     settle(std::move(each), attempt_error::cancelled);
   while (!dials_.empty()) {
-    dials_.front().connecting->cancel();
-    auto work = std::move(dials_.front().work);
-    dials_.pop_front();
-    settle(std::move(work), attempt_error::cancelled);
+    auto each = take_dial(dials_.begin());
+    each.connecting->cancel();
+    settle(std::move(each.work), attempt_error::cancelled);
+    release_followers(each, steady::time_point::max());
   }
   while (!connections_.empty()) {
     const auto each = connections_.back();

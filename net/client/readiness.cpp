@@ -17,7 +17,7 @@ readiness::readiness(boost::asio::io_context& io) : set_{io} {
   wait();
 }
 
-bool readiness::add(const connection_ptr& which) {
+bool readiness::add(const pooled_ptr& which) {
   if (free_.empty()) {
     free_.push_back(static_cast<std::uint32_t>(places_.size()));
     places_.emplace_back();
@@ -37,7 +37,7 @@ bool readiness::add(const connection_ptr& which) {
   return true;
 }
 
-void readiness::remove(const connection& which) {
+void readiness::remove(const pooled_connection& which) {
   if (!which.place)
     return;
   auto& here = places_[*which.place];

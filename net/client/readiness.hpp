@@ -1,6 +1,6 @@
 #pragma once
 
-#include "net/client/connection.hpp"
+#include "net/client/pooled_connection.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
@@ -21,9 +21,9 @@ public:
 
   /// Takes the socket from the loop's reactor. False when the kernel has no
   /// room for it.
-  bool add(const connection_ptr& which);
+  bool add(const pooled_ptr& which);
   /// Before its socket is closed.
-  void remove(const connection& which);
+  void remove(const pooled_connection& which);
   /// Tells at once what there is to tell.
   void poll();
   /// Nothing is told any more; the loop may end.
@@ -35,7 +35,7 @@ private:
   /// A place in the table, and how often it was given away: what is told of
   /// one that has left meanwhile reaches nobody.
   struct place {
-    std::weak_ptr<connection> of;
+    std::weak_ptr<pooled_connection> of;
     std::uint32_t turn = 0;
   };
 

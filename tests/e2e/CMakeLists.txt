@@ -23,6 +23,9 @@ set(sources main_job_test.cpp order_test.cpp late_commit_test.cpp
     wrong_key_test.cpp egress_test.cpp daily_bytes_test.cpp)
 postrider_test(e2e_test UNITE LABEL e2e SOURCES ${sources}
   LIBRARIES postrider_e2e_support PkgConfig::PQXX nlohmann_json::nlohmann_json)
+postrider_test_over_http2(e2e_test LABEL e2e
+  TESTS OddResponses.That* Retry.What* Retry.A2xx* Retry.RetryAfterPushes*
+    HealthCases.EveryStatus* HealthCases.AHangingReceiver*)
 
 find_program(PROMTOOL promtool HINTS "${CMAKE_SOURCE_DIR}/build/tools")
 if(NOT PROMTOOL)

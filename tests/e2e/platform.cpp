@@ -2,6 +2,7 @@
 
 #include "tests/e2e/question_line.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/http2_mode.hpp"
 #include "tests/support/key_file.hpp"
 
 #include <fmt/core.h>
@@ -49,6 +50,7 @@ node_process& platform::start(std::map<std::string, std::string> settings,
       {"API__LISTEN", "127.0.0.1:0"},
       {"ADMIN__LISTEN", "127.0.0.1:0"},
       {"GUARD__ALLOW", "127.0.0.0/8"},
+      {"HTTP__CA_FILE", http2_mode_ca_file()},
       {"NODE__THREADS", "1"},
   };
   for (auto& [name, value] : settings)

@@ -57,6 +57,7 @@ set(sources
   core/retry/retry_statuses.cpp
   core/retry/retry_text.cpp
   net/client/chunked_body.cpp
+  net/client/http2/response.cpp
   net/client/response_framing.cpp
   net/client/response_head.cpp
   net/client/response_reader.cpp

@@ -1,6 +1,6 @@
 postrider_test(net_client_test UNITE LABEL unit SHARDS 4
   SOURCES
-    dns_cache_test.cpp
+    dns_cache_test.cpp http2_faults_test.cpp http2_streams_test.cpp
     http_client_access_test.cpp
     http_client_deadline_test.cpp http_client_isolation_test.cpp
     http_client_cases_test.cpp http_client_dns_test.cpp
@@ -10,6 +10,14 @@ postrider_test(net_client_test UNITE LABEL unit SHARDS 4
     http_client_test.cpp
     http_client_tls_test.cpp response_reader_test.cpp
   LIBRARIES postrider_net postrider_test_support)
+# Left out: tests of bytes that frames cannot carry, of a receiver without TLS,
+# or of as many connections as requests.
+postrider_test_over_http2(net_client_test LABEL unit
+  TESTS HttpClient.* HttpClientCases.* HttpClientDeadline.* HttpClientIdentity.*
+    HttpClientPool.* HttpClientProxy.* HttpClientSettings.* HttpClientTls.*
+    HttpClientToken.*
+  EXCEPT *Unasked* *OnceAByteHasCome *PeerSpeaksNoTls *AThousandAtOnce*
+    *IsResetAtOnce HttpClientPool.NeverFailsOnAStaleConnection)
 
 # In networks of its own.
 postrider_test(egress_test LABEL unit SOURCES egress_test.cpp

@@ -18,8 +18,11 @@ protected:
     return post(client_, std::move(request));
   }
 
-  /// The connection of the last response is of no more use.
+  /// The connection of the last response is of no more use, unless the fault
+  /// was confined to an HTTP/2 stream.
   void expect_closed(const std::string& why) {
+    if (over_http2())
+      return;
     EXPECT_EQ(client_.gauges().idle, 0U) << why;
   }
 
@@ -44,11 +47,12 @@ TEST_F(HttpClientCases, TakesNoContentAtItsWordAndAtOnce) {
     const auto from = std::chrono::steady_clock::now();
     EXPECT_EQ(post(client_, there_.url()).status, 204);
     EXPECT_LT(std::chrono::steady_clock::now() - from, 900ms) << each.response;
-    EXPECT_EQ(client_.gauges().idle, each.reusable ? 1U : 0U) << each.response;
+    const bool reusable = each.reusable || over_http2();
+    EXPECT_EQ(client_.gauges().idle, reusable ? 1U : 0U) << each.response;
     there_.behave(always(answer(201)));
     const auto next = post(client_, there_.url());
     EXPECT_EQ(next.status, 201) << "not by stray bytes";
-    EXPECT_EQ(next.connection_reused, each.reusable);
+    EXPECT_EQ(next.connection_reused, reusable);
   }
 }
 
@@ -83,7 +87,7 @@ TEST_F(HttpClientCases, JudgesTheNextDeliveryByItsOwnResponseOnly) {
     EXPECT_EQ(post(client_, there_.url()).status, 200);
     const auto next = post(client_, there_.url());
     EXPECT_EQ(next.status, 202) << each[0].bytes;
-    EXPECT_FALSE(next.connection_reused) << each[0].bytes;
+    EXPECT_TRUE(!next.connection_reused || over_http2()) << each[0].bytes;
   }
 }
 
@@ -173,7 +177,10 @@ TEST_F(HttpClientCases, DeliversInSpiteOfHeadersWithoutMeasure) {
     there_.behave(always({write(ok + headers), keep}));
     const auto result = post(client_, there_.url());
     EXPECT_EQ(result.status, 200);
-    EXPECT_EQ(result.error, attempt_error::headers_too_large);
+    // nghttp2 takes a single field of over 64 KiB for a compression error.
+    EXPECT_EQ(result.error, over_http2() && !headers.starts_with(many)
+                                ? attempt_error::malformed_response
+                                : attempt_error::headers_too_large);
     std::size_t kept = 0;
     for (const auto& each : result.headers)
       kept += each.name.size() + each.value.size();

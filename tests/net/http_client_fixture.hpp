@@ -1,6 +1,7 @@
 #pragma once
 
 #include "net/http_client.hpp"
+#include "tests/support/http2_mode.hpp"
 #include "tests/support/receiver.hpp"
 
 #include <gtest/gtest.h>
@@ -14,6 +15,7 @@ namespace postrider::net {
 using namespace std::chrono_literals;
 using testing::answer;
 using testing::arrival;
+using testing::over_http2;
 using testing::receiver;
 using testing::script;
 using testing::step;
@@ -22,6 +24,7 @@ inline http_client_options loopback_allowed() {
   http_client_options options;
   options.guard.allow = {parse_network("127.0.0.0/8").value(),
                          parse_network("::1").value()};
+  options.ca_file = testing::http2_mode_ca_file();
   return options;
 }
 
@@ -31,6 +34,7 @@ inline http_request request_to(const std::string& where,
   request.target = std::get<url>(parse_url(where));
   request.headers = {{"content-type", "application/json"}};
   request.body = std::make_shared<const std::string>(std::move(body));
+  request.http2 = testing::over_http2();
   return request;
 }
 

@@ -48,8 +48,10 @@ TEST_F(HttpClientProxy, GoesThroughATunnelToTheJudgedAddress) {
            + "://shop.bench.example:" + std::to_string(there.port()) + "/";
   };
   for (const bool reused : {false, true}) {
-    const auto first = post(client, at("http", plain));
-    EXPECT_EQ(first.body_excerpt, "plain") << first.detail;
+    if (!over_http2()) {
+      const auto first = post(client, at("http", plain));
+      EXPECT_EQ(first.body_excerpt, "plain") << first.detail;
+    }
     const auto second = post(client, at("https", tls));
     EXPECT_EQ(second.body_excerpt, "tls") << second.detail;
     EXPECT_EQ(second.connection_reused, reused);

@@ -29,6 +29,7 @@ TEST(HttpClient, SendsTheBytesItWasGiven) { // G11, HDR-07
   EXPECT_EQ(seen.find("transfer-encoding"), "");
   EXPECT_EQ(seen.find("expect"), "");
   EXPECT_EQ(seen.headers.size(), 4U);
+  EXPECT_EQ(client.meters().http2_requests.value(), over_http2() ? 1U : 0U);
 }
 
 TEST(HttpClient, SendsAnEmptyAndALargeBody) {
@@ -69,7 +70,8 @@ TEST(HttpClient, DecidesByTheStatusLineWhateverTheBodyDoes) { // S3.9, G6
     const auto result = post(client, there.url());
     EXPECT_EQ(result.status, 200) << each[0].bytes.substr(0, 60);
     EXPECT_EQ(there.arrivals().size(), before + 1);
-    EXPECT_FALSE(result.connection_reused); // the one before was dirty (D-03)
+    // The one before was dirty (D-03); HTTP/2 only resets its stream.
+    EXPECT_TRUE(!result.connection_reused || over_http2());
   }
 }
 
@@ -118,7 +120,7 @@ TEST(HttpClient, JudgesAnAnswerThatComesBeforeTheBodyIsSent) { // 6.3 row 26
     const auto result =
         post(client, request_to(there.url(), std::string(32 << 20, 'x')));
     EXPECT_EQ(result.status, status);
-    EXPECT_EQ(client.gauges().idle, 0U);
+    EXPECT_TRUE(client.gauges().idle == 0 || over_http2());
   }
 }
 
@@ -141,7 +143,8 @@ TEST(HttpClient, EndsASilentResponseAtTheDeadline) { // 6.3 rows 15, 25, 28
     EXPECT_EQ(result.status, std::nullopt);
     EXPECT_GE(took, 300ms);
     EXPECT_LT(took, 800ms);
-    EXPECT_EQ(client.gauges().idle + client.gauges().active, 0U);
+    EXPECT_LE(client.gauges().idle + client.gauges().active,
+              over_http2() ? 1U : 0U);
   }
 }
 

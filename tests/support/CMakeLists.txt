@@ -1,10 +1,11 @@
 # Two libraries: the tests of net need no PostgreSQL and no store.
 add_library(postrider_test_support STATIC EXCLUDE_FROM_ALL
   certificates.cpp dns_server.cpp network_island.cpp network_space.cpp proxy_process.cpp
+  http2_mode.cpp http2_peer.cpp http2_server.cpp http2_translator.cpp
   raw_client.cpp receiver.cpp receiver_socket.cpp trap_network.cpp)
 target_link_libraries(postrider_test_support
   PUBLIC postrider_flags postrider_core GTest::gtest
-  PRIVATE fmt::fmt OpenSSL::SSL OpenSSL::Crypto)
+  PRIVATE fmt::fmt OpenSSL::SSL OpenSSL::Crypto PkgConfig::NGHTTP2)
 
 file(GLOB postgres_versions /usr/lib/postgresql/*/bin)
 list(SORT postgres_versions COMPARE NATURAL ORDER DESCENDING)

@@ -1,5 +1,7 @@
 #include "tests/support/receiver.hpp"
 
+#include "tests/support/http2_mode.hpp"
+#include "tests/support/http2_translator.hpp"
 #include "tests/support/receiver_socket.hpp"
 
 #include <openssl/ssl.h>
@@ -14,6 +16,7 @@
 #include <set>
 #include <stdexcept>
 #include <thread>
+#include <utility>
 
 namespace postrider::testing {
 
@@ -84,6 +87,10 @@ struct receiver::state {
   void join_servers(bool all);
   void serve(int fd, int number);
   void converse(receiver_socket& socket, int number);
+  void converse_http2(receiver_socket& socket, int number);
+  bool perform_http2(receiver_socket& socket, http2_peer& peer,
+                     const http2_request& request, const script& steps);
+  script admit(receiver_socket& socket, int number, arrival& request);
   bool read_request(receiver_socket& socket, std::string& pending,
                     arrival& into) const;
   bool perform(receiver_socket& socket, const arrival& request,
@@ -144,24 +151,80 @@ void receiver::state::serve(int fd, int number) {
 }
 
 void receiver::state::converse(receiver_socket& socket, int number) {
+  if (socket.negotiated_http2())
+    return converse_http2(socket, number);
   std::string pending;
   for (;;) {
     arrival request;
     if (!read_request(socket, pending, request))
       return;
-    request.connection = number;
-    request.server_name = socket.server_name();
-    request.client_name = socket.client_name();
-    behaviour answer_by;
-    {
-      const std::lock_guard lock{mutex};
-      arrived.push_back(request);
-      answer_by = how;
-    }
-    changed.notify_all();
-    if (!perform(socket, request, answer_by(request)))
+    if (!perform(socket, request, admit(socket, number, request)))
       return;
   }
+}
+
+script receiver::state::admit(receiver_socket& socket, int number,
+                              arrival& request) {
+  request.connection = number;
+  request.server_name = socket.server_name();
+  request.client_name = socket.client_name();
+  behaviour answer_by;
+  {
+    const std::lock_guard lock{mutex};
+    arrived.push_back(request);
+    answer_by = how;
+  }
+  changed.notify_all();
+  return answer_by(request);
+}
+
+// One stream at a time, since a script owns its connection.
+void receiver::state::converse_http2(receiver_socket& socket, int number) {
+  http2_peer peer{socket};
+  peer.replenish = !what.answer_after_head;
+  if (!peer.wait_for_preface())
+    return;
+  peer.settings({{NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, 1}});
+  while (auto request = peer.next_request(!what.answer_after_head)) {
+    request->headers.push_back({"host", request->find(":authority")});
+    std::erase_if(request->headers,
+                  [](const header& each) { return each.name[0] == ':'; });
+    if (!perform_http2(socket, peer, *request, admit(socket, number, *request)))
+      return;
+  }
+}
+
+bool receiver::state::perform_http2(receiver_socket& socket, http2_peer& peer,
+                                    const http2_request& request,
+                                    const script& steps) {
+  using std::chrono::steady_clock;
+  http2_translator stream{peer, request.id};
+  for (const auto& each : steps) {
+    if (peer.resets.contains(request.id))
+      return true;
+    if (each.what == step::kind::write) {
+      stream.write(each.bytes);
+      tell(request, each);
+    } else if (each.what == step::kind::endless) {
+      while (stream.write(each.bytes))
+        ;
+      return true;
+    } else if (each.what == step::kind::pause) {
+      // Like a real server, it answers PING while a handler is slow.
+      const auto until = steady_clock::now() + each.wait;
+      while (steady_clock::now() < until && !peer.resets.contains(request.id))
+        if (peer.readable(std::chrono::ceil<std::chrono::milliseconds>(
+                std::max(until - steady_clock::now(), {})))
+            && !peer.read_frame())
+          return false;
+    } else {
+      if (each.what == step::kind::close)
+        stream.finish();
+      return perform(socket, request, {each});
+    }
+  }
+  stream.finish();
+  return false;
 }
 
 bool receiver::state::read_request(receiver_socket& socket,
@@ -247,7 +310,11 @@ receiver::receiver(behaviour how, options what)
     : state_{std::make_unique<state>()} {
   state_->how = std::move(how);
   state_->what = std::move(what);
-  const auto& chosen = state_->what;
+  auto& chosen = state_->what;
+  if (over_http2() && !std::exchange(chosen.tls, true)) {
+    chosen.certificate = http2_mode_certificate().certificate;
+    chosen.key = http2_mode_certificate().key;
+  }
   if (chosen.tls) {
     state_->tls = SSL_CTX_new(TLS_server_method());
     // The certificates that a client has to refuse need not please us.
@@ -259,6 +326,8 @@ receiver::receiver(behaviour how, options what)
                          SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT,
                          nullptr);
     }
+    if (over_http2())
+      prefer_http2(state_->tls);
     if (chosen.only_tls_1_0)
       SSL_CTX_set_max_proto_version(state_->tls, TLS1_VERSION);
     if (SSL_CTX_use_certificate_chain_file(state_->tls,

@@ -4,6 +4,7 @@
 #include <netinet/tcp.h>
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -44,6 +45,19 @@ std::string receiver_socket::client_name() const {
                             sizeof name);
   X509_free(shown);
   return name;
+}
+
+bool receiver_socket::negotiated_http2() const {
+  const unsigned char* name = nullptr;
+  unsigned size = 0;
+  if (tls_)
+    SSL_get0_alpn_selected(tls_, &name, &size);
+  return size == 2;
+}
+
+bool receiver_socket::readable(std::chrono::milliseconds within) const {
+  pollfd wanted{fd_, POLLIN, 0};
+  return poll(&wanted, 1, static_cast<int>(within.count())) > 0;
 }
 
 bool receiver_socket::read_some(std::string& into) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -24,6 +25,9 @@ public:
   /// The common name in the certificate that the peer has shown; empty for
   /// none.
   std::string client_name() const;
+  bool negotiated_http2() const;
+  /// Whether bytes or the end of the stream arrive within that time.
+  bool readable(std::chrono::milliseconds within) const;
   /// Appends what arrives; false at the end of the stream or a fault.
   bool read_some(std::string& into);
   bool write_all(std::string_view bytes);

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+
+namespace postrider::net::client::http2 {
+
+/// A request with more path and headers than this uses HTTP/1.1. Servers answer
+/// fields that are too large for them by closing the connection, which would
+/// fail the other streams too.
+inline constexpr std::size_t max_request_head = 8 << 10;
+
+/// A request fails when it is refused once more than this. A GOAWAY does not
+/// count if its connection has accepted another request.
+inline constexpr int max_refusals = 10;
+
+/// How long an origin gets HTTP/1.1 after it asked for it or broke HTTP/2.
+inline constexpr std::chrono::minutes fallback_period{10};
+
+/// Queued requests move to another connection after this long.
+inline constexpr std::chrono::seconds stall_timeout{1};
+/// A server that owes a response and sends nothing for this long gets a PING,
+/// and no further request until it sends a frame.
+inline constexpr std::chrono::seconds ping_after{1};
+/// If it does not, the connection is closed after its open streams.
+inline constexpr std::chrono::seconds ping_timeout{2};
+
+/// Frames are collected up to about this size before they are written.
+inline constexpr std::size_t write_batch = 64 << 10;
+/// For each direction. Kept small, since idle connections hold on to them.
+inline constexpr std::uint32_t hpack_table_size = 512;
+inline constexpr std::int32_t receive_window = 1 << 20;
+
+/// Flood protection: what a server may send per second beyond its responses,
+/// with each frame counted as `frame_cost` more than its size.
+inline constexpr std::int64_t base_allowance = 2 << 20;
+inline constexpr std::int64_t frame_cost = 1 << 10;
+
+} // namespace postrider::net::client::http2

@@ -1,0 +1,148 @@
+// How the pool spreads requests over HTTP/2 connections.
+//
+// While an origin's protocol is unknown, every request dials for itself, as
+// HTTP/1.1 needs, and the first connection to negotiate HTTP/2 takes over the
+// requests of the other dials. From then on, requests follow a dial that is
+// under way instead of starting their own.
+#include "net/client/http2/limits.hpp"
+#include "net/client/pool.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace postrider::net::client {
+
+namespace {
+
+// An origin's protocol is remembered for this long after its last connection.
+constexpr std::chrono::minutes remember_protocol{1};
+
+} // namespace
+
+bool pool::multiplex(exchange_ptr& work) {
+  const auto found = http2_origins_.find(work->request);
+  if (found == http2_origins_.end())
+    return false;
+  auto& to = found->second;
+  const auto now = steady::now();
+  if (now < to.http1_until) {
+    work->request.http2 = false;
+    return false;
+  }
+  for (const auto& each : to.sessions)
+    if (each->room() > 0 && each->settings() == settings_
+        && now - each->born() < options().max_connection_age
+        && !(work->needs_fresh && each->reused())) {
+      each->start(std::move(work));
+      return true;
+    }
+  for (const auto each : to.dials)
+    if (each->followers.size() + 1 < to.streams
+        && each->connecting->settings() == settings_) {
+      // The dial may hang for longer than this request would wait for its own.
+      const auto patience = std::min<steady::duration>(
+          work->request.connect_timeout, work->deadline - now);
+      each->followers.push_back({std::move(work), now + patience / 2});
+      return true;
+    }
+  return false;
+}
+
+void pool::start_session(dialling& done, transport link) {
+  auto& to = *done.to;
+  if (to.streams == 0)
+    to.streams = http2::session::usual_streams;
+  const auto made = std::make_shared<http2::session>(
+      *this, done.connecting->settings(), scratch_,
+      origin_of(done.work->request), std::move(link), to.streams);
+  if (!made->usable() || !enlist(made))
+    return fail_dial(done, attempt_error::local_resources,
+                     "cannot set up the HTTP/2 connection");
+  to.sessions.push_back(made);
+  const auto take_requests = [&made](dialling& from) {
+    made->start(std::move(from.work));
+    for (auto& each : from.followers)
+      made->start(std::move(each.work));
+  };
+  take_requests(done);
+  for (const auto other : std::vector{to.dials})
+    if (other->followers.size() < made->room()
+        && other->connecting->settings() == made->settings()) {
+      other->connecting->cancel();
+      auto cancelled = take_dial(other);
+      take_requests(cancelled);
+    }
+  serve_waiting();
+  count();
+}
+
+void pool::release_followers(dialling& of, steady::time_point due_by) {
+  std::vector<exchange_ptr> released;
+  for (auto& each : of.followers)
+    if (each.until <= due_by)
+      released.push_back(std::move(each.work));
+  if (released.empty())
+    return;
+  std::erase_if(of.followers, [](const auto& each) { return !each.work; });
+  of.to->streams = 0;
+  resubmit(std::move(released));
+}
+
+void pool::resubmit(std::vector<exchange_ptr> requests) {
+  // They are older than those that wait for a connection.
+  std::ptrdiff_t unserved = 0;
+  for (auto& each : requests)
+    if (stopped_)
+      settle(std::move(each), attempt_error::cancelled);
+    else if (!serve(each))
+      waiting_.insert(waiting_.begin() + unserved++, std::move(each));
+}
+
+void pool::session_changed(http2::session& which, bool closed,
+                           std::vector<exchange_ptr> resend) {
+  http2_origins_.at(which.where()).streams = which.capacity();
+  if (closed || (which.idle() && which.settings() != settings_))
+    retire(which.shared_from_this());
+  resubmit(std::move(resend));
+  serve_waiting();
+  count();
+}
+
+void pool::fall_back(const http2::session& which) {
+  http2_origins_.at(which.where()).http1_until =
+      steady::now() + http2::fallback_period;
+}
+
+void pool::forget_session(const pooled_connection& which) {
+  const auto found = http2_origins_.find(which.where());
+  if (found == http2_origins_.end())
+    return;
+  auto& of = found->second;
+  if (std::erase_if(of.sessions,
+                    [&](const auto& each) { return each.get() == &which; })
+      > 0)
+    of.remember_until = steady::now() + remember_protocol;
+}
+
+void pool::sweep_origins(steady::time_point now) {
+  if (now < next_origin_sweep_)
+    return;
+  next_origin_sweep_ = now + std::chrono::seconds{1};
+  std::vector<pooled_ptr> surplus;
+  for (const auto& [where, each] : http2_origins_) {
+    std::size_t idle = 0;
+    for (const auto& session : each.sessions)
+      if (session->idle() && ++idle > options().max_idle_per_origin
+          && now - session->idle_since() >= surplus_after)
+        surplus.push_back(session);
+  }
+  for (const auto& each : surplus)
+    retire(each);
+  std::erase_if(http2_origins_, [now](const auto& entry) {
+    const auto& each = entry.second;
+    return each.sessions.empty() && each.dials.empty()
+           && now >= std::max(each.remember_until, each.http1_until);
+  });
+}
+
+} // namespace postrider::net::client
