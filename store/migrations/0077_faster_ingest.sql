@@ -1,0 +1,274 @@
+create or replace function postrider.ingest(
+  tenants text[], types text[], kinds text[], payloads bytea[], keys text[],
+  fingerprints bytea[], content_types text[], headers jsonb[],
+  ordering_keys text[], correlation_ids text[], producers text[],
+  schema_versions text[], traceparents text[], occurred_ats timestamptz[],
+  tell boolean default false)
+returns table (ordinal int, status text, event uuid, deliveries int,
+               made bigint[])
+language plpgsql rows 500
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_hashjoin = off
+set enable_mergejoin = off
+set enable_memoize = off
+set enable_seqscan = off
+set jit = off as $$
+#variable_conflict use_column
+declare
+  -- The reader takes a delivery for late only if its transaction was running,
+  -- with an id, when a higher delivery id was seen: so the transaction's id
+  -- comes first, then the deliveries' ids.
+  before xid8 := pg_current_xact_id();
+  n int := coalesce(cardinality(types), 0);
+  moment timestamptz := clock_timestamp();
+  day text := to_char(moment at time zone 'UTC', 'YYYYMMDD');
+  millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
+                      12, '0');
+  seed bytea := uuid_send(gen_random_uuid());
+  -- By event. Its leader is the first event with the same tenant and type.
+  leaders int[];
+  first_routes int[];
+  last_routes int[];
+  verdicts text[];
+  ids uuid[];
+  counts int[];
+  first_deliveries bigint[];
+  last_deliveries bigint[];
+  -- By route: the subscribers of each leader in turn.
+  owners int[];
+  endpoints bigint[];
+  partitions smallint[];
+  key_sources text[];
+  deadlines timestamptz[];
+  intakes text[];
+  predicates jsonpath[];
+  -- By delivery, in the order of sending.
+  event_of int[];
+  route_of int[];
+  delivery_ids bigint[];
+  streams bigint[];
+  total int := 0;
+
+  next_route int := 1;
+  next_skipped int;
+  lo int;
+  hi int;
+  i int;
+  filtered boolean;
+  asked bigint[];
+  filters jsonpath[];
+  skipped bigint[] := '{}';
+  losers int[];
+  told bigint[];
+begin
+  -- A statement pays for starting every node of its plan on every call. So the
+  -- work is split into small statements, and those not needed are skipped.
+  if to_regclass('event_' || day) is null then
+    perform make_partition('event', day::date);
+  end if;
+
+  select array_agg(leader order by o) into leaders
+  from (select o, min(o) over (partition by tenants[o] collate "C",
+                                            types[o] collate "C") as leader
+        from generate_series(1, n) as o) as item;
+
+  -- An unknown tenant has one route without an endpoint.
+  select array_agg(o), array_agg(endpoint), array_agg(partition),
+         array_agg(case when by_event then 'event'
+                        when by_event is null
+                        then (select e.ordering_key from endpoint as e
+                              where e.id = route.endpoint) end),
+         array_agg(now() + max_age), array_agg(intake), array_agg(predicate),
+         count(predicate) > 0
+  into owners, endpoints, partitions, key_sources, deadlines, intakes,
+       predicates, filtered
+  from (select o, r.*
+        from generate_series(1, n) as o
+        left join lateral routes_of(tenants[o] collate "C",
+                                    types[o] collate "C") as r on true
+        where leaders[o] = o
+          and (r.endpoint is not null
+               or not exists (select from tenant as t
+                              where t.id = tenants[o] collate "C" offset 0))
+        order by o, r.endpoint) as route;
+
+  for i in 1 .. n loop
+    if leaders[i] = i then
+      first_routes[i] := next_route;
+      while owners[next_route] = i loop
+        next_route := next_route + 1;
+      end loop;
+      last_routes[i] := next_route - 1;
+    end if;
+    lo := first_routes[leaders[i]];
+    hi := last_routes[leaders[i]];
+    if lo = hi and endpoints[lo] is null then
+      verdicts[i] := 'unknown_tenant';
+      counts[i] := 0;
+      continue;
+    end if;
+    if filtered then
+      -- Not slices: taking one copies the whole array.
+      asked := '{}';
+      filters := '{}';
+      for r in lo .. hi loop
+        continue when predicates[r] is null;
+        asked := array_append(asked, endpoints[r]);
+        filters := array_append(filters, predicates[r]);
+      end loop;
+      skipped := case when cardinality(asked) = 0 then '{}'
+                      else filtered_out(asked, filters, types[i], headers[i],
+                                        payloads[i]) end;
+    end if;
+    counts[i] := hi - lo + 1 - cardinality(skipped);
+    if kinds[i] = 'command' and counts[i] <> 1 then
+      verdicts[i] := 'not_one_receiver';
+      continue;
+    end if;
+    verdicts[i] := 'accepted';
+    ids[i] := (millis || '7' || substr(to_hex(4096 + (i & 4095)), 2) || '8'
+               || substr(encode(sha256(seed || int4send(i)), 'hex'), 1, 15)
+              )::uuid;
+    next_skipped := 1; -- `skipped` is in the order of the routes
+    for r in lo .. hi loop
+      if endpoints[r] = skipped[next_skipped] then
+        next_skipped := next_skipped + 1;
+      else
+        total := total + 1;
+        event_of[total] := i;
+        route_of[total] := r;
+      end if;
+    end loop;
+  end loop;
+
+  if num_nonnulls(variadic keys) > 0 then
+    with keyed as (
+      -- In one order for everybody: two batches with the same keys wait for
+      -- each other but never in a circle.
+      insert into event_key (tenant, key, event, fingerprint)
+      select distinct on (1, 2) tenants[o] collate "C", keys[o] collate "C",
+             ids[o],
+             coalesce(fingerprints[o],
+                      fingerprint(types[o], kinds[o], content_types[o],
+                                  ordering_keys[o], headers[o], payloads[o]))
+      from generate_series(1, n) as o
+      where keys[o] is not null and ids[o] is not null
+      order by 1, 2, o
+      on conflict do nothing
+      returning event)
+    select array_agg(o) into losers
+    from generate_series(1, n) as o
+    where keys[o] is not null
+      and (ids[o] is null or ids[o] not in (select event from keyed));
+    foreach i in array coalesce(losers, '{}') loop
+      if ids[i] is not null then
+        verdicts[i] := 'repeat';
+        ids[i] := null;
+      end if;
+    end loop;
+  end if;
+
+  for d in 1 .. total loop
+    i := event_of[d];
+    continue when ids[i] is null;
+    delivery_ids[d] := nextval('delivery_id');
+    first_deliveries[i] := coalesce(first_deliveries[i], delivery_ids[d]);
+    last_deliveries[i] := delivery_ids[d];
+    if key_sources[route_of[d]] = 'event' then
+      streams[d] := hashtextextended(ordering_keys[i], 0);
+    elsif key_sources[route_of[d]] is not null then
+      streams[d] := stream_of(key_sources[route_of[d]], ordering_keys[i],
+                              headers[i], payloads[i]);
+    end if;
+  end loop;
+
+  if 'cancelled' = any (intakes) then
+    if to_regclass(partition_name('attempt', utc_day())) is null then
+      perform make_partition('attempt', utc_day());
+    end if;
+    insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                         number, sent, final, outcome, reason, started_at)
+    select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
+           partitions[route_of[d]], 0, false, true, 'cancelled',
+           cancel_reason(endpoints[route_of[d]]), now()
+    from generate_series(1, total) as d
+    where delivery_ids[d] is not null and intakes[route_of[d]] = 'cancelled';
+  end if;
+
+  insert into delivery (id, endpoint, stream, deadline, event, size, partition,
+                        state, due_at)
+  select delivery_ids[d], endpoints[route_of[d]], coalesce(streams[d], 0),
+         deadlines[route_of[d]], ids[event_of[d]],
+         octet_length(payloads[event_of[d]]), partitions[route_of[d]],
+         intakes[route_of[d]],
+         case intakes[route_of[d]] when 'held' then 'infinity'::timestamptz end
+  from generate_series(1, total) as d
+  where delivery_ids[d] is not null and intakes[route_of[d]] <> 'cancelled';
+
+  insert into event (
+    id, tenant, kind, type, key, content_type, headers, ordering_key,
+    correlation_id, producer, schema_version, traceparent, occurred_at,
+    first_delivery, last_delivery, deliveries, payload)
+  select ids[o], tenants[o], coalesce(kinds[o], 'event'), types[o], keys[o],
+         coalesce(content_types[o], 'application/json'), headers[o],
+         ordering_keys[o], correlation_ids[o], producers[o],
+         schema_versions[o], traceparents[o], occurred_ats[o],
+         first_deliveries[o], last_deliveries[o], counts[o], payloads[o]
+  from generate_series(1, n) as o
+  where ids[o] is not null;
+
+  if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
+    select array_agg(array[event_of[d], delivery_ids[d],
+                           case intakes[route_of[d]]
+                             when 'queued' then endpoints[route_of[d]]
+                             else 0 end,
+                           partitions[route_of[d]], coalesce(streams[d], 0),
+                           millis_left(deadlines[route_of[d]])])
+    into told
+    from generate_series(1, total) as d where delivery_ids[d] is not null;
+  end if;
+
+  if losers is null then
+    return query
+      select o, verdicts[o], ids[o], counts[o], case o when 1 then told end
+      from generate_series(1, n) as o;
+    return;
+  end if;
+
+  -- A new statement sees the winners of the keys, of this batch and of others
+  -- that have committed meanwhile. A key decides before anything else: a
+  -- command is not refused for a receiver that has gone since it was accepted.
+  return query
+    select o,
+           case when winner.event is null and verdicts[o] = 'repeat'
+                -- The key was purged between the two statements.
+                then run_again()
+                when winner.event is null then verdicts[o]
+                when winner.fingerprint
+                     = coalesce(fingerprints[o],
+                                fingerprint(types[o], kinds[o],
+                                            content_types[o],
+                                            ordering_keys[o], headers[o],
+                                            payloads[o]))
+                then 'duplicate' else 'key_conflict' end,
+           coalesce(winner.event, ids[o]),
+           coalesce(first.deliveries, counts[o]), case o when 1 then told end
+    from generate_series(1, n) as o
+    left join lateral (
+      select k.event, k.fingerprint from event_key as k
+      where ids[o] is null and k.tenant = tenants[o] and k.key = keys[o]
+        -- Of two in this batch the earlier one was there first.
+        and coalesce(array_position(ids, k.event), 0) < o
+      offset 0) as winner on true
+    left join lateral (
+      select e.deliveries from event as e where e.id = winner.event
+      offset 0) as first on true;
+end $$;
+
+create or replace function postrider.millis_left(until timestamptz) returns bigint
+language sql volatile as $$
+  select (date_part('epoch', until - clock_timestamp()) * 1000)::bigint
+$$;
+
+revoke execute on all functions in schema postrider from public;
