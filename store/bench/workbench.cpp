@@ -12,12 +12,20 @@ namespace {
 
 constexpr const char* nobody = "00000000-0000-0000-0000-000000000000";
 
+/// The final checks of a long run count tens of millions of rows.
+database with_long_timeout(const std::string& url) {
+  database where{url};
+  where.statement_timeout = std::chrono::minutes{10};
+  return where;
+}
+
 } // namespace
 
 class workbench::impl {
 public:
   explicit impl(std::string url)
-      : url_{std::move(url)}, session_{url_, "postrider bench"} {}
+      : url_{std::move(url)},
+        session_{with_long_timeout(url_), "postrider bench"} {}
 
   template <class Value, class... Params>
   Value ask(const char* sql, Params... given) {
