@@ -16,12 +16,12 @@ namespace {
 constexpr int id_column = 0;
 constexpr int now_column = 10;
 // Behind the columns of a delivery in `statements::read`.
-constexpr int allocated_column = 13;
-constexpr int snapshot_column = 14;
-constexpr int next_column = 15;
+constexpr int allocated_column = 14;
+constexpr int snapshot_column = 15;
+constexpr int next_column = 16;
 // The same place in `statements::sweep` and `statements::read_lagging`.
-constexpr int walked_column = 13;
-constexpr int owner_column = 13;
+constexpr int walked_column = 14;
+constexpr int owner_column = 14;
 
 constexpr auto infinity = std::numeric_limits<std::int64_t>::max();
 
@@ -72,6 +72,7 @@ delivery read_delivery(const pg::rows& from, int row) {
   out.remaining = std::min<std::chrono::milliseconds>(
       std::chrono::milliseconds{(from.micros(row, 8) - now) / 1000},
       std::chrono::years{100}); // the deadline may be 'infinity'
+  out.location = from.tid(row, 13);
   const auto rare = from.int8s(row, 12);
   if (!rare.empty()) {
     out.scheduled_as = rare[5];

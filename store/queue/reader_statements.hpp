@@ -21,11 +21,11 @@
   "coalesce(d.moved_to, d.partition), (d.blocked_at is not null)::int, "       \
   "(d.overtaken is true)::int, coalesce(d.sequence, 0), "                      \
   "coalesce(d.stream_order, 0), coalesce(d.scheduled_as, 0), "                 \
-  "coalesce(postrider.epoch_ms(d.scheduled_for), 0) * 1000] end"
+  "coalesce(postrider.epoch_ms(d.scheduled_for), 0) * 1000] end, d.ctid"
 #define POSTRIDER_NO_DELIVERY                                                  \
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
   "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \
-  "null::bool, null::int8[]"
+  "null::bool, null::int8[], null::tid"
 // Selecting last_value from the sequence takes no lock, and can return a value
 // 32 ahead while nextval writes its WAL record. The cursor would then pass ids
 // that a later transaction gets.
@@ -80,7 +80,7 @@ union all
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(, null, null, null
  from postrider.endpoint e
  cross join lateral (
-   select * from postrider.delivery q
+   select ctid, * from postrider.delivery q
    where q.endpoint = e.id and q.id + 0 > $2::int8 and q.id + 0 <= $3::int8
      and q.due_at is null
    order by q.id + 0 limit 1) d
@@ -98,7 +98,7 @@ from unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[],
             $7::bool[])
        as w(partition, endpoint, after, room, held, unattempted)
 cross join lateral (
-  select * from postrider.delivery q
+  select ctid, * from postrider.delivery q
   where q.endpoint = w.endpoint and q.id + 0 > w.after
     and q.id + 0 <= $5::int8
     and (q.due_at is null and +q.partition = w.partition
@@ -127,7 +127,7 @@ select )" POSTRIDER_DELIVERY_COLUMNS R"(
 from unnest($1::int2[], $2::int8[], $3::timestamptz[], $4::int4[])
        as w(partition, endpoint, after, room)
 cross join lateral (
-  select * from postrider.delivery q
+  select ctid, * from postrider.delivery q
   where q.endpoint + 0 = w.endpoint and q.state = 'retrying'
     and q.due_at > w.after and q.due_at <= now()
     and coalesce(q.moved_to, q.partition) = w.partition
@@ -139,7 +139,7 @@ cross join lateral (
 /// gone without releasing them.
 inline constexpr pg::statement sweep{"sweep", R"(
 with walked as materialized (
-  select * from postrider.delivery d
+  select ctid, * from postrider.delivery d
   where d.partition = $1::int2 and d.id > $2::int8
   order by d.id limit $3::int4)
 select )" POSTRIDER_NO_DELIVERY R"(,

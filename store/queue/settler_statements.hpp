@@ -5,11 +5,12 @@
 #include <string>
 #include <vector>
 
-// The two forms of the outcome write. Both are fenced row by row: the
+// The forms of the outcome write. All are fenced row by row: the
 // partition is still this node's under the epoch of the row's lease, and the
 // row is there with the attempts that it had when it was read. Of two writers
 // of one row the second waits for the first, looks at the row again and finds
-// it gone or changed: it hits nothing and appends nothing.
+// it gone or changed: it hits nothing and appends nothing. Each returns one
+// array, with the ordinals of the rows that it hit.
 //
 // The plans hold whatever the statistics say. Of an empty table a plain join
 // would walk the whole index for each batch, and would go on so when the table
@@ -25,19 +26,24 @@ inline std::vector<std::string> settler_settings() {
 }
 
 /// All succeeded: rows are deleted and their final attempts appended; nothing
-/// is updated.
-inline constexpr pg::statement settle_succeeded{"settle_succeeded", R"(
+/// is updated. `unnest` in a select list streams its values, while in `from` it
+/// would first copy each array into a tuple store.
+inline std::string succeeded_sql(const std::string& more_columns,
+                                 const std::string& match) {
+  return R"(
 with ended as (
   delete from postrider.delivery d
-  using unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
-               $8::int2[], $9::int4[], $10::int4[], $11::int8[])
-          as g(partition, epoch, delivery, attempts, n, status, duration_ms,
-               ago_ms, version)
+  using (select unnest($3::int2[]) as partition, unnest($4::int8[]) as epoch,
+                unnest($5::int8[]) as delivery, unnest($6::int2[]) as attempts,
+                unnest($7::int4[]) as n, unnest($8::int2[]) as status,
+                unnest($9::int4[]) as duration_ms,
+                unnest($10::int4[]) as ago_ms, unnest($11::int8[]) as version)"
+         + more_columns + R"() g
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
-    and d.partition = any(array[g.partition]) and d.id = g.delivery
-    and d.attempts = g.attempts
+    and d.attempts = g.attempts and )"
+         + match + R"(
   returning d.id, d.endpoint, d.event, d.partition, d.attempts,
             g.n, g.status, g.duration_ms, g.ago_ms, g.version
 ), noted as (
@@ -48,7 +54,23 @@ with ended as (
          true, 'succeeded', now() - ago_ms * interval '1 ms', $2::text, version
   from ended
 )
-select n from ended)"};
+select array(select n::int8 from ended))";
+}
+
+inline const std::string settle_succeeded_sql = succeeded_sql(
+    "", "d.partition = any(array[g.partition]) and d.id = g.delivery");
+inline const pg::statement settle_succeeded{"settle_succeeded",
+                                            settle_succeeded_sql.c_str()};
+
+/// Finds each row at the address where it was read, without an index. The
+/// address can hold another row by now, so the key is still compared; `is true`
+/// keeps the planner from using it for the search.
+inline const std::string settle_by_address_sql = succeeded_sql(
+    ", unnest($12::tid[]) as location",
+    "d.ctid = g.location "
+    "and (d.partition = g.partition and d.id = g.delivery) is true");
+inline const pg::statement settle_by_address{"settle_by_address",
+                                             settle_by_address_sql.c_str()};
 
 /// Any outcomes. What is neither sent nor ended is a deferral: it moves
 /// due_at and leaves no attempt. Who ends without another chance is told of.
@@ -59,7 +81,7 @@ select n from ended)"};
 /// deleted meanwhile is due at once, to end as cancelled.
 ///
 /// Strict streams advance in the same transaction, once all rows are written.
-/// Each gap timeout adds a row of -1 to the result.
+/// Each gap timeout adds -1 to the result.
 inline constexpr pg::statement settle{"settle", R"(
 with given as materialized (
   select g.*, case when not g.hold then false
@@ -134,9 +156,11 @@ with given as materialized (
   from (select * from hit where step not in ('', 'forward') order by n) h
   group by endpoint, stream
 )
-select n from hit where coalesce((select told from news), 0) >= 0
-union all
-select -1 from streams
-where postrider.advance_stream(endpoint, stream, ended, outage_end, timeout))"};
+select array(
+  select n::int8 from hit where coalesce((select told from news), 0) >= 0
+  union all
+  select -1 from streams
+  where postrider.advance_stream(endpoint, stream, ended, outage_end,
+                                 timeout)))"};
 
 } // namespace postrider::store::statements

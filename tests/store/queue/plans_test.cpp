@@ -83,6 +83,10 @@ protected:
       expect_walks(plan(url, statements::reader_settings(), one), one);
     for (const auto& one : writes)
       expect_walks(plan(url, statements::settler_settings(), one), one);
+    const auto by_address = plan(url, statements::settler_settings(),
+                                 {statements::settle_by_address, 12, ""});
+    EXPECT_NE(by_address.find("Tid Scan on delivery "), std::string::npos)
+        << by_address;
     for (const auto& one : flips) {
       const auto text = plan(url, statements::health_settings(), one);
       EXPECT_NE(text.find("using delivery_endpoint on"), std::string::npos)
