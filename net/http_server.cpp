@@ -184,11 +184,11 @@ private:
     // A response would need the handshake that the limit is there to prevent.
     if (latest_.load()->tls)
       return;
-    auto answer = server::to_message(shared_->options.refuse(503, why), false,
-                                     loops_.front()->date());
+    const auto answer = server::to_bytes(shared_->options.refuse(503, why),
+                                         false, loops_.front()->date());
     boost::system::error_code ignored;
     socket.non_blocking(true, ignored);
-    socket.write_some(asio::buffer(server::to_bytes(answer)), ignored);
+    socket.write_some(asio::buffer(answer), ignored);
   }
 
   std::shared_ptr<server::shared_state> shared_;

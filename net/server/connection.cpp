@@ -2,9 +2,10 @@
 
 #include "core/failpoint.hpp"
 #include "net/server/slot.hpp"
+#include "net/server/wire.hpp"
 
 #include <boost/asio/buffer.hpp>
-#include <boost/beast/http/write.hpp>
+#include <boost/asio/write.hpp>
 
 #include <algorithm>
 #include <cstring>
@@ -13,7 +14,6 @@
 namespace postrider::net::server {
 
 namespace asio = boost::asio;
-namespace http = boost::beast::http;
 
 namespace {
 
@@ -324,25 +324,21 @@ void connection::write(server_response response, bool keep) {
   keep_ = keep;
   release_request();
   wait_until(loop_->shared().options.body_timeout);
-  out_ = to_message(std::move(response), keep, loop_->date(), head_only_);
+  status_ = response.status;
+  out_ = to_bytes(response, keep, loop_->date(), head_only_);
   auto done = [self = shared_from_this()](boost::system::error_code error,
                                           std::size_t) {
     error || self->closed_ ? self->close() : self->on_written();
   };
-  if (tls_) {
-    tls_->write(to_bytes(out_), std::move(done));
-    std::string{}.swap(out_.body());
-  } else {
-    http::async_write(socket_, writer_.emplace(out_), std::move(done));
-  }
+  if (tls_)
+    tls_->write(std::move(out_), std::move(done));
+  else
+    asio::async_write(socket_, asio::buffer(out_), std::move(done));
 }
 
 void connection::on_written() {
-  POSTRIDER_FAILPOINT("server.wrote_" + std::to_string(out_.result_int()));
-  writer_.reset();
-  // Assigning an empty message would keep the body's memory.
-  std::string{}.swap(out_.body());
-  out_ = {};
+  POSTRIDER_FAILPOINT("server.wrote_" + std::to_string(status_));
+  std::string{}.swap(out_); // clear() would keep the memory
   if (!keep_)
     return linger();
   stage_ = stage::skipping;

@@ -3,10 +3,8 @@
 #include "net/server/loop.hpp"
 #include "net/server/request_reader.hpp"
 #include "net/server/tls_stream.hpp"
-#include "net/server/wire.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/beast/http/serializer.hpp>
 
 #include <cstddef>
 #include <cstdint>
@@ -99,9 +97,8 @@ private:
   body_demand demand_; ///< while the handler waits for the body
   std::shared_ptr<body_reservation> reservation_;
 
-  message out_;
-  std::optional<boost::beast::http::response_serializer<message::body_type>>
-      writer_; ///< of `out_`
+  int status_ = 0;  ///< of the response that is being written
+  std::string out_; ///< its bytes
 };
 
 } // namespace postrider::net::server

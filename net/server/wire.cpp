@@ -1,9 +1,8 @@
 #include "net/server/wire.hpp"
 
-#include <boost/beast/core/buffers_to_string.hpp>
-#include <boost/beast/http/serializer.hpp>
+#include <boost/beast/http/status.hpp>
 
-#include <utility>
+#include <algorithm>
 
 namespace postrider::net::server {
 
@@ -11,45 +10,45 @@ namespace http = boost::beast::http;
 
 namespace {
 
+constexpr std::size_t usual_head_size = 512;
+
 bool may_have_body(int status) {
   return status >= 200 && status != 204 && status != 304;
 }
 
 /// A line end in a value would split the answer: it is left out.
-std::string one_line(std::string value) {
-  std::erase_if(value,
-                [](char c) { return c == '\r' || c == '\n' || c == '\0'; });
-  return value;
+void add_field(std::string& out, std::string_view name,
+               std::string_view value) {
+  out.append(name).append(": ").append(value);
+  out.erase(std::remove_if(
+                out.end() - std::ssize(value), out.end(),
+                [](char c) { return c == '\r' || c == '\n' || c == '\0'; }),
+            out.end());
+  out.append("\r\n");
 }
 
 } // namespace
 
-message to_message(server_response response, bool keep_alive,
-                   std::string_view date, bool to_head) {
-  message out;
-  out.result(static_cast<unsigned>(response.status));
-  out.set(http::field::date, date);
-  for (auto& [name, value] : response.headers)
-    out.insert(name, one_line(std::move(value)));
-  if (may_have_body(response.status)) {
-    out.content_length(response.body.size());
-    if (!to_head)
-      out.body() = std::move(response.body);
-  }
-  out.set(http::field::connection, keep_alive ? "keep-alive" : "close");
-  return out;
-}
-
-std::string to_bytes(message& response) {
+std::string to_bytes(const server_response& response, bool keep_alive,
+                     std::string_view date, bool to_head) {
+  const bool has_length = may_have_body(response.status);
+  const auto body =
+      has_length && !to_head ? std::string_view{response.body} : "";
+  const std::string_view reason = http::obsolete_reason(
+      http::int_to_status(static_cast<unsigned>(response.status)));
   std::string out;
-  http::response_serializer<message::body_type> serializer{response};
-  boost::system::error_code error;
-  while (!error && !serializer.is_done())
-    serializer.next(error, [&](auto&, const auto& buffers) {
-      const auto part = boost::beast::buffers_to_string(buffers);
-      out += part;
-      serializer.consume(part.size());
-    });
+  out.reserve(usual_head_size + body.size());
+  out.append("HTTP/1.1 ").append(std::to_string(response.status));
+  out.append(" ").append(reason).append("\r\n");
+  add_field(out, "Date", date);
+  for (const auto& [name, value] : response.headers)
+    if (!same_header_name(name, "content-length")
+        && !same_header_name(name, "connection"))
+      add_field(out, name, value);
+  if (has_length)
+    add_field(out, "Content-Length", std::to_string(response.body.size()));
+  add_field(out, "Connection", keep_alive ? "keep-alive" : "close");
+  out.append("\r\n").append(body);
   return out;
 }
 

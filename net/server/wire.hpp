@@ -2,20 +2,14 @@
 
 #include "net/http_server.hpp"
 
-#include <boost/beast/http/message.hpp>
-#include <boost/beast/http/string_body.hpp>
-
 #include <string>
 #include <string_view>
 
 namespace postrider::net::server {
 
-using message = boost::beast::http::response<boost::beast::http::string_body>;
-
-/// The answer as Beast writes it; that to a HEAD has its length but no body.
-message to_message(server_response response, bool keep_alive,
-                   std::string_view date, bool to_head = false);
-
-std::string to_bytes(message& response);
+/// The response as it is sent; that to a HEAD has its length but no body. The
+/// server alone sets `Content-Length` and `Connection`.
+std::string to_bytes(const server_response& response, bool keep_alive,
+                     std::string_view date, bool to_head = false);
 
 } // namespace postrider::net::server

@@ -1,3 +1,4 @@
+#include "net/server/wire.hpp"
 #include "tests/net/http_server_fixture.hpp"
 #include "tests/support/slower.hpp"
 
@@ -23,6 +24,19 @@ std::string chunked(std::string_view body) {
   std::snprintf(size, sizeof size, "%zx", body.size());
   return "POST /x HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n"
          + std::string{size} + "\r\n" + std::string{body} + "\r\n0\r\n\r\n";
+}
+
+TEST(http_server_wire, LetsNoHandlerSplitOrReframeAResponse) {
+  const net::server_response response{
+      201,
+      {{"Location", std::string{"/a\r\nX-Forged: 1\0", 16}},
+       {"content-length", "99"},
+       {"Connection", "upgrade"}},
+      "body"};
+  EXPECT_EQ(net::server::to_bytes(response, true, "today"),
+            "HTTP/1.1 201 Created\r\nDate: today\r\n"
+            "Location: /aX-Forged: 1\r\nContent-Length: 4\r\n"
+            "Connection: keep-alive\r\n\r\nbody");
 }
 
 class http_server : public http_server_test {};
