@@ -1,5 +1,6 @@
 #include "node/node.hpp"
 #include "node/notifier.hpp"
+#include "node/process/descriptor_limit.hpp"
 #include "node/process/own_memory.hpp"
 #include "node/process/stop_signals.hpp"
 #include "node/reload/reload_signal.hpp"
@@ -18,6 +19,7 @@ namespace postrider::app {
 int run_node(config::reading started, std::function<config::reading()> again) {
   using namespace std::chrono_literals;
   disable_core_dumps();
+  raise_descriptor_limit();
   stop_signals signals;
   const reload_signal hangup;
   node running{std::move(started), std::move(again), STDOUT_FILENO};

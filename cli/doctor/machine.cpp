@@ -44,6 +44,7 @@ std::string from_environment(const char* name, const char* usual) {
 check_result check_open_files() {
   rlimit limit{};
   ::getrlimit(RLIMIT_NOFILE, &limit);
+  limit.rlim_cur = limit.rlim_max; // as a node raises it
   check_result out{"open files", verdict::ok,
                    limit.rlim_cur == RLIM_INFINITY
                        ? "unlimited"

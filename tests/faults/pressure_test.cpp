@@ -118,32 +118,14 @@ TEST(Pressure, OnASlowStoreIsRefusedAndNeverDroppedInSilence) {
   put_on_record(out);
 }
 
-/// For the processes that are started while it lives.
-class few_descriptors {
-public:
-  explicit few_descriptors(rlim_t many) {
-    getrlimit(RLIMIT_NOFILE, &before_);
-    auto wanted = before_;
-    wanted.rlim_cur = many;
-    setrlimit(RLIMIT_NOFILE, &wanted);
-  }
-  ~few_descriptors() { setrlimit(RLIMIT_NOFILE, &before_); }
-  few_descriptors(const few_descriptors&) = delete;
-  few_descriptors& operator=(const few_descriptors&) = delete;
-
-private:
-  rlimit before_{};
-};
-
 // more callers than descriptors. The node does not spin, what it has
 // accepted goes on, and it recovers by itself.
 TEST(Pressure, OnItsDescriptorsDoesNotMakeItSpinAndEndsByItself) {
   fault_bench bench{at_once};
-  {
-    const few_descriptors only{256};
-    bench.start();
-  }
+  bench.start();
   auto& node = bench.node();
+  const rlimit few{256, 256};
+  ASSERT_EQ(prlimit(node.pid(), RLIMIT_NOFILE, &few, nullptr), 0);
   bench.endpoint();
   std::vector<std::unique_ptr<raw_client>> callers;
   for (int i = 0; i < 400; ++i)
