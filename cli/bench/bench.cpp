@@ -125,6 +125,7 @@ void add_bench(CLI::App& root, action& chosen) {
   add_ingest(*command, chosen);
   add_e2e(*command, chosen);
   add_bench_tls(*command, chosen);
+  add_bench_origins(*command, chosen);
   add_bench_sustained(*command, chosen);
   add_bench_realistic(*command, chosen);
   add_bench_isolation(*command, chosen);

@@ -90,6 +90,7 @@ void add_bench_features(CLI::App& bench, action& chosen);
 
 void add_bench_sustained(CLI::App& bench, action& chosen);
 void add_bench_tls(CLI::App& bench, action& chosen);
+void add_bench_origins(CLI::App& bench, action& chosen);
 
 /// `--nginx`: the program's path.
 CLI::Option* add_nginx_option(CLI::App& command, nginx_options& into);
