@@ -105,6 +105,7 @@ await dashboardSuite(async ({ node, receiver, test }) => {
       "Requests per second": "2,5",
       "Concurrent requests": "1,000",
       "Timeout in seconds": "7",
+      "Offer HTTP/2": false,
       "Send events in batches": true,
       "Events per request": "10",
       "Your id": "mine",
@@ -136,6 +137,7 @@ await dashboardSuite(async ({ node, receiver, test }) => {
       rate: 2.5,
       max_in_flight: 1000,
       timeout_seconds: 7,
+      http2: false,
       batch: { max_events: 10, max_bytes: 1048576, max_wait_ms: 0 },
     });
     assert.match(made.retry, /^5s 1m/);
@@ -152,11 +154,13 @@ await dashboardSuite(async ({ node, receiver, test }) => {
       "Client certificate": "",
       "Private key": "",
       "Requests per second": "",
+      "Offer HTTP/2": true,
       "Send events in batches": false,
     });
     assert.deepEqual(await submitChanges(page), {
       client_certificate: null,
       rate: null,
+      http2: true,
       batch: null,
     });
   });

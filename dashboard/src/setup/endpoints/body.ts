@@ -29,6 +29,7 @@ export function valuesOfEndpoint(endpoint: EndpointDetails): Values {
     headers: Object.entries(headers)
       .map((pair) => pair.join(": "))
       .join("\n"),
+    http2: endpoint.http2 ? "true" : "",
     "batch/on": endpoint.batch ? "true" : "",
   };
 }

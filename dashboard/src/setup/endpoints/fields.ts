@@ -26,6 +26,7 @@ export const defaults: Values = {
   types: "*",
   format: "raw",
   ordering: "fifo",
+  http2: "true",
   "target/message_id": "delivery",
   "target/sasl_mechanism": "PLAIN",
   "auth/client_auth": "basic",
@@ -226,6 +227,12 @@ const limits = (kind: TargetKind): Field[] => [
     "Connect timeout in seconds",
     "Default",
   ),
+  ...when(kind === "http", {
+    name: "http2",
+    label: "Offer HTTP/2",
+    kind: "check",
+    hint: "Used with https if the receiver supports it.",
+  }),
 ];
 
 const batches = (values: Values): Field[] => [

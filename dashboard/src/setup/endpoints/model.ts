@@ -6,6 +6,7 @@ export interface EndpointDetails extends Endpoint {
   batch: object | null;
   auth: object | null;
   signature: string;
+  http2: boolean;
   /** Only in the response that creates it. */
   secret?: string;
 }
