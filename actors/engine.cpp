@@ -66,9 +66,11 @@ public:
         live_{std::make_shared<const live_options>(options_.live)},
         ingest_limit_{live_->ingest_queue},
         query_limit_{live_->query_queue} {
+    // Shared, so that any loop can resume a TLS session.
+    const auto http = net::make_settings(options_.live.http);
     for (std::size_t i = 0; i < std::max<std::size_t>(1, options_.loops); ++i)
       senders_.push_back(std::make_shared<targets::dispatcher>(
-          std::make_shared<net::http_client>(options_.live.http)));
+          std::make_shared<net::http_client>(http)));
     use_keys(options_.live);
   }
 
