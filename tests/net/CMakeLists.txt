@@ -8,7 +8,7 @@ postrider_test(net_client_test UNITE LABEL unit SHARDS 4
     http_client_pool_test.cpp http_client_proxy_test.cpp http_client_settings_test.cpp
     http_client_shortage_test.cpp
     http_client_test.cpp
-    http_client_tls_test.cpp response_reader_test.cpp
+    http_client_tls_test.cpp response_reader_test.cpp tls_resumption_test.cpp
   LIBRARIES postrider_net postrider_test_support)
 # Left out: tests of bytes that frames cannot carry, of a receiver without TLS,
 # or of as many connections as requests.
