@@ -262,7 +262,8 @@ void dial::tick(steady::time_point now) {
   }
   if (phase_ == phase::connecting && now >= next_at_ && !addresses_.empty())
     connect_next();
-  if (phase_ == phase::handshaking && now >= next_at_ && offered_session_)
+  if (phase_ == phase::handshaking && now >= next_at_ && offered_session_
+      && tools_.settings->tls.may_race(now))
     dial_without_session();
 }
 

@@ -209,6 +209,13 @@ ssl_ptr tls_context::connect(const url& where, int socket,
   return bound ? std::move(tls) : nullptr;
 }
 
+bool tls_context::may_race(std::chrono::steady_clock::time_point now) const {
+  auto next = next_race_.load();
+  return now >= next
+         && next_race_.compare_exchange_strong(
+             next, now + std::chrono::milliseconds{50});
+}
+
 bool offered_session(const ssl_st* tls) {
   const auto& resumption = state_of(tls).resumption;
   return resumption && resumption->offered();

@@ -3,6 +3,8 @@
 #include "core/crypto/client_identity.hpp"
 #include "core/http/url.hpp"
 
+#include <atomic>
+#include <chrono>
 #include <memory>
 #include <string>
 
@@ -42,11 +44,16 @@ public:
                   std::shared_ptr<const client_identity> identity,
                   bool may_resume) const;
 
+  /// Allows a second connection beside a stalled handshake, at most 20 times a
+  /// second: under overload all of them stall, and more would make it worse.
+  bool may_race(std::chrono::steady_clock::time_point now) const;
+
   ssl_ctx_st* native_handle() { return context_.get(); }
 
 private:
   std::unique_ptr<ssl_ctx_st, ssl_release> context_;
   std::shared_ptr<tls_session_cache> sessions_;
+  mutable std::atomic<std::chrono::steady_clock::time_point> next_race_{};
 };
 
 /// The handshake will try to resume a session.

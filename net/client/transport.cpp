@@ -83,7 +83,12 @@ transport::outcome transport::read(char* into, std::size_t room) {
   if (tls_) {
     clear_tls_errors();
     const auto most = std::min<std::size_t>(room, 1 << 20);
-    return of_tls(SSL_read(tls_.get(), into, static_cast<int>(most)));
+    const auto got = of_tls(SSL_read(tls_.get(), into, static_cast<int>(most)));
+    // Reading a TLS 1.3 ticket allocates a write buffer of 16 KiB, which would
+    // stay until the next request.
+    if (got.what == state::done && drained())
+      SSL_free_buffers(tls_.get());
+    return got;
   }
   for (;;) {
     const auto got = recv(handle_, into, room, 0);

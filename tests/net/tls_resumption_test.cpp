@@ -1,4 +1,5 @@
 #include "core/endpoint_extras.hpp"
+#include "net/client/tls.hpp"
 #include "net/client/tls_groups.hpp"
 #include "net/client/tls_session_cache.hpp"
 #include "tests/net/http_client_fixture.hpp"
@@ -247,6 +248,15 @@ TEST_F(TlsResumption, UsesSingleUseTicketsOnceAndSendsNoEarlyData) {
   for (int i = 0; i < 6; ++i)
     EXPECT_EQ(handshake(there), "resumed");
   EXPECT_EQ(there.early_data, 0);
+}
+
+TEST(TlsResumptionRaces, AreRateLimited) {
+  const client::tls_context context{""};
+  const std::chrono::steady_clock::time_point start{1h};
+  int allowed = 0;
+  for (auto after = 0ms; after < 1s; ++after)
+    allowed += context.may_race(start + after) ? 1 : 0;
+  EXPECT_EQ(allowed, 20);
 }
 
 TEST_F(TlsResumption, KeepsATicketThatFollowsTheResponse) {
