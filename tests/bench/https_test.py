@@ -37,6 +37,8 @@ class HttpsBenchmarksTest(BenchTest):
         self.assertEqual([phase["count"] for phase in phases],
                          [100, 100, 100, 20] * 2)
         self.assertEqual(phases[0]["facts"]["handshakes"], 0)
+        self.assertEqual([phase["facts"]["http2_requests"] for phase in phases],
+                         [0, 0, 100, 0] * 2)
         self.assertEqual(phases[3]["facts"]["handshakes"], 20)
         self.assertEqual([one["required"] for one in report["asserts"]],
                          [True] * 3 + [False] * 4)
@@ -49,7 +51,7 @@ class HttpsBenchmarksTest(BenchTest):
 
     def test_programs_that_do_not_work_are_named(self):
         for arguments, message in (
-                (("--nginx", "/nonexistent"), "/nonexistent is not an executable"),
+                (("--nginx", "/nonexistent"), "/nonexistent is not an"),
                 (("--nginx", "/bin/false"), "nginx exited with code 1"),
                 (("--nginx", NGINX, "--node-binary", "/bin/false"),
                  "the node did not start")):

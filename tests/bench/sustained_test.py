@@ -3,8 +3,8 @@ import unittest
 
 from bench_run import BenchTest
 
-SHORT = ("sustained", "--duration", "3s", "--peak-duration", "2s", "--share", "20",
-         "--windows", "3", "--days", "2", "--endpoints", "8",
+SHORT = ("sustained", "--duration", "3s", "--peak-duration", "2s",
+         "--share", "20", "--windows", "3", "--days", "2", "--endpoints", "8",
          "--connections", "4", "--max-growth", "1e6")
 
 
