@@ -33,6 +33,7 @@ TEST_F(Http2, ResendsWhatAGoawayLeftUnprocessedInOrder) {
   warm_up(server);
   expect_delivered(send_numbered(server, 30));
   std::vector<std::string> expected;
+  expected.reserve(30);
   for (int i = 0; i < 30; ++i)
     expected.push_back(std::to_string(i));
   EXPECT_EQ(processed, expected);

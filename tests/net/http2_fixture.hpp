@@ -52,6 +52,7 @@ protected:
   /// With the bodies "0", "1" and so on.
   std::vector<pending> send_numbered(const http2_server& server, int count) {
     std::vector<http_request> requests;
+    requests.reserve(static_cast<std::size_t>(count));
     for (int i = 0; i < count; ++i)
       requests.push_back(to(server, std::to_string(i)));
     return send_all(std::move(requests));
