@@ -120,6 +120,8 @@ private:
   void keep_time();
   void tick();
   void tick_connections(steady::time_point now);
+  bool crowds_memory(const pooled_connection& idle,
+                     steady::time_point now) const;
   void tick_waiting(steady::time_point now);
 
   boost::asio::io_context& io_;

@@ -2,6 +2,8 @@
 // kernel for each request would cost more than the request.
 #include "net/client/pool.hpp"
 
+#include "net/client/settings.hpp"
+
 #include <algorithm>
 
 namespace postrider::net::client {
@@ -9,6 +11,8 @@ namespace postrider::net::client {
 namespace {
 
 constexpr std::chrono::milliseconds look_every{50};
+// Long enough to spare a connection that is between two requests under load.
+constexpr std::chrono::milliseconds crowded_idle_timeout{250};
 
 } // namespace
 
@@ -76,9 +80,19 @@ void pool::tick_connections(steady::time_point now) {
     if (!each->idle())
       each->tick(now);
     else if (now - each->idle_since() >= options().idle_timeout
-             || now - each->born() >= options().max_connection_age)
+             || now - each->born() >= options().max_connection_age
+             || crowds_memory(*each, now))
       retire(each);
   }
+}
+
+/// A TLS connection takes tens of kilobytes, so idle ones are limited for the
+/// whole node. The newest go first: if more origins take turns than fit, some
+/// then keep theirs, while closing the oldest would make all of them reconnect.
+bool pool::crowds_memory(const pooled_connection& idle,
+                         steady::time_point now) const {
+  return idle.where().tls && now - idle.idle_since() >= crowded_idle_timeout
+         && settings_->tls.open_connections() > options().max_connections;
 }
 
 void pool::tick_waiting(steady::time_point now) {

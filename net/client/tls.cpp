@@ -183,6 +183,7 @@ ssl_ptr tls_context::connect(const url& where, int socket,
   BIO_set_callback_ex(SSL_get_rbio(tls.get()), on_socket_call);
   BIO_set_callback_arg(SSL_get_rbio(tls.get()), reinterpret_cast<char*>(state));
   state->identity = std::move(identity);
+  state->counted = counted_;
   if (!peer.tenant.empty())
     state->resumption.emplace(
         sessions_, session_key(where, peer.tenant, state->identity.get()));

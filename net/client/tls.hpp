@@ -48,11 +48,17 @@ public:
   /// second: under overload all of them stall, and more would make it worse.
   bool may_race(std::chrono::steady_clock::time_point now) const;
 
+  /// Its connections on all loops, including those still in their handshake.
+  std::size_t open_connections() const {
+    return static_cast<std::size_t>(counted_.use_count() - 1);
+  }
+
   ssl_ctx_st* native_handle() { return context_.get(); }
 
 private:
   std::unique_ptr<ssl_ctx_st, ssl_release> context_;
   std::shared_ptr<tls_session_cache> sessions_;
+  std::shared_ptr<const void> counted_ = std::make_shared<char>();
   mutable std::atomic<std::chrono::steady_clock::time_point> next_race_{};
 };
 

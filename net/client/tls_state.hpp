@@ -14,6 +14,7 @@ namespace postrider::net::client {
 struct tls_state {
   std::optional<tls_resumption> resumption;
   std::shared_ptr<const client_identity> identity;
+  std::shared_ptr<const void> counted; ///< see `tls_context::open_connections`
   bool identity_unusable = false;
   bool socket_empty = false; ///< the last read from it took all there was
 };

@@ -62,6 +62,10 @@ transport::state transport::handshake() {
   auto& resumption = state_of(tls_.get()).resumption;
   if (resumption && result != state::want_read && result != state::want_write)
     resumption->conclude(result == state::done && resumed());
+  // Thousands of handshakes can be waiting for their servers at once.
+  if (result == state::want_read
+      && BIO_number_read(SSL_get_rbio(tls_.get())) == 0)
+    SSL_free_buffers(tls_.get());
   return result;
 }
 
