@@ -23,6 +23,7 @@ declare
   n int := coalesce(cardinality(types), 0);
   moment timestamptz := clock_timestamp();
   day text := to_char(moment at time zone 'UTC', 'YYYYMMDD');
+  today text := to_char(now() at time zone 'UTC', 'YYYYMMDD');
   millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
                       12, '0');
   seed bytea := uuid_send(gen_random_uuid());
@@ -66,6 +67,9 @@ begin
   -- work is split into small statements, and those not needed are skipped.
   if to_regclass('event_' || day) is null then
     perform make_partition('event', day::date);
+  end if;
+  if to_regclass('attempt_' || today) is null then
+    perform make_partition('attempt', today::date);
   end if;
 
   select array_agg(leader order by o) into leaders
@@ -184,9 +188,6 @@ begin
   end loop;
 
   if 'cancelled' = any (intakes) then
-    if to_regclass(partition_name('attempt', utc_day())) is null then
-      perform make_partition('attempt', utc_day());
-    end if;
     insert into attempt (delivery, endpoint, event, duration_ms, partition,
                          number, sent, final, outcome, reason, started_at)
     select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
