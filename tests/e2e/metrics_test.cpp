@@ -211,10 +211,11 @@ TEST_F(Metrics, HaveLabelsFromClosedListsOnly) {
         EXPECT_LT(value.size(), 48u) << value;
       } else {
         EXPECT_TRUE((std::set<std::string>{
-            "actor",   "cause",    "class",  "error",   "first_try", "kind",
-            "level",   "listener", "loop",   "outcome", "phase",     "query",
-            "range",   "reason",   "reused", "scheme",  "source",    "state",
-            "storage", "table",    "result", "to",      "how",       "health"}
+            "actor",    "cause",    "class",  "error",   "first_try", "kind",
+            "level",    "listener", "loop",   "outcome", "phase",     "query",
+            "range",    "reason",   "reused", "scheme",  "source",    "state",
+            "storage",  "table",    "result", "to",      "how",       "health",
+            "protocol", "resumed"}
                          .contains(name)))
             << name;
         EXPECT_TRUE(std::regex_match(value, word)) << name << "=" << value;
