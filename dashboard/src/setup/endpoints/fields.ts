@@ -231,6 +231,7 @@ const limits = (kind: TargetKind): Field[] => [
     name: "http2",
     label: "Offer HTTP/2",
     kind: "check",
+    onByDefault: true,
     hint: "Used with https if the receiver supports it.",
   }),
 ];

@@ -55,14 +55,12 @@ function Errors({ form }: { form: Form }): VNode {
   );
 }
 
-/** A field's default is empty, its placeholder or its first option. */
+/** A field's default is on, empty, its placeholder or its first option. */
 const isCustomized = (form: Form, section: string) =>
   form.fields.some((field) => {
-    const defaults = [
-      "",
-      field.placeholder,
-      Object.keys(field.options ?? {})[0],
-    ];
+    const defaults = field.onByDefault
+      ? ["true"]
+      : ["", field.placeholder, Object.keys(field.options ?? {})[0]];
     return (
       field.section === section &&
       !defaults.includes(form.values[field.name] ?? "")

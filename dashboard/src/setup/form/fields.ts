@@ -28,6 +28,8 @@ export interface Field {
   /** Shown below it, such as a picker. */
   extra?: ComponentChildren;
   required?: boolean;
+  /** For a checkbox that starts checked. */
+  onByDefault?: boolean;
   /** Takes half of the width. */
   half?: boolean;
   /** Steers the form, and is not part of the request body. */
