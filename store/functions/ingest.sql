@@ -173,6 +173,8 @@ begin
     end loop;
   end if;
 
+  -- Ids drawn before a wait for this lock would commit far behind the cursor.
+  lock table delivery in row exclusive mode;
   for d in 1 .. total loop
     i := event_of[d];
     continue when ids[i] is null;
