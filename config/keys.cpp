@@ -333,7 +333,7 @@ std::vector<key> keys_of(config& c) {
        duration_field{&c.http.max_connection_age, 1s, 24h}, live},
       {"http", "max_connections",
        "Maximum open connections per HTTP event loop; further requests wait. "
-       "Idle TLS connections are closed while the node has more than this.",
+       "Idle TLS connections are closed while the node has over 3/4 as many.",
        count_field{&c.http.max_connections, 1, 100'000}, live},
       {"http", "response_limit",
        "Maximum response body size to read; beyond it the connection is "

@@ -92,7 +92,8 @@ void pool::tick_connections(steady::time_point now) {
 bool pool::crowds_memory(const pooled_connection& idle,
                          steady::time_point now) const {
   return idle.where().tls && now - idle.idle_since() >= crowded_idle_timeout
-         && settings_->tls.open_connections() > options().max_connections;
+         && settings_->tls.open_connections() * 4
+                > options().max_connections * 3;
 }
 
 void pool::tick_waiting(steady::time_point now) {
