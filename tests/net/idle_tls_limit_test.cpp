@@ -28,7 +28,7 @@ TEST(IdleTlsLimit, IsSharedByAllLoops) {
   const auto idle = [&] {
     return loops[0].gauges().idle + loops[1].gauges().idle;
   };
-  EXPECT_TRUE(testing::eventually([&] { return idle() <= 3; })) << idle();
+  EXPECT_TRUE(eventually([&] { return idle() <= 3; })) << idle();
   // Either loop may have closed its surplus, and both at the same moment.
   EXPECT_GE(idle(), 2U);
 }
