@@ -73,11 +73,17 @@ TEST(DiskFull, RefusesAndLosesNothing) {
   disk.fill();
   // Until a file has to grow.
   int refused = 0;
+  int sent = 0;
+  std::string text(200'000, 'x'); // random letters, which LZ4 cannot shrink
+  std::uint32_t state = 1;
+  for (auto& letter : text) {
+    state = state * 1'664'525 + 1'013'904'223;
+    letter = static_cast<char>('a' + (state >> 16) % 26);
+  }
   EXPECT_TRUE(eventually(
       [&] {
-        const auto status =
-            bench.send_payload(fmt::format("large{}", refused),
-                               "\"" + std::string(200'000, 'x') + "\"");
+        const auto status = bench.send_payload(fmt::format("large{}", sent++),
+                                               "\"" + text + "\"");
         refused += status == 503 ? 1 : 0;
         EXPECT_TRUE(status == 503 || status == 201) << status;
         return refused >= 5;
