@@ -225,6 +225,7 @@ TEST_P(TlsResumptionByVersion, ResumesConcurrentConnectionsFromOneHandshake) {
   const resuming_server there{files, {.version = GetParam()}};
   EXPECT_EQ(handshake(there), "full");
   std::vector<std::pair<http_request, http_client::callback>> burst;
+  burst.reserve(100);
   std::atomic<int> ended{0};
   std::atomic<int> resumed{0};
   for (int i = 0; i < 100; ++i)
