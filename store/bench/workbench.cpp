@@ -41,7 +41,7 @@ public:
     plain.exec0("vacuum (analyze) postrider.delivery, postrider.event, "
                 "postrider.attempt, postrider.event_key, postrider.endpoint, "
                 "postrider.endpoint_secret, postrider.subscription, "
-                "postrider.partition");
+                "postrider.partition, postrider.success");
     try {
       plain.exec0("checkpoint");
       return true;
@@ -139,7 +139,7 @@ workbench::stored workbench::since(endpoint_ids endpoints,
     const auto row = work.exec_params1(
         R"(select count(*) filter (where final and outcome = 'succeeded'),
                   count(*), count(*) filter (where sent)
-           from postrider.attempt
+           from postrider.any_attempt
            where endpoint = any ($1::bigint[]) and delivery > $2)",
         number_array(endpoints), delivery);
     return stored{row[0].as<std::int64_t>(), row[1].as<std::int64_t>(),

@@ -1,5 +1,6 @@
 #include "store/catalog/attempt_inputs.hpp"
 #include "store/catalog/catalog_impl.hpp"
+#include "store/queue/packs.hpp"
 #include "store/queue/reader.hpp"
 
 #include <array>
@@ -8,11 +9,13 @@ namespace postrider::store {
 
 namespace {
 
-constexpr const char* attempt_inputs_sql = R"(
+const std::string attempt_inputs_sql = R"(
 select e.id, a.sequence, e.updated_at > a.started_at as changed,
        case when e.deleted_at is null then e.url end as url
-from postrider.attempt a join postrider.endpoint e on e.id = a.endpoint
-where a.delivery = $1::int8 and a.number = $2::int2 and a.event = $3::uuid
+from )" + packs::attempts_of("$1::int8")
+                                       + R"( a
+join postrider.endpoint e on e.id = a.endpoint
+where a.number = $2::int2 and a.event = $3::uuid
 order by a.at limit 1)";
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "store/catalog/operations.hpp"
 #include "store/catalog/scheduled.hpp"
 #include "store/catalog/type_pattern.hpp"
+#include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
 
@@ -90,18 +91,26 @@ public:
     std::string source;
     const auto add = [&](const std::string& which) {
       source += fmt::format(
-          "{}(select a.* from {} a where {} and {} "
+          "{}(select {} from {} a where {} and {} "
           "order by a.at desc, a.delivery desc, a.number desc limit {})",
-          source.empty() ? "" : " union all ", table, which, where, looked);
+          source.empty() ? "" : " union all ", packs::attempt_columns, table,
+          which, where, looked);
+    };
+    const auto add_with_packs = [&](const std::string& which) {
+      add(which);
+      if (!filter.event)
+        source += " union all "
+                  + packs::leading(packs::attempt_columns, "a", where,
+                                   "at desc", looked);
     };
     const bool failed = filter.error || filter.reason
                         || (filter.status && filter.status->first >= 300);
     if (failed && !filter.outcome)
       add("a.outcome <> 'succeeded'");
     else if (!filter.outcome && !endpoint)
-      add("true");
+      add_with_packs("true");
     else if (!filter.outcome || *filter.outcome == "succeeded")
-      add("a.outcome = 'succeeded' and a.final");
+      add_with_packs("a.outcome = 'succeeded' and a.final");
     if (filter.outcome && *filter.outcome != "succeeded")
       add("a.outcome <> 'succeeded' and a.outcome = " + bind(*filter.outcome));
     else if (!filter.outcome && endpoint && !failed)
@@ -176,13 +185,12 @@ private:
     const auto id = bind(to_string(event)) + "::uuid";
     const auto of = " from postrider.event where id = " + id + ")";
     return fmt::format(
-        "(select * from postrider.attempt where delivery "
-        "between (select first_delivery{0} and (select last_delivery{0} "
-        "and event = {1} union all "
-        "select * from postrider.attempt where delivery = any(array("
-        "select delivery from postrider.replayed where event = {1})) "
-        "and event = {1} offset 0)",
-        of, id);
+        "(select * from {} f union all select l.* from postrider.replayed r "
+        "cross join lateral {} l where r.event = {} and l.event = r.event "
+        "offset 0)",
+        packs::attempts_of_event(id, "(select first_delivery" + of,
+                                 "(select last_delivery" + of),
+        packs::attempts_of("r.delivery"), id);
   }
   std::string bind(std::int64_t value) { return bind(std::to_string(value)); }
   std::string moment(time_ms when) {
@@ -202,11 +210,11 @@ std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
   const auto rows = db.state().link.run([&](pqxx::work& work) {
     const auto key = current_ref(work, id);
     return work.exec_params(
-        fmt::format("select {} from postrider.attempt x "
+        fmt::format("select {} from {} x "
                     "join postrider.endpoint e on e.id = x.endpoint "
-                    "where x.delivery = $1::int8 and x.partition = $2::int2 "
+                    "where x.partition = $2::int2 "
                     "order by x.number, x.at limit $3",
-                    columns),
+                    columns, packs::attempts_of("$1::int8")),
         key.id, int{key.partition}, most_attempts);
   });
   std::vector<attempt_row> out;
@@ -223,12 +231,11 @@ last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries) {
     walk_only(work);
     return work.exec_params(
         fmt::format("select {} from unnest($1::int8[]) as w(delivery) "
-                    "cross join lateral (select a.* from postrider.attempt a "
-                    "where a.delivery = w.delivery "
+                    "cross join lateral (select a.* from {} a "
                     "order by a.number desc limit 10) x "
                     "join postrider.endpoint e on e.id = x.endpoint "
                     "order by x.delivery, x.number",
-                    columns),
+                    columns, packs::attempts_of("w.delivery")),
         number_array(deliveries));
   });
   std::vector<attempt_row> out;
@@ -275,11 +282,10 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
 std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id) {
   const auto rows = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
-        fmt::format("select {} from postrider.attempt x "
+        fmt::format("select {} from {} x "
                     "join postrider.endpoint e on e.id = x.endpoint "
-                    "where x.delivery = $1::int8 and x.number = $2::int2 "
-                    "order by x.at limit 2",
-                    columns),
+                    "where x.number = $2::int2 order by x.at limit 2",
+                    columns, packs::attempts_of("$1::int8")),
         id.delivery, id.number);
   });
   for (const auto& row : rows) {

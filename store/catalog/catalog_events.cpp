@@ -4,6 +4,7 @@
 #include "store/catalog/tenant_reuse.hpp"
 #include "store/catalog/type_pattern.hpp"
 #include "store/pg/header_json.hpp"
+#include "store/queue/packs.hpp"
 
 namespace postrider::store {
 
@@ -47,17 +48,18 @@ select array(select id from looked v
 
 // By the range of ids that an event's deliveries lie in, and the new ids of
 // those that were scheduled; each has ended once at least.
-constexpr const char* ended_sql = R"(
+const std::string ended_sql =
+    R"(
 select v.id
 from unnest($1::uuid[]) as w(id)
 join postrider.event v on v.id = w.id
-where (select count(distinct a.delivery) from postrider.attempt a
-       where a.delivery between v.first_delivery and v.last_delivery
-         and a.final and a.event = v.id)
+where (select count(distinct a.delivery) from )"
+    + packs::attempts_of_event("v.id", "v.first_delivery", "v.last_delivery")
+    + R"( a where a.final)
       + (select count(*) from postrider.replayed r
          where r.event = v.id and r.scheduled_as + 0 is not null
-           and exists (select from postrider.attempt a
-                       where a.delivery = r.delivery and a.final))
+           and exists (select from )"
+    + packs::attempts_of("r.delivery") + R"( a where a.final))
       >= v.deliveries)";
 
 event_row read_event(const pqxx::row& row) {

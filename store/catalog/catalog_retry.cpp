@@ -4,6 +4,7 @@
 #include "store/catalog/reset.hpp"
 #include "store/catalog/scheduled.hpp"
 #include "store/maintenance/retention_lock.hpp"
+#include "store/queue/packs.hpp"
 
 namespace postrider::store {
 
@@ -24,15 +25,20 @@ constexpr const char* hasten_sql = R"(
 update postrider.delivery set due_at = now()
 where partition = $1::int2 and id = $2::int8 and due_at > now())";
 
-constexpr const char* how_ended_sql = R"(
+const std::string how_ended_sql = R"(
 select event, endpoint, outcome,
        exists (select from postrider.event e
                where e.id = event and e.erased_at is null) as kept,
        exists (select from postrider.event e
                where e.id = event and e.deliver_at > now()) as early
-from postrider.attempt
-where delivery = $2::int8 and partition = $1::int2 and final
+from )" + packs::attempts_of("$2::int8")
+                                  + R"( a
+where partition = $1::int2 and final
 order by number desc limit 1)";
+
+// A packed delivery may have no second attempt.
+const std::string unpack_sql = "select postrider.unpack_successes("
+                               + packs::block_of("$1::int8") + ", $1::int8)";
 
 constexpr const char* disabled_sql = R"(
 select exists (select from postrider.endpoint_health
@@ -95,6 +101,8 @@ retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
       return retry_answer::event_dropped;
     if (ended[0]["early"].as<bool>())
       return retry_answer::not_due;
+    if (arrived)
+      work.exec_params(unpack_sql, id.id);
     const auto put =
         work.exec_params(put_back(last_attempt_sql, reset), partition, id.id);
     if (put.affected_rows() != 1)

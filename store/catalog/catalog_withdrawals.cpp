@@ -7,13 +7,14 @@
 #include "store/catalog/events.hpp"
 #include "store/catalog/scheduled.hpp"
 #include "store/error.hpp"
+#include "store/queue/packs.hpp"
 
 namespace postrider::store {
 
 namespace {
 
 // Scheduled, open, ended, or not there.
-constexpr const char* find_delivery_sql = R"(
+const std::string find_delivery_sql = R"(
 select f.event, f.open, f.scheduled, e.tenant from (
   select event, endpoint, true as open, true as scheduled
   from postrider.scheduled_delivery
@@ -22,8 +23,10 @@ select f.event, f.open, f.scheduled, e.tenant from (
   select event, endpoint, true, false from postrider.delivery
   where partition = $1::int2 and id = $2::int8
   union all
-  select event, endpoint, false, false from postrider.attempt
-  where partition = $1::int2 and delivery = $2::int8 and final
+  select event, endpoint, false, false
+  from )" + packs::attempts_of("$2::int8")
+                                      + R"( a
+  where partition = $1::int2 and final
   order by open desc limit 1) f
 left join postrider.endpoint e on e.id = f.endpoint)";
 
@@ -54,9 +57,9 @@ constexpr const char* responses_sql = R"(
 update postrider.attempt set response = null
 where delivery = any($1::int8[]) and response is not null)";
 
-constexpr const char* all_sql = R"(
-select delivery, endpoint from postrider.attempt
-where delivery between $2::int8 and $3::int8 and event = $1::uuid
+const std::string all_sql =
+    "select delivery, endpoint from "
+    + packs::attempts_of_event("$1::uuid", "$2::int8", "$3::int8") + R"( a
 union
 select delivery, endpoint from postrider.replayed where event = $1::uuid)";
 

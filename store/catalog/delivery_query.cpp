@@ -3,6 +3,7 @@
 #include "core/retry/outcome.hpp"
 #include "store/catalog/scheduled.hpp"
 #include "store/error.hpp"
+#include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
 
@@ -37,6 +38,47 @@ constexpr const char* every_unwell =
 const std::string shown_state =
     "case when d.state = 'retrying' and d.attempts = 0 "
     "and d.blocked_at is not null then 'queued' else d.state end";
+
+constexpr const char* ended_columns =
+    "d.delivery as id, d.partition, d.event, d.endpoint, d.outcome as state, "
+    "d.reason, d.number + d.sent::int as attempts, "
+    "null::timestamptz as due_at, d.at as ended_at, d.status";
+
+/// Where to look by id: a condition for any id column, and the one that leads
+/// to the packs with those ids.
+struct id_range {
+  std::string ids;
+  std::string packs;
+};
+
+/// An event's first deliveries lie in a range. Those that were made of it later
+/// are listed.
+std::vector<id_range> ranges_of(const std::string& event) {
+  const auto of = " from postrider.event where id = " + event + ")";
+  const auto first = "(select first_delivery" + of;
+  const auto last = "(select last_delivery" + of;
+  const auto later = [&](const std::string& column) {
+    return fmt::format(
+        " = any(array(select {} from postrider.replayed where event = {}))",
+        column, event);
+  };
+  const auto same = " and d.event = " + event;
+  const auto in_pack = " and " + event + " = any(d.events) and d.block";
+  return {
+      {fmt::format(" between {} and {}{}", first, last, same),
+       fmt::format("{} between {} and {}", in_pack, packs::block_of(first),
+                   packs::block_of(last))},
+      {later("delivery") + same, in_pack + later(packs::block_of("delivery"))}};
+}
+
+/// Only first attempts that succeeded are packed.
+bool may_be_packed(const delivery_filter& filter) {
+  return filter.state.value_or(delivery_state::succeeded)
+             == delivery_state::succeeded
+         && !filter.error && !filter.dead.error && !filter.dead.reason
+         && filter.attempts.value_or(0) <= 1
+         && (!filter.status || filter.status->first < 300);
+}
 
 bool names_endpoints(const std::string& scope) {
   return scope.find(" as endpoint ") != std::string::npos;
@@ -78,7 +120,7 @@ std::string delivery_query::open_rows(const std::string& scope,
       "null::text as reason, d.attempts::int as attempts, "
       "case when d.blocked_at is null "
       "then nullif(d.due_at, 'infinity') end as due_at, "
-      "null::timestamptz as ended_at "
+      "null::timestamptz as ended_at, null::int2 as status "
       "from postrider.delivery d where {} {} "
       "order by {} desc limit {}) q",
       scope.empty() ? "" : scope + " cross join lateral", shown_state,
@@ -94,7 +136,8 @@ std::string delivery_query::scheduled_rows(const std::string& scope,
   return fmt::format(
       "select q.* from {} (select d.id, d.partition, d.event, d.endpoint, "
       "'scheduled' as state, null::text as reason, 0 as attempts, d.due_at, "
-      "null::timestamptz as ended_at from postrider.scheduled_delivery d "
+      "null::timestamptz as ended_at, null::int2 as status "
+      "from postrider.scheduled_delivery d "
       "where {} {} order by {} desc limit {}) q",
       scope.empty() ? "" : scope + " cross join lateral",
       scope.empty() ? "true" : "d.endpoint = s.endpoint", also, open_key(scope),
@@ -107,24 +150,33 @@ std::string delivery_query::ended_rows(const std::string& scope,
   // A delivery that was put back by hand has an older end: what counts is its
   // open row, or its latest end.
   return fmt::format(
-      "select q.* from {} (select d.delivery as id, d.partition, d.event, "
-      "d.endpoint, d.outcome as state, d.reason, "
-      "d.number + d.sent::int as attempts, null::timestamptz as due_at, "
-      "d.at as ended_at from postrider.attempt d where d.final {} {} "
+      "select q.* from {} (select {} from postrider.attempt d "
+      "where d.final {} {} "
       "and not exists (select from postrider.delivery o "
       "where o.partition = d.partition and o.id = d.delivery) "
       "and not exists (select from postrider.attempt l "
       "where l.delivery = d.delivery and l.final and l.number > d.number) "
       "order by d.delivery desc limit {}) q",
-      scope.empty() ? "" : scope + " cross join lateral",
+      scope.empty() ? "" : scope + " cross join lateral", ended_columns,
       scope.empty() ? "" : "and d.endpoint = s.endpoint", also, rows);
+}
+
+std::string delivery_query::packed_rows(const std::string& scope,
+                                        const std::string& also,
+                                        const std::string& rows) {
+  const auto condition = scope.empty() ? "true" : "d.endpoint = s.endpoint";
+  return fmt::format(
+      "select q.* from {} {} q",
+      scope.empty() ? "" : scope + " cross join lateral",
+      packs::leading(ended_columns, "d", condition + also, "block desc", rows));
 }
 
 void delivery_query::finish(const std::string& source, const std::string& also,
                             const std::string& rows) {
   sql_ = fmt::format(
       "select x.id, x.partition, x.event, e.public_id as endpoint, e.tenant, "
-      "x.state, x.reason, {} as attempts, l.status, l.error, "
+      "x.state, x.reason, {} as attempts, "
+      "coalesce(l.status, x.status) as status, l.error, "
       "postrider.failure(l.status, l.error, x.reason) as failure, "
       "postrider.epoch_ms(x.due_at) as due_at, "
       "postrider.epoch_ms(x.ended_at) as ended_at, {} as scheduled_as "
@@ -144,6 +196,7 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
   std::string scope;
   std::string open;
   std::string ended;
+  std::string blocks;
   std::string tenant;
   if (filter.endpoint) {
     scope = by_endpoints("public_id = " + bind(to_string(*filter.endpoint))
@@ -162,27 +215,16 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
     const auto before = bind(std::to_string(where.before)) + "::int8";
     open += fmt::format(" and {} < {}", key, before);
     ended += " and d.delivery < " + before;
+    blocks += " and d.block <= " + packs::block_of(before);
   }
-  // Where to look by id: anywhere, or in the range of ids that the event's
-  // first deliveries lie in, and by those that were made of it later.
-  std::vector<std::string> ids{""};
-  if (filter.event) {
-    const auto id = bind(to_string(*filter.event)) + "::uuid";
-    const auto of = " from postrider.event where id = " + id + ")";
-    const auto same = " and d.event = " + id;
-    ids = {fmt::format(" between (select first_delivery{} and "
-                       "(select last_delivery{}",
-                       of, of)
-               + same,
-           fmt::format(" = any(array(select delivery from postrider.replayed "
-                       "where event = {}))",
-                       id)
-               + same};
-  }
+  const auto ids = filter.event
+                       ? ranges_of(bind(to_string(*filter.event)) + "::uuid")
+                       : std::vector<id_range>(1);
   if (from > 0) {
     const auto lowest = bind(std::to_string(from)) + "::int8";
     open += fmt::format(" and {} >= {}", key, lowest);
     ended += " and d.delivery >= " + lowest;
+    blocks += " and d.block >= " + packs::block_of(lowest);
   }
   const auto by_event = of_event(filter);
   open += by_event;
@@ -192,8 +234,8 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
     source += source.empty() ? "" : " union all ";
     source += rows_of;
   };
-  const auto by_id = [](const std::string& column, const std::string& range) {
-    return range.empty() ? "" : " and " + column + range;
+  const auto by_id = [](const std::string& column, const id_range& range) {
+    return range.ids.empty() ? "" : " and " + column + range.ids;
   };
   const bool only_scheduled = filter.state == delivery_state::scheduled;
   if (only_scheduled || !filter.state) {
@@ -221,8 +263,12 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
       ended +=
           " and d.outcome = " + bind(std::string{to_string(*filter.state)});
     ended += of_ended(filter) + dead(filter.dead);
-    for (const auto& range : ids)
-      add(ended_rows(scope, ended + by_id("d.delivery", range), rows));
+    for (const auto& range : ids) {
+      const auto wanted = ended + by_id("d.delivery", range);
+      add(ended_rows(scope, wanted, rows));
+      if (may_be_packed(filter))
+        add(packed_rows(scope, wanted + blocks + range.packs, rows));
+    }
   }
   finish(source, tenant, rows);
 }
@@ -234,11 +280,13 @@ delivery_query::delivery_query(const delivery_ref& ref) {
                               "and d.id = " + id, "1");
   const auto scheduled = scheduled_rows(
       "", "and d.id = " + id + " and d.partition = " + partition, "1");
-  finish(scheduled + " union all " + open + " union all "
-             + ended_rows("",
-                          " and d.delivery = " + id
-                              + " and d.partition = " + partition,
-                          "1"),
+  const auto ended =
+      " and d.delivery = " + id + " and d.partition = " + partition;
+  const auto pack = fmt::format(" and d.block = {} and {} = any(d.deliveries)",
+                                packs::block_of(id), id);
+  finish(fmt::format("{} union all {} union all {} union all {}", scheduled,
+                     open, ended_rows("", ended, "1"),
+                     packed_rows("", ended + pack, "1")),
          "", "1");
 }
 

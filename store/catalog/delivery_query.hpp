@@ -46,6 +46,9 @@ private:
                              const std::string& rows) const;
   std::string ended_rows(const std::string& scope, const std::string& also,
                          const std::string& rows) const;
+  static std::string packed_rows(const std::string& scope,
+                                 const std::string& also,
+                                 const std::string& rows);
   void finish(const std::string& source, const std::string& also,
               const std::string& rows);
 

@@ -1,6 +1,7 @@
 #include "store/catalog/delivery_walk.hpp"
 
 #include "store/catalog/delivery_query.hpp"
+#include "store/queue/packs.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -105,7 +106,8 @@ where event >= postrider.uuid_at(timestamptz 'epoch' + $1::int8 * interval '1 ms
   /// costs a lookup per endpoint, so with too many it returns `before_`.
   std::int64_t above_tenants_newest() {
     constexpr int most_endpoints = 20'000;
-    constexpr const char* sql = R"(
+    const auto sql =
+        R"(
 with s as materialized (
   select id from postrider.endpoint where tenant = $1 limit $3::int4 + 1)
 select case when (select count(*) from s) > $3::int4 then $2::int8 else (
@@ -115,8 +117,14 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
     (select max(id + 0) from postrider.scheduled_delivery
      where endpoint = s.id and id + 0 < $2::int8),
     (select max(delivery) from postrider.attempt
-     where endpoint = s.id and final and delivery < $2::int8))), 0) from s)
-  end)";
+     where endpoint = s.id and final and delivery < $2::int8),
+    (select max(delivery) from )"
+        + packs::leading(
+            "p.delivery", "p",
+            "p.endpoint = s.id and p.delivery < $2::int8 and p.block <= "
+                + packs::block_of("$2::int8"),
+            "block desc", "1")
+        + " as newest))), 0) from s) end";
     work_.exec0("set local jit = off");
     return work_.exec_params1(sql, filter_.tenant, before_, most_endpoints)[0]
         .as<std::int64_t>();

@@ -7,7 +7,7 @@ declare
   start timestamptz := day::timestamp at time zone 'UTC';
   stop timestamptz := (day + 1)::timestamp at time zone 'UTC';
 begin
-  if parent not in ('event', 'attempt') then
+  if parent not in ('event', 'attempt', 'success') then
     raise '% has no time partitions', parent
       using errcode = 'invalid_parameter_value';
   end if;
@@ -33,6 +33,15 @@ begin
     execute format('alter table %I attach partition %I
                     for values from (%L) to (%L)',
                    parent, child, start, stop);
+  end if;
+  if parent = 'attempt' then
+    perform make_partition('success', day);
+  elsif parent = 'success' then
+    -- Statistics on array elements are slow to gather, and no query needs them.
+    execute format('alter table %I alter deliveries set statistics 0,
+                    alter events set statistics 0,
+                    alter durations_ms set statistics 0,
+                    alter started_ms_ago set statistics 0', child);
   end if;
   return true;
 exception

@@ -10,7 +10,7 @@ begin
     raise 'ahead: % is not between 0 and 366 days', ahead
       using errcode = 'invalid_parameter_value';
   end if;
-  foreach parent in array array['event', 'attempt'] loop
+  foreach parent in array array['event', 'attempt', 'success'] loop
     for shift in -1 .. ahead loop
       day := today + shift;
       if to_regclass(partition_name(parent, day)) is null

@@ -38,7 +38,8 @@ union all
 -- New days are attached, which only the owner may do.
 select 'to own postrider.' || c.relname
 from pg_class c
-where c.oid in ('postrider.event'::regclass, 'postrider.attempt'::regclass)
+where c.oid in ('postrider.event'::regclass, 'postrider.attempt'::regclass,
+                to_regclass('postrider.success'))
   and not pg_has_role(c.relowner, 'usage')
 order by 1)";
 

@@ -1,6 +1,7 @@
 #include "store/maintenance/replay_query.hpp"
 
 #include "store/catalog/tenant_reuse.hpp"
+#include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
 
@@ -108,20 +109,34 @@ void replay_query::by_delivery(const replay_order& order, int looks,
   if (of.until)
     chosen +=
         fmt::format(" and l.event < postrider.uuid_at({})", bind(*of.until));
+  const auto after = bind(std::to_string(order.after_delivery)) + "::int8";
+  const auto upto = bind(std::to_string(order.upto_delivery)) + "::int8";
+  looked = fmt::format(
+      "a.final and a.delivery > {} and a.delivery <= {} "
+      "and a.at <= timestamptz 'epoch' + {}::int8 * interval '1 us' {}",
+      after, upto, bind(std::to_string(order.created_at)), looked);
+  constexpr const char* columns = "a.delivery, a.partition, a.endpoint, "
+                                  "a.event, a.status, a.error, a.reason";
+  std::string packed;
+  if (of.which == replay_choice::succeeded || of.which == replay_choice::any)
+    packed = "union all "
+             + packs::leading(columns, "a",
+                              fmt::format("{} and a.block between {} and {}",
+                                          looked, packs::block_of(after),
+                                          packs::block_of(upto)),
+                              "block", std::to_string(looks));
   parts_ = fmt::format(
       R"(
 with looked as materialized (
-  select a.delivery, a.partition, a.endpoint, a.event, a.status, a.error,
-         a.reason
-  from postrider.attempt a
-  where a.final and a.delivery > {}::int8
-    and a.delivery <= {}::int8
-    and a.at <= timestamptz 'epoch' + {}::int8 * interval '1 us' {}
-    and not exists (select from postrider.attempt n
-                    where n.endpoint = a.endpoint and n.delivery = a.delivery
-                      and n.final and n.number > a.number
-                      and n.at > a.at - interval '2 h')
-  order by a.delivery limit {}
+  select * from (
+    (select {} from postrider.attempt a
+     where {}
+       and not exists (select from postrider.attempt n
+                       where n.endpoint = a.endpoint and n.delivery = a.delivery
+                         and n.final and n.number > a.number
+                         and n.at > a.at - interval '2 h')
+     order by a.delivery limit {}) {}) as ended
+  order by delivery limit {}
 ), chosen as materialized (
   select l.delivery as ordinal, l.event, l.endpoint, {}
   from looked l
@@ -147,10 +162,8 @@ with looked as materialized (
        (select count(*) as n, coalesce(max(delivery), 0) as last
         from looked) l
 ))",
-      bind(std::to_string(order.after_delivery)),
-      bind(std::to_string(order.upto_delivery)),
-      bind(std::to_string(order.created_at)), looked, looks, made_of, chosen,
-      takes, takes, takes, looks);
+      columns, looked, looks, packed, looks, made_of, chosen, takes, takes,
+      takes, looks);
 }
 
 // In the order of the events, each with all its receivers at once: so many of
@@ -183,6 +196,11 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
                       and a.delivery between v.first_delivery
                                          and v.last_delivery
                       and a.event = v.id)
+    and not exists (select from postrider.success p
+                    where p.endpoint = r.endpoint and v.id = any(p.events)
+                      and p.block between )"
+              + packs::block_of("v.first_delivery") + " and "
+              + packs::block_of("v.last_delivery") + R"()
     and not exists (select from postrider.delivery d
                     where d.endpoint = r.endpoint
                       and d.id + 0 between v.first_delivery

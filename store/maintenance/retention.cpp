@@ -36,12 +36,13 @@ constexpr const char* look_sql = R"(
 select c.relname like 'event%' as event,
        to_date(right(c.relname, 8), 'YYYYMMDD') - date '1970-01-01' as day,
        floor(extract(epoch from now()) * 1000)::int8 as now,
-       i.inhdetachpending is not false as detached
+       bool_or(i.inhdetachpending is not false) as detached
 from pg_class c
 left join pg_inherits i on i.inhrelid = c.oid
 where c.relnamespace = 'postrider'::regnamespace and c.relkind = 'r'
-  and c.relname ~ '^(event|attempt)_[0-9]{8}$'
-  and (not i.inhdetachpending or obj_description(c.oid, 'pg_class') = $1))";
+  and c.relname ~ '^(event|attempt|success)_[0-9]{8}$'
+  and (not i.inhdetachpending or obj_description(c.oid, 'pg_class') = $1)
+group by 1, 2)";
 
 constexpr const char* lock_holders_sql = R"(
 select coalesce(string_agg(holder, ', '), 'other transactions') from (
@@ -363,7 +364,10 @@ retention::answer retention::drop_events(day which,
 }
 
 retention::answer retention::drop_attempts(day which) {
-  return impl_->drop("attempt", which, [](pqxx::work&) { return false; });
+  const auto never = [](pqxx::work&) { return false; };
+  // Packs first: unpacking one needs its day of attempts.
+  const auto packs = impl_->drop("success", which, never);
+  return packs == answer::gone ? impl_->drop("attempt", which, never) : packs;
 }
 
 std::optional<std::int64_t> retention::drop_keys(milliseconds age, int limit) {

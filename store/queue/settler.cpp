@@ -17,6 +17,24 @@ bool plain_success(const settlement& one) {
          && one.then == settlement::step::none && !one.moved_from;
 }
 
+bool packable(const settlement& one) {
+  return plain_success(one) && one.attempts == 0;
+}
+
+/// A pack costs about as much as two rows, and may need a statement of its own.
+bool worth_packing(std::span<const settlement> batch) {
+  constexpr std::size_t fewest = 200;
+  if (batch.size() < fewest)
+    return false;
+  std::vector<std::pair<std::int64_t, std::int64_t>> keys;
+  for (const auto& one : batch)
+    if (packable(one))
+      keys.emplace_back(one.endpoint, one.delivery >> packs::block_bits);
+  std::ranges::sort(keys);
+  const auto repeats = std::ranges::unique(keys).size();
+  return keys.size() >= fewest && repeats * 2 >= keys.size();
+}
+
 bool has_address(const settlement& one) {
   return one.location != 0;
 }
@@ -32,33 +50,79 @@ pg::array addresses(std::span<const settlement> batch) {
 
 class settler::impl {
 public:
-  impl(database where, uuid node, std::string node_name)
+  impl(database where, uuid node, std::string node_name, bool may_pack)
       : link_{std::move(where),
               {.application_name = "postrider settler",
                .settings = statements::settler_settings()}},
         node_{node},
-        name_{std::move(node_name)} {}
+        name_{std::move(node_name)},
+        may_pack_{may_pack} {}
 
   settled settle(std::span<const settlement> batch) {
+    if (!may_pack_ || !worth_packing(batch))
+      return write_rows(batch);
+    settled out{std::vector<bool>(batch.size(), false)};
+    write_part(batch, out, &impl::write_rows,
+               [&](std::size_t i) { return !packable(batch[i]); });
+    write_part(batch, out, &impl::write_packs,
+               [&](std::size_t i) { return packable(batch[i]); });
+    // Those that have moved, or all while an older node runs.
+    write_part(batch, out, &impl::write_rows, [&](std::size_t i) {
+      return packable(batch[i]) && !out.hit[i];
+    });
+    return out;
+  }
+
+private:
+  using writer = settled (impl::*)(std::span<const settlement>);
+
+  /// Writes the outcomes whose indexes are `chosen`, and adds the result to
+  /// `out`.
+  template <class Predicate>
+  void write_part(std::span<const settlement> batch, settled& out, writer how,
+                  Predicate chosen) {
+    std::vector<std::size_t> indexes;
+    for (std::size_t i = 0; i < batch.size(); ++i)
+      if (chosen(i))
+        indexes.push_back(i);
+    if (indexes.empty())
+      return;
+    std::vector<settlement> part;
+    if (indexes.size() < batch.size())
+      for (const auto i : indexes)
+        part.push_back(batch[i]);
+    const auto done = (this->*how)(part.empty() ? batch : part);
+    for (std::size_t i = 0; i < indexes.size(); ++i)
+      out.hit[indexes[i]] = done.hit[i];
+    out.gap_timeouts += done.gap_timeouts;
+  }
+
+  settled write_rows(std::span<const settlement> batch) {
     if (batch.empty())
       return {};
     if (!std::ranges::all_of(batch, plain_success))
       return write(statements::settle, parameters(batch, true), batch.size());
     if (!std::ranges::all_of(batch, has_address))
       return write_by_key(batch);
-    auto given = parameters(batch, false);
-    given.add(addresses(batch));
-    auto out = write(statements::settle_by_address, given, batch.size());
-    retry_by_key(batch, out.hit);
+    auto out = write_by_address(statements::settle_by_address, batch);
+    // A row that was not at its address may only have moved.
+    write_part(batch, out, &impl::write_by_key,
+               [&](std::size_t i) { return !out.hit[i]; });
     return out;
   }
 
-private:
-  pg::params parameters(std::span<const settlement> batch, bool full) const {
-    pg::params given;
-    given.id(node_).bytes(name_);
-    add_settlements(given, batch, std::chrono::steady_clock::now(), full);
-    return given;
+  settled write_packs(std::span<const settlement> batch) {
+    return std::ranges::all_of(batch, has_address)
+               ? write_by_address(statements::pack_by_address, batch)
+               : write(statements::pack_by_key, parameters(batch, false),
+                       batch.size());
+  }
+
+  settled write_by_address(const pg::statement& what,
+                           std::span<const settlement> batch) {
+    auto given = parameters(batch, false);
+    given.add(addresses(batch));
+    return write(what, given, batch.size());
   }
 
   settled write_by_key(std::span<const settlement> batch) {
@@ -66,18 +130,11 @@ private:
                  batch.size());
   }
 
-  /// A row that was not at its address may only have moved.
-  void retry_by_key(std::span<const settlement> batch, std::vector<bool>& hit) {
-    std::vector<settlement> missed;
-    for (std::size_t i = 0; i < batch.size(); ++i)
-      if (!hit[i])
-        missed.push_back(batch[i]);
-    if (missed.empty())
-      return;
-    const auto again = write_by_key(missed).hit;
-    for (std::size_t i = 0, next = 0; i < batch.size(); ++i)
-      if (!hit[i])
-        hit[i] = again[next++];
+  pg::params parameters(std::span<const settlement> batch, bool full) const {
+    pg::params given;
+    given.id(node_).bytes(name_);
+    add_settlements(given, batch, std::chrono::steady_clock::now(), full);
+    return given;
   }
 
   settled write(const pg::statement& what, const pg::params& given,
@@ -103,11 +160,13 @@ private:
   pg::connection link_;
   uuid node_;
   std::string name_;
+  bool may_pack_;
 };
 
-settler::settler(database where, uuid node, std::string node_name)
-    : impl_{
-        std::make_unique<impl>(std::move(where), node, std::move(node_name))} {}
+settler::settler(database where, uuid node, std::string node_name,
+                 bool may_pack)
+    : impl_{std::make_unique<impl>(std::move(where), node, std::move(node_name),
+                                   may_pack)} {}
 
 settler::~settler() = default;
 

@@ -60,6 +60,7 @@ struct settlement {
   std::optional<std::uint16_t> moved_from = {}; ///< see `delivery`
   std::int64_t scheduled_for = 0;               ///< see `delivery`
   std::int64_t location = 0;                    ///< see `delivery`
+  std::size_t prefetch_mark = 0; ///< see `actors::work`; not stored
 };
 
 struct settled {
@@ -69,15 +70,17 @@ struct settled {
   std::uint64_t gap_timeouts = 0;
 };
 
-/// Writes outcomes: one statement and one commit for a batch. Ended rows are
-/// deleted and their final attempt appended, others updated to `retrying` with
-/// their attempt appended; each only while this node owns the partition under
-/// the same epoch and the row is there with the same number of attempts.
+/// Writes outcomes: one statement and one commit for a batch, or two if its
+/// successes are packed (store/queue/packs.hpp) and it has others. Ended rows
+/// are deleted and their final attempt appended, others updated to `retrying`
+/// with their attempt appended; each only while this node owns the partition
+/// under the same epoch and the row is there with the same number of attempts.
 /// Throws `error`; not thread-safe. Running a batch again after a throw is
 /// safe. After a throw the next call connects again.
 class settler {
 public:
-  settler(database where, uuid node, std::string node_name);
+  settler(database where, uuid node, std::string node_name,
+          bool may_pack = true);
   ~settler();
 
   settled settle(std::span<const settlement> batch);

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "store/pg/pg.hpp"
+#include "store/queue/packs.hpp"
 
+#include <array>
 #include <string>
 #include <vector>
 
@@ -29,7 +31,8 @@ inline std::vector<std::string> settler_settings() {
 /// is updated. `unnest` in a select list streams its values, while in `from` it
 /// would first copy each array into a tuple store.
 inline std::string succeeded_sql(const std::string& more_columns,
-                                 const std::string& match) {
+                                 const std::string& match,
+                                 const std::string& record) {
   return R"(
 with ended as (
   delete from postrider.delivery d
@@ -46,31 +49,58 @@ with ended as (
          + match + R"(
   returning d.id, d.endpoint, d.event, d.partition, d.attempts,
             g.n, g.status, g.duration_ms, g.ago_ms, g.version
-), noted as (
+), noted as ()"
+         + record + R"()
+select array(select n::int8 from ended))";
+}
+
+inline const std::string record_rows = R"(
   insert into postrider.attempt (
     delivery, endpoint, event, duration_ms, partition, number, status, sent,
     final, outcome, started_at, node, endpoint_version)
   select id, endpoint, event, duration_ms, partition, attempts, status, true,
          true, 'succeeded', now() - ago_ms * interval '1 ms', $2::text, version
-  from ended
-)
-select array(select n::int8 from ended))";
-}
+  from ended)";
 
-inline const std::string settle_succeeded_sql = succeeded_sql(
-    "", "d.partition = any(array[g.partition]) and d.id = g.delivery");
-inline const pg::statement settle_succeeded{"settle_succeeded",
-                                            settle_succeeded_sql.c_str()};
+inline const std::string record_packs = R"(
+  insert into postrider.success (
+    block, endpoint, endpoint_version, partition, status, node, deliveries,
+    events, durations_ms, started_ms_ago)
+  select )" + packs::block_of("id") + R"(, endpoint, version, partition, status,
+         $2::text, array_agg(id), array_agg(event), array_agg(duration_ms),
+         array_agg(ago_ms)
+  from ended group by 1, 2, 3, 4, 5)";
+
+/// A node from before packs would miss them, so nothing is hit while one runs.
+inline const std::string no_older_node = R"(
+    and not exists (select from postrider.node
+                    where migrations < 79
+                      and -postrider.ms_until(heartbeat_at) < lease_ms))";
+
+inline const std::string match_key =
+    "d.partition = any(array[g.partition]) and d.id = g.delivery";
 
 /// Finds each row at the address where it was read, without an index. The
 /// address can hold another row by now, so the key is still compared; `is true`
 /// keeps the planner from using it for the search.
-inline const std::string settle_by_address_sql = succeeded_sql(
-    ", unnest($12::tid[]) as location",
+inline const std::string match_address =
     "d.ctid = g.location "
-    "and (d.partition = g.partition and d.id = g.delivery) is true");
+    "and (d.partition = g.partition and d.id = g.delivery) is true";
+inline const std::string address_column = ", unnest($12::tid[]) as location";
+
+inline const std::array succeeded_texts{
+    succeeded_sql("", match_key, record_rows),
+    succeeded_sql(address_column, match_address, record_rows),
+    succeeded_sql("", match_key + no_older_node, record_packs),
+    succeeded_sql(address_column, match_address + no_older_node, record_packs)};
+inline const pg::statement settle_succeeded{"settle_succeeded",
+                                            succeeded_texts[0].c_str()};
 inline const pg::statement settle_by_address{"settle_by_address",
-                                             settle_by_address_sql.c_str()};
+                                             succeeded_texts[1].c_str()};
+inline const pg::statement pack_by_key{"pack_by_key",
+                                       succeeded_texts[2].c_str()};
+inline const pg::statement pack_by_address{"pack_by_address",
+                                           succeeded_texts[3].c_str()};
 
 /// Any outcomes. What is neither sent nor ended is a deferral: it moves
 /// due_at and leaves no attempt. Who ends without another chance is told of.

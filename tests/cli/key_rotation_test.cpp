@@ -125,7 +125,7 @@ TEST_F(KeyRotation, WhileNodesRunLeavesEverythingReadableAndRetiresTheOldKey) {
   ASSERT_TRUE(here_.settled());
   EXPECT_EQ(shop.arrivals().size(), static_cast<std::size_t>(sent));
   EXPECT_EQ(badly_signed, 0);
-  EXPECT_EQ(here_.sql("select count(*) from postrider.attempt "
+  EXPECT_EQ(here_.sql("select count(*) from postrider.any_attempt "
                       "where outcome <> 'succeeded'"),
             "0");
   store::reader in{here_.url()};
@@ -169,7 +169,7 @@ TEST_F(KeyRotation, ANodeWithoutTheKeyKeepsWhatItCantSign) {
   const auto found = postrider({"doctor", "--config", settings_}).output;
   EXPECT_NE(found.find("FAIL  master keys"), std::string::npos) << found;
   EXPECT_TRUE(shop.arrivals().empty());
-  EXPECT_EQ(here_.sql("select count(*) from postrider.attempt"), "0");
+  EXPECT_EQ(here_.sql("select count(*) from postrider.any_attempt"), "0");
   write(older_ + "\n" + newer_);
   worker.signal(SIGHUP);
   EXPECT_TRUE(shop.wait_for(1));

@@ -270,7 +270,7 @@ class RollingUpgrade(unittest.TestCase):
         self.receiver.await_all(accepted)
         self.assertTrue(poll(lambda: not sql(
             self.db, "select from postrider.delivery")))
-        self.assertEqual(sql(self.db, "select count(*) from postrider.attempt"),
+        self.assertEqual(sql(self.db, "select count(*) from postrider.any_attempt"),
                          [(len(self.receiver.requests),)])
         self.receiver.check_contents(accepted)
         # The reset one is attempt 0 for the second time.

@@ -137,10 +137,10 @@ TEST_F(Chaos, LosesNothingAndKeepsTheOrderOfFirstArrivals) {
   }
   EXPECT_EQ(times.size(), static_cast<std::size_t>(endpoints * sent_));
   EXPECT_EQ(here_.sql("select count(*) || ' ' || count(distinct delivery) "
-                      "from postrider.attempt where final "
+                      "from postrider.any_attempt where final "
                       "and outcome = 'succeeded'"),
             fmt::format("{0} {0}", endpoints * sent_));
-  EXPECT_EQ(here_.sql("select count(*) from (select from postrider.attempt "
+  EXPECT_EQ(here_.sql("select count(*) from (select from postrider.any_attempt "
                       "group by delivery, number having count(*) > 1) as d"),
             "0");
 }

@@ -34,7 +34,7 @@ protected:
   }
   std::string statuses() {
     return here_.sql("select string_agg(status::text, ' ' order by number) "
-                     "from postrider.attempt");
+                     "from postrider.any_attempt");
   }
 
   std::atomic<int> status_{503};
@@ -68,7 +68,7 @@ TEST_F(CircuitBreaker, RetriesProbesThatAreRedirected) {
   ASSERT_TRUE(shop_.wait_for(shop_.arrivals().size() + 2));
   status_ = 204;
   ASSERT_TRUE(here_.settled());
-  EXPECT_EQ(here_.sql("select count(*) from postrider.attempt "
+  EXPECT_EQ(here_.sql("select count(*) from postrider.any_attempt "
                       "where reason = 'redirected'"),
             "5")
       << "only those that opened the circuit";

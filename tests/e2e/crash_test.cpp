@@ -65,7 +65,7 @@ TEST(Crash, KillingANodeInMidFlightLosesNothingAndAnotherTakesOver) {
   first.wait();
   const auto killed = std::chrono::steady_clock::now();
   const auto recorded = std::stoul(
-      here.sql("select count(*) from postrider.attempt where final"));
+      here.sql("select count(*) from postrider.any_attempt where final"));
   // The receiver may still be reading requests of the killed node, so tell the
   // nodes apart by user agent rather than by arrival time.
   auto settings = quick_lease();
@@ -92,7 +92,7 @@ TEST(Crash, KillingANodeInMidFlightLosesNothingAndAnotherTakesOver) {
   auto seen = shop.arrivals();
   std::erase_if(seen, from_successor);
   EXPECT_LE(repeated, seen.size() - recorded);
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final"),
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final"),
             fmt::format("{}", 4 * events));
 }
 
@@ -123,7 +123,7 @@ TEST(Crash, StoppingANodeWithSigtermDuplicatesNothing) {
   EXPECT_EQ(all.size(), 4u * events);
   for (const auto& [id, times] : all)
     EXPECT_EQ(times.size(), 1u) << id;
-  EXPECT_EQ(here.sql("select max(number) from postrider.attempt"), "0");
+  EXPECT_EQ(here.sql("select max(number) from postrider.any_attempt"), "0");
 }
 
 // SIGINT is the same stop; a receiver that never answers can't hold it up past
@@ -140,7 +140,7 @@ TEST(Crash, AStopPastItsTimeGivesBackWhatIsInFlightUncounted) {
   only.signal(SIGINT);
   EXPECT_NE(only.wait(15s), -1);
   EXPECT_LT(std::chrono::steady_clock::now() - asked, 8s);
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt"), "0");
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"), "0");
   EXPECT_EQ(here.sql("select attempts from postrider.delivery"), "0");
   EXPECT_EQ(here.sql("select count(*) from postrider.partition "
                      "where owner is not null"),

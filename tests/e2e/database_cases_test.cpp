@@ -137,7 +137,7 @@ TEST(DatabaseCases, RowsThatCanNotBeSentHideNothingBehindThem) {
   }
   EXPECT_TRUE(shop.wait_for(10)) << node.log();
   ASSERT_TRUE(here.settled());
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final "
                      "and reason = 'unusable'"),
             "5000");
 }

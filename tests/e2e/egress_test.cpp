@@ -78,7 +78,7 @@ protected:
   }
 
   static std::string ended(const platform& here, const std::string& how) {
-    return here.sql("select count(*) from postrider.attempt where final and "
+    return here.sql("select count(*) from postrider.any_attempt where final and "
                     "outcome = 'failed' and reason "
                     + how);
   }
@@ -173,7 +173,7 @@ TEST(NodeOnAnyPort, LeadsToNoServiceOfItsOwn) {
   }
   here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final and "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final and "
                      "reason = 'blocked_address'"),
             "2");
 }
@@ -192,11 +192,11 @@ TEST(NodeBehindAProxy, BlamesNoEndpointForIt) {
   for (int i = 0; i < 20; ++i)
     here.send("a.b", fmt::format("{}", i));
   std::this_thread::sleep_for(1s);
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt"), "0");
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"), "0");
   EXPECT_EQ(shop.connections(), 0);
   const proxy_process proxy{port};
   ASSERT_TRUE(here.settled()) << node.log();
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final and "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final and "
                      "outcome = 'succeeded'"),
             "20");
   for (const auto& one : sightings(shop))

@@ -160,7 +160,7 @@ TEST(Fairness, ABacklogOverManyEndpointsDrainsWholeWithNothingDoubled) {
   for (const auto& one : all)
     EXPECT_EQ(std::stoi(one.body), ++next[one.target]) << one.target;
   EXPECT_EQ(here.sql("select count(*) || ' ' || count(distinct delivery) "
-                     "from postrider.attempt where final"),
+                     "from postrider.any_attempt where final"),
             fmt::format("{0} {0}", endpoints * each));
 }
 
@@ -203,7 +203,7 @@ TEST(Fairness, ManyRetriesDueAtOnceAllCome) {
   ASSERT_TRUE(here.settled(60s));
   EXPECT_EQ(shop.arrivals().size(),
             static_cast<std::size_t>(2 * endpoints * each + 1));
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt "
                      "where final and outcome = 'succeeded' and number = 1"),
             all);
 }

@@ -43,7 +43,7 @@ TEST(Fleet, ThreeNodesShareThePartitionsAndDeliverOnce) {
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 30u * 12u);
   EXPECT_GT(std::stoi(here.sql(
-                "select count(distinct partition) from postrider.attempt")),
+                "select count(distinct partition) from postrider.any_attempt")),
             3)
       << "several nodes had a part in it";
 }

@@ -263,7 +263,7 @@ TEST_F(HealthCases, EveryStatusEndsAsTheTableSays) {
   const auto wrong = here_.sql(R"(
 select coalesce(string_agg(a.status || ':' || a.outcome || ':' || a.final
                            || ':' || coalesce(a.reason, ''), ' '), '')
-from postrider.attempt a
+from postrider.any_attempt a
 where (a.outcome, a.final, coalesce(a.reason, '')) is distinct from (
   case when a.status between 200 and 299 then 'succeeded' else 'failed' end,
   a.status not in (401, 403, 404, 408, 425, 429) and a.status < 500,

@@ -103,7 +103,7 @@ TEST_F(Health, AReceiverThatFailsIsHeldTriedAndServedAgainInOrder) {
     all += fmt::format(" {}:{}", id, many);
   EXPECT_EQ(here_.sql("select ' ' || string_agg(delivery || ':' || n, ' ' "
                       "order by delivery) from (select delivery, count(*) n "
-                      "from postrider.attempt where sent group by 1) a"),
+                      "from postrider.any_attempt where sent group by 1) a"),
             all);
   EXPECT_EQ(count("endpoint_health where releasing"), "0");
 }

@@ -46,7 +46,7 @@ TEST(MainJob, AnEventSentByHttpArrivesSignedAndIsOnRecord) {
             std::string::npos);
   EXPECT_EQ(here.call("GET", "/v1/events/" + event + "/payload").body,
             R"({"n": 1.10,  "n":2})");
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final"),
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final"),
             "1");
 }
 
@@ -99,7 +99,7 @@ TEST(MainJob, AFailureIsRetriedByTheOutboxUnderTheSameIdAndTheNextAttempt) {
     EXPECT_EQ(seen[static_cast<std::size_t>(i)].id, seen[0].id);
   }
   EXPECT_EQ(here.sql("select string_agg(number || ':' || outcome || ':' || "
-                     "final, ' ' order by number) from postrider.attempt"),
+                     "final, ' ' order by number) from postrider.any_attempt"),
             "0:failed:false 1:failed:false 2:succeeded:true");
 }
 

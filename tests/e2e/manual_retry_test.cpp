@@ -57,7 +57,7 @@ TEST(ManualRetry, OfAFailedDeliveryGoesOnUnderItsIdAndItsNextNumber) {
                                    std::chrono::system_clock::now()),
                                60s));
   EXPECT_EQ(here.sql("select string_agg(number || ':' || final, ' ' order by "
-                     "number) from postrider.attempt"),
+                     "number) from postrider.any_attempt"),
             "0:false 1:true 2:true");
   const auto again = retry(here, id);
   EXPECT_EQ(again.status, 409) << again.body;
@@ -87,7 +87,7 @@ TEST(ManualRetry, ThatFailsToTheEndIsFailedAgainAndCanBeRetriedAgain) {
   EXPECT_LE(seen.size(), 2u + 2u * 4u);
   for (std::size_t i = 0; i < seen.size(); ++i)
     EXPECT_EQ(seen[i].attempt, static_cast<int>(i));
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt"),
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"),
             fmt::format("{}", seen.size()));
 }
 
@@ -121,7 +121,7 @@ TEST(ManualRetry, TwiceAtOnceWhileARetryWaitsIsOneArrival) {
   ASSERT_EQ(seen.size(), 2u);
   EXPECT_EQ(seen[1].attempt, 1);
   EXPECT_EQ(here.sql("select string_agg(number::text, ' ' order by number) "
-                     "from postrider.attempt"),
+                     "from postrider.any_attempt"),
             "0 1");
 }
 
@@ -156,7 +156,7 @@ TEST(ManualRetry, FromEverySideAtOnceSendsEachFailedDeliveryOnce) {
   EXPECT_EQ(shop.arrivals().size(), 2u * events);
   for (const auto& id : ids)
     EXPECT_EQ(state_of(here, id), "succeeded");
-  EXPECT_EQ(here.sql("select count(*) from (select from postrider.attempt "
+  EXPECT_EQ(here.sql("select count(*) from (select from postrider.any_attempt "
                      "group by delivery, number having count(*) > 1) as d"),
             "0");
 }

@@ -60,7 +60,7 @@ protected:
   }
 
   static constexpr auto attempts =
-      "select count(*) from postrider.attempt where sent";
+      "select count(*) from postrider.any_attempt where sent";
 
   static platform* here_;
   static std::string page_;
@@ -123,14 +123,14 @@ TEST_F(Metrics, AgreeWithTheDatabase) {
   EXPECT_EQ(sum_of(all_, "postrider_attempts_total"), number(attempts));
   EXPECT_EQ(sum_of(all_, "postrider_attempts_total",
                    {{"outcome", "succeeded"}, {"code_class", "2xx"}}),
-            number("select count(*) from postrider.attempt where sent and "
+            number("select count(*) from postrider.any_attempt where sent and "
                    "outcome = 'succeeded'"));
   EXPECT_EQ(
       sum_of(all_, "postrider_attempts_total", {{"code_class", "5xx"}}),
-      number("select count(*) from postrider.attempt where status = 503"));
+      number("select count(*) from postrider.any_attempt where status = 503"));
   for (const std::string outcome : {"succeeded", "failed", "cancelled"}) {
     const auto ended = number(
-        "select count(*) from postrider.attempt where final and outcome = '"
+        "select count(*) from postrider.any_attempt where final and outcome = '"
         + outcome + "'");
     EXPECT_EQ(sum_of(all_, "postrider_deliveries_finished_total",
                      {{"outcome", outcome}}),
@@ -140,10 +140,10 @@ TEST_F(Metrics, AgreeWithTheDatabase) {
               ended);
   }
   EXPECT_EQ(sum_of(all_, "postrider_dead_letters_total"),
-            number("select count(*) from postrider.attempt where final and "
+            number("select count(*) from postrider.any_attempt where final and "
                    "outcome = 'failed'"));
   EXPECT_EQ(sum_of(all_, "postrider_retries_scheduled_total"),
-            number("select count(*) from postrider.attempt where not final"));
+            number("select count(*) from postrider.any_attempt where not final"));
   EXPECT_EQ(sum_of(all_, "postrider_events_accepted_total"),
             number("select count(*) from postrider.event"));
   EXPECT_EQ(sum_of(all_, "postrider_deliveries_created_total"),

@@ -70,7 +70,7 @@ TEST(OddResponses, WithoutEndCostABoundedPieceOfMemoryEach) {
                   R"("ordering":"none","max_in_flight":50,"retry":"1h")");
   here.send("warm.up", "{}");
   ASSERT_TRUE(eventually([&] {
-    return here.sql("select count(*) from postrider.attempt") == "5";
+    return here.sql("select count(*) from postrider.any_attempt") == "5";
   }));
   const auto before = resident(node);
   std::string batch;
@@ -83,9 +83,9 @@ TEST(OddResponses, WithoutEndCostABoundedPieceOfMemoryEach) {
   const auto most = resident(node);
   // Nobody waits for an end that does not come.
   EXPECT_TRUE(eventually([&] {
-    return here.sql("select count(*) from postrider.attempt") == "255";
+    return here.sql("select count(*) from postrider.any_attempt") == "255";
   }));
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final "
                      "and outcome = 'succeeded' and number = 0"),
             "204");
   EXPECT_EQ(shop.arrivals().size(), 255u);
@@ -128,11 +128,11 @@ TEST(OddResponses, ThatAreCompressedUseBoundedMemory) {
     here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
   EXPECT_LT(resident(node) - before, 10 * 1024);
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final "
                      "and outcome = 'succeeded'"),
             "11");
   EXPECT_EQ(here.sql("select max(octet_length(response)) <= 16384 "
-                     "from postrider.attempt"),
+                     "from postrider.any_attempt"),
             "t");
   EXPECT_EQ(shop.arrivals().size(), 22u);
   EXPECT_EQ(shop.arrivals()[0].find("accept-encoding"), "");
@@ -192,10 +192,10 @@ TEST(OddResponses, ThatRefuseForGoodLeaveOneSmallRowEach) {
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 1000u);
   EXPECT_EQ(here.sql("select count(*) || ' ' || count(distinct delivery) "
-                     "from postrider.attempt where final"),
+                     "from postrider.any_attempt where final"),
             "1000 1000");
   EXPECT_EQ(here.sql("select max(pg_column_size(a.*)) < 4096 + 512 "
-                     "from postrider.attempt a"),
+                     "from postrider.any_attempt a"),
             "t");
   EXPECT_EQ(here.sql("select count(*) from postrider.delivery"), "0");
 }

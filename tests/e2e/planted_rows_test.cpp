@@ -60,7 +60,7 @@ protected:
   std::string ending() const {
     return here_.sql(
         "select a.outcome || ':' || coalesce(a.reason, '') "
-        "from postrider.attempt a join postrider.endpoint e "
+        "from postrider.any_attempt a join postrider.endpoint e "
         "on e.id = a.endpoint where a.final and e.url not like '%/good' "
         "order by a.delivery desc limit 1");
   }
@@ -130,11 +130,11 @@ TEST(PlantedAddresses, AnInnerAddressIsNotDialledInWhateverSpelling) {
   }
   here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final and "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final and "
                      "reason in ('blocked_address', 'unusable')"),
             std::to_string(hosts.size()));
   // J-09: nothing of what is inside is shown.
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt a where "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt a where "
                      "coalesce(error, '') || coalesce(response, '') "
                      "~ '(127|169|::)'"),
             "0");
@@ -198,7 +198,7 @@ TEST_F(PlantedRows, AnEventWithABadHeaderOrWithoutItsRowEndsAsUnusable) {
     ASSERT_TRUE(here_.settled(20s)) << node_->log();
     EXPECT_EQ(arrivals("/good"), ++sent_) << change;
   }
-  EXPECT_EQ(here_.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here_.sql("select count(*) from postrider.any_attempt where final "
                       "and outcome = 'failed' and reason = 'unusable' "
                       "and not sent"),
             "8");
@@ -239,7 +239,7 @@ TEST_F(PlantedRows, ADeliveryOfNoEndpointEndsOnRecord) {
             "select 999999, 0, now() - interval '1 h', gen_random_uuid(), "
             "-5, 7 returning 1");
   send();
-  EXPECT_EQ(here_.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here_.sql("select count(*) from postrider.any_attempt where final "
                       "and endpoint = 999999"),
             "2");
 }

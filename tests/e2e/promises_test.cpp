@@ -59,7 +59,7 @@ TEST(Promises, ALeaseIsRenewedWhileARequestTakesLongerThanIt) {
   here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 1u);
-  EXPECT_EQ(here.sql("select string_agg(outcome, ' ') from postrider.attempt"),
+  EXPECT_EQ(here.sql("select string_agg(outcome, ' ') from postrider.any_attempt"),
             "succeeded");
   EXPECT_EQ(here.sql("select sum(epoch) from postrider.partition"), epochs)
       << "no partition changed hands";
@@ -91,7 +91,7 @@ TEST(Promises, EverythingIsOnRecordBeforeItIsSentAndAfterwards) {
             "1 true");
   const auto arrived = sightings(shop);
   ASSERT_EQ(arrived.size(), 1u);
-  EXPECT_EQ(here.sql("select delivery from postrider.attempt"),
+  EXPECT_EQ(here.sql("select delivery from postrider.any_attempt"),
             fmt::format("{}", arrived[0].sequence));
 }
 

@@ -26,7 +26,7 @@ script by_path(const arrival& got) {
 std::string final_of(const platform& here, const std::string& path) {
   return here.sql(
       "select a.outcome || ':' || coalesce(a.reason, '') || ':' || a.number "
-      "from postrider.attempt a join postrider.endpoint e on e.id = a.endpoint "
+      "from postrider.any_attempt a join postrider.endpoint e on e.id = a.endpoint "
       "where a.final and e.url like '%"
       + path + "'");
 }
@@ -134,14 +134,14 @@ TEST(Retry, WhatMayPassIsRetriedUntilTheLadderIsExhausted) {
     EXPECT_EQ(final_of(here, path), "failed:exhausted:2");
   }
   EXPECT_EQ(final_of(here, "/refused"), "failed:exhausted:2");
-  EXPECT_EQ(here.sql("select error from postrider.attempt a "
+  EXPECT_EQ(here.sql("select error from postrider.any_attempt a "
                      "join postrider.endpoint e on e.id = a.endpoint "
                      "where a.final and e.url like '%/refused'"),
             "connect_refused");
   // Each attempt stands once in the record.
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt"), "30");
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"), "30");
   EXPECT_EQ(here.sql("select count(distinct (delivery, number)) "
-                     "from postrider.attempt"),
+                     "from postrider.any_attempt"),
             "30");
 }
 
@@ -239,7 +239,7 @@ TEST(Retry, A2xxThatStallsItsBodyIsOneArrival) {
   here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 3u);
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt "
                      "where final and outcome = 'succeeded' and number = 0"),
             "3");
 }
@@ -261,10 +261,10 @@ TEST(Retry, ABlockedAddressIsFinalAndNoConnectionIsMade) {
                        shop.port()));
   here.send("planted", "{}");
   ASSERT_TRUE(here.settled());
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final "
                      "and outcome = 'failed' and reason = 'blocked_address'"),
             "2");
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt"), "2");
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"), "2");
   EXPECT_EQ(shop.connections(), 0);
 }
 
@@ -289,7 +289,7 @@ TEST(Retry, GoesToNoAddressThatHasBecomeAForbiddenOne) {
                        forbidden));
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(here.sql("select string_agg(concat_ws(' ', status, reason), ', ' "
-                     "order by number) from postrider.attempt"),
+                     "order by number) from postrider.any_attempt"),
             "503, blocked_address");
   EXPECT_EQ(trap.connections(), 0);
 }
@@ -341,16 +341,16 @@ TEST(Retry, DeletingAnEndpointCancelsTheRestOnRecord) {
   ASSERT_TRUE(shop.wait_for(2));
   ASSERT_EQ(here.call("DELETE", "/v1/endpoints/" + id).status, 204);
   ASSERT_TRUE(here.settled());
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final"),
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final"),
             "50");
-  EXPECT_EQ(here.sql("select count(distinct delivery) from postrider.attempt"),
+  EXPECT_EQ(here.sql("select count(distinct delivery) from postrider.any_attempt"),
             "50");
   EXPECT_LE(shop.arrivals().size(), 4u);
   const auto arrived = static_cast<int>(shop.arrivals().size());
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final "
                      "and outcome = 'succeeded'"),
             fmt::format("{}", arrived - 1));
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final and "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final and "
                      "outcome = 'cancelled' and reason = 'endpoint_deleted'"),
             fmt::format("{}", 51 - arrived));
 }
@@ -371,7 +371,7 @@ TEST(Retry, PastItsDeadlineItFailsAsExpiredWithoutAnotherArrival) {
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 1u);
   EXPECT_EQ(here.sql("select outcome || ':' || reason || ':' || sent "
-                     "from postrider.attempt where final"),
+                     "from postrider.any_attempt where final"),
             "failed:expired:false");
 }
 

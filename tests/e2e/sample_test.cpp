@@ -87,7 +87,7 @@ TEST_F(Sample, SaysWhatADeliveryWouldMeetAndLeavesNoTrace) {
   EXPECT_EQ(said.at("status_code"), nullptr);
   EXPECT_EQ(said.at("error"), "address_blocked");
   EXPECT_EQ(shop.arrivals().size(), 2u);
-  EXPECT_EQ(here.sql("select (select count(*) from postrider.attempt) "
+  EXPECT_EQ(here.sql("select (select count(*) from postrider.any_attempt) "
                      "+ (select count(*) from postrider.event)"),
             "0");
   EXPECT_EQ(here.call("POST", "/v1/endpoints/" + to + "/test",

@@ -89,7 +89,7 @@ TEST(Secrets, AnExpiredOneStopsSigningWhileItsEndpointIsInUse) {
   EXPECT_TRUE(eventually([&] {
     here.send("a.b", "1");
     EXPECT_TRUE(here.settled());
-    return here.sql("select reason from postrider.attempt where final "
+    return here.sql("select reason from postrider.any_attempt where final "
                     "order by delivery desc limit 1")
            == "unusable";
   }));
@@ -215,7 +215,7 @@ TEST(Secrets, OfAnEndpointStandInNoLogAndNoAnswer) {
                           + deliveries.substr(at, deliveries.find('"', at) - at)
                           + "/attempts")
                 .body;
-  seen += here.sql("select string_agg(a::text, ' ') from postrider.attempt a");
+  seen += here.sql("select string_agg(a::text, ' ') from postrider.any_attempt a");
   // The URL itself is for who may read the endpoint; its secrets for nobody.
   std::string endpoints = here.call("GET", "/v1/endpoints?tenant=acme").body;
   for (const auto& id : ids)
@@ -282,7 +282,7 @@ TEST(Secrets, OfReceiversStandInNoLogNoAnswerAndNoTable) {
       sent += header.value + "\n";
   EXPECT_NE(sent.find("MARK-BEARER-1"), std::string::npos);
   EXPECT_NE(sent.find("MARK-HEADER-4"), std::string::npos);
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt "
                      "where error = 'token_failure'"),
             "2")
       << "no receiver was asked";

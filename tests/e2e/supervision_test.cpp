@@ -76,10 +76,10 @@ TEST(Supervision, ANodeGoesOnWhenItsConnectionsAreCutAtRandom) {
   EXPECT_EQ(first.size(), 4u * static_cast<std::size_t>(sent));
   for (const auto& [what, times] : first)
     EXPECT_EQ(times, 1) << what;
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt "
                      "where outcome = 'failed'"),
             fmt::format("{}", failed));
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt where final "
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final "
                      "and outcome = 'succeeded'"),
             fmt::format("{}", 4 * sent));
 }
@@ -122,7 +122,7 @@ TEST(Supervision, ALateOwnersOutcomeLandsOnNothing) {
   ASSERT_TRUE(eventually(
       [&] { return here.call(stalled, "READY", "/readyz").status == 200; }));
   EXPECT_EQ(here.sql("select count(*) || ' ' || count(distinct delivery) || "
-                     "' ' || max(number) from postrider.attempt"),
+                     "' ' || max(number) from postrider.any_attempt"),
             "10 10 0");
   EXPECT_EQ(calls, 20);
   for (const auto& one : sightings(shop))
@@ -185,7 +185,7 @@ TEST(Supervision, ASecondSigtermEndsTheNodeAtOnce) {
   EXPECT_NE(node.wait(20s), -1);
   EXPECT_LT(std::chrono::steady_clock::now() - asked, 3s);
   EXPECT_EQ(here.sql("select attempts from postrider.delivery"), "0");
-  EXPECT_EQ(here.sql("select count(*) from postrider.attempt"), "0");
+  EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"), "0");
 }
 
 // Leases can't be renewed for longer than they last: the node stops starting

@@ -36,7 +36,7 @@ TEST(BackendsKilled, AtRandomUnderLoadCostNoAttempt) {
   EXPECT_GT(killed, rounds / 2);
   EXPECT_GT(load.stop(), 0);
   ASSERT_TRUE(bench.drained()) << bench.node().log();
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                              "outcome <> 'succeeded'"),
             "0");
   const auto verdicts = bench.judge();

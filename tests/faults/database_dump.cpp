@@ -86,7 +86,7 @@ void dump_attempts(pqxx::work& from, ledger_file& into) {
                  "a.outcome, a.error, "
                  "(extract(epoch from a.started_at) * 1000000)::bigint "
                  "as started, a.duration_ms, "
-                 "e.public_id as endpoint from postrider.attempt a "
+                 "e.public_id as endpoint from postrider.any_attempt a "
                  "join postrider.endpoint e on e.id = a.endpoint"))
     into.write(
         attempt_line{delivery_of(row), endpoint_of(row), event_of(row),

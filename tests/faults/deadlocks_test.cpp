@@ -90,7 +90,7 @@ TEST(Deadlocks, OfAllThatWritesCostNoAttempt) {
     }));
   ASSERT_TRUE(bench.drained()) << bench.node().log();
   // Only what the receiver has refused itself.
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                              "outcome <> 'succeeded' and status is distinct "
                              "from 503"),
             "0");

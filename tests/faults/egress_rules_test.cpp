@@ -64,7 +64,7 @@ TEST(EgressRules, HoldWhenTheGuardDoesNot) {
                            inner_targets[i], i));
     }
     const auto arrived = [&] {
-      return here.sql("select count(*) from postrider.attempt where status = "
+      return here.sql("select count(*) from postrider.any_attempt where status = "
                       "200");
     };
     // The defect bites: everything inside is reached.

@@ -120,7 +120,7 @@ TEST(KilledJob, OfAReplayGoesOnAndMakesNothingTwice) {
   EXPECT_EQ(number(bench, "select done from postrider.operation"), count);
   const auto wrong = number(
       bench, "select count(*) from (select event, count(distinct delivery) "
-             "as n from postrider.attempt group by event) e where n <> 2");
+             "as n from postrider.any_attempt group by event) e where n <> 2");
   EXPECT_EQ(wrong, 0);
   EXPECT_EQ(number(bench, "select count(*) from postrider.replayed"), count);
   fault_record out{"A-20", "kill -9 during a replay", 2};
@@ -176,7 +176,7 @@ TEST(KilledJob, OfRetentionIsNotDoneAndIsDoneByTheNextNode) {
       },
       30s))
       << next.log();
-  EXPECT_EQ(number(bench, "select count(*) from postrider.attempt"), 10);
+  EXPECT_EQ(number(bench, "select count(*) from postrider.any_attempt"), 10);
   put_on_record({"A-20", "kill -9 during retention", 1});
 }
 

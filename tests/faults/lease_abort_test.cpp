@@ -38,7 +38,8 @@ TEST(LeaseAbort, SparesARequestUntilRenewalsStopAndConsumesNoAttempt) {
 
   ASSERT_TRUE(bench.drained(30s)) << bench.node().log();
   EXPECT_EQ(requests, 2);
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt"), "1");
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt"),
+            "1");
   EXPECT_TRUE(holds(bench.judge())) << bench.said();
 }
 

@@ -80,7 +80,7 @@ TEST(LockedTables, AreAnsweredInTime) {
   EXPECT_LT(longest, 5s);
   EXPECT_GT(load.stop(), 0);
   ASSERT_TRUE(bench.drained()) << bench.node().log();
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                              "outcome <> 'succeeded'"),
             "0");
   const auto verdicts = bench.judge();

@@ -84,12 +84,12 @@ TEST(OddAnswers, AreOneArrivalEachAndNoDirtyConnectionIsUsedAgain) {
       for (std::size_t i = 0; faulty && i + 1 < used.size(); ++i)
         dirty += !odd_answers[turn_of(used[i])].may_be_kept;
     EXPECT_EQ(dirty, 0);
-    EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+    EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                                "not final or outcome <> 'succeeded'"),
               "0");
     // A body that stays away has a second; nothing else waits at all.
     const auto slow = bench.here().sql(
-        "select count(*) from postrider.attempt where duration_ms > 900");
+        "select count(*) from postrider.any_attempt where duration_ms > 900");
     EXPECT_LE(std::stoi(slow), faulty ? 4 * 2 : 0);
     fmt::print("D-02, D-03 {}: {} deliveries, {} arrivals, dirty connections "
                "used again {}\n",

@@ -31,14 +31,14 @@ void accept_all(fault_bench& bench) {
 }
 
 std::string ended_as(fault_bench& bench, const std::string& outcome) {
-  return bench.here().sql("select count(*) from postrider.attempt where final "
+  return bench.here().sql("select count(*) from postrider.any_attempt where final "
                           "and outcome = '"
                           + outcome + "'");
 }
 
 std::string reasons(fault_bench& bench) {
   return bench.here().sql("select string_agg(reason || ' ' || sent, ',') "
-                          "from postrider.attempt where outcome = 'failed'");
+                          "from postrider.any_attempt where outcome = 'failed'");
 }
 
 script well(const arrival&) {

@@ -63,7 +63,7 @@ std::string outcome_at(platform& here, const stage& one) {
                     R"("retry":"1h")");
   here.send(fmt::format("stage.{}", &one - stages.data()), "{}");
   const auto ask = fmt::format(
-      "select outcome || ' ' || coalesce(error, '') from postrider.attempt a "
+      "select outcome || ' ' || coalesce(error, '') from postrider.any_attempt a "
       "join postrider.endpoint e on e.id = a.endpoint where "
       "e.url = '{}'",
       shop.url());

@@ -43,7 +43,7 @@ TEST(ServerHang, IsAnsweredInTimeAndLosesNothing) {
   EXPECT_TRUE(bench.shop().wait_for(had + 20)) << bench.node().log();
   EXPECT_GT(load.stop(), 0);
   ASSERT_TRUE(bench.drained()) << bench.node().log();
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                              "outcome <> 'succeeded'"),
             "0");
   const auto verdicts = bench.judge();

@@ -49,7 +49,7 @@ TEST(SqlErrors, OfEveryClassCostNoAttempt) {
       << bench.node().log();
   EXPECT_GT(load.stop(), 0);
   ASSERT_TRUE(bench.drained()) << bench.node().log();
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                              "outcome <> 'succeeded'"),
             "0");
   // Or nothing was injected.

@@ -185,7 +185,7 @@ TEST(WrongClocks, ThatJumpMoveNothingThatIsDue) {
       EXPECT_LT(times[1] - times[0], 10'000) << id;
     }
   }
-  EXPECT_EQ(bench.here().sql("select count(*) from postrider.attempt where "
+  EXPECT_EQ(bench.here().sql("select count(*) from postrider.any_attempt where "
                              "duration_ms not between 0 and 10000 or "
                              "started_at not between now() - interval "
                              "'10 min' and now() + interval '1 min'"),
@@ -247,7 +247,7 @@ TEST(WrongClocks, InEveryZoneADayIsADay) {
     })) << bench.node().log();
     const auto off = std::stod(bench.here().sql(
         "select extract(epoch from d.due_at - a.at) - 86400 from "
-        "postrider.delivery d join postrider.attempt a on a.delivery = d.id"));
+        "postrider.delivery d join postrider.any_attempt a on a.delivery = d.id"));
     EXPECT_LT(std::abs(off), 1.0) << zone;
   }
 }

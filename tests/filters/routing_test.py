@@ -90,7 +90,7 @@ class RoutingTest(FilterCase):
             self.publish(json.dumps({"country": country}).encode())
             self.assertEqual(sql(self.db, """
                 select count(a.*) from postrider.event v
-                left join postrider.attempt a on a.event = v.id
+                left join postrider.any_attempt a on a.event = v.id
                 where v.tenant = %s and position(%s in v.payload) > 0""",
                                  self.tenant, country.encode()),
                              [(2 * deliveries,)])

@@ -73,7 +73,7 @@ class ScheduleOrder(ScheduleCase):
                 self.assertEqual([n for n in order[place:] if n in live
                                   and live[n] < due[number]], [], number)
         self.assertEqual(sql(self.db, """
-            select count(*) from postrider.attempt as a
+            select count(*) from postrider.any_attempt as a
             join postrider.event as e on e.id = a.event
             where a.at < e.deliver_at"""), [(0,)])
 

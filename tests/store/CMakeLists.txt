@@ -26,7 +26,7 @@ postrider_test(store_engine_test UNITE LABEL pg
     maintenance/resealing_test.cpp
     maintenance/retention_test.cpp ingest/subscription_change_test.cpp
     queue/settler_test.cpp maintenance/tallies_test.cpp catalog/withdrawal_test.cpp bench/workbench_test.cpp
-    bench/bench_rows_test.cpp queue/row_address_test.cpp
+    bench/bench_rows_test.cpp queue/row_address_test.cpp queue/packs_test.cpp
   LIBRARIES postrider_store postrider_test_postgres fmt::fmt
     PkgConfig::PQXX PkgConfig::PQ)
 

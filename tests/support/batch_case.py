@@ -103,7 +103,7 @@ class BatchCase(unittest.TestCase):
     def attempts(self):
         """Counts the recorded attempts by their number and status."""
         return {(number, status): count for number, status, count in self.query(
-            """select number, status, count(*) from postrider.attempt
+            """select number, status, count(*) from postrider.any_attempt
                where sent and endpoint in {} group by 1, 2""")}
 
     def verify(self, batch):

@@ -68,7 +68,7 @@ class BrokerCase(unittest.TestCase):
         return sql(self.db, """
             select coalesce(nullif(a.error::text, ''), a.outcome::text),
                    coalesce(a.response, ''), a.final
-            from postrider.attempt a
+            from postrider.any_attempt a
             join postrider.endpoint e on e.id = a.endpoint
             where e.tenant = %s order by a.at""", self.name)
 

@@ -46,7 +46,7 @@ class RabbitMqTest(unittest.TestCase):
     def attempts(self):
         return sql(self.db, """
             select a.outcome, a.error, a.response, a.final
-            from postrider.attempt a
+            from postrider.any_attempt a
             join postrider.endpoint e on e.id = a.endpoint
             where e.tenant = %s order by a.at""", self.name)
 

@@ -90,7 +90,7 @@ TEST_F(LeaseRace, HasOneLiveOwnerForEachPartition) {
   EXPECT_GE(all.claims, claims);
   // Each settled row is gone, and has one record.
   EXPECT_EQ(std::to_string(50 - all.hits), count("delivery"));
-  EXPECT_EQ(std::to_string(all.hits), count("attempt"));
+  EXPECT_EQ(std::to_string(all.hits), count("any_attempt"));
   EXPECT_GT(all.hits, 0);
 }
 

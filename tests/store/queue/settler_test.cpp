@@ -201,7 +201,7 @@ TEST_F(Settler, LetsOneOfTwoRacingWritersHit) {
   two.join();
   for (std::size_t i = 0; i < mine.size(); ++i)
     EXPECT_NE(a[i], b[i]) << i;
-  EXPECT_EQ(count("attempt"), "400");
+  EXPECT_EQ(count("any_attempt"), "400");
   EXPECT_EQ(db.one("select count(*) from (select delivery from "
                    "postrider.attempt group by delivery having count(*) > 1) "
                    "x"),
