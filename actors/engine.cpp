@@ -280,6 +280,7 @@ private:
                  options_.lease,      options_.log,
                  counters_,           options_.version,
                  options_.role,       options_.retention};
+    out.store.pack_successes = options_.pack_successes;
     out.reader.log = options_.log;
     out.reader.seed = std::random_device{}();
     out.reader.counters = counters_;

@@ -51,6 +51,7 @@ struct engine_options {
   std::size_t ingest_connections = 2; ///< 0: takes no events
   std::size_t query_connections = 2;  ///< 0: answers no questions
   bool notify = true;                 ///< hears and tells of new events
+  bool pack_successes = true;
   live_options live;
   log_sink log;
   std::shared_ptr<tracing::tracer> tracer = {}; ///< null: tracing is off

@@ -35,6 +35,7 @@ void apply_live(const live_options& from, node_options& to) {
 void apply_live(const live_options& from, settler_options& to) {
   to.most = from.settle_max;
   to.delay = from.settle_delay;
+  to.busy_delay = from.busy_settle_delay;
 }
 
 void apply_live(const live_options& from, ingester_options& to) {

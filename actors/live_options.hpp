@@ -22,6 +22,7 @@ struct live_options {
   std::chrono::milliseconds poll_max{50};
   std::size_t settle_max = 500;
   std::chrono::milliseconds settle_delay{3};
+  std::chrono::milliseconds busy_settle_delay{40};
   std::chrono::milliseconds retry_after_max{3'600'000};
   /// For endpoints that name none themselves.
   std::chrono::milliseconds connect_timeout{3'000};

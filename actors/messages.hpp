@@ -40,7 +40,7 @@ struct work {
   endpoint_ptr to; ///< null when there is no such endpoint
   /// When the row was read: `row.remaining` counts from there.
   time_point read_at;
-  /// For a batch, `read_window::prefetch_mark` at that time.
+  /// `read_window::prefetch_mark` at that time.
   std::size_t prefetch_mark = 0;
 };
 

@@ -32,6 +32,7 @@ struct store_options {
   std::string version = {}; ///< of this program, for the node's row
   std::string role = "all"; ///< of this node
   retention_rules retention = {};
+  bool pack_successes = true;
 };
 
 /// Each starts a store actor: detached, one connection, no policy. A lost

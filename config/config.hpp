@@ -63,13 +63,15 @@ struct delivery_config {
   milliseconds heartbeat{2'000};
   std::string notify = "on";           ///< or `off`
   milliseconds stalled_after{0};       ///< 0: half of the lease, at least 2 s
-  std::size_t window = 4'000;          ///< deliveries read and not yet settled
+  std::size_t window = 16'000;         ///< deliveries read and not yet settled
   std::size_t window_bytes = 64 << 20; ///< their payloads
   std::size_t per_endpoint = 128;      ///< share of one endpoint in the window
   milliseconds poll_min{2};
   milliseconds poll_max{50};
-  std::size_t settle_max = 500;
+  std::size_t settle_max = 2'000;
   milliseconds settle_delay{3};
+  milliseconds busy_settle_delay{40};
+  std::string pack_successes = "on"; ///< or `off`
   milliseconds retry_after_max{3'600'000};
   std::string header_prefix = "X-Postrider-";
 };

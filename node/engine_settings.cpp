@@ -91,6 +91,7 @@ actors::live_options live_options(const config::config& from) {
   out.poll_max = from.delivery.poll_max;
   out.settle_max = from.delivery.settle_max;
   out.settle_delay = from.delivery.settle_delay;
+  out.busy_settle_delay = from.delivery.busy_settle_delay;
   out.retry_after_max = from.delivery.retry_after_max;
   out.connect_timeout = from.http.connect_timeout;
   out.timeout = from.http.timeout;
@@ -129,6 +130,7 @@ actors::engine_options engine_options(const config::config& from,
   out.stalled_after = stalled_after(from.delivery);
   out.retention = retention_of(from.retention);
   out.notify = from.delivery.notify == "on";
+  out.pack_successes = from.delivery.pack_successes == "on";
   out.role = from.node.role;
   out.takes_leases = from.node.role != "api";
   const bool has_api = from.node.role != "worker";

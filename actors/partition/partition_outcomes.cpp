@@ -228,6 +228,7 @@ partition_state::settlement_of(const work& what,
   out.moved_from = what.row.moved_from;
   out.scheduled_for = what.row.scheduled_for;
   out.location = what.row.location;
+  out.prefetch_mark = what.prefetch_mark;
   describe_stream(what, out);
   // Operators are told of it by this name.
   if (plan.reason == end_reason::exhausted

@@ -88,7 +88,7 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
   options.counters->meters.read.claimed(rows, options.counters->database_now());
   // Where something was found there will be more.
   if (were_read)
-    poll = options.poll_min;
+    poll = shortest_poll();
   else
     options.counters->handed_over += rows.size();
   cache.trim();
@@ -187,7 +187,7 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
     }
     if (i >= screened && !place_in_stream(row, to, got, screen))
       continue;
-    const auto mark = to && to->batch ? window.prefetch_mark(row) : 0;
+    const auto mark = to ? window.prefetch_mark(row) : 0;
     shares[row.partition].push_back(
         {row, event == got.events.end() ? nullptr : event->second,
          std::move(to), read_at, mark});

@@ -120,6 +120,8 @@ bool reader_state::ask_rows() {
             answered();
             may_wait = true;
             saw(got);
+            if (!got.rows.empty())
+              last_read = got.rows.size();
             follow_late(window.take(range, got.rows));
           },
           or_later());
@@ -273,6 +275,15 @@ void reader_state::tell_gates() {
       self->send(to->second, atom::own_v, one.endpoint);
 }
 
+// A read probes the index of every partition, even if it finds nothing. Under
+// load, fewer and larger reads therefore save more than the wait costs.
+milliseconds reader_state::shortest_poll() const {
+  constexpr std::size_t rows_per_millisecond = 8;
+  const auto longest = std::min(options.poll_min * 6, options.poll_max);
+  const milliseconds paced{last_read / rows_per_millisecond};
+  return std::max(options.poll_min, std::min(paced, longest));
+}
+
 void reader_state::ask_peek() {
   woken = false;
   ask(atom::peek_v)
@@ -284,8 +295,10 @@ void reader_state::ask_peek() {
             look_again();
             // An id was drawn: its commit is near. What stays open for long
             // is no reason to look more often.
+            if (window.allocated() == before)
+              last_read /= 2;
             poll = window.allocated() > before || waiting
-                       ? options.poll_min
+                       ? shortest_poll()
                        : std::min(std::max(poll * 2, options.poll_min),
                                   options.poll_max);
             go_on();

@@ -107,6 +107,7 @@ struct reader_state {
   /// What is due, to the drivers, with the endpoints as they are now.
   void tell_clock(const notice_list& due);
   void tell_gates();
+  std::chrono::milliseconds shortest_poll() const;
   void ask_peek();
   void ask_changes();
   void tell_changed(const endpoint& what);
@@ -169,6 +170,7 @@ struct reader_state {
   time_point clock_at{};
   time_point doubt_at{};
   std::chrono::milliseconds poll{2};
+  std::size_t last_read = 0; ///< new rows; halved by each idle poll
   std::minstd_rand dice{1};
   time_point armed_for{};
   std::uint64_t ticks = 0;

@@ -25,9 +25,10 @@ outcome_box::settled outcome_box::in_short(const store::settlement& of) {
 
 std::optional<settler_actor> outcome_box::put(store::settlement one) {
   const std::lock_guard lock{mutex_};
+  holds_up_reads_ |= ++by_endpoint_[one.endpoint] >= one.prefetch_mark;
   waiting_.push_back(std::move(one));
   ++came_;
-  if (!settler_ || std::exchange(told_, true))
+  if (!settler_ || waiting_.size() < enough_ || std::exchange(told_, true))
     return std::nullopt;
   return settler_;
 }
@@ -40,6 +41,8 @@ std::shared_ptr<const settlement_list> outcome_box::take(std::size_t most) {
   taken_ = std::make_shared<const settlement_list>(
       std::make_move_iterator(waiting_.begin()), std::make_move_iterator(end));
   waiting_.erase(waiting_.begin(), end);
+  by_endpoint_.clear();
+  holds_up_reads_ = holds_up_reads_ && !waiting_.empty();
   return taken_;
 }
 
@@ -149,9 +152,15 @@ bool outcome_box::tell_when_written(const partition_actor& driver) {
   return true;
 }
 
-void outcome_box::heard() {
+void outcome_box::heard(std::size_t enough) {
   const std::lock_guard lock{mutex_};
   told_ = false;
+  enough_ = enough;
+}
+
+bool outcome_box::holds_up_reads() const {
+  const std::lock_guard lock{mutex_};
+  return holds_up_reads_;
 }
 
 std::unordered_map<std::int64_t, int>
@@ -195,6 +204,7 @@ void outcome_box::written_by(const settler_actor& settler) {
   const std::lock_guard lock{mutex_};
   settler_ = settler;
   told_ = false;
+  enough_ = 1;
   return_taken();
 }
 

@@ -39,8 +39,10 @@ public:
   /// A driver that drains wants to know when all that came so far is written;
   /// false when it is.
   bool tell_when_written(const partition_actor& driver);
-  /// From now on the settler is told again of what comes.
-  void heard();
+  /// From now on the settler is told again, once `enough` outcomes wait.
+  void heard(std::size_t enough = 1);
+  /// Whether an endpoint has so many waiting that no more can be read for it.
+  bool holds_up_reads() const;
 
   /// The deliveries of a partition whose outcomes are still to be written, or
   /// were written a moment ago, and the attempts that their rows had before:
@@ -94,6 +96,10 @@ private:
   std::uint64_t came_ = 0;
   std::uint64_t ended_ = 0;
   bool told_ = false;
+  std::size_t enough_ = 1;
+  /// Outcomes by endpoint since a batch was last taken.
+  std::unordered_map<std::int64_t, std::size_t> by_endpoint_;
+  bool holds_up_reads_ = false;
   std::multimap<std::uint64_t, partition_actor> draining_; ///< by what came
 };
 

@@ -40,6 +40,9 @@ struct settler_state {
       write();
     else
       arm(options.delay);
+    // A tick or a reply is coming, so only a full batch needs a message.
+    if (armed || running)
+      box().heard(options.most);
   }
 
   void gauge() { options.counters->unsettled = box().came() - box().ended(); }
@@ -48,13 +51,29 @@ struct settler_state {
     if (armed || running || box().waiting() == 0)
       return;
     armed = true;
+    if (!since)
+      since = self->clock().now();
     self->delayed_send(self, after, atom::tick_v);
   }
 
   void tick() {
     armed = false;
-    resting = false;
+    gauge();
+    if (!std::exchange(resting, false) && may_wait_longer())
+      return arm(std::max(options.delay, 1ms));
     write();
+    if (!running)
+      gather();
+  }
+
+  /// A statement costs the database as much as about a hundred outcomes.
+  bool may_wait_longer() {
+    const auto waiting = box().waiting();
+    if (running || !since || waiting >= options.most || !flushes.empty()
+        || options.watch->wanted() || box().holds_up_reads())
+      return false;
+    const auto limit = std::min(options.busy_delay, milliseconds{waiting});
+    return self->clock().now() + options.delay - *since < limit;
   }
 
   void write() {
@@ -62,6 +81,7 @@ struct settler_state {
       return;
     if (box().waiting() == 0)
       return;
+    since.reset();
     running = box().take(batch_limit);
     watch.ask(self, seconds{60}, store, atom::settle_v, *running)
         .then([this](const settle_report& done) { written(done); },
@@ -84,12 +104,8 @@ struct settler_state {
     if (probe && std::ranges::count(done.deliveries, *probe) > 0) {
       probe.reset();
       box().requeue_rejected(std::numeric_limits<std::size_t>::max());
-      gauge();
     }
-    if (box().waiting() >= options.most)
-      write();
-    else
-      arm(options.delay);
+    gather();
   }
 
   /// Whoever waits looks for himself: one that was fenced has not ended.
@@ -140,6 +156,7 @@ struct settler_state {
                     + std::to_string(lost.front().delivery)
                     + " cannot be recorded, will retry: " + text_of(fault));
     tell(box().given_up(self->clock().now()));
+    box().heard();
     arm(options.delay);
     if (!std::exchange(probe_scheduled, true))
       self->delayed_send(self, probe_interval, atom::sweep_v);
@@ -210,6 +227,7 @@ struct settler_state {
   milliseconds pause{50};
   std::size_t batch_limit = 500;
   std::optional<std::int64_t> probe; ///< the rejected delivery being retried
+  std::optional<time_point> since;   ///< the next batch began to wait
   bool probe_scheduled = false;
   bool armed = false;
   bool resting = false; ///< after a failure, until the tick

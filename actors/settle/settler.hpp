@@ -19,6 +19,8 @@ struct settler_options {
   std::size_t most = 500;
   /// … or when the first of them has waited this long.
   std::chrono::milliseconds delay{3};
+  /// Under load the wait grows up to this, by a millisecond for each outcome.
+  std::chrono::milliseconds busy_delay{0};
   /// Between tries while the database is away.
   std::chrono::milliseconds first_pause{50};
   std::chrono::milliseconds longest_pause{2'000};

@@ -15,7 +15,7 @@ constexpr std::size_t most_shares = 256;
 // And as many rows. What is new elsewhere waits for the answer, so while there
 // is something new it asks for few: five times as many delay others by 20 to 40
 // ms more. For a backlog alone few cost a sixth of the rate.
-constexpr int most_share_rows = 500;
+constexpr std::size_t most_share_rows = 500; // or an eighth of the window
 constexpr int few_share_rows = 100;
 // So many questions without anything new: it is a backlog alone.
 constexpr int quiet_questions = 32;
@@ -53,8 +53,9 @@ read_window::next_lagging() const {
 }
 
 int read_window::share_batch() const {
-  return std::min(room(),
-                  quiet_ < quiet_questions ? few_share_rows : most_share_rows);
+  const auto most =
+      static_cast<int>(std::max(most_share_rows, limits_.rows / 8));
+  return std::min(room(), quiet_ < quiet_questions ? few_share_rows : most);
 }
 
 /// The most first attempts, or retries, to read for a lagging endpoint now.

@@ -138,7 +138,7 @@ TEST_F(Reload, ANewGuardHoldsAtOnce) {
   here_.send("a.b", "2");
   ASSERT_TRUE(here_.settled());
   EXPECT_EQ(shop.arrivals().size(), 1U);
-  EXPECT_EQ(here_.sql("select reason from postrider.attempt "
+  EXPECT_EQ(here_.sql("select reason from postrider.any_attempt "
                       "where final order by delivery desc limit 1"),
             "blocked_address");
 }
@@ -202,7 +202,7 @@ TEST_F(Reload, IsSeenInTheMetrics) {
     const auto page = here_.call(node, "READY", "/metrics").body;
     return page.find("\n" + line + "\n") != std::string::npos;
   };
-  EXPECT_TRUE(shows("postrider_window_limit 4000"));
+  EXPECT_TRUE(shows("postrider_window_limit 16000"));
   write("[delivery]\nwindow = 777\n[node]\nthreads = 2\n");
   EXPECT_EQ(here_.call(node, "POST", "/v1/config/reload").status, 200);
   EXPECT_TRUE(shows("postrider_window_limit 777"));

@@ -1,3 +1,4 @@
+#include "actors/live_options.hpp"
 #include "actors/settle/settler.hpp"
 
 #include "tests/actors/actor_fixture.hpp"
@@ -126,6 +127,61 @@ TEST_F(Settler, GathersForAFewMilliseconds) {
   pass(1ms);
   EXPECT_EQ(script_.written, (std::vector<id_list>{{1, 2}}));
   EXPECT_EQ(reader_seen_.left, (id_list{1, 2}));
+}
+
+class BusySettler : public Settler {
+protected:
+  BusySettler() {
+    actors::live_options live;
+    live.settle_max = 1'000;
+    tell(settler_, atom::apply_v,
+         std::make_shared<const actors::live_options>(live));
+  }
+
+  /// Outcomes for the endpoints 0 to `endpoints` - 1 in turn.
+  void finish(int outcomes, int endpoints = 100) {
+    for (int i = 0; i < outcomes; ++i) {
+      store::settlement one;
+      one.delivery = ++last_;
+      one.endpoint = last_ % endpoints;
+      one.prefetch_mark = 20;
+      if (const auto whom = box_->put(one))
+        tell(*whom, atom::settle_v);
+    }
+  }
+
+  /// Milliseconds until the next write, with so many outcomes in each.
+  int wait_at_rate(int outcomes, int endpoints = 100) {
+    const auto before = script_.written.size();
+    int waited = 0;
+    for (; script_.written.size() == before && waited < 1'000; ++waited) {
+      finish(outcomes, endpoints);
+      pass(1ms);
+    }
+    return waited;
+  }
+
+  std::int64_t last_ = 0;
+};
+
+TEST_F(BusySettler, WaitsLongerOnlyUnderLoad) {
+  const auto busy = wait_at_rate(5);
+  EXPECT_GT(busy, 35);
+  EXPECT_LE(busy, 40);
+  finish(3);
+  EXPECT_EQ(wait_at_rate(0), 3);
+}
+
+TEST_F(BusySettler, WritesAFullBatchWithoutWaitingForATick) {
+  finish(999);
+  EXPECT_TRUE(script_.written.empty());
+  finish(1);
+  EXPECT_EQ(all_written().size(), 1'000u);
+}
+
+TEST_F(BusySettler, DoesNotWaitWhileAnEndpointsReadsAreHeldUp) {
+  EXPECT_EQ(wait_at_rate(5, 1), 6);
+  EXPECT_GT(wait_at_rate(5), 35);
 }
 
 TEST_F(Settler, WritesAFullBatchAtOnce) {
