@@ -132,8 +132,13 @@ std::string date_text(day which) {
                      static_cast<unsigned>(date.day()));
 }
 
-bool is_there(pqxx::work& work, const std::string& table) {
-  return work.exec_params1("select to_regclass($1) is not null", table)[0]
+/// False if it is gone, or if an operator has detached it to keep it.
+bool is_ours(pqxx::work& work, const std::string& table) {
+  return work
+      .exec_params1("select exists (select from pg_inherits where inhrelid = "
+                    "to_regclass($1) and not inhdetachpending) or "
+                    "obj_description(to_regclass($1), 'pg_class') = $2 is true",
+                    table, std::string{expired_comment})[0]
       .as<bool>();
 }
 
@@ -178,8 +183,8 @@ public:
     bool our_turn = false;
     const auto result = alone([&](pqxx::work& work) {
       our_turn = true;
-      if (!is_there(work, table))
-        return answer::gone; // by another node
+      if (!is_ours(work, table))
+        return answer::gone;
       if (is_attached(work, table) && needed(work))
         return answer::needed;
       POSTRIDER_FAILPOINT("retention.before_drop");
