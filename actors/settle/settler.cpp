@@ -251,7 +251,10 @@ settler_actor::behavior_type settler(settler_ptr self, settler_options options,
       },
       [&st](atom::sweep) { st.retry_rejected(); },
       [&st](atom::tick) { st.tick(); },
-      [&st](atom::again) { st.watch.look(st.self); },
+      [&st](atom::again) {
+        st.gauge();
+        st.watch.look(st.self);
+      },
   };
 }
 

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 constexpr std::int64_t mebibyte = 1 << 20;
 /// As without a setting: it has to hold the share of one endpoint.
-constexpr std::size_t least_window = 4'000;
+constexpr std::size_t least_window = 16'000;
 
 } // namespace
 

@@ -4,8 +4,9 @@
 #include <string_view>
 
 // SQL for successes that are stored many to a row of `postrider.success`. A
-// packed delivery has exactly one attempt and no row in any other table, so a
-// query for failures, retries or later attempts need not look at packs.
+// packed delivery has exactly one attempt and no row in `attempt` or
+// `delivery`, so a query for failures, retries or later attempts need not look
+// at packs.
 //
 // Arguments are SQL expressions, never users' text.
 namespace postrider::store::packs {

@@ -6,6 +6,7 @@
 #include "store/queue/settler_statements.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace postrider::store {
@@ -58,7 +59,24 @@ public:
         name_{std::move(node_name)},
         may_pack_{may_pack} {}
 
+  /// If a later statement of a batch fails, the rerun misses what the earlier
+  /// ones committed. Those outcomes are still reported as hits, once.
   settled settle(std::span<const settlement> batch) {
+    unreported_.insert(committed_.begin(), committed_.end());
+    committed_.clear();
+    auto out = write_batch(batch);
+    committed_.clear();
+    for (std::size_t i = 0; i < batch.size() && !unreported_.empty(); ++i)
+      if (unreported_.erase({batch[i].delivery, batch[i].attempts}) > 0)
+        out.hit[i] = true;
+    return out;
+  }
+
+private:
+  using writer = settled (impl::*)(std::span<const settlement>);
+  using delivery_attempt = std::pair<std::int64_t, int>;
+
+  settled write_batch(std::span<const settlement> batch) {
     if (!may_pack_ || !worth_packing(batch))
       return write_rows(batch);
     settled out{std::vector<bool>(batch.size(), false)};
@@ -72,9 +90,6 @@ public:
     });
     return out;
   }
-
-private:
-  using writer = settled (impl::*)(std::span<const settlement>);
 
   /// Writes the outcomes whose indexes are `chosen`, and adds the result to
   /// `out`.
@@ -101,7 +116,7 @@ private:
     if (batch.empty())
       return {};
     if (!std::ranges::all_of(batch, plain_success))
-      return write(statements::settle, parameters(batch, true), batch.size());
+      return write(statements::settle, parameters(batch, true), batch);
     if (!std::ranges::all_of(batch, has_address))
       return write_by_key(batch);
     auto out = write_by_address(statements::settle_by_address, batch);
@@ -115,19 +130,18 @@ private:
     return std::ranges::all_of(batch, has_address)
                ? write_by_address(statements::pack_by_address, batch)
                : write(statements::pack_by_key, parameters(batch, false),
-                       batch.size());
+                       batch);
   }
 
   settled write_by_address(const pg::statement& what,
                            std::span<const settlement> batch) {
     auto given = parameters(batch, false);
     given.add(addresses(batch));
-    return write(what, given, batch.size());
+    return write(what, given, batch);
   }
 
   settled write_by_key(std::span<const settlement> batch) {
-    return write(statements::settle_succeeded, parameters(batch, false),
-                 batch.size());
+    return write(statements::settle_succeeded, parameters(batch, false), batch);
   }
 
   pg::params parameters(std::span<const settlement> batch, bool full) const {
@@ -138,13 +152,16 @@ private:
   }
 
   settled write(const pg::statement& what, const pg::params& given,
-                std::size_t size) {
-    settled out{std::vector<bool>(size, false)};
+                std::span<const settlement> batch) {
+    settled out{std::vector<bool>(batch.size(), false)};
     for (const auto index : run(what, given).int8s(0, 0))
       if (index >= 0)
         out.hit[static_cast<std::size_t>(index)] = true;
       else
         ++out.gap_timeouts;
+    for (std::size_t i = 0; i < batch.size(); ++i)
+      if (out.hit[i])
+        committed_.emplace_back(batch[i].delivery, batch[i].attempts);
     return out;
   }
 
@@ -161,6 +178,8 @@ private:
   uuid node_;
   std::string name_;
   bool may_pack_;
+  std::vector<delivery_attempt> committed_; ///< by the current call
+  std::set<delivery_attempt> unreported_;   ///< by calls that then threw
 };
 
 settler::settler(database where, uuid node, std::string node_name,

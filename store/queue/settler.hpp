@@ -70,13 +70,13 @@ struct settled {
   std::uint64_t gap_timeouts = 0;
 };
 
-/// Writes outcomes: one statement and one commit for a batch, or two if its
-/// successes are packed (store/queue/packs.hpp) and it has others. Ended rows
-/// are deleted and their final attempt appended, others updated to `retrying`
-/// with their attempt appended; each only while this node owns the partition
-/// under the same epoch and the row is there with the same number of attempts.
-/// Throws `error`; not thread-safe. Running a batch again after a throw is
-/// safe. After a throw the next call connects again.
+/// Writes outcomes: one statement and one commit for a batch, or more if some
+/// of its successes are packed (store/queue/packs.hpp) or have moved. Ended
+/// rows are deleted and their final attempt appended, others updated to
+/// `retrying` with their attempt appended; each only while this node owns the
+/// partition under the same epoch and the row is there with the same number of
+/// attempts. Throws `error`; not thread-safe. Running a batch again after a
+/// throw is safe. After a throw the next call connects again.
 class settler {
 public:
   settler(database where, uuid node, std::string node_name,

@@ -112,6 +112,7 @@ sim_node::sim_node(world& in, model_database& database, model_network& network,
 void sim_node::spawn_outcomes() {
   actors::settler_options how;
   how.delay = in_.playing.settle_delay;
+  how.busy_delay = std::chrono::milliseconds{40};
   how.most = in_.playing.settle_most;
   how.box = running_.partition.outcomes;
   how.log = log_;

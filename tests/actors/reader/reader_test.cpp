@@ -1,3 +1,4 @@
+#include "actors/live_options.hpp"
 #include "tests/actors/reader/reader_fixture.hpp"
 
 #include <algorithm>
@@ -78,6 +79,30 @@ TEST_F(Reader, KeepsAnEarlyGateWhateverItIsToldMeanwhile) {
   world_.away = false;
   pass(3s);
   EXPECT_EQ(next.seen.claimed, (id_list{1}));
+}
+
+TEST_F(Reader, PollsLessOftenOnlyUnderLoad) {
+  constexpr std::int64_t endpoints = 200;
+  for (std::int64_t id = 1; id <= endpoints; ++id)
+    world_.endpoints[id] = sample_endpoint(id);
+  tell(reader_, atom::apply_v, std::make_shared<const actors::live_options>());
+  auto& zero = drive(0);
+  own();
+  std::int64_t added = 0;
+  const auto reads_in_200_ms = [&](int rows_per_millisecond) {
+    world_.asked.clear();
+    for (int millisecond = 0; millisecond < 200; ++millisecond) {
+      for (int row = 0; row < rows_per_millisecond; ++row)
+        world_.add(1 + ++added % endpoints);
+      pass(1ms);
+      for (const auto id : std::exchange(zero.seen.claimed, {}))
+        finish(id);
+    }
+    return world_.asked["read"];
+  };
+  EXPECT_GT(reads_in_200_ms(1), 50);
+  EXPECT_LT(reads_in_200_ms(16), 30);
+  EXPECT_GT(reads_in_200_ms(1), 50);
 }
 
 TEST_F(Reader, ReadsOnlyAsMuchAsThereIsRoomFor) {

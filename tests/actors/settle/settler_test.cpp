@@ -179,6 +179,15 @@ TEST_F(BusySettler, WritesAFullBatchWithoutWaitingForATick) {
   EXPECT_EQ(all_written().size(), 1'000u);
 }
 
+TEST_F(BusySettler, CountsWhatArrivesWhileAWriteHangs) {
+  script_.hold = true;
+  finish(2);
+  pass(10ms);
+  finish(7);
+  pass(1s);
+  EXPECT_EQ(counters_->unsettled, 9u);
+}
+
 TEST_F(BusySettler, DoesNotWaitWhileAnEndpointsReadsAreHeldUp) {
   EXPECT_EQ(wait_at_rate(5, 1), 6);
   EXPECT_GT(wait_at_rate(5), 35);

@@ -2,6 +2,7 @@
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/deliveries.hpp"
 #include "store/catalog/events.hpp"
+#include "store/error.hpp"
 #include "store/maintenance/retention.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"
@@ -134,6 +135,19 @@ TEST_F(Packs, AreNotWrittenTwice) {
   EXPECT_EQ(count("any_attempt"), "300");
 }
 
+TEST_F(Packs, AFailureKeepsTheHitsOfTheRestOfTheBatch) {
+  publish(150);
+  auto batch = successes();
+  batch.front().state = delivery_state::retrying;
+  db("alter table postrider.success add constraint refuse check (false)");
+  EXPECT_THROW(writer.settle(batch), store::error);
+  EXPECT_EQ(count("attempt"), "1");
+  db("alter table postrider.success drop constraint refuse");
+  EXPECT_EQ(writer.settle(batch).hit, std::vector(300, true));
+  EXPECT_EQ(writer.settle(batch).hit, std::vector(300, false));
+  EXPECT_EQ(count("any_attempt"), "300");
+}
+
 TEST_F(Packs, AreNotUsedForFewOrScatteredSuccesses) {
   publish(99);
   writer.settle(successes());
@@ -184,4 +198,20 @@ TEST_F(Packs, ExpireWithTheirDayOfAttempts) {
   EXPECT_EQ(clean.drop_attempts(old), store::retention::answer::gone);
   EXPECT_EQ(std::ranges::count(clean.look().attempts, old), 0);
   EXPECT_EQ(count("any_attempt"), "150");
+}
+
+TEST_F(Packs, RetentionLeavesEitherTableOfADayThatAnOperatorDetached) {
+  const day old{std::chrono::year{2020} / 1 / 2};
+  store::retention clean{url};
+  for (const std::string kept : {"attempt", "success"}) {
+    db("select postrider.make_partition('attempt', '2020-01-02')");
+    db(fmt::format("alter table postrider.{0} "
+                   "detach partition postrider.{0}_20200102",
+                   kept));
+    EXPECT_EQ(clean.drop_attempts(old), store::retention::answer::gone);
+    EXPECT_EQ(db.one("select string_agg(relname, ' ') from pg_class "
+                     "where relkind = 'r' and relname like '%20200102'"),
+              kept + "_20200102");
+    db(fmt::format("drop table if exists postrider.{}_20200102", kept));
+  }
 }
