@@ -13,6 +13,10 @@ set(sources
   api/events/event_body.cpp
   api/openapi/shape.cpp
   api/svix/openapi_import.cpp
+  bench/load/arrival_ledger.cpp
+  bench/load/arrival_pace.cpp
+  bench/load/https/access_log.cpp
+  bench/load/log_histogram.cpp
   config/nearest.cpp
   config/tracing.cpp
   core/attempt.cpp
