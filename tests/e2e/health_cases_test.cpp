@@ -100,8 +100,8 @@ TEST_F(HealthCases, ADisabledEndpointGetsNothingAndNothingIsLostSilently) {
   ASSERT_TRUE(eventually([&] { return count("delivery") == "0"; }));
   publish("a.b", 51, 70);
   EXPECT_EQ(shop.arrivals().size(), 1U);
-  EXPECT_EQ(count("attempt where outcome = 'succeeded'"), "1");
-  EXPECT_EQ(count("attempt where final and outcome = 'cancelled' "
+  EXPECT_EQ(count("any_attempt where outcome = 'succeeded'"), "1");
+  EXPECT_EQ(count("any_attempt where final and outcome = 'cancelled' "
                   "and reason = 'endpoint_disabled'"),
             "69");
   const auto told =
@@ -128,7 +128,7 @@ TEST_F(HealthCases, WhatIsHeldForADeletedEndpointIsCancelled) {
   ASSERT_EQ(count("delivery where state = 'held'"), "20");
   EXPECT_EQ(here_.call("DELETE", "/v1/endpoints/" + id).status, 204);
   ASSERT_TRUE(here_.settled(10s));
-  EXPECT_EQ(count("attempt where outcome = 'cancelled' "
+  EXPECT_EQ(count("any_attempt where outcome = 'cancelled' "
                   "and reason = 'endpoint_deleted' and not sent"),
             "20");
   EXPECT_TRUE(shop.arrivals().empty());
@@ -153,8 +153,8 @@ TEST_F(HealthCases, AnEnabledEndpointStartsWithACleanRecord) {
   status = 204;
   publish("a.b", 7, 25);
   ASSERT_TRUE(eventually([&] {
-    return count("attempt where outcome = 'succeeded'") >= "19";
-  })) << count("attempt where outcome = 'succeeded'");
+    return count("any_attempt where outcome = 'succeeded'") >= "19";
+  })) << count("any_attempt where outcome = 'succeeded'");
   EXPECT_TRUE(state_is("healthy"));
 }
 
@@ -258,7 +258,7 @@ TEST_F(HealthCases, EveryStatusEndsAsTheTableSays) {
                    R"("retry":"1h")");
   publish("a.b", 1, 1);
   ASSERT_TRUE(eventually(
-      [&] { return count("attempt where sent") == std::to_string(all.size()); },
+      [&] { return count("any_attempt where sent") == std::to_string(all.size()); },
       60s));
   const auto wrong = here_.sql(R"(
 select coalesce(string_agg(a.status || ':' || a.outcome || ':' || a.final
@@ -320,7 +320,7 @@ TEST_F(HealthCases, AStormOfRetriesLeavesRoomForFirstAttempts) {
                    "*", R"("retry":"50ms 50ms 50ms 50ms 50ms 50ms 50ms")");
   publish("a.b", 1, 100);
   ASSERT_TRUE(eventually(
-      [&] { return count("attempt where outcome = 'succeeded'") == "700"; },
+      [&] { return count("any_attempt where outcome = 'succeeded'") == "700"; },
       30s));
   EXPECT_GT(first.load() * 10, (first.load() + again.load()) * 7);
 }

@@ -137,8 +137,8 @@ TEST_F(Health, RefusedCredentialsSuspendAndTwoGoodTrialsLeadBack) {
   ASSERT_TRUE(becomes("degraded"));
   ASSERT_TRUE(becomes("healthy"));
   ASSERT_TRUE(here_.settled());
-  EXPECT_EQ(count("attempt where final and outcome = 'failed'"), "3");
-  EXPECT_EQ(count("attempt where final and outcome = 'succeeded'"), "7");
+  EXPECT_EQ(count("any_attempt where final and outcome = 'failed'"), "3");
+  EXPECT_EQ(count("any_attempt where final and outcome = 'succeeded'"), "7");
 }
 
 TEST_F(Health, GoneSuspendsAtOnceAndTellsTheOperators) {
@@ -174,7 +174,7 @@ TEST_F(Health, AnOperatorsStopCancelsWhatIsOpenAndLastsUntilTheOperatorSaysSo) {
   const auto arrived = shop_.arrivals().size();
   status_ = 204;
   publish(51, 60);
-  EXPECT_EQ(count("attempt where final and outcome = 'cancelled' "
+  EXPECT_EQ(count("any_attempt where final and outcome = 'cancelled' "
                   "and reason = 'endpoint_disabled' and not sent"),
             "60");
   EXPECT_EQ(shop_.arrivals().size(), arrived);

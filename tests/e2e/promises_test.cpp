@@ -75,7 +75,7 @@ TEST(Promises, EverythingIsOnRecordBeforeItIsSentAndAfterwards) {
     seen = platform_ready.load()->sql(
         "select (select count(*) from postrider.event) || ' ' || (select "
         "count(*) from postrider.delivery) || ' ' || (select count(*) from "
-        "postrider.attempt)");
+        "postrider.any_attempt)");
     return answer(204);
   }};
   platform here;
@@ -87,7 +87,7 @@ TEST(Promises, EverythingIsOnRecordBeforeItIsSentAndAfterwards) {
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(seen, "1 1 0");
   EXPECT_EQ(here.sql("select count(*) || ' ' || bool_and(final) from "
-                     "postrider.attempt"),
+                     "postrider.any_attempt"),
             "1 true");
   const auto arrived = sightings(shop);
   ASSERT_EQ(arrived.size(), 1u);

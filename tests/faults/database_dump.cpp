@@ -33,6 +33,14 @@ begin
 end $$;
 create trigger note_written after insert on postrider.attempt
   for each row execute function public.note_written();
+create function public.note_packed() returns trigger language plpgsql as $$
+begin
+  insert into public.written_log (delivery, partition, event, number, node)
+  select unnest(new.deliveries), new.partition, unnest(new.events), 0, new.node;
+  return null;
+end $$;
+create trigger note_packed after insert on postrider.success
+  for each row execute function public.note_packed();
 )";
 
 std::string text_of(const pqxx::field& from) {

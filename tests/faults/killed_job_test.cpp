@@ -75,7 +75,7 @@ TEST(KilledJob, OfManyDeadLettersIsThereAsAWholeOrGoesOn) {
     // No delivery is open and dead at once, and none is neither.
     half += number(bench,
                    "select count(*) from postrider.delivery d join "
-                   "postrider.attempt a on a.delivery = d.id where a.final and "
+                   "postrider.any_attempt a on a.delivery = d.id where a.final and "
                    "a.number >= d.attempts");
     bench.start();
     ASSERT_TRUE(bench.drained()) << bench.node().log();

@@ -25,7 +25,8 @@ begin
   return null;
 end $$;
 do $do$ declare t text; begin
-  foreach t in array array['event', 'delivery', 'attempt', 'partition', 'node']
+  foreach t in array array['event', 'delivery', 'attempt', 'partition', 'node',
+                          'success']
   loop
     execute format('create trigger dice after insert or update or delete on '
                    'postrider.%I for each statement execute function '

@@ -93,7 +93,7 @@ target_compile_options(fuzzed PUBLIC
   -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all)
 target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
   PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY}
-  ${ICU_LIBRARY} ZLIB::ZLIB)
+  ${ICU_LIBRARY} ZLIB::ZLIB fmt::fmt)
 postrider_unite(fuzzed)
 
 file(GLOB targets CONFIGURE_DEPENDS *.cpp)

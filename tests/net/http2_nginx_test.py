@@ -88,7 +88,7 @@ class Http2Nginx(unittest.TestCase):
         def attempts():
             return harness.sql(
                 self.db, "select a.outcome::text, a.number from "
-                "postrider.attempt a join postrider.endpoint e "
+                "postrider.any_attempt a join postrider.endpoint e "
                 "on e.id = a.endpoint where e.url = %s", endpoint["url"])
 
         harness.poll(lambda: len(attempts()) >= count

@@ -80,7 +80,7 @@ class RelayCase(unittest.TestCase):
         self.assertTrue(harness.poll(lambda: self.count(rows) >= wanted), rows)
 
     def wait_for_deliveries(self):
-        self.wait_for_more("postrider.attempt where outcome = 'succeeded'")
+        self.wait_for_more("postrider.any_attempt where outcome = 'succeeded'")
 
     def assert_relayed(self, rows, arrivals):
         """`rows` are (id, number) in order; `arrivals` add a delivery id."""
