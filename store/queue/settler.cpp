@@ -32,8 +32,8 @@ bool worth_packing(std::span<const settlement> batch) {
     if (packable(one))
       keys.emplace_back(one.endpoint, one.delivery >> packs::block_bits);
   std::ranges::sort(keys);
-  const auto repeats = std::ranges::unique(keys).size();
-  return keys.size() >= fewest && repeats * 2 >= keys.size();
+  const auto distinct = std::unique(keys.begin(), keys.end()) - keys.begin();
+  return keys.size() >= fewest && distinct * 2 <= std::ssize(keys);
 }
 
 bool has_address(const settlement& one) {

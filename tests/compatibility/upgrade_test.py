@@ -270,8 +270,9 @@ class RollingUpgrade(unittest.TestCase):
         self.receiver.await_all(accepted)
         self.assertTrue(poll(lambda: not sql(
             self.db, "select from postrider.delivery")))
-        self.assertEqual(sql(self.db, "select count(*) from postrider.any_attempt"),
-                         [(len(self.receiver.requests),)])
+        self.assertEqual(
+            sql(self.db, "select count(*) from postrider.any_attempt"),
+            [(len(self.receiver.requests),)])
         self.receiver.check_contents(accepted)
         # The reset one is attempt 0 for the second time.
         reset = [one for one in self.receiver.requests
