@@ -62,7 +62,7 @@ public:
         return std::move(out_);
       if (std::exchange(may_skip, false) && out_.rows.empty()) {
         before_ = above_tenants_newest();
-      } else if (clock::now() >= end) {
+      } else if (before_ > 1 && clock::now() >= end) {
         out_.next = before_;
         return std::move(out_);
       }
