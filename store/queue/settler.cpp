@@ -22,7 +22,7 @@ bool packable(const settlement& one) {
   return plain_success(one) && one.attempts == 0;
 }
 
-/// A pack costs about as much as two rows, and may need a statement of its own.
+/// A pack of one saves nothing, and packs may need a statement of their own.
 bool worth_packing(std::span<const settlement> batch) {
   constexpr std::size_t fewest = 200;
   if (batch.size() < fewest)
