@@ -67,9 +67,10 @@ rows connection::wait() {
   try {
     with.flush();
     out = rows{with.next().release()};
-    // One statement has one result; the null behind it ends the exchange.
-    while (with.next()) {
-    }
+    // If the commit fails, its error follows the statement's own result.
+    while (auto later = with.next())
+      if (out.good())
+        out = rows{later.release()};
   } catch (const error& fault) {
     if (fault.what_class() == error_class::timeout)
       cancel(where_, link_);

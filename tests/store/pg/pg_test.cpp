@@ -31,6 +31,17 @@ protected:
 
 } // namespace
 
+// The server sends the statement's result before it commits.
+TEST_F(Pg, ReportsACommitThatFailsAfterItsStatementSucceeded) {
+  link.run({"table", "create temp table late "
+                     "(id int unique deferrable initially deferred)"},
+           {});
+  const pg::statement twice{
+      "twice", "insert into pg_temp.late values (1), (1) returning id"};
+  EXPECT_THROW(link.run(twice, {}), error);
+  EXPECT_EQ(link.run({"rows", "table pg_temp.late"}, {}).size(), 0);
+}
+
 TEST_F(Pg, CarriesArraysOfEachTypeWithNulls) {
   pg::array small{pg::type::int2};
   pg::array plain{pg::type::int4};
