@@ -79,6 +79,8 @@ set(sources
   sources/webhook/twilio.cpp
   sources/webhook/verify.cpp
   sources/webhook/webhook_event.cpp
+  store/citus/dialect.cpp
+  store/citus/script.cpp
   store/mysql/mysql_url.cpp
   store/replication/pgoutput.cpp
   targets/format.cpp

@@ -41,6 +41,8 @@ postrider_test(store_failover_test UNITE LABEL pg
 
 postrider_test(store_values_test UNITE LABEL unit
   SOURCES
+    citus/dialect_test.cpp
+    citus/script_test.cpp
     pg/hosts_test.cpp
     pg/known_server_test.cpp
     pg/sqlstate_test.cpp
