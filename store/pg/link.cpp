@@ -53,6 +53,20 @@ set enable_tidscan = on;
 set enable_partition_pruning = on;
 set plan_cache_mode = auto)";
 
+// Not by to_regclass, which needs a right on the schema.
+constexpr const char* is_distributed_sql = R"(
+select from pg_class c join pg_namespace n on n.oid = c.relnamespace
+where n.nspname = 'postrider' and c.relname = 'coordinator')";
+
+// Citus cannot run generic plans across shards. With deadlock prevention,
+// writes to several shards would take turns; without it, Citus detects
+// deadlocks.
+constexpr const char* citus_settings = R"(
+set plan_cache_mode = auto;
+set citus.enable_deadlock_prevention = off;
+set citus.max_adaptive_executor_pool_size = 1;
+set citus.local_table_join_policy = 'prefer-local')";
+
 void take_notice(void* in_doubt, const PGresult* notice) {
   const char* from = PQresultErrorField(notice, PG_DIAG_SOURCE_FUNCTION);
   if (from != nullptr && from == standby_wait)
@@ -121,6 +135,19 @@ void set(PGconn* link, const database& where,
     refuse(link, done.get());
 }
 
+/// Returns whether the database is distributed.
+bool set_up_for_citus(PGconn* link) {
+  const auto found = exchange{link, greeting_time}.ask(is_distributed_sql);
+  if (PQresultStatus(found.get()) != PGRES_TUPLES_OK)
+    refuse(link, found.get());
+  if (PQntuples(found.get()) == 0)
+    return false;
+  const auto done = exchange{link, greeting_time}.ask(citus_settings);
+  if (PQresultStatus(done.get()) != PGRES_COMMAND_OK)
+    refuse(link, done.get());
+  return true;
+}
+
 // Nothing where the server does not tell: some that are rented don't.
 std::optional<server_identity> identity_of(PGconn* link) {
   const auto told = exchange{link, greeting_time}.ask(
@@ -178,6 +205,7 @@ link greet(const database& where, settings_map to,
   settings.insert(settings.begin(),
                   set_application_name_sql(handle, out.application_name));
   set(handle, where, settings);
+  out.distributed = set_up_for_citus(handle);
   if (is_standby(handle))
     return out;
   if (const auto found = identity_of(handle)) {

@@ -20,6 +20,7 @@ struct link {
   std::string port;
   std::string application_name;
   int backend = 0;
+  bool distributed = false; ///< by `migrate distribute`
   /// Set when a commit was told as done without the standby that it has to
   /// wait for: the wait was cancelled, and nobody knows.
   std::unique_ptr<bool> in_doubt = std::make_unique<bool>(false);

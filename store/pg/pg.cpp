@@ -1,6 +1,7 @@
 #include "store/pg/pg.hpp"
 
 #include "core/failpoint.hpp"
+#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
 #include "store/pg/exchange.hpp"
 #include "store/pg/sqlstate.hpp"
@@ -14,15 +15,35 @@ namespace {
 // How often a statement is run that others have rolled back.
 constexpr int tries = 4;
 
+/// The connection's planner settings and lock timeout, for Citus workers.
+std::string shard_settings(const std::vector<std::string>& settings,
+                           const database& where) {
+  auto sql = "set local lock_timeout = "
+             + std::to_string(where.lock_timeout.count()) + ";";
+  for (const auto& setting : settings)
+    if (setting.starts_with("set enable_")
+        || setting.starts_with("set max_parallel"))
+      sql += " set local " + setting.substr(4) + ";";
+  return citus::on_all_shards(sql);
+}
+
 } // namespace
 
 connection::connection(database where, options what)
     : where_{std::move(where)}, options_{std::move(what)} {}
 
 void connection::connect() {
+  if (link_.handle && !where_.known->overtaken(link_.timeline))
+    return;
+  link_.handle.reset();
   prepared_.clear();
   link_ = open_link(where_, options_.application_name, options_.settings);
   ++opened_;
+}
+
+bool connection::distributed() {
+  connect();
+  return link_.distributed;
 }
 
 rows connection::run(const statement& what, const params& given) {
@@ -37,12 +58,30 @@ rows connection::run(const statement& what, const params& given) {
 }
 
 rows connection::run_once(const statement& what, const params& given) {
-  if (link_.handle && where_.known->overtaken(link_.timeline))
-    link_.handle.reset();
-  if (!link_.handle)
-    connect();
-  if (!prepared_.contains(what.name))
-    prepare(what);
+  connect();
+  if (!prepare(what))
+    return execute(what, given);
+  try {
+    // A frozen node must not keep rows locked from the lease's next owner.
+    command("begin; set local idle_in_transaction_session_timeout = '3s'");
+    command(shard_settings(options_.settings, where_));
+    auto out = execute(what, given);
+    command("commit");
+    return out;
+  } catch (const error&) {
+    if (link_.handle && PQtransactionStatus(link_.handle.get()) != PQTRANS_IDLE)
+      command("rollback");
+    throw;
+  }
+}
+
+void connection::command(const std::string& sql) {
+  if (PQsendQuery(link_.handle.get(), sql.c_str()) != 1)
+    fail(nullptr);
+  wait();
+}
+
+rows connection::execute(const statement& what, const params& given) {
   const auto values = given.values();
   const auto lengths = given.lengths();
   const std::vector<int> formats(values.size(), 1);
@@ -54,11 +93,15 @@ rows connection::run_once(const statement& what, const params& given) {
   return wait();
 }
 
-void connection::prepare(const statement& what) {
-  if (PQsendPrepare(link_.handle.get(), what.name, what.sql, 0, nullptr) != 1)
+bool connection::prepare(const statement& what) {
+  if (const auto known = prepared_.find(what.name); known != prepared_.end())
+    return known->second;
+  const auto sql = link_.distributed ? citus::expand(what.sql) : what.sql;
+  if (PQsendPrepare(link_.handle.get(), what.name, sql.c_str(), 0, nullptr)
+      != 1)
     fail(nullptr);
   wait();
-  prepared_.emplace(what.name);
+  return prepared_[what.name] = sql != what.sql;
 }
 
 rows connection::wait() {

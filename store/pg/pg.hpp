@@ -7,8 +7,8 @@
 
 #include <cstdint>
 #include <libpq-fe.h>
+#include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -79,6 +79,9 @@ public:
   /// commit that the server could not bring to its synchronous standby is not
   /// told as done: it throws, as one whose answer was lost.
   rows run(const statement& what, const params& given);
+  /// Whether the database is distributed by Citus. Connects if need be.
+  bool distributed();
+  const database& where() const noexcept { return where_; }
   /// How often it was opened so far.
   std::uint64_t opened() const noexcept { return opened_; }
   /// Of the server that it is connected to (`known_server`).
@@ -87,14 +90,17 @@ public:
 private:
   rows run_once(const statement& what, const params& given);
   void connect();
-  void prepare(const statement& what);
+  bool prepare(const statement& what);
+  rows execute(const statement& what, const params& given);
+  void command(const std::string& sql);
   rows wait();
   [[noreturn]] void fail(const PGresult* result);
 
   database where_;
   options options_;
   link link_;
-  std::set<std::string, std::less<>> prepared_;
+  /// By name: whether the statement has a Citus form of its own.
+  std::map<std::string, bool, std::less<>> prepared_;
   std::uint64_t opened_ = 0;
 };
 

@@ -1,5 +1,6 @@
 #include "store/pg/session.hpp"
 
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/pg/adopted.hpp"
 #include "store/pg/link.hpp"
@@ -34,6 +35,7 @@ class session::impl {
 public:
   impl(database where, std::string name)
       : where_{std::move(where)}, name_{std::move(name)} {}
+  ~impl() { close(); }
 
   pqxx::connection_base& begin() {
     // Opened with its own bounds, before the time runs.
@@ -53,6 +55,8 @@ public:
 
   void close() {
     guard_.watch(-1);
+    if (link_)
+      citus::set_distributed(*link_, false);
     link_.reset();
     raw_ = {};
   }
@@ -65,6 +69,7 @@ private:
     // libpqxx closes it from here on.
     link_ = std::make_unique<adopted>(raw_.handle.get());
     raw_.handle.release();
+    citus::set_distributed(*link_, raw_.distributed);
     guard_.watch(link_->sock());
   }
 
