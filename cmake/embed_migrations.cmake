@@ -9,13 +9,15 @@ foreach(file IN LISTS FILES)
   file(READ "${file}" text)
   file(SHA256 "${file}" checksum)
   string(APPEND rows
-    "  {${number}, \"${name}\", \"${checksum}\",\n   R\"sql(${text})sql\"},\n")
+    "  {${number}, \"${name}\", \"${checksum}\",\n   R\"sql(${text})sql\"sv},\n")
 endforeach()
 file(WRITE "${OUTPUT}" "#include \"store/migrations.hpp\"
 
 namespace postrider::store {
 
 namespace {
+
+using namespace std::string_view_literals;
 
 constexpr migration all[] = {
 ${rows}};

@@ -32,8 +32,10 @@ begin
   -- What was blocked before the endpoint's ordering changed waits for nothing.
   if (select e.ordering <> 'strict' from endpoint as e where e.id = endpoint) then
     update delivery as d
-    set due_at = moment - (1024 - w.rank) * interval '1 us'
-    from (select d.partition, d.id, row_number() over (order by d.id) as rank
+    set due_at = w.due_at
+    from (select d.partition, d.id,
+                 moment - (1024 - row_number() over (order by d.id))
+                          * interval '1 us' as due_at
           from (select * from delivery as d
                 where -d.endpoint = -endpoint and d.stream = stream
                   and d.due_at is not null and d.overtaken is null
@@ -47,14 +49,10 @@ begin
   end if;
 
   for one in
-    select d.* from strict_members(endpoint) as m
-    cross join lateral (
-      select d.partition, d.id, d.endpoint, d.due_at, d.blocked_at,
-             coalesce(d.stream_order, d.id * 16384) as place
-      from delivery as d
-      where -d.endpoint = -m.member and d.stream = stream
-        and d.due_at is not null and d.overtaken is null
-      order by place limit batch) as d
+    select d.home as partition, m.member as endpoint, d.id, d.due_at,
+           d.blocked_at
+    from strict_members(endpoint) as m,
+         stream_blockers(m.member, stream, batch) as d
     order by d.place limit batch
   loop
     if one.due_at <= moment or one.due_at = 'infinity' then

@@ -4,13 +4,20 @@ create or replace function postrider.blocker_of(
   endpoint bigint, stream bigint, place bigint) returns bigint
 language plpgsql stable as $$
 #variable_conflict use_variable
+declare
+  member bigint;
+  blocker bigint;
 begin
-  return (select b.id from postrider.strict_members(endpoint) as m
-          cross join lateral (
-            select d.id from postrider.delivery as d
-            where -d.endpoint = -m.member and d.stream = stream
-              and coalesce(d.stream_order, d.id * 16384) < place
-              and d.due_at is not null and d.overtaken is null
-            order by coalesce(d.stream_order, d.id * 16384) desc limit 1) as b
-          limit 1);
+  for member in
+    select m.member
+    from /*citus: postrider.coordinator, */ postrider.strict_members(endpoint) as m
+  loop
+    select d.id into blocker from postrider.delivery as d
+    where -d.endpoint = -member and d.stream = stream
+      and coalesce(d.stream_order, d.id * 16384) < place
+      and d.due_at is not null and d.overtaken is null
+    order by coalesce(d.stream_order, d.id * 16384) desc limit 1;
+    exit when found;
+  end loop;
+  return blocker;
 end $$;

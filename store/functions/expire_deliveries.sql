@@ -19,21 +19,24 @@ declare
   streams bigint[];
 begin
   with overdue as materialized (
-    select partition, id from delivery
+    select partition, id /*citus: , endpoint, deadline, state, due_at */
+    from delivery
     where expires and deadline <= now() order by deadline limit chunk
   ), idle as materialized (
-    select d.partition, d.id
-    from overdue as o
+    select d.partition, d.id, d.due_at
+    from /*citus: overdue as d */ /*plain*/ overdue as o
     join delivery as d on d.partition = any(array[o.partition]) and d.id = o.id
+    /*end*/
     left join endpoint_health as h on h.endpoint = d.endpoint
     where d.deadline <= now() - interval '90 s'
        or d.state = 'retrying' and d.due_at > now()
        or d.state = 'held' and not h.releasing and not h.resuming
           and (h.paused or h.trial_at is null or h.trial_at > now())
-    for update of d skip locked
+    /*plain*/ for update of d skip locked /*end*/
   ), gone as (
     delete from delivery as d using idle as i
     where d.partition = any(array[i.partition]) and d.id = i.id
+      and d.due_at is not distinct from i.due_at
     returning d.*
   ), noted as (
     insert into attempt (delivery, endpoint, event, duration_ms, partition,

@@ -25,8 +25,10 @@ begin
   foreach predicate in array predicates loop
     i := i + 1;
     continue when predicate is null;
-    select postrider.filter_matches(predicate, e.filter_cost, body, variables)
-    into matches from postrider.endpoint as e where e.id = endpoints[i];
+    select postrider.filter_matches(predicate, cost, body, variables) into matches
+    from (select cost from /*citus: postrider.coordinator, */
+                           postrider.filter_cost_of(endpoints[i]) as cost
+          offset 0) as stored;
     if matches is null then
       raise warning 'postrider: an event of type % has too many values for an '
                     'endpoint''s filter, and is not delivered to it', type;

@@ -37,12 +37,14 @@ declare
   first_deliveries bigint[];
   last_deliveries bigint[];
   -- By route: the subscribers of each leader in turn.
+  routes record;
   owners int[];
   endpoints bigint[];
   partitions smallint[];
   key_sources text[];
   deadlines timestamptz[];
   intakes text[];
+  cancel_reasons text[];
   predicates jsonpath[];
   -- By delivery, in the order of sending.
   event_of int[];
@@ -62,6 +64,8 @@ declare
   skipped bigint[] := '{}';
   losers int[];
   told bigint[];
+  /*citus: drawn bigint[];
+  sizes int[] := array(select octet_length(unnest(payloads))); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the
   -- work is split into small statements, and those not needed are skipped.
@@ -77,25 +81,18 @@ begin
                                             types[o] collate "C") as leader
         from generate_series(1, n) as o) as item;
 
-  -- An unknown tenant has one route without an endpoint.
-  select array_agg(o), array_agg(endpoint), array_agg(partition),
-         array_agg(case when by_event then 'event'
-                        when by_event is null
-                        then (select e.ordering_key from endpoint as e
-                              where e.id = route.endpoint) end),
-         array_agg(now() + max_age), array_agg(intake), array_agg(predicate),
-         count(predicate) > 0
-  into owners, endpoints, partitions, key_sources, deadlines, intakes,
-       predicates, filtered
-  from (select o, r.*
-        from generate_series(1, n) as o
-        left join lateral routes_of(tenants[o] collate "C",
-                                    types[o] collate "C") as r on true
-        where leaders[o] = o
-          and (r.endpoint is not null
-               or not exists (select from tenant as t
-                              where t.id = tenants[o] collate "C" offset 0))
-        order by o, r.endpoint) as route;
+  /*plain*/ routes := batch_routes(tenants, types, leaders); /*end*/
+  /*citus: select r.* into routes
+  from coordinator, batch_routes(tenants, types, leaders) as r; */
+  owners := routes.owners;
+  endpoints := routes.endpoints;
+  partitions := routes.partitions;
+  key_sources := routes.key_sources;
+  deadlines := routes.deadlines;
+  intakes := routes.intakes;
+  cancel_reasons := routes.cancel_reasons;
+  predicates := routes.predicates;
+  filtered := routes.filtered;
 
   for i in 1 .. n loop
     if leaders[i] = i then
@@ -174,11 +171,13 @@ begin
   end if;
 
   -- Ids drawn before a wait for this lock would commit far behind the cursor.
-  lock table delivery in row exclusive mode;
+  /*plain*/ lock table delivery in row exclusive mode; /*end*/
+  /*citus: drawn := draw_delivery_ids(total); */
   for d in 1 .. total loop
     i := event_of[d];
     continue when ids[i] is null;
-    delivery_ids[d] := nextval('delivery_id');
+    delivery_ids[d] := /*plain*/ nextval('delivery_id') /*end*/
+                       /*citus: drawn[d] */;
     first_deliveries[i] := coalesce(first_deliveries[i], delivery_ids[d]);
     last_deliveries[i] := delivery_ids[d];
     if key_sources[route_of[d]] = 'event' then
@@ -194,7 +193,7 @@ begin
                          number, sent, final, outcome, reason, started_at)
     select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
            partitions[route_of[d]], 0, false, true, 'cancelled',
-           cancel_reason(endpoints[route_of[d]]), now()
+           cancel_reasons[route_of[d]], now()
     from generate_series(1, total) as d
     where delivery_ids[d] is not null and intakes[route_of[d]] = 'cancelled';
   end if;
@@ -203,7 +202,8 @@ begin
                         state, due_at)
   select delivery_ids[d], endpoints[route_of[d]], coalesce(streams[d], 0),
          deadlines[route_of[d]], ids[event_of[d]],
-         octet_length(payloads[event_of[d]]), partitions[route_of[d]],
+         /*plain*/ octet_length(payloads[event_of[d]]) /*end*/
+         /*citus: sizes[event_of[d]] */, partitions[route_of[d]],
          intakes[route_of[d]],
          case intakes[route_of[d]] when 'held' then 'infinity'::timestamptz end
   from generate_series(1, total) as d
@@ -213,13 +213,25 @@ begin
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
     first_delivery, last_delivery, deliveries, payload)
-  select ids[o], tenants[o], coalesce(kinds[o], 'event'), types[o], keys[o],
-         coalesce(content_types[o], 'application/json'), headers[o],
-         ordering_keys[o], correlation_ids[o], producers[o],
-         schema_versions[o], traceparents[o], occurred_ats[o],
-         first_deliveries[o], last_deliveries[o], counts[o], payloads[o]
-  from generate_series(1, n) as o
+  select ids[o], tenant, coalesce(kind, 'event'), type, key,
+         coalesce(content_type, 'application/json'), headers[o], ordering_key,
+         correlation_id, producer, schema_version, traceparent, occurred_ats[o],
+         first_deliveries[o], last_deliveries[o], counts[o], payload
+  /*plain*/
+  from (select o, tenants[o], kinds[o], types[o], keys[o], content_types[o],
+               ordering_keys[o], correlation_ids[o], producers[o],
+               schema_versions[o], traceparents[o], payloads[o]
+        from generate_series(1, n) as o) /*end*/
+  -- On Citus, a subscript of these arrays would walk them from the start.
+  /*citus:
+  from (select generate_series(1, n), unnest(tenants), unnest(kinds),
+               unnest(types), unnest(keys), unnest(content_types),
+               unnest(ordering_keys), unnest(correlation_ids), unnest(producers),
+               unnest(schema_versions), unnest(traceparents), unnest(payloads)) */
+    as given(o, tenant, kind, type, key, content_type, ordering_key,
+             correlation_id, producer, schema_version, traceparent, payload)
   where ids[o] is not null;
+  /*citus: perform finish_publishing(); */
 
   if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
     select array_agg(array[event_of[d], delivery_ids[d],
@@ -259,12 +271,13 @@ begin
            coalesce(first.deliveries, counts[o]), case o when 1 then told end
     from generate_series(1, n) as o
     left join lateral (
-      select k.event, k.fingerprint from event_key as k
-      where ids[o] is null and k.tenant = tenants[o] and k.key = keys[o]
+      select k.* from event_by_key(tenants[o], keys[o]) as k
+      where ids[o] is null
         -- Of two in this batch the earlier one was there first.
         and coalesce(array_position(ids, k.event), 0) < o
       offset 0) as winner on true
     left join lateral (
-      select e.deliveries from event as e where e.id = winner.event
-      offset 0) as first on true;
+      select e.deliveries
+      from event_summary(/*citus: await_event */ (winner.event)) as e
+      where winner.event is not null offset 0) as first on true;
 end $$;

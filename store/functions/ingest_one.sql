@@ -78,6 +78,7 @@ begin
     if event is not null then
       status := case when known = fingerprint
                      then 'duplicate' else 'key_conflict' end;
+      /*citus: perform await_event(event); */
       select e.deliveries into deliveries from event as e where e.id = event;
       deliveries := coalesce(deliveries, 0);
     elsif status is null then
@@ -104,6 +105,8 @@ begin
       from unnest(endpoints, partitions, by_event, ages, intakes)
         as r(endpoint, partition, by_event, max_age, intake)
       where r.intake <> 'cancelled'
+      -- Citus cannot start the savepoints of `stream_of` while it sends rows.
+      /*citus: order by 1, 2 */
       returning delivery.id, delivery.endpoint, delivery.partition,
                 delivery.stream, delivery.state, delivery.deadline)
     select min(q.id), max(q.id),
@@ -140,6 +143,7 @@ begin
   values (id, tenant, kind, type, key, content_type, headers, ordering_key,
           correlation_id, producer, schema_version, traceparent, occurred_at,
           first, last, deliveries, payload);
+  /*citus: perform finish_publishing(); */
   status := 'accepted';
   event := id;
 end $$;

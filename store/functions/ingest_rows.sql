@@ -31,7 +31,7 @@ begin
                   content_types, headers, ordering_keys, correlation_ids,
                   producers, schema_versions, traceparents, occurred_ats, tell);
       foreach o in array array_positions(statuses, 'key_conflict') loop
-        if exists (select from event as e
+        if exists (select 1 from event as e
                    where e.id = ids[o] and e.type = types[o]
                      and same_payload(e.payload, payloads[o])) then
           statuses[o] := 'duplicate';

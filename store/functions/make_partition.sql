@@ -11,6 +11,10 @@ begin
     raise '% has no time partitions', parent
       using errcode = 'invalid_parameter_value';
   end if;
+  /*citus: if not citus_is_coordinator() then
+    return (select success and result = 't' from run_command_on_coordinator(
+              format('select postrider.make_partition(%L, %L)', parent, day)));
+  end if; */
   -- Two makers of one day take turns; the second finds it.
   perform pg_advisory_xact_lock(7305452003);
   if exists (select from pg_class
@@ -23,6 +27,13 @@ begin
     'create table %I (like %I including all) with (
        autovacuum_vacuum_insert_threshold = -1,
        toast.autovacuum_vacuum_insert_threshold = -1)', child, parent);
+  if parent = 'success' then
+    -- Statistics on array elements are slow to gather, and no query needs them.
+    execute format('alter table %I alter deliveries set statistics 0,
+                    alter events set statistics 0,
+                    alter durations_ms set statistics 0,
+                    alter started_ms_ago set statistics 0', child);
+  end if;
   if parent = 'event' then
     execute format('alter table %I attach partition %I
                     for values from (%L) to (%L)',
@@ -36,12 +47,6 @@ begin
   end if;
   if parent = 'attempt' then
     perform make_partition('success', day);
-  elsif parent = 'success' then
-    -- Statistics on array elements are slow to gather, and no query needs them.
-    execute format('alter table %I alter deliveries set statistics 0,
-                    alter events set statistics 0,
-                    alter durations_ms set statistics 0,
-                    alter started_ms_ago set statistics 0', child);
   end if;
   return true;
 exception

@@ -28,7 +28,7 @@ begin
       cross join lateral (
         select d.sequence, d.stream_order from delivery as d
         where d.partition = w.partition and d.id = w.id
-        for no key update) as d
+        /*plain*/ for no key update /*end*/) as d
     ), numbered as materialized (
       select a.partition, a.id, a.scope, a.stream,
              c.sequence + row_number() over line as sequence,

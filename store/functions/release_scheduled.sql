@@ -41,7 +41,10 @@ begin
     from taken as t
     left join endpoint as e on e.id = t.endpoint
     left join endpoint_health as h on h.endpoint = t.endpoint
-    left join event as v on v.id = t.event
+    left join /*plain*/ event /*end*/
+      /*citus: (select * from event
+                where id = any(array(select event from taken)) offset 0) */
+      as v on v.id = t.event
   ), numbered as materialized (
     select nextval('delivery_id') as new_id, r.*
     from (select * from routed where refusal is null order by due_at, id) as r

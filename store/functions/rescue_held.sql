@@ -10,13 +10,16 @@ begin
   for one in
     -- From one endpoint to the next, over however many rows each has.
     with recursive having_held as (
+      /*citus: select distinct endpoint from delivery where due_at = 'infinity'
+               offset 0 */
+      /*plain*/
       (select endpoint from delivery where due_at = 'infinity'
        order by endpoint, (id + 0) limit 1)
       union all
       select (select d.endpoint from delivery as d
               where d.due_at = 'infinity' and d.endpoint > h.endpoint
               order by d.endpoint, (d.id + 0) limit 1)
-      from having_held as h where h.endpoint is not null)
+      from having_held as h where h.endpoint is not null /*end*/)
     select e.id, e.partition
     from having_held as w
     join endpoint as e on e.id = w.endpoint

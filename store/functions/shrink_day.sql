@@ -9,7 +9,8 @@ declare
   saved event[];
 begin
   execute format('lock table %I', child);
-  saved := array(select e from event as e where e.id = any(kept));
+  saved := array(select e::event
+                 from (select * from event where id = any(kept) offset 0) as e);
   execute format('truncate %I', child);
   insert into event select * from unnest(saved);
 end $$;

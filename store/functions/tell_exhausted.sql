@@ -15,7 +15,7 @@ begin
     from unnest(deliveries, names, endpoints, events, reasons)
            as g(delivery, name, endpoint, event, reason)
     join endpoint as e on e.id = g.endpoint
-    left join event as v on v.id = g.event
+    left join event_summary(g.event) as v on true
     where e.tenant <> 'postrider'
     limit 1000
   loop

@@ -11,6 +11,7 @@ declare
   expired_ids bigint[];
   expired_names text[];
   expired_events uuid[];
+  /*citus: homes smallint[]; */
 begin
   for one in
     -- A due probe may be in flight: the oldest, or the oldest unattempted.
@@ -22,22 +23,27 @@ begin
   loop
     -- Ids that lie close together can't be many rows: nothing is counted then.
     surplus := null;
+    /*citus: homes := partitions_of(one.endpoint); */
     if (select max(w.id) - min(w.id) >= one.held_max
         from ((select d.id from delivery as d
                where d.endpoint = one.endpoint and d.due_at = 'infinity'
+                 /*citus: and d.partition = any(homes) */
                order by (d.id + 0) limit 1)
               union all
               (select d.id from delivery as d
                where d.endpoint = one.endpoint and d.due_at = 'infinity'
+                 /*citus: and d.partition = any(homes) */
                order by (d.id + 0) desc limit 1)) as w) then
       select d.id into surplus from delivery as d
       where d.endpoint = one.endpoint and d.due_at = 'infinity'
+        /*citus: and d.partition = any(homes) */
       order by (d.id + 0) desc offset one.held_max limit 1;
     end if;
     with oldest as (
       select d.partition, d.id, d.attempts, d.deadline <= now() as expired
       from delivery as d
       where d.endpoint = one.endpoint and d.due_at = 'infinity'
+        /*citus: and d.partition = any(homes) */
       order by (d.id + 0) limit chunk
     ), chosen as (
       -- What somebody has locked is being settled.
@@ -47,10 +53,10 @@ begin
       where (o.expired or o.id <= surplus) and d.due_at = 'infinity'
         and (not one.spares_oldest
              or o.id not in (select min(id) from oldest group by attempts = 0))
-      for update of d skip locked
+      /*plain*/ for update of d skip locked /*end*/
     ), gone as (
       delete from delivery as d using chosen as c
-      where d.partition = c.partition and d.id = c.id
+      where d.partition = c.partition and d.id = c.id and d.due_at = 'infinity'
       returning d.*, c.expired
     ), noted as (
       insert into attempt (delivery, endpoint, event, duration_ms, partition,

@@ -9,6 +9,7 @@ declare
   member bigint;
   first record;
   next numeric;
+  moment timestamptz;
 begin
   for member in select * from strict_members(endpoint) loop
     next := coalesce(stream, -9223372036854775808);
@@ -20,10 +21,12 @@ begin
         and d.blocked_at is not null and d.state = 'retrying'
         and d.due_at > now()
       order by d.stream, coalesce(d.stream_order, d.id * 16384) limit 1
-      for no key update skip locked;
+      /*plain*/ for no key update skip locked /*end*/;
       exit when not found;
-      update delivery as d set due_at = clock_timestamp()
-      where d.partition = first.partition and d.id = first.id;
+      moment := clock_timestamp();
+      update delivery as d set due_at = moment
+      where d.partition = first.partition and d.id = first.id
+        and d.state = 'retrying';
       next := first.stream::numeric + 1;
     end loop;
   end loop;
