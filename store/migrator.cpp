@@ -1,5 +1,11 @@
 #include "store/migrator.hpp"
 
+#include "store/citus/dialect.hpp"
+#include "store/citus/functions.hpp"
+#include "store/citus/preconditions.hpp"
+#include "store/citus/script.hpp"
+#include "store/citus/sessions.hpp"
+#include "store/citus/status_view.hpp"
 #include "store/error.hpp"
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
@@ -149,13 +155,14 @@ std::optional<index_build> as_index_build(std::string_view sql) {
 
 /// False if the table is small enough for the migration to run as written.
 bool build_concurrently(ddl_runner& ddl, const std::string& what,
-                        const index_build& index) {
+                        const index_build& index, bool distributed) {
   const auto size = ddl.connection().execute(
       fmt::format("select pg_relation_size('{}')", index.table));
   // An interrupted build leaves an invalid index.
   ddl.run(what, "drop index concurrently if exists postrider." + index.name,
           ddl_runner::limit::none);
-  if (size[0][0].as<std::int64_t>() <= small_table_bytes)
+  // On the coordinator, a distributed table has no size.
+  if (!distributed && size[0][0].as<std::int64_t>() <= small_table_bytes)
     return false;
   ddl.run(what,
           fmt::format("create index concurrently {} on {} {}", index.name,
@@ -170,13 +177,30 @@ constexpr const char* apply_sql = R"(
 do $apply$ begin
   perform pg_advisory_xact_lock(7305452002);
   if not exists (select from postrider.migration where number = {0}) then
-    execute $migration${3}$migration$;
+    {3}
     insert into postrider.migration (number, name, checksum)
     values ({0}, '{1}', '{2}');
   end if;
 end $apply$)";
 
+std::string execute_sql(std::string_view sql) {
+  return fmt::format("execute $migration${}$migration$;\n", sql);
+}
+
+std::string execute_on_citus_sql(std::string_view sql) {
+  const auto script = fmt::format(
+      "set local citus.multi_shard_modify_mode = sequential; "
+      "set local check_function_bodies = off; {}\n; {} {}",
+      citus::expand(sql), citus::functions_sql, citus::status_view_sql);
+  std::string out;
+  for (const auto statement : citus::split_statements(script))
+    out += execute_sql(statement);
+  return out;
+}
+
 void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
+  const bool distributed = ddl.connection().run(
+      [](pqxx::work& tx) { return citus::is_distributed(tx); });
   const auto what = fmt::format("migration {}", next.name);
   auto bound = ddl_runner::limit::total_time;
   if (offline)
@@ -186,10 +210,14 @@ void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
            || next.name.ends_with("_backfill"))
     bound = ddl_runner::limit::lock_waits;
   const auto index = as_index_build(next.sql);
-  const bool built = index && build_concurrently(ddl, what, *index);
+  const bool built =
+      index && build_concurrently(ddl, what, *index, distributed);
+  const auto body = distributed && !built
+                        ? execute_on_citus_sql(next.sql)
+                        : execute_sql(built ? "select" : next.sql);
   ddl.run(what,
           fmt::format(fmt::runtime(apply_sql), next.number, next.name,
-                      next.checksum, built ? "select" : next.sql),
+                      next.checksum, body),
           bound);
 }
 
@@ -236,11 +264,17 @@ migrator::migrator(std::string url, reporter report)
       report_{report ? std::move(report) : reporter{print_report}} {}
 
 std::vector<std::string> migrator::up(const migration_options& options) {
+  return up(options, migrations());
+}
+
+std::vector<std::string> migrator::up(const migration_options& options,
+                                      std::span<const migration> wanted) {
   ddl_runner ddl{url_, options.wait, report_};
   auto& link = ddl.connection();
   exclude_other_migrators(link, options.wait, report_);
   const auto done = link.run([](pqxx::work& tx) {
     refuse_other_encoding(tx);
+    citus::refuse_worker(tx);
     make_table(tx);
     return read(tx);
   });
@@ -248,7 +282,7 @@ std::vector<std::string> migrator::up(const migration_options& options) {
   // Migrations refer to postrider_producer, which a restore does not create.
   repair_grants(link, report_);
   std::vector<std::string> names;
-  for (const auto& next : migrations())
+  for (const auto& next : wanted)
     if (!done.contains(next.number)) {
       apply_migration(ddl, next, options.offline);
       names.emplace_back(next.name);
@@ -277,6 +311,9 @@ std::vector<migration_status> migrator::status() {
 
 void migrator::check() {
   connect(url_).run([](pqxx::work& tx) {
+    citus::refuse_worker(tx);
+    if (citus::is_distributed(tx) && !citus::has_shards(tx))
+      throw error{error::kind::broken, citus::restored_dump_message};
     const auto done = read(tx);
     refuse_strangers(done);
     const auto known = migrations();

@@ -1,7 +1,10 @@
 #pragma once
 
+#include "store/migrations.hpp"
+
 #include <chrono>
 #include <functional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -35,6 +38,9 @@ public:
   /// of what was applied. Throws `broken` when the database is newer than this
   /// binary. Delays no producer by more than a second. Includes `repair`.
   std::vector<std::string> up(const migration_options& options = {});
+  /// The same with other migrations than this binary's.
+  std::vector<std::string> up(const migration_options& options,
+                              std::span<const migration> wanted);
 
   std::vector<migration_status> status();
 

@@ -3,6 +3,7 @@
 #include "cli/options.hpp"
 #include "core/json/json_writer.hpp"
 #include "node/process/exit_code.hpp"
+#include "store/citus/distribute.hpp"
 #include "store/error.hpp"
 #include "store/migrator.hpp"
 
@@ -10,6 +11,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdio>
 #include <memory>
 #include <stdexcept>
 #include <utility>
@@ -23,6 +25,8 @@ struct migrate_options {
   std::string admin_key_file;
   bool json = false;
   bool offline = false;
+  bool dry_run = false;
+  int shards = 0;
   std::int64_t wait_seconds = store::migration_options{}.wait.count();
 };
 
@@ -39,6 +43,18 @@ int up(store::migrator& schema, const std::string& url,
     fmt::print("{}\n", make_first_key(url, file)
                            ? fmt::format("created the first API key: {}", file)
                            : "API keys already exist: none was created");
+  return exit_done;
+}
+
+int distribute(store::migrator&, const std::string& url,
+               const migrate_options& options) {
+  store::citus::distribute(url,
+                           {options.shards, options.dry_run,
+                            std::chrono::seconds{options.wait_seconds}},
+                           [](const std::string& line) {
+                             fmt::print("{}\n", line);
+                             std::fflush(stdout);
+                           });
   return exit_done;
 }
 
@@ -111,7 +127,8 @@ void add_migrate(CLI::App& root, action& chosen) {
   command->require_subcommand(1);
   command->footer("EXAMPLES\n"
                   "  postrider migrate up --config postrider.toml\n"
-                  "  postrider migrate status");
+                  "  postrider migrate status\n"
+                  "  postrider migrate distribute --dry-run");
   const auto add = [&](const char* name, const char* description, verb work) {
     auto given = std::make_shared<migrate_options>();
     auto* made = command->add_subcommand(name, description);
@@ -142,6 +159,22 @@ void add_migrate(CLI::App& root, action& chosen) {
   const auto [listing, listed] =
       add("status", "List migrations; exit code 1 if any are pending", status);
   listing->add_flag("--json", listed->json, "Print JSON");
+  const auto [spreading, spread] = add(
+      "distribute", "Distribute the tables over a Citus cluster", distribute);
+  spreading->add_flag("--dry-run", spread->dry_run,
+                      "Check the cluster and print the plan; change nothing");
+  spreading
+      ->add_option("--shards", spread->shards,
+                   "Shards for each table; by default 12, or two per worker "
+                   "if that is more")
+      ->check(CLI::Range(2, 256))
+      ->type_name("N");
+  spreading
+      ->add_option("--wait-seconds", spread->wait_seconds,
+                   "Give up when other sessions hold a lock this long")
+      ->check(CLI::Range(1, 86'400))
+      ->capture_default_str()
+      ->type_name("N");
 }
 
 } // namespace postrider::app

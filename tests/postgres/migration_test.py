@@ -54,6 +54,13 @@ class Migration(unittest.TestCase):
         sql(self.db, f"""set lock_timeout = '20s'; {PUBLISH};
             lock postrider.delivery, postrider.attempt in row exclusive mode""")
 
+    def test_distribute_needs_citus_and_changes_nothing_without_it(self):
+        db = self.enterContext(database())
+        status, output = run("migrate", "distribute", db=db)
+        self.assertEqual(status, 6)
+        self.assertIn("run create extension citus", output)
+        self.assertIsNone(value(db, "select to_regnamespace('postrider')"))
+
     def test_waits_for_a_reader_without_blocking_producers(self):
         for version, table in (36, "delivery"), (40, "attempt"):
             self.create_schema(version)
