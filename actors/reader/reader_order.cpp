@@ -69,6 +69,7 @@ void reader_state::give_back(const delivery_list& rows) {
 void reader_state::saw(const store::new_rows& got) {
   window.saw({got.seen.xmax, got.seen.running, got.seen.next}, got.allocated);
   options.counters->late = window.late_found();
+  distributed = got.distributed;
 }
 
 void reader_state::hand_out(delivery_list rows, bool were_read) {
@@ -217,7 +218,8 @@ void reader_state::gauge() {
 void reader_state::sleep() {
   auto until = now() + spread(poll, dice);
   // What is overdue waits for room or for the database, not for a moment.
-  for (const auto at : {due_at, sweep_at, refresh_at, clock_at})
+  for (const auto at :
+       {rows_at, shares_at, due_at, sweep_at, refresh_at, clock_at})
     if (at > now())
       until = std::min(until, at);
   if (armed && armed_for <= until)

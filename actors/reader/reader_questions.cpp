@@ -108,16 +108,29 @@ bool reader_state::take_handed() {
   return true;
 }
 
+// On Citus a read costs a statement per shard, however few rows it finds. The
+// pause lets more of them gather.
+time_point reader_state::next_read_at(time_point asked,
+                                      std::size_t found) const {
+  constexpr std::size_t many = 2'000;
+  if (!distributed || found >= many)
+    return {};
+  return now() + std::min<nanoseconds>(4 * (now() - asked), 200ms);
+}
+
 bool reader_state::ask_rows() {
+  if (now() < rows_at)
+    return false;
   auto range = window.next();
   if (!range)
     return false;
   POSTRIDER_FAILPOINT("reader.asks");
-  range->limit = std::min(range->limit, options.most);
+  range->limit = std::min(range->limit, options.most * (distributed ? 8 : 1));
   ask(atom::read_v, read_query{partitions, *range, window.skipped()})
       .then(
-          [this, range = *range](const store::new_rows& got) {
+          [this, range = *range, asked = now()](const store::new_rows& got) {
             answered();
+            rows_at = next_read_at(asked, got.rows.size());
             may_wait = true;
             saw(got);
             if (!got.rows.empty())
@@ -143,6 +156,8 @@ void reader_state::ask_late(const read_range& range) {
 }
 
 bool reader_state::ask_shares() {
+  if (now() < shares_at)
+    return false;
   auto shares = window.next_shares();
   if (shares.empty())
     return false;
@@ -153,8 +168,10 @@ bool reader_state::ask_shares() {
                             one.held, one.unattempted});
   ask(atom::share_v, std::move(query))
       .then(
-          [this, shares = std::move(shares)](const delivery_list& rows) {
+          [this, shares = std::move(shares),
+           asked = now()](const delivery_list& rows) {
             answered();
+            shares_at = next_read_at(asked, rows.size());
             look_and_follow(window.take_shares(shares, rows));
           },
           or_later());
@@ -173,7 +190,7 @@ bool reader_state::ask_due() {
             auto rows = window.take_due(got.rows, got.upto, got.now);
             due_at = got.upto < got.now && !rows.empty()
                          ? now()
-                         : now() + options.due_every;
+                         : now() + options.due_every * (distributed ? 5 : 1);
             hand_out(std::move(rows));
           },
           or_later());

@@ -95,6 +95,7 @@ struct reader_state {
   /// now: it will be handed over.
   bool wait_for_own();
   void look_again();
+  time_point next_read_at(time_point asked, std::size_t found) const;
   bool ask_rows();
   void ask_late(const read_range& range);
   bool ask_shares();
@@ -164,6 +165,9 @@ struct reader_state {
   endpoint_cache cache;
   std::map<std::int64_t, postponed_row> postponed; ///< by id
   sweep_query swept;
+  bool distributed = false; ///< the database is on Citus
+  time_point rows_at{};
+  time_point shares_at{};
   time_point due_at{};
   time_point sweep_at{};
   time_point refresh_at{};

@@ -1,5 +1,6 @@
 #include "store/ingest/ingester.hpp"
 
+#include "store/citus/workers.hpp"
 #include "store/error.hpp"
 #include "store/ingest/ingest_parameters.hpp"
 #include "store/pg/pg.hpp"
@@ -109,12 +110,15 @@ where current_setting('synchronous_standby_names') <> '')"};
 class ingester::impl {
 public:
   explicit impl(database where)
-      : link_{std::move(where), {.application_name = "postrider ingest"}} {}
+      : link_{std::move(where), {.application_name = "postrider ingest"}},
+        workers_{link_, {.application_name = "postrider ingest"}} {}
 
   ingested ingest(std::span<const new_event> batch, bool tell) {
     if (batch.empty())
       return {};
-    const auto rows = write(batch, tell);
+    // On Citus a commit can return before every worker shows its rows.
+    const bool distributed = link_.distributed();
+    const auto rows = write(batch, tell && !distributed);
     if (rows.size() != static_cast<int>(batch.size()))
       throw error{
           error::kind::broken,
@@ -132,8 +136,11 @@ public:
     }
     if (std::ranges::any_of(out, [](const auto& one) {
           return one.what == ingest_result::status::duplicate;
-        }))
+        })) {
       link_.run(confirm, {});
+      if (distributed)
+        workers_.run_on_each(confirm);
+    }
     all.made = made_of(rows.int8s(0, made_column), batch, out);
     return all;
   }
@@ -144,17 +151,24 @@ private:
   pg::rows write(std::span<const new_event> batch, bool tell) {
     auto given = ingest_parameters(batch);
     if (const auto rule = batch.front().rule; rule != batch_rule::independent)
-      return link_.run(ingest_rows,
+      return run_batch(ingest_rows,
                        given.boolean(tell).boolean(rule == batch_rule::strict));
     if (std::ranges::any_of(batch, has_schedule)) {
       add_schedule_parameters(given, batch);
       return link_.run(ingest_scheduled, given);
     }
-    return link_.run(batch.size() == 1 ? ingest_one : ingest_batch,
-                     given.boolean(tell));
+    given.boolean(tell);
+    return batch.size() == 1 ? link_.run(ingest_one, given)
+                             : run_batch(ingest_batch, given);
+  }
+
+  pg::rows run_batch(const pg::statement& what, const pg::params& given) {
+    return link_.distributed() ? workers_.run(what, given)
+                               : link_.run(what, given);
   }
 
   pg::connection link_;
+  citus::workers workers_;
 };
 
 ingester::ingester(database where)

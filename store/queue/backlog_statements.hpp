@@ -1,6 +1,11 @@
 #pragma once
 
+#include "store/citus/dialect.hpp"
 #include "store/pg/pg.hpp"
+
+#include <fmt/core.h>
+
+#include <string>
 
 namespace postrider::store::statements {
 
@@ -8,11 +13,13 @@ namespace postrider::store::statements {
 /// entries each of the indexes of retries and of what is held. It takes no lock
 /// and what it says is old when it is read.
 inline constexpr pg::statement backlog_summary{"backlog_summary", R"(
-select greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0),
-       (select count(*) from (select from postrider.delivery
+select /*plain*/ greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0)
+       /*end*/ /*citus: estimates.open */,
+       (select count(*) from (select 1 from postrider.delivery
                               where due_at < 'infinity' limit 10001) r),
-       (select greatest(reltuples, 0)::int8 from pg_class
-        where oid = 'postrider.delivery_due'::regclass),
+       /*plain*/ (select greatest(reltuples, 0)::int8 from pg_class
+                  where oid = 'postrider.delivery_due'::regclass) /*end*/
+       /*citus: estimates.due */,
        (select due_at from postrider.delivery
         where due_at > $1::timestamptz and due_at < 'infinity'
         order by due_at limit 1),
@@ -25,10 +32,11 @@ select greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0),
                 - (now() at time zone 'UTC')::date)::int4
         from pg_inherits i join pg_class c on c.oid = i.inhrelid
         where i.inhparent = 'postrider.attempt'::regclass),
-       (select count(*) from (select from postrider.delivery
+       (select count(*) from (select 1 from postrider.delivery
                               where due_at = 'infinity' limit 10001) h),
-       (select greatest(reltuples, 0)::int8 from pg_class
-        where oid = 'postrider.delivery_held'::regclass),
+       /*plain*/ (select greatest(reltuples, 0)::int8 from pg_class
+                  where oid = 'postrider.delivery_held'::regclass) /*end*/
+       /*citus: estimates.held */,
        sick.degraded, sick.suspended, sick.disabled, sick.paused,
        (select coalesce(max(pg_current_wal_lsn() - restart_lsn), 0)::int8
         from pg_replication_slots),
@@ -40,7 +48,8 @@ from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where state = 'suspended') as suspended,
              count(*) filter (where state = 'disabled') as disabled,
              count(*) filter (where paused) as paused
-      from postrider.endpoint_health) as sick)"};
+      from postrider.endpoint_health) as sick
+     /*citus: , postrider.queue_estimates() as estimates */)"};
 
 // A delivery's `start` is its event's id, or for one that was scheduled an id
 // with its due time: it is not late before that.
@@ -48,17 +57,23 @@ from (select count(*) filter (where state = 'degraded') as degraded,
 /// The earliest start among the first held deliveries of endpoints.
 /// One index lookup for each of at most 10 000 failing or recovering endpoints,
 /// those longest in their state first.
-inline constexpr pg::statement backlog_held{"backlog_held", R"(
+inline constexpr const char* backlog_held_from = R"((
+  select endpoint, partition from postrider.endpoint_health
+  where not paused and (intake = 'held' or state = 'suspended' or releasing)
+  order by since limit 10000) h)";
+inline const std::string backlog_held_sql = fmt::format(
+    R"(
 select head.start
-from (select endpoint from postrider.endpoint_health
-      where not paused and (intake = 'held' or state = 'suspended' or releasing)
-      order by since limit 10000) h
+from {}
 cross join lateral (
   select coalesce(postrider.uuid_at(d.scheduled_for), d.event) as start
   from postrider.delivery d
-  where d.endpoint = h.endpoint and d.due_at = 'infinity'
+  where d.endpoint = h.endpoint and d.due_at = 'infinity' {}
   order by d.id + 0 limit 1) head
-order by head.start limit 1)"};
+order by head.start limit 1)",
+    citus::per_endpoint(backlog_held_from, "h"), citus::at_home("d", "h"));
+inline const pg::statement backlog_held{"backlog_held",
+                                        backlog_held_sql.c_str()};
 
 /// Everything that holds back vacuum in this database: a key that lasts as long
 /// as the hold, and its start if known. Only members of pg_read_all_stats see
@@ -82,7 +97,8 @@ where xmin is not null)"};
 /// them and its start, the last of them, whether there may be more, and the
 /// first one's endpoint. A lateral join from an array, as `read_lagging`. A
 /// replayed delivery starts at the replay, which its deadline shows.
-inline constexpr pg::statement backlog_heads{"backlog_heads", R"(
+inline const std::string backlog_heads_sql = fmt::format(
+    R"(
 select h.partition, h.id, coalesce(
          (select greatest(h.start, postrider.uuid_at(h.deadline - e.max_age))
           from postrider.replayed r, postrider.endpoint e
@@ -98,14 +114,19 @@ from (
          (array_agg(d.deadline order by d.id) filter (where d.queued))[1]
            as deadline,
          max(d.id) as last, count(*) = $3::int4 as more
-  from unnest($1::int2[], $2::int8[]) as w(partition, after)
+  from {}
   cross join lateral (
     select q.id, q.endpoint, q.deadline, q.due_at is null as queued,
            coalesce(postrider.uuid_at(q.scheduled_for), q.event) as start
     from postrider.delivery q
-    where q.partition = w.partition and q.id > w.after
+    where q.partition = w.partition and q.id > w.after {}
     order by q.id limit $3::int4) d
-  group by w.partition) h)"};
+  group by w.partition /*citus: , w.home offset 0 */) h)",
+    citus::per_partition(
+        "unnest($1::int2[], $2::int8[]) as w(partition, after)", "w"),
+    citus::at_home("q", "w"));
+inline const pg::statement backlog_heads{"backlog_heads",
+                                         backlog_heads_sql.c_str()};
 
 /// Losing a sample in a crash is harmless, so its commit waits for nothing.
 inline constexpr pg::statement backlog_record{"backlog_record", R"(

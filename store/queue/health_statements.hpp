@@ -37,20 +37,24 @@ inline constexpr pg::statement health_of{
 /// The highest id of the chunk, how many rows it had, how many were changed.
 /// Rows that another statement has locked are left: it settles them. Nobody
 /// waits here with a lock, so that a batch of outcomes never waits in a circle.
+/// Citus cannot skip locked rows across shards, so there it waits and checks
+/// again. It takes a transaction id, by which readers know that it is running.
 inline constexpr pg::statement hold_chunk{"hold_chunk", R"(
 with slice as materialized (
   select d.partition, d.id from postrider.delivery d
   where d.endpoint = $2::int8 and d.id + 0 > $5::int8
     and (d.due_at is null or d.due_at <= now())
-  order by d.id + 0 limit $6::int4 for no key update skip locked
+  order by d.id + 0 limit $6::int4 /*plain*/ for no key update skip locked /*end*/
 ), changed as (
   update postrider.delivery d set state = 'held', due_at = 'infinity'
   from slice
   where d.partition = any(array[slice.partition]) and d.id = slice.id
     and d.due_at is distinct from 'infinity'
-    and exists (select from postrider.partition p
+    /*citus: and (d.due_at is null or d.due_at <= now()) */
+    and exists (select 1 from postrider.partition p
                 where p.id = $3::int2 and p.owner = $1::uuid
-                  and p.epoch = $4::int8)
+                  and p.epoch = $4::int8
+                  /*citus: and pg_current_xact_id() is not null */)
   returning 1)
 select max(id), count(*)::int4, (select count(*) from changed)::int4 from slice)"};
 
@@ -59,11 +63,11 @@ with slice as materialized (
   select d.partition, d.id from postrider.delivery d
   where d.endpoint = $2::int8 and d.id + 0 > $5::int8
     and d.id <> all($7::int8[])
-  order by d.id + 0 limit $6::int4 for update skip locked
+  order by d.id + 0 limit $6::int4 /*plain*/ for update skip locked /*end*/
 ), gone as (
   delete from postrider.delivery d using slice
   where d.partition = any(array[slice.partition]) and d.id = slice.id
-    and exists (select from postrider.partition p
+    and exists (select 1 from postrider.partition p
                 where p.id = $3::int2 and p.owner = $1::uuid
                   and p.epoch = $4::int8)
   returning d.*

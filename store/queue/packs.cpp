@@ -27,6 +27,14 @@ std::string attempts_of(std::string_view delivery) {
                                block_of(delivery), delivery));
 }
 
+std::string attempts_among(std::string_view deliveries) {
+  return from_both(
+      fmt::format("delivery = any({})", deliveries),
+      fmt::format("block = any(array(select {0} from unnest({1}) as w(id))) "
+                  "and deliveries && {1}",
+                  block_of("w.id"), deliveries));
+}
+
 std::string attempts_of_event(std::string_view event, std::string_view first,
                               std::string_view last) {
   return from_both(fmt::format("delivery between {} and {} and event = {}",

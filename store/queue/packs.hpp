@@ -19,6 +19,9 @@ std::string block_of(std::string_view delivery);
 /// A subquery with the attempts of one delivery, packed or not.
 std::string attempts_of(std::string_view delivery);
 
+/// The same for the deliveries in an array.
+std::string attempts_among(std::string_view deliveries);
+
 /// A subquery with an event's attempts, packed or not, for the deliveries from
 /// `first` to `last`.
 std::string attempts_of_event(std::string_view event, std::string_view first,

@@ -22,6 +22,7 @@ constexpr int next_column = 16;
 // The same place in `statements::sweep` and `statements::read_lagging`.
 constexpr int walked_column = 14;
 constexpr int owner_column = 14;
+constexpr int share_column = 15;
 
 constexpr auto infinity = std::numeric_limits<std::int64_t>::max();
 
@@ -39,6 +40,33 @@ void set_owner(delivery& row, std::int64_t partition) {
   const auto home = row.home();
   row.partition = static_cast<std::uint16_t>(partition);
   row.moved_from = home == row.partition ? std::nullopt : std::optional{home};
+}
+
+/// The rows of shares. On Citus an endpoint that has moved can return `room`
+/// rows from each of its partitions, of which only the first count.
+std::vector<delivery> rows_of_shares(const pg::rows& from,
+                                     std::span<const lagging> wanted) {
+  std::vector<delivery> out;
+  out.reserve(static_cast<std::size_t>(from.size()));
+  std::vector<int> taken(wanted.size());
+  for (int row = 0; row < from.size(); ++row) {
+    if (from.null(row, id_column))
+      continue;
+    const auto share =
+        static_cast<std::size_t>(from.int8(row, share_column) - 1);
+    if (taken.at(share)++ < wanted[share].room)
+      set_owner(out.emplace_back(read_delivery(from, row)),
+                from.int2(row, owner_column));
+  }
+  return out;
+}
+
+/// Adds the parameters of `statements::committed`.
+template <class Position>
+pg::params& add_snapshot(pg::params& to, const std::optional<Position>& at) {
+  if (at)
+    to.bytes(at->snapshot).bytes(std::to_string(at->ids.seen.next));
+  return to;
 }
 
 } // namespace
@@ -99,7 +127,10 @@ reader::impl::impl(database where)
     : link{where,
            {.application_name = "postrider reader",
             .settings = statements::reader_settings()}},
-      writer{std::move(where), {.application_name = "postrider numbering"}} {}
+      writer{std::move(where), {.application_name = "postrider numbering"}},
+      workers{link,
+              {.application_name = "postrider reader",
+               .settings = statements::reader_settings()}} {}
 
 reader::reader(database where)
     : impl_{std::make_unique<impl>(std::move(where))} {}
@@ -113,19 +144,37 @@ void reader::impl::expect_the_same() {
     throw error{error::kind::transient, "the database connection was reset"};
 }
 
-new_rows reader::impl::peek() {
+reader::impl::position reader::impl::peek() {
   const auto found = link.run(statements::peek, {});
-  new_rows out;
-  out.allocated = found.int8(0, 0);
-  out.seen = parse_snapshot(found.bytes(0, 1));
-  set_next(out.seen, found.int4(0, 2));
+  position out{{}, std::string{found.bytes(0, 1)}, found.micros(0, 3)};
+  out.ids.allocated = found.int8(0, 0);
+  out.ids.distributed = link.distributed();
+  out.ids.seen = parse_snapshot(out.snapshot);
+  set_next(out.ids.seen, found.int4(0, 2));
   return out;
 }
 
-/// Rows, and the one of `peek` among them.
-new_rows reader::impl::rows_seen(const pg::rows& found) {
+std::optional<reader::impl::position> reader::impl::committed_position() {
+  if (!link.distributed())
+    return std::nullopt;
+  // A transaction that a worker began can be reported as committed while it is
+  // still prepared on the coordinator, and so running in the snapshot.
+  link.run(statements::await_commits, {});
+  auto out = peek();
+  workers.run_on_each(statements::await_commits);
+  return out;
+}
+
+pg::rows reader::impl::run(const std::optional<position>& at,
+                           const pg::statement& what, const pg::params& given) {
+  return at ? workers.run(what, given) : link.run(what, given);
+}
+
+/// Rows, and `at` or the row of `peek` among them.
+new_rows reader::impl::rows_seen(const pg::rows& found,
+                                 const std::optional<position>& at) {
   expect_the_same();
-  new_rows out;
+  auto out = at ? at->ids : new_rows{};
   out.rows = all_of(found);
   for (int row = 0; row < found.size(); ++row) {
     if (!found.null(row, id_column))
@@ -139,15 +188,16 @@ new_rows reader::impl::rows_seen(const pg::rows& found) {
 }
 
 new_rows reader::peek() {
-  auto out = impl_->peek();
+  auto out = impl_->peek().ids;
   impl_->expect_the_same();
   return out;
 }
 
 std::int64_t reader::start_of(std::span<const std::uint16_t> partitions) {
   // Read first: what is given out afterwards is above it, seen or not.
-  const auto allocated = impl_->peek().allocated;
+  const auto allocated = impl_->peek().ids.allocated;
   impl_->opened = impl_->link.opened();
+  impl_->committed_position();
   auto where = array_of(partitions);
   const auto found =
       impl_->link.run(statements::start_of, pg::params{}.add(where));
@@ -160,10 +210,11 @@ new_rows reader::read(std::span<const std::uint16_t> partitions,
                       std::span<const std::int64_t> skip, int limit) {
   auto where = array_of(partitions);
   auto without = array_of(skip);
-  const auto found = impl_->link.run(
-      statements::read,
-      pg::params{}.add(where).int8(after).int8(upto).add(without).int4(limit));
-  return impl_->rows_seen(found);
+  const auto at = impl_->committed_position();
+  pg::params given;
+  given.add(where).int8(after).int8(upto).add(without).int4(limit);
+  return impl_->rows_seen(
+      impl_->run(at, statements::read, add_snapshot(given, at)), at);
 }
 
 new_rows reader::leap(std::span<const std::uint16_t> partitions,
@@ -171,9 +222,11 @@ new_rows reader::leap(std::span<const std::uint16_t> partitions,
                       std::span<const std::int64_t> skip) {
   auto where = array_of(partitions);
   auto without = array_of(skip);
-  return impl_->rows_seen(impl_->link.run(
-      statements::leap,
-      pg::params{}.add(where).int8(after).int8(upto).add(without)));
+  const auto at = impl_->committed_position();
+  pg::params given;
+  given.add(where).int8(after).int8(upto).add(without);
+  return impl_->rows_seen(
+      impl_->link.run(statements::leap, add_snapshot(given, at)), at);
 }
 
 std::vector<delivery> reader::read_lagging(std::span<const lagging> wanted,
@@ -192,20 +245,14 @@ std::vector<delivery> reader::read_lagging(std::span<const lagging> wanted,
     held.boolean(share.held);
     unattempted.boolean(share.unattempted);
   }
+  const auto at = impl_->committed_position();
+  pg::params given;
+  given.add(partitions).add(endpoints).add(after).add(room).int8(upto);
+  given.add(held).add(unattempted);
   const auto found =
-      impl_->link.run(statements::read_lagging, pg::params{}
-                                                    .add(partitions)
-                                                    .add(endpoints)
-                                                    .add(after)
-                                                    .add(room)
-                                                    .int8(upto)
-                                                    .add(held)
-                                                    .add(unattempted));
+      impl_->run(at, statements::read_lagging, add_snapshot(given, at));
   impl_->expect_the_same();
-  auto out = all_of(found);
-  for (std::size_t row = 0; row < out.size(); ++row)
-    set_owner(out[row], found.int2(static_cast<int>(row), owner_column));
-  return out;
+  return rows_of_shares(found, wanted);
 }
 
 std::vector<health_notice>
@@ -226,11 +273,14 @@ due_rows reader::read_due(std::span<const std::uint16_t> partitions,
                           std::span<const std::int64_t> skip, int limit) {
   auto where = array_of(partitions);
   auto without = array_of(skip);
-  const auto found = impl_->link.run(
-      statements::read_due,
-      pg::params{}.add(where).micros(after).add(without).int4(limit));
+  const auto at = impl_->committed_position();
+  pg::params given;
+  given.add(where).micros(after).add(without).int4(limit);
+  if (at)
+    given.micros(at->now);
+  const auto found = impl_->run(at, statements::read_due, given);
   due_rows out;
-  out.now = found.micros(0, now_column);
+  out.now = at ? at->now : found.micros(0, now_column);
   out.rows = all_of(found);
   out.upto = std::ssize(out.rows) < limit || out.rows.empty()
                  ? out.now
@@ -249,20 +299,24 @@ due_rows reader::read_due(std::span<const lagging> wanted) {
     after.micros(share.after);
     room.int4(share.room);
   }
-  const auto found = impl_->link.run(
-      statements::read_due_lagging,
-      pg::params{}.add(partitions).add(endpoints).add(after).add(room));
-  const auto now = found.micros(0, now_column);
-  return {now, all_of(found), now};
+  const auto at = impl_->committed_position();
+  pg::params given;
+  given.add(partitions).add(endpoints).add(after).add(room);
+  if (at)
+    given.micros(at->now);
+  const auto found = impl_->run(at, statements::read_due_lagging, given);
+  const auto now = at ? at->now : found.micros(0, now_column);
+  return {now, rows_of_shares(found, wanted), now};
 }
 
 swept_rows reader::sweep(std::uint16_t partition, std::int64_t after,
                          int limit) {
-  const auto found = impl_->link.run(
-      statements::sweep, pg::params{}
-                             .int2(static_cast<std::int16_t>(partition))
-                             .int8(after)
-                             .int4(limit));
+  const auto at = impl_->committed_position();
+  pg::params given;
+  given.int2(static_cast<std::int16_t>(partition)).int8(after).int4(limit);
+  if (at)
+    given.int8(at->ids.allocated);
+  const auto found = impl_->run(at, statements::sweep, add_snapshot(given, at));
   impl_->expect_the_same();
   swept_rows out;
   out.rows = all_of(found);

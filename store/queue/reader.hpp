@@ -32,6 +32,7 @@ struct new_rows {
   /// Highest delivery id ever given out, read no later than `seen`.
   std::int64_t allocated = 0;
   std::vector<delivery> rows; ///< by id
+  bool distributed = false;   ///< the database is on Citus
 };
 
 /// The share of one endpoint that lags behind the node's cursor.

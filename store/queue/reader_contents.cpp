@@ -151,8 +151,11 @@ std::unordered_map<uuid, event_ptr> reader::events(std::span<const uuid> ids) {
   for (const auto& id : ids)
     wanted.id(id);
   const auto [lowest, highest] = std::minmax_element(ids.begin(), ids.end());
-  const auto found = impl_->link.run(
-      statements::events, pg::params{}.add(wanted).id(*lowest).id(*highest));
+  pg::params given;
+  given.add(wanted).id(*lowest).id(*highest);
+  const auto found = impl_->link.distributed()
+                         ? impl_->workers.run(statements::events, given)
+                         : impl_->link.run(statements::events, given);
   out.reserve(static_cast<std::size_t>(found.size()));
   for (int row = 0; row < found.size(); ++row) {
     if (auto event = read_event(found, row))

@@ -1,10 +1,12 @@
 #pragma once
 
+#include "store/citus/workers.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/reader.hpp"
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -14,13 +16,26 @@ class reader::impl {
 public:
   explicit impl(database where);
 
-  new_rows peek();
-  new_rows rows_seen(const pg::rows& found);
+  struct position {
+    new_rows ids; ///< without rows
+    std::string snapshot;
+    std::int64_t now = 0;
+  };
+
+  position peek();
+  /// Nothing on plain PostgreSQL. On Citus, a position such that every
+  /// transaction that had ended by then has committed on all workers.
+  std::optional<position> committed_position();
+  /// On a worker if there is a position.
+  pg::rows run(const std::optional<position>& at, const pg::statement& what,
+               const pg::params& given);
+  new_rows rows_seen(const pg::rows& found, const std::optional<position>& at);
   /// Throws when the connection is not the one of the last start.
   void expect_the_same();
 
   pg::connection link;
   pg::connection writer;    ///< opened only for sequence numbers
+  citus::workers workers;
   std::uint64_t opened = 0; ///< as of the last start
 
   /// Builds endpoints of what a statement found, and notes which are locked.

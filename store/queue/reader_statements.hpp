@@ -1,8 +1,11 @@
 #pragma once
 
 #include "store/catalog/endpoint_columns.hpp"
+#include "store/citus/dialect.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/health_rows.hpp"
+
+#include <fmt/core.h>
 
 #include <string>
 #include <vector>
@@ -21,7 +24,8 @@
   "coalesce(d.moved_to, d.partition), (d.blocked_at is not null)::int, "       \
   "(d.overtaken is true)::int, coalesce(d.sequence, 0), "                      \
   "coalesce(d.stream_order, 0), coalesce(d.scheduled_as, 0), "                 \
-  "coalesce(postrider.epoch_ms(d.scheduled_for), 0) * 1000] end, d.ctid"
+  "coalesce(postrider.epoch_ms(d.scheduled_for), 0) * 1000] end, "             \
+  "/*plain*/ d.ctid /*end*/ /*citus: '(0,0)'::tid */"
 #define POSTRIDER_NO_DELIVERY                                                  \
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
   "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \
@@ -34,6 +38,16 @@
   "pg_current_snapshot()::text, age('3'::xid)"
 
 namespace postrider::store::statements {
+
+/// On Citus: whether the row's transaction had ended in the coordinator's
+/// snapshot, which is the parameter `n`. The next one is the transaction id
+/// that came next; a row with a later id was restored from another cluster.
+inline std::string committed(const char* alias, int n) {
+  return fmt::format("/*citus: and (pg_visible_in_snapshot({0}.writer, "
+                     "${1}::text::pg_snapshot) "
+                     "or {0}.writer >= ${2}::text::xid8) is not false */",
+                     alias, n, n + 1);
+}
 
 // Endpoints to be left out are a subselect, which the server hashes; an array
 // that is not known when a plan is made it would compare one by one.
@@ -56,91 +70,120 @@ inline std::vector<std::string> reader_settings() {
 }
 
 /// One row: the highest id given out, the snapshot, and the transaction id that
-/// comes next (`age` counts to it), read after the snapshot was taken.
-inline constexpr pg::statement peek{"peek", "select " POSTRIDER_POSITION};
+/// comes next (`age` counts to it), read after the snapshot was taken; then the
+/// time.
+inline constexpr pg::statement peek{"peek",
+                                    "select " POSTRIDER_POSITION ", now()"};
 
 /// The row of `peek`, under the same snapshot as the rows behind it.
-inline constexpr pg::statement read{"read", R"(
-select )" POSTRIDER_NO_DELIVERY R"(,
+inline const std::string read_sql = fmt::format(
+    R"(
+/*plain*/ select )" POSTRIDER_NO_DELIVERY R"(,
        )" POSTRIDER_POSITION R"(
-union all
+union all /*end*/
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(, null, null, null
  from postrider.delivery d
  where d.partition = any($1::int2[]) and d.id > $2::int8 and d.id <= $3::int8
-   and d.due_at is null
+   and d.due_at is null {}
    and d.endpoint not in (select unnest($4::int8[]))
- order by d.id limit $5::int4))"};
+ order by d.id limit $5::int4))",
+    committed("d", 6));
+inline const pg::statement read{"read", read_sql.c_str()};
 
 /// The first row that `read` would have, with the row of `peek`. The endpoints
 /// of a partition are those of its deliveries.
-inline constexpr pg::statement leap{"leap", R"(
-select )" POSTRIDER_NO_DELIVERY R"(,
+inline constexpr const char* leap_from = R"((
+   select id, partition from postrider.endpoint
+   where partition = any($1::int2[])
+     and id not in (select unnest($4::int8[]))) e)";
+inline const std::string leap_sql = fmt::format(
+    R"(
+/*plain*/ select )" POSTRIDER_NO_DELIVERY R"(,
        )" POSTRIDER_POSITION R"(
-union all
+union all /*end*/
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(, null, null, null
- from postrider.endpoint e
+ from {}
  cross join lateral (
-   select ctid, * from postrider.delivery q
+   select /*plain*/ ctid, /*end*/ * from postrider.delivery q
    where q.endpoint = e.id and q.id + 0 > $2::int8 and q.id + 0 <= $3::int8
-     and q.due_at is null
+     and q.due_at is null {}{}
    order by q.id + 0 limit 1) d
- where e.partition = any($1::int2[])
-   and e.id not in (select unnest($4::int8[]))
- order by d.id limit 1))"};
+ order by d.id limit 1))",
+    citus::per_partition(leap_from, "e"), citus::at_home("q", "e"),
+    committed("q", 5));
+inline const pg::statement leap{"leap", leap_sql.c_str()};
 
-/// A lateral join from an array: of the hot statements this and `start_of` are
-/// the ones that a distributed PostgreSQL would have to run as one statement
-/// for each wanted share. A held row belongs to the partition that asks for it,
-/// even if it was stored in another before its endpoint moved.
-inline constexpr pg::statement read_lagging{"read_lagging", R"(
-select )" POSTRIDER_DELIVERY_COLUMNS R"(, w.partition
-from unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[],
-            $7::bool[])
-       as w(partition, endpoint, after, room, held, unattempted)
+/// A held row belongs to the partition that asks for it, even if it was stored
+/// in another before its endpoint moved.
+inline constexpr const char* read_lagging_from = R"(
+  unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[], $7::bool[])
+    with ordinality
+    as w(partition, endpoint, after, room, held, unattempted, share))";
+inline const std::string read_lagging_sql = fmt::format(
+    R"(
+select )" POSTRIDER_DELIVERY_COLUMNS R"(, w.partition, w.share
+from {}
 cross join lateral (
-  select ctid, * from postrider.delivery q
+  select /*plain*/ ctid, /*end*/ * from postrider.delivery q
   where q.endpoint = w.endpoint and q.id + 0 > w.after
     and q.id + 0 <= $5::int8
     and (q.due_at is null and +q.partition = w.partition
          or w.held and q.due_at = 'infinity')
-    and (q.attempts = 0 or not w.unattempted)
-  order by q.id + 0 limit w.room) d)"};
+    and (q.attempts = 0 or not w.unattempted) {}{}
+  order by q.id + 0 limit w.room) d
+/*citus: order by w.share, d.id */)",
+    citus::per_endpoint(read_lagging_from, "w"), citus::at_home("q", "w"),
+    committed("q", 8));
+inline const pg::statement read_lagging{"read_lagging",
+                                        read_lagging_sql.c_str()};
 
 /// By the index on due_at alone: it ends at the limit however much is due. The
-/// first row tells the time.
+/// first row tells the time; on Citus the coordinator's is a parameter.
 inline constexpr pg::statement read_due{"read_due", R"(
-select )" POSTRIDER_NO_DELIVERY R"(
-union all
+/*plain*/ select )" POSTRIDER_NO_DELIVERY R"(
+union all /*end*/
 (select )" POSTRIDER_DELIVERY_COLUMNS R"(
  from postrider.delivery d
- where d.due_at > $2::timestamptz and d.due_at <= now()
+ where d.due_at > $2::timestamptz
+   and d.due_at <= /*plain*/ now() /*end*/ /*citus: $5::timestamptz */
    and d.due_at < 'infinity'
    and coalesce(d.moved_to, d.partition) = any($1::int2[])
    and d.endpoint not in (select unnest($3::int8[]))
  order by d.due_at limit $4::int4))"};
 
-/// Due retries of single endpoints. The first row gives the time.
-inline constexpr pg::statement read_due_lagging{"read_due_lagging", R"(
-select )" POSTRIDER_NO_DELIVERY R"(
-union all
-select )" POSTRIDER_DELIVERY_COLUMNS R"(
-from unnest($1::int2[], $2::int8[], $3::timestamptz[], $4::int4[])
-       as w(partition, endpoint, after, room)
+/// Due retries of single endpoints. The time is as in `read_due`.
+inline constexpr const char* read_due_lagging_from = R"(
+  unnest($1::int2[], $2::int8[], $3::timestamptz[], $4::int4[])
+    with ordinality as w(partition, endpoint, after, room, share))";
+inline const std::string read_due_lagging_sql = fmt::format(
+    R"(
+/*plain*/ select )" POSTRIDER_NO_DELIVERY R"(, null::int2, null::int8
+union all /*end*/
+select )" POSTRIDER_DELIVERY_COLUMNS R"(, w.partition, w.share
+from {}
 cross join lateral (
-  select ctid, * from postrider.delivery q
+  select /*plain*/ ctid, /*end*/ * from postrider.delivery q
   where q.endpoint + 0 = w.endpoint and q.state = 'retrying'
-    and q.due_at > w.after and q.due_at <= now()
-    and coalesce(q.moved_to, q.partition) = w.partition
-  order by q.due_at limit w.room) d)"};
+    and q.due_at > w.after
+    and q.due_at <= /*plain*/ now() /*end*/ /*citus: $5::timestamptz */
+    and coalesce(q.moved_to, q.partition) = w.partition {}
+  order by q.due_at limit w.room) d
+/*citus: order by w.share, d.due_at */)",
+    citus::per_endpoint(read_due_lagging_from, "w"), citus::at_home("q", "w"));
+inline const pg::statement read_due_lagging{"read_due_lagging",
+                                            read_due_lagging_sql.c_str()};
 
 /// The limit is on what is walked, and not on what is found: whole partitions
 /// may be held. The first row tells the id of the last one walked, or nothing
 /// at the partition's end. Blocked rows are included if what blocked them has
-/// gone without releasing them.
-inline constexpr pg::statement sweep{"sweep", R"(
+/// gone without releasing them. On Citus `blocker_of` queries other servers, so
+/// the row's own shard is searched first.
+inline const std::string sweep_sql = fmt::format(
+    R"(
 with walked as materialized (
-  select ctid, * from postrider.delivery d
+  select /*plain*/ ctid, /*end*/ * from postrider.delivery d
   where d.partition = $1::int2 and d.id > $2::int8
+    /*citus: and d.id <= $4::int8 */ {}
   order by d.id limit $3::int4)
 select )" POSTRIDER_NO_DELIVERY R"(,
        case when count(*) = $3::int4 then max(id) end
@@ -150,17 +193,33 @@ union all
  from walked d
  where d.due_at is null or d.due_at <= now()
     or d.blocked_at is not null and d.state = 'retrying'
+       /*citus: and not exists (
+         select from postrider.delivery b
+         where b.partition = $1::int2 and -b.endpoint = -d.endpoint
+           and b.stream = d.stream and b.due_at is not null
+           and b.overtaken is null
+           and coalesce(b.stream_order, b.id * 16384)
+               < coalesce(d.stream_order, d.id * 16384)) */
        and postrider.blocker_of(d.endpoint, d.stream,
                                 coalesce(d.stream_order, d.id * 16384)) is null
- order by d.id))"};
+ order by d.id))",
+    committed("d", 5));
+inline const pg::statement sweep{"sweep", sweep_sql.c_str()};
 
-inline constexpr pg::statement start_of{"start_of", R"(
+inline const std::string start_of_sql = fmt::format(
+    R"(
 select min(d.id) - 1
-from unnest($1::int2[]) as w(partition)
+from {}
 cross join lateral (
   select q.id from postrider.delivery q
-  where q.partition = w.partition and q.due_at is null
-  order by q.id limit 1) d)"};
+  where q.partition = w.partition and q.due_at is null {}
+  order by q.id limit 1) d)",
+    citus::per_partition("unnest($1::int2[]) as w(partition)", "w"),
+    citus::at_home("q", "w"));
+inline const pg::statement start_of{"start_of", start_of_sql.c_str()};
+
+inline constexpr pg::statement await_commits{
+    "await_commits", "select postrider.await_commits()"};
 
 /// The bounds are those of the array: with them alone the server knows which
 /// days to look into before it starts.
@@ -168,8 +227,9 @@ inline constexpr pg::statement events{"events", R"(
 select id, type, content_type, headers::text, traceparent, payload,
        erased_at is not null, key, correlation_id, producer, schema_version,
        ordering_key, occurred_at
-from postrider.event
-where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid)"};
+/*plain*/ from postrider.event
+where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid /*end*/
+/*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */)"};
 
 /// Endpoints for which something is to be done now, whether or not they have
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells
@@ -180,9 +240,7 @@ inline constexpr pg::statement health_due{"health_due", R"(
 select w.endpoint, w.partition, w.held
 from (
   select h.endpoint, h.partition, h.state, h.retire_at, h.shedding,
-         exists (select from postrider.delivery d
-                 where d.endpoint = h.endpoint and d.due_at = 'infinity')
-           as held
+         exists (select from postrider.held_deliveries(h.endpoint, 1)) as held
   from postrider.endpoint_health h
   where least(h.trial_at, h.retire_at) <= now() and not h.paused
     and h.partition = any($1::int2[])

@@ -1,12 +1,14 @@
 #include "store/queue/settler.hpp"
 
 #include "core/failpoint.hpp"
+#include "store/citus/workers.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/settle_parameters.hpp"
 #include "store/queue/settler_statements.hpp"
 
 #include <algorithm>
 #include <set>
+#include <thread>
 #include <utility>
 
 namespace postrider::store {
@@ -47,14 +49,18 @@ pg::array addresses(std::span<const settlement> batch) {
   return out;
 }
 
+pg::connection::options settler_options() {
+  return {.application_name = "postrider settler",
+          .settings = statements::settler_settings()};
+}
+
 } // namespace
 
 class settler::impl {
 public:
   impl(database where, uuid node, std::string node_name, bool may_pack)
-      : link_{std::move(where),
-              {.application_name = "postrider settler",
-               .settings = statements::settler_settings()}},
+      : link_{std::move(where), settler_options()},
+        workers_{link_, settler_options()},
         node_{node},
         name_{std::move(node_name)},
         may_pack_{may_pack} {}
@@ -64,7 +70,14 @@ public:
   settled settle(std::span<const settlement> batch) {
     unreported_.insert(committed_.begin(), committed_.end());
     committed_.clear();
+    std::this_thread::sleep_until(paused_until_);
+    const auto began = clock::now();
     auto out = write_batch(batch);
+    // On Citus each batch costs a statement per shard, so small ones are paced.
+    if (!batch.empty() && batch.size() < large_batch && distributed_)
+      paused_until_ = clock::now()
+                      + std::min<clock::duration>(3 * (clock::now() - began),
+                                                  longest_pause);
     committed_.clear();
     for (std::size_t i = 0; i < batch.size() && !unreported_.empty(); ++i)
       if (unreported_.erase({batch[i].delivery, batch[i].attempts}) > 0)
@@ -73,6 +86,10 @@ public:
   }
 
 private:
+  using clock = std::chrono::steady_clock;
+  static constexpr std::size_t large_batch = 1'500;
+  static constexpr std::chrono::milliseconds longest_pause{150};
+
   using writer = settled (impl::*)(std::span<const settlement>);
   using delivery_attempt = std::pair<std::int64_t, int>;
 
@@ -117,7 +134,7 @@ private:
       return {};
     if (!std::ranges::all_of(batch, plain_success))
       return write(statements::settle, parameters(batch, true), batch);
-    if (!std::ranges::all_of(batch, has_address))
+    if (!addressable(batch))
       return write_by_key(batch);
     auto out = write_by_address(statements::settle_by_address, batch);
     // A row that was not at its address may only have moved.
@@ -126,8 +143,13 @@ private:
     return out;
   }
 
+  /// Citus cannot find a row by its address.
+  bool addressable(std::span<const settlement> batch) {
+    return std::ranges::all_of(batch, has_address) && !link_.distributed();
+  }
+
   settled write_packs(std::span<const settlement> batch) {
-    return std::ranges::all_of(batch, has_address)
+    return addressable(batch)
                ? write_by_address(statements::pack_by_address, batch)
                : write(statements::pack_by_key, parameters(batch, false),
                        batch);
@@ -171,13 +193,20 @@ private:
         return link_.run({what.name, failpoint::altered(what.sql, ") is true",
                                                         ") is not null")},
                          given));
-    return link_.run(what, given);
+    // The other statements need no table that only the coordinator has.
+    distributed_ = link_.distributed();
+    return distributed_ && &what != &statements::settle
+               ? workers_.run(what, given)
+               : link_.run(what, given);
   }
 
   pg::connection link_;
+  citus::workers workers_;
   uuid node_;
   std::string name_;
   bool may_pack_;
+  bool distributed_ = false;
+  clock::time_point paused_until_{};
   std::vector<delivery_attempt> committed_; ///< by the current call
   std::set<delivery_attempt> unreported_;   ///< by calls that then threw
 };

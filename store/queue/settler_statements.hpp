@@ -35,6 +35,15 @@ inline std::string succeeded_sql(const std::string& more_columns,
                                  const std::string& record) {
   return R"(
 with ended as (
+  /*citus:
+  select ($5::int8[])[place] as id, endpoint, event,
+         ($3::int2[])[place] as partition, ($6::int2[])[place] as attempts,
+         ($7::int4[])[place] as n, ($8::int2[])[place] as status,
+         ($9::int4[])[place] as duration_ms, ($10::int4[])[place] as ago_ms,
+         ($11::int8[])[place] as version
+  from postrider.delete_settled($1::uuid, $3::int2[], $4::int8[], $5::int8[],
+                                $6::int2[]) */
+  /*plain*/
   delete from postrider.delivery d
   using (select unnest($3::int2[]) as partition, unnest($4::int8[]) as epoch,
                 unnest($5::int8[]) as delivery, unnest($6::int2[]) as attempts,
@@ -49,6 +58,7 @@ with ended as (
          + match + R"(
   returning d.id, d.endpoint, d.event, d.partition, d.attempts,
             g.n, g.status, g.duration_ms, g.ago_ms, g.version
+  /*end*/
 ), noted as ()"
          + record + R"()
 select array(select n::int8 from ended))";
@@ -111,14 +121,25 @@ inline const pg::statement pack_by_address{"pack_by_address",
 /// deleted meanwhile is due at once, to end as cancelled.
 ///
 /// Strict streams advance in the same transaction, once all rows are written.
-/// Each gap timeout adds -1 to the result.
+/// Each gap timeout adds -1 to the result. The update uses only `given` and
+/// immutable functions, as Citus requires.
 inline constexpr pg::statement settle{"settle", R"(
 with given as materialized (
   select g.*, case when not g.hold then false
                    else coalesce((select h.intake <> 'queued'
                                   from postrider.endpoint_health h
                                   where h.endpoint = g.target), false)
-              end as held
+              end as held,
+         case when g.ended then null
+              when exists (select from postrider.endpoint e
+                           where e.id = g.target and e.deleted_at is not null)
+              then now()
+              when g.step not in ('block', 'block_held')
+              then now() + g.wait_ms * interval '1 ms' end as retry_at,
+         case when g.step <> 'forward' then g.partition
+              else (select e.partition from postrider.endpoint e
+                    where e.id = g.target) end as new_owner,
+         now() as moment
   from unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
               $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::text[],
               $13::text[], $14::text[], $15::bool[], $16::bool[], $17::int8[],
@@ -130,6 +151,7 @@ with given as materialized (
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
+    /*citus: and pg_current_xact_id() is not null */
 ), ended as (
   delete from postrider.delivery d using given g
   where g.ended and d.partition = any(array[g.home])
@@ -140,19 +162,14 @@ with given as materialized (
   set state = case when g.held then 'held' else 'retrying' end,
       attempts = d.attempts + g.sent::int,
       auth_retried = d.auth_retried or g.status in (401, 403) is true,
-      due_at = case when g.held then 'infinity'
-                    when exists (select from postrider.endpoint e
-                                 where e.id = g.target
-                                   and e.deleted_at is not null) then now()
-                    when g.step in ('block', 'block_held')
-                    then coalesce(d.blocked_at, now()) + interval '43800000 h'
-                    else now() + g.wait_ms * interval '1 ms' end,
+      due_at = case when g.held then 'infinity' else coalesce(
+                 g.retry_at,
+                 timezone('UTC', timezone('UTC', coalesce(d.blocked_at, g.moment))
+                                 + interval '43800000 h')) end,
       blocked_at = case when g.step in ('block', 'block_held')
-                        then coalesce(d.blocked_at, now())
+                        then coalesce(d.blocked_at, g.moment)
                         when not g.sent then d.blocked_at end,
-      moved_to = nullif(case when g.step <> 'forward' then g.partition
-                             else (select e.partition from postrider.endpoint e
-                                   where e.id = g.target) end, g.home)
+      moved_to = nullif(g.new_owner, g.home)
   from given g
   where not g.ended and d.partition = any(array[g.home])
     and d.id = g.delivery and d.attempts = g.attempts
