@@ -56,6 +56,14 @@ check_result check_settings(const store::database_facts& found) {
           "an accepted event could be lost: set them to on"};
 }
 
+check_result check_workers(const std::vector<std::string>& problems) {
+  if (problems.empty())
+    return {"workers", verdict::ok, "all Citus workers are reachable"};
+  return {"workers", verdict::fail,
+          fmt::format("{}", fmt::join(problems, "; ")),
+          "nodes need every Citus worker"};
+}
+
 check_result check_connections(const store::database_facts& found) {
   check_result out{
       "connections", verdict::ok,
@@ -148,6 +156,8 @@ check_results check_database(const std::string& url,
     const auto found = store::facts_of(url);
     out.push_back({"database", verdict::ok, "reachable"});
     out.push_back(check_version(found));
+    if (found.worker_problems)
+      out.push_back(check_workers(*found.worker_problems));
     out.push_back(check_clock(found));
     out.push_back(check_settings(found));
     out.push_back(check_connections(found));

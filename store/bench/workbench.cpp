@@ -63,13 +63,13 @@ workbench::~workbench() = default;
 
 bool workbench::foreign(names tenants) {
   return impl_->ask<bool>(
-      R"(select exists (select from postrider.event
+      R"(select exists (select 1 from postrider.event
                         where tenant <> all ($1::text[])
                           and tenant <> 'postrider')
-             or exists (select from postrider.endpoint
+             or exists (select 1 from postrider.endpoint
                         where tenant <> all ($1::text[])
                           and deleted_at is null)
-             or exists (select from postrider.delivery as d
+             or exists (select 1 from postrider.delivery as d
                         left join postrider.endpoint as e on e.id = d.endpoint
                         where coalesce(e.tenant <> all ($1::text[]), true)))",
       text_array(tenants));
@@ -77,7 +77,7 @@ bool workbench::foreign(names tenants) {
 
 bool workbench::anything_open(names tenants) {
   return impl_->ask<bool>(
-      R"(select exists (select from postrider.delivery as d
+      R"(select exists (select 1 from postrider.delivery as d
          join postrider.endpoint as e on e.id = d.endpoint
          where e.tenant = any ($1::text[])))",
       text_array(tenants));
@@ -104,7 +104,7 @@ std::int64_t workbench::open(endpoint_ids endpoints) {
 bool workbench::anything_open(endpoint_ids endpoints) {
   // A walk of the index would cost a run more than its last deliveries: it
   // goes over all that has left and is not vacuumed yet.
-  return impl_->ask<bool>("select exists (select from postrider.delivery "
+  return impl_->ask<bool>("select exists (select 1 from postrider.delivery "
                           "where endpoint + 0 = any ($1::bigint[]))",
                           number_array(endpoints));
 }
@@ -153,13 +153,14 @@ workbench::undelivered(endpoint_ids endpoints) {
     std::vector<undelivered_event> all;
     for (const auto& row : work.exec_params(
              R"(select (select encode(substring(payload for 64), 'escape')
-                        from postrider.event where id = d.event), pending
-                from (select endpoint, event, true as pending
+                        from postrider.event_by_id(d.event)), pending
+                from (select * from (
+                      select endpoint, event, true as pending
                       from postrider.delivery
                       union all
                       select endpoint, event, false from postrider.attempt
-                      where final and outcome <> 'succeeded') as d
-                where endpoint = any ($1::bigint[]))",
+                      where final and outcome <> 'succeeded') as s
+                where endpoint = any ($1::bigint[]) offset 0) as d)",
              number_array(endpoints)))
       all.push_back({row[0].c_str(), row[1].as<bool>()});
     return all;
@@ -194,7 +195,7 @@ bool workbench::settle() {
 }
 
 bool workbench::in_use() {
-  return impl_->ask<bool>("select exists (select from postrider.partition "
+  return impl_->ask<bool>("select exists (select 1 from postrider.partition "
                           "where owner <> $1::uuid and expires_at > now())",
                           nobody);
 }

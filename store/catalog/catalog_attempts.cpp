@@ -3,6 +3,7 @@
 #include "store/catalog/operations.hpp"
 #include "store/catalog/scheduled.hpp"
 #include "store/catalog/type_pattern.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -136,7 +137,8 @@ public:
 
   pqxx::result run(pqxx::work& work) const {
     walk_only(work);
-    return work.exec_params(sql_, pqxx::prepare::make_dynamic_params(values_));
+    return work.exec_params(citus::sql_for(work, sql_),
+                            pqxx::prepare::make_dynamic_params(values_));
   }
 
   /// Where the next look begins after one that found too little; nothing when
@@ -183,14 +185,16 @@ private:
   // by time in search of them.
   std::string of_event(const uuid& event) {
     const auto id = bind(to_string(event)) + "::uuid";
-    const auto of = " from postrider.event where id = " + id + ")";
+    const auto of = " from postrider.event where id = " + id + " limit 1)";
     return fmt::format(
-        "(select * from {} f union all select l.* from postrider.replayed r "
-        "cross join lateral {} l where r.event = {} and l.event = r.event "
+        "(select * from {} f union all select * from {} l where l.event = {} "
         "offset 0)",
         packs::attempts_of_event(id, "(select first_delivery" + of,
                                  "(select last_delivery" + of),
-        packs::attempts_of("r.delivery"), id);
+        packs::attempts_among(
+            "array(select delivery from postrider.replayed where event = " + id
+            + ")"),
+        id);
   }
   std::string bind(std::int64_t value) { return bind(std::to_string(value)); }
   std::string moment(time_ms when) {
@@ -230,12 +234,12 @@ last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries) {
   const auto rows = db.state().link.run([&](pqxx::work& work) {
     walk_only(work);
     return work.exec_params(
-        fmt::format("select {} from unnest($1::int8[]) as w(delivery) "
-                    "cross join lateral (select a.* from {} a "
-                    "order by a.number desc limit 10) x "
+        fmt::format("select {} from (select a.*, row_number() over ("
+                    "partition by a.delivery order by a.number desc) as age "
+                    "from {} a) x "
                     "join postrider.endpoint e on e.id = x.endpoint "
-                    "order by x.delivery, x.number",
-                    columns, packs::attempts_of("w.delivery")),
+                    "where x.age <= 10 order by x.delivery, x.number",
+                    columns, packs::attempts_among("$1::int8[]")),
         number_array(deliveries));
   });
   std::vector<attempt_row> out;

@@ -2,6 +2,7 @@
 #include "store/catalog/operations.hpp"
 #include "store/catalog/portal_refusal.hpp"
 #include "store/catalog/scheduled.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <chrono>
@@ -20,16 +21,17 @@ constexpr int chunk = 5'000;
 // its way out. A retry that is not due yet is with nobody.
 constexpr const char* cancel_sql = R"(
 with chosen as (
-  select d.partition, d.id from postrider.delivery d
+  select d.partition, d.id, d.due_at from postrider.delivery d
   where d.endpoint = $2::int8 and d.id + 0 > $3::int8
     and (d.due_at > now() and d.due_at < 'infinity'
-         or not exists (select from postrider.partition p
+         or not exists (select 1 from postrider.partition p
                         where p.id = $1::int2 and p.owner is not null
                           and p.expires_at > now()))
-  order by d.id + 0 limit $4::int4 for update skip locked
+  order by d.id + 0 limit $4::int4 /*plain*/ for update skip locked /*end*/
 ), ended as (
   delete from postrider.delivery d using chosen c
   where d.partition = c.partition and d.id = c.id
+    and d.due_at is not distinct from c.due_at
   returning d.*
 ), noted as (
   insert into postrider.attempt (
@@ -87,7 +89,9 @@ void cancel_all(session& link, const deleted_endpoint& of) {
   } while (last > 0);
   do {
     last = link.run([&](pqxx::work& work) {
-      return work.exec_params1(cancel_sql, of.partition, of.key, last, chunk)[0]
+      return work
+          .exec_params1(citus::sql_for(work, cancel_sql), of.partition, of.key,
+                        last, chunk)[0]
           .as<std::int64_t>();
     });
   } while (last > 0);

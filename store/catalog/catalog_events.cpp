@@ -3,8 +3,11 @@
 #include "store/catalog/operations.hpp"
 #include "store/catalog/tenant_reuse.hpp"
 #include "store/catalog/type_pattern.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/queue/packs.hpp"
+
+#include <fmt/core.h>
 
 namespace postrider::store {
 
@@ -48,19 +51,34 @@ select array(select id from looked v
 
 // By the range of ids that an event's deliveries lie in, and the new ids of
 // those that were scheduled; each has ended once at least.
-const std::string ended_sql =
+const std::string ended_sql = fmt::format(
     R"(
-select v.id
-from unnest($1::uuid[]) as w(id)
-join postrider.event v on v.id = w.id
-where (select count(distinct a.delivery) from )"
-    + packs::attempts_of_event("v.id", "v.first_delivery", "v.last_delivery")
-    + R"( a where a.final)
-      + (select count(*) from postrider.replayed r
-         where r.event = v.id and r.scheduled_as + 0 is not null
-           and exists (select from )"
-    + packs::attempts_of("r.delivery") + R"( a where a.final))
-      >= v.deliveries)";
+with v as materialized (
+  select id, first_delivery, last_delivery, deliveries from postrider.event
+  where id = any($1::uuid[])
+), wanted as materialized (
+  select id as event, first_delivery as first, last_delivery as last from v
+  union all
+  select event, delivery, delivery from postrider.replayed
+  where event = any($1::uuid[]) and scheduled_as + 0 is not null
+), ended as materialized (
+  select w.event, a.delivery from wanted w
+  cross join lateral (
+    select delivery from postrider.attempt
+    where delivery between w.first and w.last and event = w.event and final
+    /*plain*/ offset 0 /*end*/) a
+  union
+  select w.event, p.delivery from wanted w
+  cross join lateral (
+    select delivery from postrider.packed_attempt
+    where block between {}{}{} and w.event = any(events)
+      and delivery between w.first and w.last and event = w.event
+    /*plain*/ offset 0 /*end*/) p
+)
+select id from (select id, deliveries from v
+                union all select event, null from ended) counted
+group by id having count(*) - 1 >= max(deliveries))",
+    packs::block_of("w.first"), " and ", packs::block_of("w.last"));
 
 event_row read_event(const pqxx::row& row) {
   event_row out;
@@ -180,7 +198,7 @@ std::vector<uuid> ended_events(catalog& db, const std::vector<uuid>& of) {
   const auto rows = db.state().link.run([&](pqxx::work& work) {
     work.exec0("set local enable_seqscan = off");
     walk_only(work);
-    return work.exec_params(ended_sql, text_array(ids));
+    return work.exec_params(citus::sql_for(work, ended_sql), text_array(ids));
   });
   std::vector<uuid> out;
   for (const auto& row : rows)

@@ -1,6 +1,7 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog_endpoints.hpp"
 #include "store/catalog/portal_refusal.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <fmt/core.h>
@@ -22,35 +23,37 @@ constexpr const char* operate_sql =
 // Each walks an index and ends at the limit. Event ids serve as times here, and
 // a delivery that was scheduled counts from its due time.
 constexpr const char* count_sql = R"(
-select (select count(*) from (select from postrider.delivery d
-        where d.endpoint = e.id limit $2::int4) o)::int4 as open,
-       (select count(*) from (select from postrider.delivery d
-        where d.endpoint = e.id and d.due_at = 'infinity'
-        limit $2::int4) h)::int4 as held,
+select (select count(*) from
+          /*plain*/ (select from postrider.delivery d
+                     where d.endpoint = e.id limit $2::int4) /*end*/
+          /*citus: postrider.open_deliveries(e.id, 0, $2::int4) */ o)::int4 as open,
+       (select count(*) from
+          /*plain*/ (select from postrider.delivery d
+                     where d.endpoint = e.id and d.due_at = 'infinity'
+                     limit $2::int4) /*end*/
+          /*citus: postrider.held_deliveries(e.id, $2::int4) */ h)::int4 as held,
        (select coalesce(postrider.uuid_at(d.scheduled_for), d.event)
-        from postrider.delivery d
-        where d.endpoint = e.id and d.due_at = 'infinity'
-        order by d.id + 0 limit 1) as oldest,
+        from postrider.held_deliveries(e.id, 1) d) as oldest,
        (extract(epoch from now()) * 1000)::int8 as now_ms,
        head.event as head_event,
        postrider.ms_until(now() + e.max_age) - postrider.ms_until(head.deadline)
          as head_age_ms,
        (select -postrider.ms_until(d.due_at)
-        from postrider.delivery d
-        where d.endpoint + 0 = e.id and d.state = 'retrying'
-          and d.due_at > '-infinity'
-        order by d.due_at limit 1) as retry_lag_ms,
+        from postrider.retrying_deliveries(e.id, '-infinity', 1) d)
+         as retry_lag_ms,
        (select b.causes[array_position(b.endpoints, e.id)]
         from postrider.partition p
         join postrider.node_bottleneck b on b.node = p.owner
         where p.id = e.partition and b.sampled_at > now() - interval '15 s')
          as bottleneck
 from postrider.endpoint e
-left join lateral (
+left join (
   select coalesce(postrider.uuid_at(d.scheduled_for), d.event) as event,
          d.deadline
   from postrider.delivery d
-  where d.endpoint = e.id and d.state <> 'retrying' and isfinite(d.deadline)
+  where d.endpoint = (select id from postrider.endpoint
+                      where public_id = $1::uuid)
+    and d.state <> 'retrying' and isfinite(d.deadline)
   order by d.id + 0 limit 1) head on true
 where e.public_id = $1::uuid and e.deleted_at is null)";
 
@@ -59,28 +62,18 @@ where e.public_id = $1::uuid and e.deleted_at is null)";
 constexpr const char* blocked_sql = R"(
 select -postrider.ms_until(w.blocked_at) as wait_ms, b.event,
        coalesce(b.scheduled_as / 256, b.id) as id,
-       coalesce(b.scheduled_as % 256, b.partition) as partition,
+       coalesce(b.scheduled_as % 256, b.home) as partition,
        b.state = 'held' as held
 from postrider.endpoint e
 cross join lateral (
   select d.blocked_at, d.stream from (
-    (select * from postrider.delivery d
-     where d.endpoint + 0 = e.id and d.state = 'retrying'
-       and d.due_at > '6000-01-01' order by d.due_at limit 1)
+    select * from postrider.retrying_deliveries(e.id, '6000-01-01', 1)
     union all
-    (select * from postrider.delivery d
-     where d.endpoint + 0 = e.id and d.state = 'retrying'
-       and d.due_at > now() order by d.due_at limit 1000)) d
+    select * from postrider.retrying_deliveries(e.id, now(), 1000)) d
   where d.blocked_at is not null order by d.blocked_at limit 1) w
 cross join lateral (
-  select d.* from postrider.strict_members(e.id) m
-  cross join lateral (
-    select d.id, d.partition, d.event, d.state, d.scheduled_as,
-           coalesce(d.stream_order, d.id * 16384) as place
-    from postrider.delivery d
-    where -d.endpoint = -m.member and d.stream = w.stream
-      and d.due_at is not null and d.overtaken is null
-    order by place limit 1) d
+  select d.* from postrider.strict_members(e.id) m,
+                  postrider.stream_blockers(m.member, w.stream, 1) d
   order by d.place limit 1) b
 where e.public_id = $1::uuid and e.ordering = 'strict')";
 
@@ -161,8 +154,8 @@ std::optional<open_row> count_open(catalog& db, const uuid& id) {
   return db.state().link.run([&](pqxx::work& work) -> std::optional<open_row> {
     walk_only(work);
     work.exec0("set local enable_seqscan = off");
-    const auto rows =
-        work.exec_params(count_sql, to_string(id), open_row::most + 1);
+    const auto rows = work.exec_params(citus::sql_for(work, count_sql),
+                                       to_string(id), open_row::most + 1);
     if (rows.empty())
       return std::nullopt;
     open_row out;

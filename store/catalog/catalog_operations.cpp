@@ -2,6 +2,7 @@
 #include "store/catalog/catalog_audit.hpp"
 #include "store/catalog/endpoints.hpp"
 #include "store/catalog/fresh_id.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/replay_query.hpp"
 
@@ -13,6 +14,8 @@ namespace {
 
 // A count is worth a second or so, not more.
 constexpr int counted_at_most = 200'000;
+// Each row costs round trips to the workers.
+constexpr int counted_on_citus = 2'000;
 
 constexpr const char* now_sql = R"(
 select (extract(epoch from now()) * 1000000)::int8 as now,
@@ -148,8 +151,9 @@ std::optional<replay_order> order_of(pqxx::work& work,
 
 replay_count count_of(pqxx::work& work, replay_order order) {
   order.at_once = true;
-  const auto row =
-      replay_query{order, counted_at_most, counted_at_most}.count(work);
+  const int most =
+      citus::is_distributed(work) ? counted_on_citus : counted_at_most;
+  const auto row = replay_query{order, most, most}.count(work);
   return {row["made"].as<std::int64_t>(), !row["more"].as<bool>()};
 }
 

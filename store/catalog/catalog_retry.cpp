@@ -27,10 +27,10 @@ where partition = $1::int2 and id = $2::int8 and due_at > now())";
 
 const std::string how_ended_sql = R"(
 select event, endpoint, outcome,
-       exists (select from postrider.event e
-               where e.id = event and e.erased_at is null) as kept,
-       exists (select from postrider.event e
-               where e.id = event and e.deliver_at > now()) as early
+       exists (select from postrider.event_summary(a.event) e
+               where e.erased_at is null) as kept,
+       exists (select from postrider.event_summary(a.event) e
+               where e.deliver_at > now()) as early
 from )" + packs::attempts_of("$2::int8")
                                   + R"( a
 where partition = $1::int2 and final

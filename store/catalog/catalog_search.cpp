@@ -1,5 +1,6 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/search.hpp"
+#include "store/citus/sessions.hpp"
 
 #include <algorithm>
 
@@ -16,7 +17,7 @@ constexpr const char* keyed_events_sql = R"(
 with tenants as (
   select id from postrider.tenant where $1::text is null or id = $1
   order by id limit $4::int4 + 1
-), probes as (
+), probes as /*citus: materialized */ (
   select t.id as tenant, key from (select id from tenants limit $4::int4) t,
                                   unnest($2::text[]) as key
   union all
@@ -28,7 +29,8 @@ select (select count(*) from tenants) <= $4::int4 as complete, found.event
 from (values (0)) as one left join (
   select k.event from probes p cross join lateral (
     select event from postrider.event_key
-    where tenant = p.tenant and key = p.key collate "C" limit 1) k
+    where tenant = p.tenant and key = p.key collate "C"
+    /*plain*/ limit 1 /*end*/) k
   order by k.event desc limit $5::int4) found on true)";
 
 constexpr const char* named_endpoints_sql = R"(
@@ -49,9 +51,9 @@ keyed_events find_events_by_key(catalog& db,
       forms.push_back(std::string{outbox_key_prefix} + text_of(source[0]) + ':'
                       + own_id);
     walk_only(work);
-    return work.exec_params(keyed_events_sql, tenant, text_array(forms), own_id,
-                            keyed_events::most_probes / std::ssize(forms),
-                            most_matches);
+    return work.exec_params(
+        citus::sql_for(work, keyed_events_sql), tenant, text_array(forms),
+        own_id, keyed_events::most_probes / std::ssize(forms), most_matches);
   });
   std::vector<uuid> ids;
   for (const auto& row : rows)

@@ -72,9 +72,7 @@ constexpr const char* find_sql =
 
 constexpr const char* oldest_sql = R"(
 select coalesce(postrider.uuid_at(d.scheduled_for), d.event)
-from postrider.endpoint e
-join lateral (select event, scheduled_for from postrider.delivery
-              where endpoint = e.id order by id + 0 limit 1) d on true
+from postrider.endpoint e, postrider.open_deliveries(e.id, 0, 1) d
 where e.public_id = $1::uuid)";
 
 std::vector<std::int64_t> read_counts(std::string_view text) {

@@ -39,18 +39,15 @@ returning coalesce(first_delivery, 0) as first,
 
 // Those that it was accepted with, and those that were made later.
 constexpr const char* open_sql = R"(
-select p.id as partition, d.id
-from postrider.partition p
-cross join lateral (
-  select id from postrider.delivery
-  where partition = p.id and id between $2::int8 and $3::int8
-    and event = $1::uuid
-  union all
-  select id from postrider.delivery
-  where partition = p.id
-    and id = any(array(select delivery from postrider.replayed
-                       where event = $1::uuid))
-    and event = $1::uuid) d)";
+select partition, id from postrider.delivery
+where partition = any(array(select id from postrider.partition))
+  and id between $2::int8 and $3::int8 and event = $1::uuid
+union all
+select partition, id from postrider.delivery
+where partition = any(array(select id from postrider.partition))
+  and id = any(array(select delivery from postrider.replayed
+                     where event = $1::uuid))
+  and event = $1::uuid)";
 
 // A receiver may have said it back.
 constexpr const char* responses_sql = R"(

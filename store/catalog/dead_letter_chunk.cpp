@@ -24,8 +24,7 @@ from (select a.delivery, a.partition from postrider.attempt a
 
 // By statements of their own, which see what others did before the turn came:
 // what is no dead letter any more is left alone.
-constexpr const char* listed_sql =
-    "where a.delivery = any({}::int8[]) and {} on conflict do nothing";
+constexpr const char* listed_sql = "where a.delivery = any({}::int8[]) and {}";
 
 constexpr const char* purge_sql = R"(
 with gone as materialized (

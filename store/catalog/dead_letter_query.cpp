@@ -1,6 +1,7 @@
 #include "store/catalog/dead_letter_query.hpp"
 
 #include "store/catalog/type_pattern.hpp"
+#include "store/citus/sessions.hpp"
 
 #include <fmt/core.h>
 
@@ -28,6 +29,7 @@ std::string not_replayed(std::string_view attempt) {
 std::string last_end(std::string_view attempt) {
   return fmt::format(" and not exists (select from postrider.attempt l "
                      "where l.delivery = {0}.delivery and l.final "
+                     "/*citus: and l.partition = {0}.partition */ "
                      "and l.number > {0}.number "
                      "and l.at > {0}.at - interval '2 h')",
                      attempt);
@@ -82,7 +84,8 @@ std::string dead_letter_query::bind(std::string value) {
 
 pqxx::result dead_letter_query::run(pqxx::work& work,
                                     const std::string& sql) const {
-  return work.exec_params(sql, pqxx::prepare::make_dynamic_params(values_));
+  return work.exec_params(citus::sql_for(work, sql),
+                          pqxx::prepare::make_dynamic_params(values_));
 }
 
 } // namespace postrider::store

@@ -36,9 +36,12 @@ std::string delivery_query::of_event(const delivery_filter& filter) {
     out += fmt::format(" and d.event < postrider.uuid_at({})",
                        bind_time(*filter.until));
   if (filter.large_tenant)
-    out += " and (select t.tenant from postrider.endpoint t "
-           "where t.id = d.endpoint) = "
-           + bind(filter.tenant.value());
+    out +=
+        fmt::format(" and /*plain*/ (select t.tenant from postrider.endpoint "
+                    "t where t.id = d.endpoint) = {0} /*end*/ "
+                    "/*citus: d.endpoint in (select id from "
+                    "postrider.endpoint where tenant = {0}) */",
+                    bind(filter.tenant.value()));
   if (filter.type)
     out += " and " + event_fits_type("d.event", bind(*filter.type));
   return out;
@@ -47,17 +50,19 @@ std::string delivery_query::of_event(const delivery_filter& filter) {
 std::string delivery_query::of_open(const delivery_filter& filter) {
   constexpr const char* last =
       " and (select {} from postrider.attempt a where a.delivery = d.id "
+      "/*citus: and a.partition = d.partition */ "
       "order by a.number desc limit 1) ";
   std::string out;
-  // What is open was not given up for any reason.
+  // What is open was not given up for any reason. Citus cannot plan a join with
+  // a branch that is known to be empty.
   if (filter.dead.reason)
-    out += " and false";
+    out += " and /*plain*/ false /*end*/ /*citus: d.id < 0 */";
   if (was_tried(filter))
     out += " and d.attempts > 0";
   if (filter.attempts)
     out += fmt::format(" and d.attempts >= {0}::int4 and {1} >= {0}::int4",
                        bind(std::to_string(*filter.attempts)),
-                       requests_made("d.id", "d.attempts"));
+                       requests_made("d.partition", "d.id", "d.attempts"));
   if (filter.status)
     out += fmt::format(fmt::runtime(last), "a.status")
            + fmt::format("between {}::int4 and {}::int4",
@@ -76,7 +81,7 @@ std::string delivery_query::of_ended(const delivery_filter& filter) {
     out += fmt::format(
         " and d.number + d.sent::int >= {0}::int4 and {1} >= {0}::int4",
         bind(std::to_string(*filter.attempts)),
-        requests_made("d.delivery", "d.number + d.sent::int"));
+        requests_made("d.partition", "d.delivery", "d.number + d.sent::int"));
   if (filter.status)
     out += fmt::format(" and d.status between {}::int4 and {}::int4",
                        bind(std::to_string(filter.status->first)),

@@ -2,10 +2,14 @@
 
 #include "core/retry/outcome.hpp"
 #include "store/catalog/scheduled.hpp"
+#include "store/citus/dialect.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
+
+#include <utility>
 
 namespace postrider::store {
 
@@ -54,7 +58,7 @@ struct id_range {
 /// An event's first deliveries lie in a range. Those that were made of it later
 /// are listed.
 std::vector<id_range> ranges_of(const std::string& event) {
-  const auto of = " from postrider.event where id = " + event + ")";
+  const auto of = " from postrider.event where id = " + event + " limit 1)";
   const auto first = "(select first_delivery" + of;
   const auto last = "(select last_delivery" + of;
   const auto later = [&](const std::string& column) {
@@ -84,6 +88,20 @@ bool names_endpoints(const std::string& scope) {
   return scope.find(" as endpoint ") != std::string::npos;
 }
 
+/// What comes before a walk of distributed rows, called `d`, and the condition
+/// that ties them to the scope.
+std::pair<std::string, std::string> walk_of(const std::string& scope) {
+  if (scope.empty())
+    return {"", "true"};
+  const bool by_endpoint = names_endpoints(scope);
+  return {
+      (by_endpoint ? citus::per_endpoint(scope, "s")
+                   : citus::per_partition(scope, "s"))
+          + " cross join lateral",
+      (by_endpoint ? "d.endpoint = s.endpoint" : "d.partition = s.partition")
+          + citus::at_home("d", "s")};
+}
+
 // As the index has it that is walked: by endpoint it is on `id + 0`.
 std::string open_key(const std::string& scope) {
   return names_endpoints(scope) ? "d.id + 0" : "d.id";
@@ -91,13 +109,14 @@ std::string open_key(const std::string& scope) {
 
 } // namespace
 
-std::string requests_made(std::string_view delivery,
+std::string requests_made(std::string_view partition, std::string_view delivery,
                           std::string_view numbered) {
   return fmt::format("case when {1} <= 0 then 0 else {1} - ("
                      "select count(*)::int from postrider.attempt n "
                      "where n.delivery = {0} and n.number < {1} and not n.sent "
+                     "/*citus: and n.partition = {2} */ "
                      "and n.final and n.outcome <> 'succeeded') end",
-                     delivery, numbered);
+                     delivery, numbered, partition);
 }
 
 std::string delivery_query::bind(std::string value) {
@@ -113,7 +132,7 @@ std::string delivery_query::bind_time(time_ms when) {
 std::string delivery_query::open_rows(const std::string& scope,
                                       const std::string& also,
                                       const std::string& rows) const {
-  const bool by_endpoint = names_endpoints(scope);
+  const auto [from, in_scope] = walk_of(scope);
   return fmt::format(
       "select q.* from {} ("
       "select d.id, d.partition, d.event, d.endpoint, {} as state, "
@@ -123,11 +142,7 @@ std::string delivery_query::open_rows(const std::string& scope,
       "null::timestamptz as ended_at, null::int2 as status "
       "from postrider.delivery d where {} {} "
       "order by {} desc limit {}) q",
-      scope.empty() ? "" : scope + " cross join lateral", shown_state,
-      scope.empty() ? "true"
-      : by_endpoint ? "d.endpoint = s.endpoint"
-                    : "d.partition = s.partition",
-      also, open_key(scope), rows);
+      from, shown_state, in_scope, also, open_key(scope), rows);
 }
 
 std::string delivery_query::scheduled_rows(const std::string& scope,
@@ -149,45 +164,47 @@ std::string delivery_query::ended_rows(const std::string& scope,
                                        const std::string& rows) const {
   // A delivery that was put back by hand has an older end: what counts is its
   // open row, or its latest end.
+  const auto [from, in_scope] = walk_of(scope);
   return fmt::format(
       "select q.* from {} (select {} from postrider.attempt d "
-      "where d.final {} {} "
+      "where d.final and {} {} "
       "and not exists (select from postrider.delivery o "
       "where o.partition = d.partition and o.id = d.delivery) "
       "and not exists (select from postrider.attempt l "
-      "where l.delivery = d.delivery and l.final and l.number > d.number) "
+      "where l.delivery = d.delivery and l.final and l.number > d.number "
+      "/*citus: and l.partition = d.partition */) "
       "order by d.delivery desc limit {}) q",
-      scope.empty() ? "" : scope + " cross join lateral", ended_columns,
-      scope.empty() ? "" : "and d.endpoint = s.endpoint", also, rows);
+      from, ended_columns, in_scope, also, rows);
 }
 
 std::string delivery_query::packed_rows(const std::string& scope,
                                         const std::string& also,
                                         const std::string& rows) {
-  const auto condition = scope.empty() ? "true" : "d.endpoint = s.endpoint";
+  const auto [from, in_scope] = walk_of(scope);
   return fmt::format(
-      "select q.* from {} {} q",
-      scope.empty() ? "" : scope + " cross join lateral",
-      packs::leading(ended_columns, "d", condition + also, "block desc", rows));
+      "select q.* from {} {} q", from,
+      packs::leading(ended_columns, "d", in_scope + also, "block desc", rows));
 }
 
 void delivery_query::finish(const std::string& source, const std::string& also,
                             const std::string& rows) {
+  const auto page = fmt::format(
+      "(select u.*, t.public_id, t.tenant from ({} /*citus: offset 0 */) u "
+      "join postrider.endpoint t on t.id = u.endpoint {} "
+      "order by u.id desc limit {}) x",
+      source, also, rows);
   sql_ = fmt::format(
-      "select x.id, x.partition, x.event, e.public_id as endpoint, e.tenant, "
+      "select x.id, x.partition, x.event, x.public_id as endpoint, x.tenant, "
       "x.state, x.reason, {} as attempts, "
       "coalesce(l.status, x.status) as status, l.error, "
       "postrider.failure(l.status, l.error, x.reason) as failure, "
       "postrider.epoch_ms(x.due_at) as due_at, "
       "postrider.epoch_ms(x.ended_at) as ended_at, {} as scheduled_as "
-      "from (select u.* from ({}) u join postrider.endpoint t "
-      "on t.id = u.endpoint {} order by u.id desc limit {}) x "
-      "join postrider.endpoint e on e.id = x.endpoint "
-      "left join lateral (select a.status, a.error from postrider.attempt a "
-      "where a.delivery = x.id order by a.number desc limit 1) l on true "
-      "order by x.id desc",
-      requests_made("x.id", "x.attempts"), scheduled_as_of("x", "id"), source,
-      also, rows);
+      "from {} left join lateral (select a.status, a.error "
+      "from postrider.attempt a where a.delivery = x.id {} "
+      "order by a.number desc limit 1) l on true order by x.id desc",
+      requests_made("x.home", "x.id", "x.attempts"), scheduled_as_of("x", "id"),
+      citus::per_partition(page, "x"), citus::at_home("a", "x"));
 }
 
 delivery_query::delivery_query(const delivery_filter& filter, const page& where,
@@ -276,8 +293,8 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
 delivery_query::delivery_query(const delivery_ref& ref) {
   const auto partition = bind(std::to_string(ref.partition)) + "::int2";
   const auto id = bind(std::to_string(ref.id)) + "::int8";
-  const auto open = open_rows("(select " + partition + " as partition) s",
-                              "and d.id = " + id, "1");
+  const auto open = open_rows(
+      "", "and d.partition = " + partition + " and d.id = " + id, "1");
   const auto scheduled = scheduled_rows(
       "", "and d.id = " + id + " and d.partition = " + partition, "1");
   const auto ended =
@@ -292,12 +309,13 @@ delivery_query::delivery_query(const delivery_ref& ref) {
 
 pqxx::result delivery_query::run(pqxx::work& work) const {
   walk_only(work);
-  return work.exec_params(sql_, pqxx::prepare::make_dynamic_params(values_));
+  return work.exec_params(citus::sql_for(work, sql_),
+                          pqxx::prepare::make_dynamic_params(values_));
 }
 
 pqxx::result delivery_query::explain(pqxx::work& work) const {
   walk_only(work);
-  return work.exec_params("explain " + sql_,
+  return work.exec_params("explain " + citus::sql_for(work, sql_),
                           pqxx::prepare::make_dynamic_params(values_));
 }
 

@@ -16,7 +16,8 @@ bool was_tried(const delivery_filter& filter);
 /// SQL for the number of requests made for a delivery. `numbered` counts
 /// attempt numbers, and a delivery that ended without a request and was then
 /// retried has used one up.
-std::string requests_made(std::string_view delivery, std::string_view numbered);
+std::string requests_made(std::string_view partition, std::string_view delivery,
+                          std::string_view numbered);
 
 /// The statement behind a list of deliveries: open rows and final attempts of
 /// one moment, newest first. One statement and a key that a row keeps when it

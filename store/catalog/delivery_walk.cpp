@@ -1,6 +1,7 @@
 #include "store/catalog/delivery_walk.hpp"
 
 #include "store/catalog/delivery_query.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 
 #include <algorithm>
@@ -48,7 +49,9 @@ public:
     const auto too_new =
         filter_.until ? place_of(*filter_.until + disorder) : before_;
     const auto end = clock::now() + patience;
-    bool may_skip = filter_.large_tenant && !filter_.state;
+    // On Citus, the skip's lookups would each be a round trip.
+    bool may_skip =
+        filter_.large_tenant && !filter_.state && !citus::is_distributed(work_);
     for (auto range = first_range;; range *= 2) {
       if (before_ > too_new)
         before_ = std::max(too_new, newest_replay_in_span() + 1);

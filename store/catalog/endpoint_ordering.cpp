@@ -3,6 +3,7 @@
 #include "core/destination.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/catalog/order_group_conflict.hpp"
+#include "store/citus/sessions.hpp"
 
 #include <fmt/core.h>
 
@@ -37,10 +38,11 @@ constexpr const char* hand_over_sql = R"(
 with queued as materialized (
   select partition, id from postrider.delivery
   where endpoint = $1::int8 and due_at is null
-  limit $2::int4 for no key update skip locked
+  limit $2::int4 /*plain*/ for no key update skip locked /*end*/
 ), held as (
   update postrider.delivery d set state = 'held', due_at = 'infinity'
   from queued q where d.partition = q.partition and d.id = q.id
+    and d.due_at is null
 ), released as (
   insert into postrider.endpoint_health as h (
     endpoint, partition, releasing, not_before, revision)
@@ -117,7 +119,8 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
     throw order_group_conflict{
         fmt::format("`{}` already has {} endpoints", name, max_group_members)};
   if (group["moves"].as<bool>(false)
-      && work.exec_params1(hand_over_sql, endpoint, max_handed_over + 1)[0]
+      && work.exec_params1(citus::sql_for(work, hand_over_sql), endpoint,
+                           max_handed_over + 1)[0]
                  .as<int>()
              > max_handed_over)
     throw order_group_conflict{

@@ -88,19 +88,14 @@ select e.id, e.public_id, e.tenant, coalesce(h.state, 'healthy') as state,
        head.event as head_event, head.state = 'held' as head_held,
        postrider.ms_until(now() + e.max_age) - postrider.ms_until(head.deadline)
          as head_age_ms,
-       (select -postrider.ms_until(d.due_at) from postrider.delivery d
-        where d.endpoint + 0 = e.id and d.state = 'retrying'
-          and d.due_at > '-infinity'
-        order by d.due_at limit 1) as retry_lag_ms,
+       (select -postrider.ms_until(d.due_at)
+        from postrider.retrying_deliveries(e.id, '-infinity', 1) d)
+         as retry_lag_ms,
        case when e.ordering = 'strict' then
          (select -postrider.ms_until(min(d.blocked_at))
           -- Due at the end of its gap timeout, or without one after 6000.
           from (values (now(), $4::int4), ('6000-01-01', 1)) as w(after, most)
-          cross join lateral (
-            select blocked_at from postrider.delivery
-            where endpoint + 0 = e.id and state = 'retrying'
-              and due_at > w.after
-            order by due_at limit w.most) d)
+          cross join postrider.retrying_deliveries(e.id, w.after, w.most) d)
        end as blocked_ms
 from unnest($2::int8[], $3::int8[]) as c(endpoint, first)
 cross join lateral (select * from postrider.endpoint where id = c.endpoint
@@ -109,9 +104,7 @@ left join postrider.endpoint_health h on h.endpoint = e.id
 left join lateral (
   select coalesce(postrider.uuid_at(d.scheduled_for), d.event) as event,
          d.deadline, d.state
-  from (select * from postrider.delivery
-        where endpoint = e.id and id + 0 >= c.first
-        order by id + 0 limit $4::int4) d
+  from postrider.open_deliveries(e.id, c.first, $4::int4) d
   where d.state <> 'retrying' and isfinite(d.deadline) limit 1) head on true
 where e.deleted_at is null and ($1::text is null or e.tenant = $1))";
 

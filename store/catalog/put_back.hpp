@@ -39,7 +39,8 @@ select a.delivery, a.endpoint,
        a.sequence, s.scheduled_as,
        case when s.scheduled_as is not null then v.deliver_at end,
        case when v.expires_at > now() then true end
-from postrider.attempt a
+from (select * from postrider.attempt a )"
+         + std::string{which} + R"( offset 0) a
 left join lateral (
   select r.scheduled_as from postrider.replayed r
   where r.event = a.event and r.endpoint = a.endpoint
@@ -47,14 +48,13 @@ left join lateral (
 join postrider.endpoint e on e.id = a.endpoint and e.deleted_at is null
   and not exists (select from postrider.endpoint_health h
                   where h.endpoint = e.id and h.state = 'disabled')
-join postrider.event v on v.id = a.event and v.erased_at is null
+join postrider.event_by_id(a.event) v on v.erased_at is null
   and (v.deliver_at > now()) is not true
   -- What a delivery row cannot hold is skipped, so that it fails no batch.
   and a.number < )"
          + highest + R"( and a.partition between 0 and 255
   and a.delivery between 1 and 281474976710655
-)" + std::string{which}
-         + R"(
+on conflict do nothing
 returning id, endpoint
 ), revoked as (
   update postrider.endpoint e

@@ -1,6 +1,7 @@
 #include "store/catalog/tenant_reuse.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/citus/sessions.hpp"
 
 #include <fmt/core.h>
 
@@ -20,6 +21,13 @@ delete from postrider.{0} where ctid = any(array(
   where {1} = $1 and not exists (select from postrider.tenant where id = $1)
   limit $2::int4)))";
 
+// Citus cannot find a row by its address.
+constexpr const char* distributed_keys_sql = R"(
+delete from postrider.event_key where tenant = $1 and key in (
+  select key from postrider.event_key
+  where tenant = $1 and not exists (select 1 from postrider.tenant where id = $1)
+  limit $2::int4))";
+
 // The node that handles the request clears its own caches.
 constexpr const char* cached_for_sql = R"(
 select least(greatest(postrider.ms_until(cached_until) + 1, 0), 6000)::int4
@@ -30,14 +38,15 @@ where tenant = $1 and cached_until > now()
 
 /// True if more may be left.
 bool delete_leftovers(pqxx::work& work, const std::string& id) {
-  const auto full = [&](const char* table, const char* column) {
-    return work.exec_params0(fmt::format(leftovers_sql, table, column), id,
-                             leftovers_per_chunk)
-               .affected_rows()
+  const auto full = [&](const std::string& sql) {
+    return work.exec_params0(sql, id, leftovers_per_chunk).affected_rows()
            == leftovers_per_chunk;
   };
-  return full("event_key", "tenant") || full("kept_answer", "caller")
-         || full("tally", "tenant");
+  return full(citus::is_distributed(work)
+                  ? distributed_keys_sql
+                  : fmt::format(leftovers_sql, "event_key", "tenant"))
+         || full(fmt::format(leftovers_sql, "kept_answer", "caller"))
+         || full(fmt::format(leftovers_sql, "tally", "tenant"));
 }
 
 } // namespace

@@ -21,8 +21,11 @@ inline std::string fits_type(std::string_view type, std::string_view pattern) {
 /// that no join can begin with the events.
 inline std::string event_fits_type(std::string_view id,
                                    std::string_view pattern) {
-  return fmt::format("(select {} from postrider.event v where v.id = {})",
-                     fits_type("v.type", pattern), id);
+  return fmt::format(
+      "/*plain*/ (select {} from postrider.event v where v.id = {}) /*end*/ "
+      "/*citus: {} */",
+      fits_type("v.type", pattern), id,
+      fits_type(fmt::format("postrider.type_of_event({})", id), pattern));
 }
 
 } // namespace postrider::store

@@ -1,5 +1,6 @@
 #include "store/catalog/withdrawal.hpp"
 
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <map>
@@ -13,8 +14,11 @@ namespace {
 // is locked is being settled: nobody waits here, and so never in a circle.
 constexpr const char* end_sql = R"(
 with idle as (
-  select d.partition, d.id
-  from postrider.delivery d
+  select d.partition, d.id, d.due_at
+  from /*plain*/ postrider.delivery /*end*/
+       /*citus: (select * from postrider.delivery
+                 where partition = any($1::int2[]) and id = any($2::int8[])
+                 offset 0) */ d
   join postrider.partition p on p.id = coalesce(d.moved_to, d.partition)
   left join postrider.endpoint_health h on h.endpoint = d.endpoint
   where d.partition = any($1::int2[]) and d.id = any($2::int8[])
@@ -23,14 +27,13 @@ with idle as (
          or d.state = 'held' and coalesce(h.intake <> 'queued', false)
             and not h.releasing and not h.resuming
             and (coalesce(h.trial_at > now() + interval '1 s', true)
-                 or exists (select from postrider.delivery o
-                            where o.endpoint = d.endpoint
-                              and o.due_at = 'infinity'
-                              and o.id + 0 < d.id + 0)))
-  for update of d skip locked
+                 or exists (select from postrider.held_deliveries(d.endpoint, 1) o
+                            where o.id < d.id)))
+  /*plain*/ for update of d skip locked /*end*/
 ), ended as (
   delete from postrider.delivery d using idle i
   where d.partition = i.partition and d.id = i.id
+    and d.due_at is not distinct from i.due_at
   returning d.*
 )
 insert into postrider.attempt (
@@ -42,9 +45,10 @@ from ended)";
 
 // Other deliveries may be blocked behind these.
 constexpr const char* strict_streams_sql = R"(
-select distinct d.endpoint, d.stream from postrider.delivery d
-where d.partition = any($1::int2[]) and d.id = any($2::int8[])
-  and (select e.ordering = 'strict' from postrider.endpoint e
+select distinct d.endpoint, d.stream
+from (select endpoint, stream from postrider.delivery
+      where partition = any($1::int2[]) and id = any($2::int8[]) offset 0) d
+where (select e.ordering = 'strict' from postrider.endpoint e
        where e.id = d.endpoint))";
 
 constexpr const char* left_sql = R"(
@@ -53,13 +57,18 @@ where partition = any($1::int2[]) and id = any($2::int8[]))";
 
 // Those that have ended are taken out once there are many.
 constexpr const char* tell_sql = R"(
-update postrider.endpoint e
-set withdrawn = $2::int8[] || case
-  when cardinality(withdrawn) < 500 then withdrawn
-  else array(select w from unnest(withdrawn) as w
-             where exists (select from postrider.delivery d
-                           where d.endpoint = e.id and d.id + 0 = abs(w)))
-  end
+with listed as materialized (
+  select abs(unnest(withdrawn)) as id from postrider.endpoint
+  where id = $1::int8 and cardinality(withdrawn) >= 500
+), ended as materialized (
+  select id from listed
+  except
+  select id from postrider.delivery
+  where endpoint = $1::int8 and id + 0 = any(array(table listed))
+)
+update postrider.endpoint
+set withdrawn = $2::int8[] || array(select w from unnest(withdrawn) as w
+                                    where abs(w) not in (table ended))
 where id = $1::int8 returning cardinality(withdrawn))";
 constexpr int most_told = 1'000;
 
@@ -73,9 +82,10 @@ withdrawn withdraw(pqxx::work& work,
   const auto where = number_array(partitions);
   const auto which = number_array(deliveries);
   const auto streams = work.exec_params(strict_streams_sql, where, which);
-  out.ended = static_cast<int>(
-      work.exec_params0(end_sql, where, which, std::string{to_string(why)})
-          .affected_rows());
+  out.ended =
+      static_cast<int>(work.exec_params0(citus::sql_for(work, end_sql), where,
+                                         which, std::string{to_string(why)})
+                           .affected_rows());
   for (const auto& row : streams)
     work.exec_params("select postrider.wake_streams($1::int8, $2::int8)",
                      row[0].c_str(), row[1].c_str());

@@ -1,5 +1,7 @@
 #include "store/maintenance/database_facts.hpp"
 
+#include "store/citus/preconditions.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/pg/session.hpp"
 #include "store/schema/grants.hpp"
 
@@ -27,6 +29,13 @@ constexpr const char* unsafe_sql = R"(
 select name || '=' || setting from pg_settings
 where name in ('fsync', 'full_page_writes', 'synchronous_commit')
   and setting = 'off' order by name)";
+
+constexpr const char* on_workers_sql = R"(
+select format('%s on worker %s:%s', string_to_table(result, ' '), nodename,
+              nodeport)
+from run_command_on_workers(format('select array_to_string(array(%s), '' '')',
+                                   $1::text))
+where success)";
 
 constexpr const char* rights_sql = R"(
 select r.verb || ' on postrider.' || c.relname
@@ -78,6 +87,15 @@ std::vector<std::string> texts(const pqxx::result& rows) {
   return out;
 }
 
+/// Each `name=off`, here and on the workers of a Citus cluster.
+std::vector<std::string> unsafe_texts(pqxx::work& work) {
+  auto out = texts(work.exec(unsafe_sql));
+  if (citus::is_distributed(work) && citus::has_shards(work))
+    for (auto& found : texts(work.exec_params(on_workers_sql, unsafe_sql)))
+      out.push_back(std::move(found));
+  return out;
+}
+
 // The shortest of a few round trips tells the clock best.
 milliseconds measure_clock(pqxx::work& work) {
   std::pair best{milliseconds::max(), milliseconds{0}};
@@ -100,7 +118,7 @@ unsigned unsafe_settings(const std::string& url) {
   session link{url, "postrider janitor"};
   return link.run([](pqxx::work& work) {
     unsigned out = 0;
-    for (const auto& found : texts(work.exec(unsafe_sql)))
+    for (const auto& found : unsafe_texts(work))
       for (std::size_t i = 0; i < durable_settings.size(); ++i)
         if (found.starts_with(durable_settings[i]))
           out |= 1u << i;
@@ -120,10 +138,14 @@ std::string describe_settings(unsigned bits) {
 database_facts facts_of(const std::string& url) {
   database where{url};
   where.standby_too = true; // it is to be told from a primary
-  session link{std::move(where), "postrider doctor"};
+  session link{where, "postrider doctor"};
   const auto repairs = pending_grant_repairs(link);
+  std::optional<std::vector<std::string>> worker_problems;
+  if (link.run([](pqxx::work& work) { return citus::has_shards(work); }))
+    worker_problems = citus::worker_problems(link, where);
   return link.run([&](pqxx::work& work) {
     database_facts out;
+    out.worker_problems = worker_problems;
     out.grant_repairs = repairs;
     const auto facts = work.exec1(facts_sql);
     out.name = facts["name"].as<std::string>();
@@ -136,7 +158,7 @@ database_facts facts_of(const std::string& url) {
     out.max_connections = facts["max_connections"].as<int>();
     out.has_schema = facts["has_schema"].as<bool>();
     out.ahead = measure_clock(work);
-    out.unsafe = texts(work.exec(unsafe_sql));
+    out.unsafe = unsafe_texts(work);
     if (!out.has_schema)
       return out;
     out.missing_rights = texts(work.exec(rights_sql));

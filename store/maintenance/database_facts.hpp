@@ -18,6 +18,8 @@ struct database_facts {
   std::chrono::milliseconds ahead{0}; ///< the database's clock against ours
   /// Settings that give durability away, each `name=value`.
   std::vector<std::string> unsafe;
+  /// Of the workers of a distributed database; nothing for any other.
+  std::optional<std::vector<std::string>> worker_problems;
   bool read_only = false; ///< a standby, or it refuses writes
   int connections = 0;    ///< open, of all
   int max_connections = 0;

@@ -28,28 +28,32 @@ with pass as (
 ), unreleased as materialized (
   select id from postrider.scheduled_delivery
   where due_at <= (select began from pass) order by due_at, id limit 1
+), due as materialized (
+  select d.partition, count(*) as n, sum(d.id + d.attempts) as total
+  from postrider.delivery d
+  left join postrider.endpoint_health h on h.endpoint = d.endpoint
+  where d.partition = any(array(
+          select id from owned
+          where (leased and alive and role <> 'api' and standing = 'working'
+                 and not drain) is not true))
+    and (d.id <= $1::int8 or d.scheduled_for <= (select began from pass))
+    and (d.due_at is null or d.due_at <= now()
+         or d.state = 'held' and (h.releasing or h.state <> 'healthy')
+         or $3::bool and d.blocked_at is not null
+            and postrider.blocker_of(d.endpoint, d.stream,
+                  coalesce(d.stream_order, d.id * 16384)) is null)
+    and (h.paused or h.not_before > now()
+         or h.trial_at > case when h.cause = 'trial' then now()
+                              else (select began from pass) end) is not true
+  group by d.partition
 )
-select count(*) + (select count(*) from unreleased),
-       (coalesce(sum(d.id + d.attempts), 0)
+select coalesce(sum(n), 0)::int8 + (select count(*) from unreleased),
+       (coalesce(sum(total), 0)
         + coalesce((select id from unreleased), 0))::text,
-       coalesce(bool_or(d.partition in (select id from owned
-                                        where leased and alive is not true)),
+       coalesce(bool_or(partition in (select id from owned
+                                      where leased and alive is not true)),
                 false)
-from postrider.delivery d
-left join postrider.endpoint_health h on h.endpoint = d.endpoint
-where d.partition = any(array(
-        select id from owned
-        where (leased and alive and role <> 'api' and standing = 'working'
-               and not drain) is not true))
-  and (d.id <= $1::int8 or d.scheduled_for <= (select began from pass))
-  and (d.due_at is null or d.due_at <= now()
-       or d.state = 'held' and (h.releasing or h.state <> 'healthy')
-       or $3::bool and d.blocked_at is not null
-          and postrider.blocker_of(d.endpoint, d.stream,
-                coalesce(d.stream_order, d.id * 16384)) is null)
-  and (h.paused or h.not_before > now()
-       or h.trial_at > case when h.cause = 'trial' then now()
-                            else (select began from pass) end) is not true)";
+from due)";
 
 } // namespace
 

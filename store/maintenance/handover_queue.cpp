@@ -1,9 +1,13 @@
 #include "store/maintenance/handover_queue.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/citus/dialect.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/pg/session.hpp"
 #include "store/queue/scheduler.hpp"
+
+#include <fmt/core.h>
 
 #include <utility>
 
@@ -38,28 +42,35 @@ select count(*) from postrider.scheduled_delivery d
 where $1 = '' or d.endpoint in (select id from postrider.endpoint
                                 where tenant = $1))";
 
+const std::string every_partition_of_queue = citus::per_partition(
+    "(select id as partition from postrider.partition) p", "p");
+
 // A page comes from a range of 10,000 ids, so that each partition's index is
 // read only that far. This is the end of the next range that has a delivery.
-constexpr const char* handover_range_sql = R"(
+const std::string handover_range_sql = fmt::format(
+    R"(
 select min(first.id) + 9999
-from postrider.partition p
+from {}
 cross join lateral (
   select d.id from postrider.delivery d
-  where d.partition = p.id and d.id > $1::int8 and d.id <= $2::int8
-  order by d.id limit 1) first)";
+  where d.partition = p.partition and d.id > $1::int8 and d.id <= $2::int8 {}
+  order by d.id limit 1) first)",
+    every_partition_of_queue, citus::at_home("d", "p"));
 
-constexpr const char* handover_page_sql = R"(
+const std::string handover_page_sql = fmt::format(
+    R"(
 select d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts,
        d.max_attempts, d.size, d.sequence, d.stream_order, d.scheduled_as
-from postrider.partition p
+from {}
 cross join lateral (
   select * from postrider.delivery d
-  where d.partition = p.id and d.id > $1::int8 and d.id <= $2::int8
+  where d.partition = p.partition and d.id > $1::int8 and d.id <= $2::int8 {}
     and (d.expires and d.deadline <= now()) is not true
   offset 0) d
 where $3 = '' or d.endpoint in (select id from postrider.endpoint
                                 where tenant = $3)
-order by d.id limit $4::int4)";
+order by d.id limit $4::int4)",
+    every_partition_of_queue, citus::at_home("d", "p"));
 constexpr int handover_page_rows = 1000;
 
 // Deliveries that stay may be blocked behind these.
@@ -143,10 +154,12 @@ std::vector<delivery> handover_queue::next_page() {
     cursor_ = link_->run([&](pqxx::work& work) {
       walk_only(work);
       const auto upto = std::min(
-          highest_, work.exec_params1(handover_range_sql, cursor_, highest_)[0]
+          highest_, work.exec_params1(citus::sql_for(work, handover_range_sql),
+                                      cursor_, highest_)[0]
                         .as<std::int64_t>(highest_));
-      for (const auto& row : work.exec_params(handover_page_sql, cursor_, upto,
-                                              tenant_, handover_page_rows))
+      for (const auto& row :
+           work.exec_params(citus::sql_for(work, handover_page_sql), cursor_,
+                            upto, tenant_, handover_page_rows))
         out.push_back(handover_row(row));
       return out.size() == handover_page_rows ? out.back().id : upto;
     });

@@ -1,6 +1,7 @@
 #include "store/maintenance/replay_query.hpp"
 
 #include "store/catalog/tenant_reuse.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -17,7 +18,7 @@ case when e.ordering_key = 'endpoint' then 0
      when e.ordering_key = 'event'
      then coalesce(hashtextextended(v.ordering_key, 0), 0)
      else (select postrider.stream_of(e.ordering_key, null, k.headers, k.payload)
-           from postrider.event k where k.id = v.id) end as stream,
+           from postrider.event_by_id(v.id) k) end as stream,
 e.partition, e.max_age,
 case when v.expires_at > now() then v.expires_at end as expires_at,
 case when e.deleted_at is null and v.id is not null
@@ -134,6 +135,7 @@ with looked as materialized (
        and not exists (select from postrider.attempt n
                        where n.endpoint = a.endpoint and n.delivery = a.delivery
                          and n.final and n.number > a.number
+                         /*citus: and n.partition = a.partition */
                          and n.at > a.at - interval '2 h')
      order by a.delivery limit {}) {}) as ended
   order by delivery limit {}
@@ -142,13 +144,10 @@ with looked as materialized (
   from looked l
   join postrider.endpoint e on e.id = l.endpoint
   left join postrider.endpoint_health h on h.endpoint = e.id
-  left join lateral (select v.id, v.type, v.ordering_key, v.expires_at,
-                            octet_length(v.payload) as size
-                     from postrider.event v where v.id = l.event
-                       and v.erased_at is null
+  left join lateral (select * from postrider.event_summary(l.event) v
+                     where v.erased_at is null
                        and (v.deliver_at > now()) is not true) v on true
-  where not exists (select from postrider.delivery o
-                    where o.partition = l.partition and o.id = l.delivery)
+  where not exists (select from postrider.delivery_by_id(l.partition, l.delivery))
     and not exists (select from postrider.replayed r
                     where r.event = l.event and r.endpoint = l.endpoint
                       and r.delivery > l.delivery) {}
@@ -191,21 +190,8 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
                           bind(*of.type));
   if (of.which == replay_choice::missing)
     missing = R"(
-    and not exists (select from postrider.attempt a
-                    where a.endpoint = r.endpoint and a.final
-                      and a.delivery between v.first_delivery
-                                         and v.last_delivery
-                      and a.event = v.id)
-    and not exists (select from postrider.success p
-                    where p.endpoint = r.endpoint and v.id = any(p.events)
-                      and p.block between )"
-              + packs::block_of("v.first_delivery") + " and "
-              + packs::block_of("v.last_delivery") + R"()
-    and not exists (select from postrider.delivery d
-                    where d.endpoint = r.endpoint
-                      and d.id + 0 between v.first_delivery
-                                       and v.last_delivery
-                      and d.event = v.id)
+    and not exists (select from postrider.event_deliveries(
+                      r.endpoint, v.id, v.first_delivery, v.last_delivery))
     and not exists (select from postrider.scheduled_delivery s
                     where s.endpoint = r.endpoint
                       and s.id + 0 between v.first_delivery
@@ -258,7 +244,7 @@ with looked as materialized (
          case when filtered is null then array[]::int8[]
               else (select postrider.filtered_out(filtered, predicates, k.type,
                                                   k.headers, k.payload)
-                    from postrider.event k where k.id = c.id) end as skipped
+                    from postrider.event_by_id(c.id) k) end as skipped
   from called c where c.upto - c.n < {}
 ), chosen as materialized (
   select row_number() over (order by v.id, r.endpoint) as ordinal,
@@ -302,7 +288,7 @@ pqxx::row replay_query::run(pqxx::work& work, const std::string& rest) const {
     walk_only(work);
   else
     work.exec0("set local jit = off; set local search_path = postrider");
-  return work.exec_params1(parts_ + rest,
+  return work.exec_params1(citus::sql_for(work, parts_ + rest),
                            pqxx::prepare::make_dynamic_params(values_));
 }
 

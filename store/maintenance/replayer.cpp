@@ -5,6 +5,7 @@
 #include "store/catalog/dead_letter_chunk.hpp"
 #include "store/catalog/erase_event.hpp"
 #include "store/catalog/tenant_reuse.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/maintenance/replay_query.hpp"
 #include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
@@ -71,16 +72,17 @@ where ctid = any(array(
 // long as there are attempts, a dead letter that was replayed has to be known
 // as one; it may have ended some weeks after its event.
 constexpr const char* forget_notes_sql = R"(
+with horizon as materialized (
+  select postrider.uuid_at((min(to_date(right(c.relname, 8), 'YYYYMMDD')) - 30)
+                             ::timestamp at time zone 'UTC') as first
+  from pg_inherits i join pg_class c on c.oid = i.inhrelid
+  where i.inhparent in ('postrider.event'::regclass,
+                        'postrider.attempt'::regclass))
 delete from postrider.replayed
-where ctid = any(array(
-  select ctid from postrider.replayed
-  where event < (select postrider.uuid_at(
-                          (min(to_date(right(c.relname, 8), 'YYYYMMDD')) - 30)
-                            ::timestamp at time zone 'UTC')
-                 from pg_inherits i join pg_class c on c.oid = i.inhrelid
-                 where i.inhparent in ('postrider.event'::regclass,
-                                       'postrider.attempt'::regclass))
-  order by event limit $1::int4 for update skip locked)))";
+where (event, endpoint, delivery) in (
+  select event, endpoint, delivery from postrider.replayed
+  where event < (table horizon)
+  order by event limit $1::int4 /*plain*/ for update skip locked /*end*/))";
 
 replay_order read_order(const pqxx::row& row) {
   replay_order out;
@@ -244,7 +246,8 @@ bool replayer::forget() {
     const auto gone =
         work.exec_params0(forget_operations_sql, forgotten_at_once)
             .affected_rows()
-        + work.exec_params0(forget_notes_sql, forgotten_at_once)
+        + work.exec_params0(citus::sql_for(work, forget_notes_sql),
+                            forgotten_at_once)
               .affected_rows();
     return gone > 0;
   });

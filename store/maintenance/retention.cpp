@@ -2,6 +2,7 @@
 
 #include "core/failpoint.hpp"
 #include "store/catalog/kept_answer.hpp"
+#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/partition_detacher.hpp"
 #include "store/maintenance/retention_lock.hpp"
@@ -55,7 +56,7 @@ select coalesce(string_agg(holder, ', '), 'other transactions') from (
 // Reads the queue once: its rows are narrow, and it has no index that would
 // cost each publish something for the sake of this.
 constexpr const char* open_sql = R"(
-select exists (select from postrider.delivery d
+select exists (select 1 from postrider.delivery d
                where d.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
                  and d.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')))";
 
@@ -76,9 +77,9 @@ with span as (
   limit 10001)
 select array(table kept)
 where (select count(*) from kept) <= 10000
-  and (select sum((select octet_length(v.payload) from postrider.event v
-                   where v.id = k.event)) from kept k) <= 16777216
-  and exists (select from postrider.event v
+  and (select sum(v.size) from kept k, postrider.event_summary(k.event) v)
+      <= 16777216
+  and exists (select 1 from postrider.event v
               where v.id >= (select first from span)
                 and v.id < (select stop from span)
                 and v.id not in (table kept)))";
@@ -87,13 +88,14 @@ where (select count(*) from kept) <= 10000
 // later is judged by that end, and one that was replayed by the new delivery.
 constexpr const char* letters_sql = R"(
 select exists (
-  select from postrider.attempt a
+  select 1 from postrider.attempt a
   where a.final and a.outcome <> 'succeeded'
     and a.at >= coalesce($2::date::timestamp at time zone 'UTC', '-infinity')
     and a.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
     and a.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')
     and not exists (select from postrider.attempt l
                     where l.delivery = a.delivery and l.final
+                      /*citus: and l.partition = a.partition */
                       and l.number > a.number)
     and not exists (select from postrider.replayed r
                     where r.event = a.event and r.endpoint = a.endpoint
@@ -102,10 +104,13 @@ select exists (
 // Those that are locked belong to a repeat that is under way.
 constexpr const char* keys_sql = R"(
 delete from postrider.event_key
-where ctid = any(array(
-  select ctid from postrider.event_key
+/*plain*/ where ctid = any(array(select ctid /*end*/
+/*citus: where created_at < now() - $1::int8 * interval '1 ms'
+           and (tenant, key) in ((select tenant, key */
+  from postrider.event_key
   where created_at < now() - $1::int8 * interval '1 ms'
-  order by created_at limit $2::int4 for update skip locked)))";
+  order by created_at limit $2::int4
+  /*plain*/ for update skip locked /*end*/)))";
 
 constexpr const char* answers_sql = R"(
 delete from postrider.kept_answer
@@ -251,7 +256,8 @@ public:
     std::optional<std::string> since;
     if (from)
       since = date_text(*from);
-    if (work.exec_params1(letters_sql, date, since)[0].as<bool>())
+    if (work.exec_params1(citus::sql_for(work, letters_sql), date, since)[0]
+            .as<bool>())
       return day_need::dead_letters;
     return scheduled ? day_need::scheduled : day_need::none;
   }
@@ -294,7 +300,9 @@ private:
     session own{std::move(impatient), "postrider retention"};
     try {
       const bool marked = own.run([&](pqxx::work& work) {
-        if (!work.exec1(try_retention_session_lock)[0].as<bool>()
+        // Citus cannot detach concurrently; the drop is tried again later.
+        if (citus::is_distributed(work)
+            || !work.exec1(try_retention_session_lock)[0].as<bool>()
             || !is_attached(work, table) || is_detaching(work, parent)
             || needed(work))
           return false;
@@ -377,7 +385,8 @@ retention::answer retention::drop_attempts(day which) {
 
 std::optional<std::int64_t> retention::drop_keys(milliseconds age, int limit) {
   return impl_->remove([&](pqxx::work& work) {
-    return work.exec_params0(clocked(keys_sql), age.count(), limit);
+    return work.exec_params0(citus::sql_for(work, clocked(keys_sql)),
+                             age.count(), limit);
   });
 }
 

@@ -1,5 +1,6 @@
 #include "store/maintenance/tallies.hpp"
 
+#include "store/citus/sessions.hpp"
 #include "store/pg/session.hpp"
 
 #include <fmt/core.h>
@@ -152,6 +153,9 @@ void tallies::add_fine(const std::map<std::chrono::sys_seconds, tally>& fresh) {
 std::vector<settlement> tallies::add_uncounted(int limit) {
   const auto rows = impl_->link.run([&](pqxx::work& work) {
     work.exec(begin_adding_sql);
+    if (citus::is_distributed(work))
+      work.exec_params("select postrider.take_uncounted_outcomes($1::int4)",
+                       limit);
     return work.exec_params(add_uncounted_sql, limit);
   });
   std::vector<settlement> out;

@@ -24,10 +24,10 @@ select 'tenant', id, id from postrider.tenant where managed
 order by 1, 3)";
 
 constexpr const char* open_deliveries_sql = R"(
-select count(*)
-from (select endpoint from postrider.delivery
-      union all select endpoint from postrider.scheduled_delivery) d
-where endpoint = (select id from postrider.endpoint where public_id = $1::uuid))";
+with e as (select id from postrider.endpoint where public_id = $1::uuid)
+select (select count(*) from postrider.delivery where endpoint = (table e))
+       + (select count(*) from postrider.scheduled_delivery
+          where endpoint = (table e)))";
 
 void prune_endpoint(catalog& db, pqxx::work& work, const uuid& id,
                     std::vector<deleted_endpoint>& deleted) {
