@@ -19,7 +19,7 @@ add_compile_options(
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 
 # A label is a stage of tests/run, and <label>_tests builds its programs.
-foreach(label IN ITEMS unit pg simulation e2e faults load microbench)
+foreach(label IN ITEMS unit pg simulation e2e faults load microbench citus)
   add_custom_target(${label}_tests)
 endforeach()
 
@@ -96,7 +96,7 @@ if(POSTRIDER_SANITIZE)
 endif()
 
 foreach(folder IN ITEMS support core net store config targets sources actors api
-    node bench cli e2e faults simulation clients dashboard)
+    node bench cli e2e faults simulation clients dashboard citus)
   add_subdirectory(${folder})
 endforeach()
 
@@ -114,6 +114,9 @@ foreach(script IN LISTS scripts)
   add_test(NAME ${name} COMMAND "${PYTHON}" -B "${script}")
   set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 180
     SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
+  if(name MATCHES "^citus[.]")
+    set_tests_properties(${name} PROPERTIES LABELS citus TIMEOUT 600)
+  endif()
   # Starting RabbitMQ takes both cores for several seconds, each time.
   file(STRINGS "${script}" starts_broker REGEX "^from rabbitmq import")
   if(starts_broker)

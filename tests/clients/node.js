@@ -6,6 +6,7 @@ import { mkdtemp, readFile, rm, chmod } from "node:fs/promises";
 import http from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { citusDatabase, onCitus } from "./citus.js";
 
 /** Polls until `check` answers something true, and returns that. */
 export async function until(what, check) {
@@ -38,15 +39,17 @@ export async function startNode(settings = {}) {
   const data = path.join(folder, "node");
   const [port, admin] = [await freePort(), await freePort()];
   const api = `http://127.0.0.1:${port}`;
+  const citus = onCitus ? citusDatabase(data) : null;
   const child = spawn(
     process.env.POSTRIDER_BINARY,
-    ["serve", "--embedded", data],
+    citus ? ["serve"] : ["serve", "--embedded", data],
     {
       env: {
         ...process.env,
         POSTRIDER_API__LISTEN: `127.0.0.1:${port}`,
         POSTRIDER_ADMIN__LISTEN: `127.0.0.1:${admin}`,
         POSTRIDER_GUARD__ALLOW: "127.0.0.0/8",
+        ...citus?.environment,
         ...settings,
       },
       stdio: "inherit",
@@ -57,6 +60,7 @@ export async function startNode(settings = {}) {
       child.kill("SIGTERM");
       await once(child, "exit");
     }
+    citus?.drop();
     await rm(folder, { recursive: true, force: true });
   };
   try {
@@ -86,6 +90,7 @@ export async function startNode(settings = {}) {
     return text ? JSON.parse(text) : null;
   };
   await call("PUT", "/v1/tenants/acme", { name: "Acme" });
-  const database = `postgresql://postrider@/postrider?host=${data}/run`;
+  const database =
+    citus?.url ?? `postgresql://postrider@/postrider?host=${data}/run`;
   return { api, key, database, call, stop };
 }

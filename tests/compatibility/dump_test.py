@@ -38,6 +38,9 @@ class Dump(unittest.TestCase):
             sql(self.db, "create role postrider_producer nologin")
         sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))
 
+    def migrate(self):
+        postrider("migrate", "up", db=self.db)
+
     def test_upgrade(self):
         self.check_migration_keeps_every_row()
         self.check_api_uses_stored_data()
@@ -53,7 +56,7 @@ class Dump(unittest.TestCase):
             group by table_name""")]
         before = {query: set(sql(self.db, query)) for query in queries}
         self.assertTrue(any(before.values()))
-        postrider("migrate", "up", db=self.db)
+        self.migrate()
         for query, rows in before.items():
             self.assertEqual(rows - set(sql(self.db, query)), set(), query)
 

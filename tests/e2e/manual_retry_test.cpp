@@ -156,9 +156,10 @@ TEST(ManualRetry, FromEverySideAtOnceSendsEachFailedDeliveryOnce) {
   EXPECT_EQ(shop.arrivals().size(), 2u * events);
   for (const auto& id : ids)
     EXPECT_EQ(state_of(here, id), "succeeded");
-  EXPECT_EQ(here.sql("select count(*) from (select from postrider.any_attempt "
-                     "group by delivery, number having count(*) > 1) as d"),
-            "0");
+  EXPECT_EQ(
+      here.sql("select count(*) from (select 1 from postrider.any_attempt "
+               "group by delivery, number having count(*) > 1) as d"),
+      "0");
 }
 
 } // namespace

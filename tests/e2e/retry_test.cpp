@@ -26,7 +26,8 @@ script by_path(const arrival& got) {
 std::string final_of(const platform& here, const std::string& path) {
   return here.sql(
       "select a.outcome || ':' || coalesce(a.reason, '') || ':' || a.number "
-      "from postrider.any_attempt a join postrider.endpoint e on e.id = a.endpoint "
+      "from (table postrider.any_attempt offset 0) a "
+      "join postrider.endpoint e on e.id = a.endpoint "
       "where a.final and e.url like '%"
       + path + "'");
 }
@@ -134,10 +135,11 @@ TEST(Retry, WhatMayPassIsRetriedUntilTheLadderIsExhausted) {
     EXPECT_EQ(final_of(here, path), "failed:exhausted:2");
   }
   EXPECT_EQ(final_of(here, "/refused"), "failed:exhausted:2");
-  EXPECT_EQ(here.sql("select error from postrider.any_attempt a "
-                     "join postrider.endpoint e on e.id = a.endpoint "
-                     "where a.final and e.url like '%/refused'"),
-            "connect_refused");
+  EXPECT_EQ(
+      here.sql("select error from (table postrider.any_attempt offset 0) a "
+               "join postrider.endpoint e on e.id = a.endpoint "
+               "where a.final and e.url like '%/refused'"),
+      "connect_refused");
   // Each attempt stands once in the record.
   EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt"), "30");
   EXPECT_EQ(here.sql("select count(distinct (delivery, number)) "

@@ -68,7 +68,8 @@ TEST(TenantRemoval, EndsABacklogThatIsRunning) {
                      "where tenant = 'gone'"),
             "0");
   // Each has its end on record: delivered, or cancelled for this reason.
-  EXPECT_EQ(here.sql("select count(distinct delivery) from postrider.any_attempt a "
+  EXPECT_EQ(here.sql("select count(distinct delivery) "
+                     "from (table postrider.any_attempt offset 0) a "
                      "join postrider.endpoint e on e.id = a.endpoint "
                      "where e.tenant = 'gone' and a.final and (a.outcome = "
                      "'succeeded' or a.reason = 'endpoint_deleted')"),

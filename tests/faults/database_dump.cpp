@@ -22,6 +22,9 @@ end $$;
 create constraint trigger note_fence after update on postrider.partition
   deferrable initially deferred for each row when (old.owner is distinct from new.owner)
   execute function public.note_fence();
+)";
+
+constexpr const char* written_log = R"(
 create table public.written_log (
   delivery bigint, partition int, event uuid, number int, node text,
   at timestamptz default statement_timestamp());
@@ -42,6 +45,12 @@ end $$;
 create trigger note_packed after insert on postrider.success
   for each row execute function public.note_packed();
 )";
+
+// Citus allows no such triggers. An attempt has the time at which its
+// transaction began.
+constexpr const char* written_log_on_citus = R"(
+create view public.written_log as
+select delivery, partition, event, number, node, at from postrider.any_attempt)";
 
 std::string text_of(const pqxx::field& from) {
   return from.is_null() ? "" : from.as<std::string>();
@@ -94,7 +103,8 @@ void dump_attempts(pqxx::work& from, ledger_file& into) {
                  "a.outcome, a.error, "
                  "(extract(epoch from a.started_at) * 1000000)::bigint "
                  "as started, a.duration_ms, "
-                 "e.public_id as endpoint from postrider.any_attempt a "
+                 "e.public_id as endpoint "
+                 "from (select * from postrider.any_attempt offset 0) a "
                  "join postrider.endpoint e on e.id = a.endpoint"))
     into.write(
         attempt_line{delivery_of(row), endpoint_of(row), event_of(row),
@@ -128,6 +138,9 @@ void install_fence_log(const std::string& url) {
   pqxx::connection link{url};
   pqxx::work in{link};
   in.exec(fence_log);
+  const bool plain =
+      in.exec1("select to_regclass('postrider.coordinator')")[0].is_null();
+  in.exec(plain ? written_log : written_log_on_citus);
   in.commit();
 }
 

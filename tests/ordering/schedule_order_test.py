@@ -48,7 +48,8 @@ class ScheduleOrder(ScheduleCase):
         start = self.after(1)
         due = {n: at - (later - start) for n, at in due.items()}
         sql(self.db, """
-            update postrider.event set deliver_at = deliver_at - %s;
+            update postrider.event
+            set deliver_at = timezone('UTC', timezone('UTC', deliver_at) - %s);
             update postrider.scheduled_delivery set due_at = due_at - %s""",
             *[later - start] * 2)
         live = {}

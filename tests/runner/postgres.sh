@@ -4,18 +4,26 @@
 cluster=
 server=
 
-start_postgres() {
-  local as_postgres=() place=${TMPDIR:-/tmp} room
+find_postgres() {
   postgres_bin=$(find /usr/lib/postgresql -mindepth 2 -maxdepth 2 -name bin |
     sort -V | tail -n 1)
+}
+
+# Prints a new folder that the server's account owns.
+cluster_folder() {
+  local place=${TMPDIR:-/tmp} room folder
   # The tests create hundreds of databases, which is faster in memory.
   room=$(df --output=avail -k /dev/shm 2>/dev/null | tail -n 1) || true
   if [ "${room:-0}" -gt 6000000 ]; then place=/dev/shm; fi
-  cluster=$(mktemp -d "$place/postrider-tests-XXXXXX")
-  if [ "$(id -u)" = 0 ]; then
-    as_postgres=(runuser -u postgres --)
-    chown postgres: "$cluster"
-  fi
+  folder=$(mktemp -d "$place/postrider-tests-XXXXXX")
+  if [ "$(id -u)" = 0 ]; then chown postgres: "$folder"; fi
+  echo "$folder"
+}
+
+start_postgres() {
+  local as_postgres=()
+  cluster=$(cluster_folder)
+  if [ "$(id -u)" = 0 ]; then as_postgres=(runuser -u postgres --); fi
   (cd "$cluster" && "${as_postgres[@]}" "$postgres_bin/initdb" --pgdata data \
     --username postgres --auth trust --encoding UTF8 --locale C.UTF-8 \
     --no-sync >initdb.log)

@@ -36,11 +36,11 @@ compile() {
   NINJA_STATUS='  [%f/%t] ' with_jemalloc ninja -C "build/$1" -j "$(nproc)" "${@:2}"
 }
 
-# run_tests PRESET LABEL JOBS: failed tests are reported by `finish`.
+# run_tests PRESET LABEL JOBS [OPTION...]: failed tests are reported by `finish`.
 run_tests() {
-  local report=$results/$2.xml no_tests=error
+  local report=$results/${2//[^a-z0-9-]/}.xml no_tests=error
   if [ -n "${filter-}" ]; then no_tests=ignore; fi
-  if ! ctest --test-dir "build/$1" -L "^$2\$" ${filter:+-R "$filter"} -j "$3" \
+  if ! ctest --test-dir "build/$1" -L "^$2\$" ${filter:+-R "$filter"} -j "$3" "${@:4}" \
     --no-tests="$no_tests" --output-on-failure --output-junit "$report" \
     --test-output-size-passed 10000000 --test-output-size-failed 10000000 2>&1 |
     sed -uE '/^ *Start +[0-9]+:/d; s/ \.{4,}/ /'; then

@@ -24,15 +24,21 @@ inline std::vector<std::string> make_older(int days,
     out.push_back(fmt::format("select postrider.make_partition('{}', "
                               "(({}) at time zone 'UTC')::date)",
                               parent, when));
-  // One statement, so that all of it has one time.
+  constexpr std::string_view columns =
+      "tenant, kind, type, key, content_type, headers, ordering_key, "
+      "correlation_id, producer, schema_version, traceparent, occurred_at, "
+      "first_delivery, last_delivery, deliveries, payload, erased_at, "
+      "deliver_at, expires_at";
+  // One statement, so that all of it has one time. Citus cannot update an id.
   out.push_back(fmt::format(
-      "with aged as materialized (select id from postrider.event where {}), "
+      "with aged as (delete from postrider.event where {} returning *), "
       "open as (update postrider.delivery set event = {} "
       "where event in (select id from aged)), "
       "ended as (update postrider.attempt set event = {}, at = {} "
       "where event in (select id from aged)) "
-      "update postrider.event set id = {} where id in (select id from aged)",
-      which, older("event"), older("event"), when, older("id")));
+      "insert into postrider.event (id, {}) select {}, {} from aged",
+      which, older("event"), older("event"), when, columns, older("id"),
+      columns));
   return out;
 }
 

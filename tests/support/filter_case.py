@@ -53,7 +53,11 @@ class FilterCase(unittest.TestCase):
     def routed(self) -> dict[str, list[str]]:
         """The uids of the endpoints with a delivery, by event key."""
         return dict(sql(self.db, """
-            select v.key, array(select e.uid from postrider.delivery d
+            with d as materialized (select event, endpoint
+                                    from postrider.delivery),
+                 v as materialized (select id, key from postrider.event
+                                    where tenant = %s)
+            select v.key, array(select e.uid from d
                                 join postrider.endpoint e on e.id = d.endpoint
                                 where d.event = v.id order by 1)
-            from postrider.event v where v.tenant = %s""", self.tenant))
+            from v""", self.tenant))

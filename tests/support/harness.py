@@ -1,6 +1,7 @@
 """Temporary databases, nodes and webhook receivers.
 
 POSTRIDER_BINARY is the program to run; POSTRIDER_TEST_PG is a superuser URL.
+On Citus, POSTRIDER_TEST_CITUS_WORKERS has the URLs of its workers.
 """
 import http.client
 import http.server
@@ -24,6 +25,7 @@ import psycopg2
 
 BINARY = os.environ["POSTRIDER_BINARY"]
 CLUSTER = os.environ["POSTRIDER_TEST_PG"]
+CITUS_WORKERS = os.environ.get("POSTRIDER_TEST_CITUS_WORKERS", "").split()
 RELEASE = Path(__file__).resolve().parents[1] / "compatibility/release"
 API_KEY = RELEASE / "test-only-api.key"
 MASTER_KEY = RELEASE / "test-only-master.key"
@@ -51,14 +53,19 @@ def sql(url: str, statement: str, *values: Any) -> list[Any]:
 
 
 @contextmanager
-def database() -> Iterator[str]:
-    """Yields the URL of an empty database."""
+def database(template: str = "") -> Iterator[str]:
+    """Yields the URL of an empty database; on Citus, of a distributed one."""
     name = f"test_{uuid.uuid4().hex}"
-    sql(CLUSTER, f"create database {name} template template0")
+    template = template or ("distributed" if CITUS_WORKERS else "template0")
+    for server in [*CITUS_WORKERS, CLUSTER]:
+        sql(server, f"create database {name} template {template}")
     try:
         yield f"{CLUSTER}{'&' if '?' in CLUSTER else '?'}dbname={name}"
     finally:
-        sql(CLUSTER, f"drop database {name} with (force)")
+        for server in [CLUSTER, *CITUS_WORKERS]:
+            # Otherwise another server of a Citus cluster can connect again.
+            sql(server, f"alter database {name} allow_connections false")
+            sql(server, f"drop database {name} with (force)")
 
 
 def environment(db: str = "") -> dict[str, str]:

@@ -11,10 +11,12 @@
 #include <filesystem>
 #include <fmt/core.h>
 #include <fstream>
+#include <iterator>
 #include <libpq-fe.h>
 #include <memory>
 #include <mutex>
 #include <pqxx/pqxx>
+#include <sstream>
 #include <stdexcept>
 #include <thread>
 #include <unistd.h>
@@ -69,6 +71,13 @@ std::string template_name() {
   return fmt::format("template_{:016x}", std::hash<std::string>{}(sums));
 }
 
+/// The URLs of the shared server's Citus workers; see tests/runner/citus.sh.
+std::vector<std::string> shared_citus_workers() {
+  const char* urls = std::getenv("POSTRIDER_TEST_CITUS_WORKERS");
+  std::istringstream in{urls == nullptr ? "" : urls};
+  return {std::istream_iterator<std::string>{in}, {}};
+}
+
 } // namespace
 
 struct postgres_server::state {
@@ -79,8 +88,10 @@ struct postgres_server::state {
   bool frozen = false;
   std::mutex lock;
   std::vector<std::string> databases;
+  std::vector<std::string> citus_workers;
 
-  explicit state(std::string url) : base{std::move(url)} {}
+  explicit state(std::string url)
+      : base{std::move(url)}, citus_workers{shared_citus_workers()} {}
 
   state(const std::vector<std::string>& wanted, const std::string& place)
       : settings{wanted} {
@@ -119,6 +130,9 @@ struct postgres_server::state {
     give_to_postgres(folder);
     base = fmt::format("postgresql:///postgres?host={}&user=postgres",
                        escaped(folder));
+    for (const auto& setting : settings)
+      if (setting.starts_with("port="))
+        base += '&' + setting;
   }
 
   void start() {
@@ -154,7 +168,9 @@ struct postgres_server::state {
   ~state() {
     stop(SIGQUIT); // nothing in it is needed any more
     if (folder.empty())
-      drop_databases();
+      drop_databases(base);
+    for (const auto& worker : citus_workers)
+      drop_databases(worker);
     std::error_code ignored;
     fs::remove_all(folder, ignored);
   }
@@ -168,10 +184,13 @@ struct postgres_server::state {
   }
 
   // By bare libpq: at the end of the process libpqxx's own statics are gone.
-  void drop_databases() {
+  void drop_databases(const std::string& server) {
     const std::unique_ptr<PGconn, void (*)(PGconn*)> link{
-        PQconnectdb(base.c_str()), &PQfinish};
+        PQconnectdb(server.c_str()), &PQfinish};
     for (const auto& name : databases) {
+      // Otherwise another server of a Citus cluster can connect again.
+      const auto bar = "alter database " + name + " allow_connections false";
+      PQclear(PQexec(link.get(), bar.c_str()));
       const auto drop = "drop database if exists " + name + " with (force)";
       const std::unique_ptr<PGresult, void (*)(PGresult*)> result{
           PQexec(link.get(), drop.c_str()), &PQclear};
@@ -183,9 +202,13 @@ struct postgres_server::state {
   std::string make_database(const std::string& from) {
     static std::atomic<int> count{0};
     const auto name = fmt::format("test_{}_{}", ::getpid(), ++count);
-    pqxx::connection link{base};
-    pqxx::nontransaction run{link};
-    run.exec("create database " + name + " template " + from);
+    auto servers = citus_workers;
+    servers.push_back(base);
+    for (const auto& server : servers) {
+      pqxx::connection link{server};
+      pqxx::nontransaction run{link};
+      run.exec("create database " + name + " template " + from);
+    }
     const std::lock_guard hold{lock};
     databases.push_back(name);
     return with_database(base, name);
@@ -193,6 +216,8 @@ struct postgres_server::state {
 
   // Made once per server, by whichever process comes first.
   std::string migrated_template() {
+    if (!citus_workers.empty())
+      return "distributed";
     auto name = template_name();
     pqxx::connection link{base};
     pqxx::nontransaction run{link};

@@ -246,7 +246,7 @@ TEST_F(CatalogOfDeadLetters, ArePutBackOnceHoweverManyAsk) {
   EXPECT_EQ(db.one("select count(*) from postrider.attempt "
                    "where outcome = 'succeeded'"),
             std::to_string(700 - std::stoi(count("delivery"))));
-  EXPECT_EQ(db.one("select count(*) from (select from postrider.attempt "
+  EXPECT_EQ(db.one("select count(*) from (select 1 from postrider.attempt "
                    "where outcome = 'succeeded' group by delivery "
                    "having count(*) > 1) twice"),
             "0");

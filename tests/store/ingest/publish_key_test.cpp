@@ -22,9 +22,8 @@ protected:
   }
   ~PublishKey() override {
     // ING-11: no key without its event, at any time.
-    EXPECT_EQ(db.one("select count(*) from postrider.event_key as k where "
-                     "not exists (select from postrider.event as e "
-                     "where e.id = k.event)"),
+    EXPECT_EQ(db.one("select count(*) from postrider.event_key where event "
+                     "not in (select id from postrider.event offset 0)"),
               "0");
   }
 

@@ -47,8 +47,8 @@ protected:
   std::string events() { return count("event"); }
   /// Open deliveries of which the payload is gone: there must never be any.
   std::string orphans() {
-    return db.one("select count(*) from postrider.delivery d where not exists "
-                  "(select from postrider.event e where e.id = d.event)");
+    return db.one("select count(*) from postrider.delivery where event "
+                  "not in (select id from postrider.event offset 0)");
   }
 
   store::retention clean{url};
