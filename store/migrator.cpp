@@ -205,8 +205,9 @@ void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
   auto bound = ddl_runner::limit::total_time;
   if (offline)
     bound = ddl_runner::limit::none;
-  // A backfill holds only row locks, so it may scan for as long as it needs.
-  else if (next.number < first_online_migration
+  // A backfill holds only row locks, so it may scan for as long as it needs. On
+  // Citus, the time grows with the number of shards and workers.
+  else if (distributed || next.number < first_online_migration
            || next.name.ends_with("_backfill"))
     bound = ddl_runner::limit::lock_waits;
   const auto index = as_index_build(next.sql);
