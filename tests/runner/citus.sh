@@ -69,7 +69,7 @@ listed_for_citus() {
 
 run_tests_on_citus() {
   filter=${filter:-"^($(listed_for_citus +))"} run_tests release "(pg|e2e|faults)" \
-    $(($(nproc) + 1)) -E "^($(listed_for_citus -))"
+    "$(nproc)" -E "^($(listed_for_citus -))"
 }
 
 stop_citus() {
