@@ -89,7 +89,7 @@ class RoutingTest(FilterCase):
         for country, deliveries in (("DE", 1), ("FR", 0)):
             self.publish(json.dumps({"country": country}).encode())
             self.assertEqual(sql(self.db, """
-                select count(a.*) from postrider.event v
+                select count(a.delivery) from postrider.event v
                 left join postrider.any_attempt a on a.event = v.id
                 where v.tenant = %s and position(%s in v.payload) > 0""",
                                  self.tenant, country.encode()),

@@ -18,14 +18,17 @@ STORED = [
     """select e.correlation_id, d.endpoint, d.partition, d.stream, d.state,
               d.size, d.due_at::text, d.deadline > now() + interval '1 day',
               d.id between e.first_delivery and e.last_delivery
-       from postrider.delivery d left join postrider.event e on e.id = d.event
+       from postrider.delivery d
+       left join (table postrider.event offset 0) e on e.id = d.event
        order by d.id""",
     """select e.correlation_id, a.endpoint, a.partition, a.outcome, a.reason,
               a.delivery between e.first_delivery and e.last_delivery
-       from postrider.attempt a left join postrider.event e on e.id = a.event
+       from postrider.attempt a
+       left join (table postrider.event offset 0) e on e.id = a.event
        order by 1, 2""",
     """select k.tenant, k.key, k.fingerprint::text, e.correlation_id
-       from postrider.event_key k left join postrider.event e on e.id = k.event
+       from postrider.event_key k
+       left join (table postrider.event offset 0) e on e.id = k.event
        order by 1, 2"""]
 
 
