@@ -6,6 +6,9 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/cmake")
+# GCC 12 removes the first store in `T x{a}; run([&] { x = may_throw(); });`
+# although `run` catches the exception and x is read afterwards.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-tree-dse>)
 
 option(POSTRIDER_TESTS "Build the tests" OFF)
 option(POSTRIDER_BENCH "Build the micro benchmarks" OFF)
