@@ -45,7 +45,10 @@ export async function startReceiver(port) {
     port: address.port,
     origin: `http://127.0.0.1:${address.port}`,
     received: () => received,
-    stop: () => server.close().closeAllConnections(),
+    stop() {
+      server.close();
+      server.closeAllConnections();
+    },
   };
 }
 

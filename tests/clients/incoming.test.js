@@ -1,12 +1,13 @@
 // Each provider's own package signs the request, or confirms the test's
 // signature, before a node gets it.
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
+import { createHmac, webcrypto } from "node:crypto";
 import { after, before, test } from "node:test";
 
 import { sign } from "@octokit/webhooks-methods";
 import "@shopify/shopify-api/adapters/web-api";
 import { ApiVersion, LogSeverity, shopifyApi } from "@shopify/shopify-api";
+import { setCrypto } from "@shopify/shopify-api/runtime";
 import bolt from "@slack/bolt";
 import { Webhook } from "standardwebhooks";
 import Stripe from "stripe";
@@ -14,6 +15,9 @@ import { Webhook as SvixWebhook } from "svix";
 import twilio from "twilio";
 
 import { startNode } from "./node.js";
+
+// Shopify's adapter expects a global `crypto`, which Node.js 18 lacks.
+setCrypto(webcrypto);
 
 const secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 const form = { "content-type": "application/x-www-form-urlencoded" };
