@@ -123,5 +123,6 @@ foreach(script IN LISTS scripts)
     set_tests_properties(${name} PROPERTIES RESOURCE_LOCK rabbitmq TIMEOUT 360)
   endif()
 endforeach()
-# It restarts nodes five times, and the release's binary is not optimized.
-set_tests_properties(compatibility.upgrade PROPERTIES TIMEOUT 360)
+# They run releases, which are not optimized, and with --long also build them.
+set_tests_properties(compatibility.upgrade compatibility.embedded_upgrade
+  compatibility.open_circuit PROPERTIES TIMEOUT 1200)

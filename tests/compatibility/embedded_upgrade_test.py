@@ -1,10 +1,10 @@
-"""A `serve --embedded` folder of the real release works after an upgrade."""
+"""A `serve --embedded` folder of a real release works after an upgrade."""
 import tempfile
 import unittest
 from pathlib import Path
 
 from harness import BINARY, environment, serving
-from release_binary import OLD, settings, skip_without_release, write_config
+from release_binary import run_for_releases, settings, write_config
 from traffic import TENANT, TYPES, Receiver, event_of, over_http
 
 
@@ -13,11 +13,11 @@ class Embedded(unittest.TestCase):
         receiver = self.enterContext(Receiver())
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         folder.chmod(0o755)
-        write_config(folder / "node.toml", **settings("embedded"))
+        write_config(self.old, folder / "node.toml", **settings("embedded"))
         arguments = ["serve", "--config", folder / "node.toml",
                      "--embedded", folder / "data"]
         keys = [f"http-{5 * number}" for number in range(10)]
-        with serving([OLD, *arguments], environment()) as (api, _):
+        with serving([self.old, *arguments], environment()) as (api, _):
             api.call("PUT", f"/v1/tenants/{TENANT}", {})
             receiver.subscribe(api, "paused", TYPES[0])
             path = f"/v1/endpoints/{receiver.ids('paused')[0]}"
@@ -36,5 +36,4 @@ class Embedded(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    skip_without_release()
-    unittest.main()
+    run_for_releases(Embedded)

@@ -1,12 +1,11 @@
-"""A circuit that the real release opened closes by itself after an upgrade."""
+"""A circuit that a real release opened closes by itself after an upgrade."""
 import tempfile
 import unittest
 from pathlib import Path
 
 from harness import (BINARY, MASTER_KEY, database, environment, poll, postrider,
                      serving)
-from release_binary import (OLD, old_postrider, settings, skip_without_release,
-                            write_config)
+from release_binary import run, run_for_releases, settings, write_config
 from traffic import TENANT, TYPES, Receiver, event_of
 
 
@@ -16,10 +15,11 @@ class OpenCircuit(unittest.TestCase):
         receiver = self.enterContext(Receiver())
         receiver.behaviour = {"failing": lambda _: 503}
         config = Path(self.enterContext(tempfile.TemporaryDirectory()), "toml")
-        write_config(config, **settings("node"),
+        write_config(self.old, config, **settings("node"),
                      storage={"url": db, "secret_key_file": str(MASTER_KEY)})
-        old_postrider("migrate", "up", "--config", config)
-        with serving([OLD, "serve", "-c", config], environment()) as (api, _):
+        run(self.old, "migrate", "up", "--config", config)
+        with serving([self.old, "serve", "-c", config],
+                     environment()) as (api, _):
             api.call("PUT", f"/v1/tenants/{TENANT}", {})
             receiver.subscribe(api, "failing", TYPES[0])
             keys = [f"http-{len(TYPES) * number}" for number in range(20)]
@@ -37,5 +37,4 @@ class OpenCircuit(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    skip_without_release()
-    unittest.main()
+    run_for_releases(OpenCircuit)

@@ -1,31 +1,51 @@
-"""The binary that build-release makes, and its configuration files."""
+"""The binaries that build-release makes, and their configuration files."""
 import json
 import os
 import re
 import subprocess
 import sys
-from pathlib import Path
+import unittest
 
 from harness import API_KEY, TIMEOUT, environment
-
-OLD = os.environ.get("POSTRIDER_RELEASE_BINARY") or str(
-    Path(__file__).resolve().parents[2] / "build/tools/postrider-5817f6c")
+from releases import HERE, LATEST, RELEASES
 
 
-def skip_without_release():
-    if not os.access(OLD, os.X_OK):
+def binary_of(release):
+    return str(HERE.parents[1] / f"build/tools/postrider-{release.version}")
+
+
+def run_for_releases(case):
+    """Runs a TestCase with its `release` set to the latest, and exits.
+
+    With POSTRIDER_LONG it builds every release, and runs the case for each.
+    """
+    releases = [LATEST]
+    if os.environ.get("POSTRIDER_LONG"):
+        releases = list(RELEASES.values())
+        for release in releases:
+            if status := subprocess.call([HERE / "build-release",
+                                          release.version]):
+                sys.exit(status)
+    elif not os.access(binary_of(LATEST), os.X_OK):
         print("skipped: tests/compatibility/build-release has not been run")
         sys.exit(77)
+    suite = unittest.TestSuite(
+        unittest.defaultTestLoader.loadTestsFromTestCase(type(
+            f"{case.__name__}From{release.version}", (case,),
+            {"release": release, "old": binary_of(release)}))
+        for release in releases)
+    result = unittest.TextTestRunner(verbosity=2).run(suite)
+    sys.exit(0 if result.wasSuccessful() else 1)
 
 
-def old_postrider(*arguments):
-    return subprocess.check_output([OLD, *arguments], env=environment(),
+def run(binary, *arguments):
+    return subprocess.check_output([binary, *arguments], env=environment(),
                                    encoding="utf-8", timeout=TIMEOUT)
 
 
-def write_config(path, **changes):
-    """The release's example file, which sets every key, with some changed."""
-    text = old_postrider("config", "example")
+def write_config(binary, path, **changes):
+    """The binary's example file, which sets every key, with some changed."""
+    text = run(binary, "config", "example")
     for section, keys in changes.items():
         for key, value in keys.items():
             text, found = re.subn(

@@ -1,4 +1,4 @@
-"""docs/upgrading.md, applied to running nodes of the real release."""
+"""docs/upgrading.md, applied to running nodes of a real release."""
 import random
 import re
 import tempfile
@@ -13,13 +13,14 @@ from psycopg2.errors import ObjectNotInPrerequisiteState
 from harness import (BINARY, MASTER_KEY, TIMEOUT, database, environment, poll,
                      postrider, serving, sql)
 from procedures import commands, shell
-from release_binary import (OLD, old_postrider, settings, skip_without_release,
-                            write_config)
+from release_binary import run, run_for_releases, settings, write_config
 from traffic import (TENANT, TYPES, Producer, Receiver, await_events, number_of,
                      over_http, over_sql)
 
 KINDS = ("healthy", "flaky", "healthy", "failing", "healthy", "paused",
          "rejecting")
+CURRENT_SCHEMA = max(int(path.name[:4]) for path in Path(
+    __file__).resolve().parents[2].glob("store/migrations/*.sql"))
 SECRET_HEADER = {"X-Api-Key": "test-only"}
 TOMORROW = "select to_json(now() + interval '1 day')"
 SCHEDULE = """select from postrider.publish('acme', 'later.on', '{}'::text,
@@ -29,14 +30,16 @@ SCHEDULE = """select from postrider.publish('acme', 'later.on', '{}'::text,
 class Node:
     """A host with a configuration file, whose service runs either binary."""
 
-    def __init__(self, name, folder, db):
+    def __init__(self, name, folder, db, old):
         self.name = name
         self.config = folder / f"{name}.toml"
-        write_config(self.config, **settings(name), shutdown={"delay": "3s"},
+        write_config(old, self.config, **settings(name),
+                     shutdown={"delay": "3s"},
                      storage={"url": db, "secret_key_file": str(MASTER_KEY)})
         self.service = ExitStack()
         self.clients = None
         self.starts = 0
+        self.new_settings = {}  # variables that only the new binary knows
         self.log = []
 
     def start(self, binary):
@@ -46,6 +49,7 @@ class Node:
         self.agent = f"{self.name}/{self.starts}"
         self.api, self.admin = self.clients = self.service.enter_context(
             serving([binary, "serve", "--config", self.config], environment()
+                    | (self.new_settings if binary == BINARY else {})
                     | {"POSTRIDER_HTTP__USER_AGENT": self.agent}))
 
     def stop(self):
@@ -68,14 +72,17 @@ class RollingUpgrade(unittest.TestCase):
         self.db = self.enterContext(database())
         self.receiver = self.enterContext(Receiver())
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.nodes = [Node(name, folder, self.db) for name in "abc"]
+        self.nodes = [Node(name, folder, self.db, self.old) for name in "abc"]
         self.accepted_by = Counter()
         self.unused = {"tenant": TENANT, "types": ["never.published"],
                        "url": f"http://127.0.0.1:{self.receiver.server_port}/"}
-        old_postrider("migrate", "up", "--config", self.nodes[0].config)
+        run(self.old, "migrate", "up", "--config", self.nodes[0].config)
         for node in self.nodes:
             self.addCleanup(node.stop)
-        self.on_every_node(lambda node: node.start(OLD))
+            # So that the rollback needs no unpacking.
+            if not self.release.includes("0.2.0"):
+                node.new_settings["POSTRIDER_DELIVERY__PACK_SUCCESSES"] = "off"
+        self.on_every_node(lambda node: node.start(self.old))
 
     def on_every_node(self, action):
         with ThreadPoolExecutor() as pool:
@@ -92,17 +99,17 @@ class RollingUpgrade(unittest.TestCase):
                 "GET", "/v1/dead-letters")["data"][0]["id"]
             self.exercise()
 
-            self.assertEqual(self.schema(), 36)
+            self.assertEqual(self.schema(), self.release.schema)
             a.shell(check)
             a.shell(migrate)
-            self.assertGreater(self.schema(), 36)
+            self.assertEqual(self.schema(), CURRENT_SCHEMA)
             self.exercise()
 
             for node in self.nodes:
                 self.restart(node, BINARY, restart)
                 self.exercise()
             # The rollback, and the upgrade again.
-            for binary in OLD, BINARY:
+            for binary in self.old, BINARY:
                 self.restart(b, binary, restart)
                 self.exercise()
             listed = a.shell(confirm)
@@ -114,9 +121,8 @@ class RollingUpgrade(unittest.TestCase):
 
             self.await_every_state(a.api)
             self.recover(a.api)
-            for name, response in self.try_new_features(a.api):
-                self.assertLess(response.status, 300, (name, response.body))
-            sql(self.db, SCHEDULE)
+            self.check_features_work(a.api)
+            a.api.call("POST", f"/v1/deliveries/{self.dead_letter}/reset")
             await_events(self.producers, 10)
         self.check_deliveries(c.api)
         self.check_logs()
@@ -187,7 +193,7 @@ class RollingUpgrade(unittest.TestCase):
 
     def exercise(self):
         """Keeps this mix of versions until each node has done every job."""
-        print("running:", *("old" if node.binary == OLD else "new"
+        print("running:", *("old" if node.binary == self.old else "new"
                             for node in self.nodes), "on schema", self.schema())
         since = len(self.receiver.requests)
         self.accepted_by.clear()
@@ -202,13 +208,24 @@ class RollingUpgrade(unittest.TestCase):
                     or self.accepted_by[node.agent] < 5]
 
         self.assertTrue(poll(lambda: not idle()), idle())
-        new = [node for node in self.nodes if node.binary != OLD]
+        new = [node for node in self.nodes if node.binary != self.old]
         if 0 < len(new) < len(self.nodes):
-            for name, response in self.try_new_features(new[0].api):
-                self.assertEqual((response.status, response.json().get("code")),
-                                 (409, "upgrade_in_progress"), name)
-            self.assertRaises(ObjectNotInPrerequisiteState, sql, self.db,
-                              SCHEDULE)
+            if self.release.includes("0.2.0"):
+                self.check_features_work(new[0].api)
+            else:
+                self.check_features_wait(new[0].api)
+
+    def check_features_work(self, api):
+        for name, response in self.try_features(api):
+            self.assertLess(response.status, 300, (name, response.body))
+        sql(self.db, SCHEDULE)
+
+    def check_features_wait(self, api):
+        reset = api.request("POST", f"/v1/deliveries/{self.dead_letter}/reset")
+        for name, response in *self.try_features(api), ("reset", reset):
+            self.assertEqual((response.status, response.json().get("code")),
+                             (409, "upgrade_in_progress"), name)
+        self.assertRaises(ObjectNotInPrerequisiteState, sql, self.db, SCHEDULE)
 
     def manage(self, api):
         """Reads and writes what the other version also reads and writes."""
@@ -228,7 +245,8 @@ class RollingUpgrade(unittest.TestCase):
             api.call("POST", f"{path}/{action}", {})
         api.call("DELETE", path)
 
-    def try_new_features(self, api):
+    def try_features(self, api):
+        """Those that 0.2.0 added."""
         for fields in (
                 {"ordering": "strict"}, {"order_group": "app"},
                 {"ordering_key": "json:/key"}, {"commit_order": True},
@@ -238,7 +256,6 @@ class RollingUpgrade(unittest.TestCase):
             yield fields, api.request("POST", "/v1/endpoints",
                                       self.unused | fields)
         for method, path, body in (
-                ("POST", f"deliveries/{self.dead_letter}/reset", None),
                 ("POST", f"tenants/{TENANT}/portal", {}),
                 ("PUT", "sources/github", {
                     "tenant": TENANT, "provider": "github",
@@ -261,7 +278,7 @@ class RollingUpgrade(unittest.TestCase):
     def check_deliveries(self, api):
         accepted = {key: event for producer in self.producers
                     for key, event in producer.accepted.items()}
-        # One was reset as a new feature.
+        # One was reset.
         dead = sum(one.status == 400 for one in self.receiver.requests) - 1
         self.assertTrue(poll(lambda: dead == api.call(
             "GET", "/v1/dead-letters/summary")["count"]))
@@ -296,5 +313,4 @@ class RollingUpgrade(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    skip_without_release()
-    unittest.main()
+    run_for_releases(RollingUpgrade)
