@@ -10,8 +10,8 @@ from pathlib import Path
 import psycopg2
 
 from citus_cluster import CitusCluster
-from harness import (BINARY, RELEASE, TIMEOUT, environment, node, poll,
-                     postrider, receiver, sql)
+from harness import (BINARY, TIMEOUT, environment, node, poll, postrider,
+                     receiver, sql)
 from postgres_server import PROGRAMS
 
 sys.path.append(str(Path(__file__).parents[1] / "compatibility"))
@@ -36,12 +36,9 @@ def new_database():
 class ReleasedDatabase(dump_test.Dump):
     """What the release stored is whole and usable on the workers."""
 
-    def setUp(self):
+    def create_database(self):
         self.name = new_database()
-        self.db = cluster.coordinator.url_of(self.name)
-        if not sql(self.db, "select to_regrole('postrider_producer')")[0][0]:
-            sql(self.db, "create role postrider_producer nologin")
-        sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))
+        return cluster.coordinator.url_of(self.name)
 
     def migrate(self):
         cluster.add_citus(self.name)
@@ -49,6 +46,10 @@ class ReleasedDatabase(dump_test.Dump):
         self.assertEqual(sql(self.db, """
             select count(distinct nodeport) from citus_shards
             where table_name = 'postrider.delivery'::regclass"""), [(2,)])
+
+
+class ReleasedFeatures(ReleasedDatabase, dump_test.DumpWithFeatures):
+    pass
 
 
 class Distribute(unittest.TestCase):

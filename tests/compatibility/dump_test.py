@@ -1,4 +1,4 @@
-"""A database written by the release works after an upgrade."""
+"""A database written by a release works after an upgrade."""
 import hmac
 import json
 import subprocess
@@ -10,10 +10,11 @@ from pathlib import Path
 
 from psycopg2 import errors
 
-from harness import RELEASE, database, node, poll, postrider, receiver, sql
+import stored_features
+from differences import differences
+from harness import database, node, poll, postrider, receiver, sql
+from releases import RELEASES
 
-STORED = json.loads((RELEASE / "contents.json").read_text())
-RESPONSES = json.loads((RELEASE / "responses.json").read_text())
 CREDENTIALS = {"queued": "Basic dXNlcjp0ZXN0", "failed": "Bearer test-token"}
 
 
@@ -30,13 +31,21 @@ def verify_ed25519(public_key, message, signature):
 
 class Dump(unittest.TestCase):
     maxDiff = None
+    release = RELEASES["0.1.0"]
+
+    def read(self, name):
+        return (self.release.folder / name).read_text("utf-8")
+
+    def create_database(self):
+        return self.enterContext(database())
 
     def setUp(self):
-        self.db = self.enterContext(database())
+        self.stored = json.loads(self.read("contents.json"))
+        self.db = self.create_database()
         # Roles are cluster-wide, so another test may be creating this one.
         with suppress(errors.DuplicateObject, errors.UniqueViolation):
             sql(self.db, "create role postrider_producer nologin")
-        sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))
+        sql(self.db, self.read("dump.sql"))
 
     def migrate(self):
         postrider("migrate", "up", db=self.db)
@@ -62,10 +71,12 @@ class Dump(unittest.TestCase):
 
     def check_api_uses_stored_data(self):
         with node(self.db, "node.role=api") as (api, _):
-            for path, released in RESPONSES.items():
+            key = self.stored["keys"]["admin"]
+            responses = json.loads(self.read("responses.json"))
+            for path, released in responses.items():
                 with self.subTest(path):
-                    current = api.call("GET", path, key=STORED["keys"]["admin"])
-                    self.check_contains(current, released, "response")
+                    current = api.call("GET", path, key=key)
+                    self.assertEqual(list(differences(released, current)), [])
             self.check_idempotency_keys(api)
             self.check_api_keys_and_schema(api)
 
@@ -79,8 +90,8 @@ class Dump(unittest.TestCase):
     def check_unfinished_deliveries_arrive(self):
         origin, received = self.enterContext(receiver({}))
         sql(self.db, "update postrider.endpoint set url = replace(url, %s, %s)",
-            STORED["origin"], origin)
-        events = {event["key"]: event for event in STORED["events"]
+            self.stored["origin"], origin)
+        events = {event["key"]: event for event in self.stored["events"]
                   if event["state"] != "succeeded"}
         waiting = {key for key, event in events.items()
                    if event["state"] == "failed"
@@ -99,7 +110,7 @@ class Dump(unittest.TestCase):
 
         with node(self.db, "health.cooldowns=1s") as (api, _):
             expect(set(events) - waiting)
-            paused = STORED["endpoints"]["paused"]["id"]
+            paused = self.stored["endpoints"]["paused"]["id"]
             api.call("POST", f"/v1/endpoints/{paused}/resume", {})
             for event in events.values():
                 if event["state"] == "failed":
@@ -111,41 +122,28 @@ class Dump(unittest.TestCase):
             with self.subTest(event["key"], state=event["state"]):
                 self.check_webhook(webhook, event)
 
-    def check_contains(self, current, released, path):
-        """Checks equality, except that objects may have gained fields."""
-        if isinstance(released, dict):
-            for name, value in released.items():
-                self.assertIn(name, current, path)
-                self.check_contains(current[name], value, f"{path}.{name}")
-        elif isinstance(released, list):
-            self.assertEqual(len(current), len(released), path)
-            for index, value in enumerate(released):
-                self.check_contains(current[index], value, f"{path}[{index}]")
-        else:
-            self.assertEqual(current, released, path)
-
     def check_idempotency_keys(self, api):
-        for event in STORED["events"]:
+        for event in self.stored["events"]:
             result = api.call("POST", "/v1/events", event["request"],
                               idempotency_key=event["key"])
             self.assertEqual(result["id"], event["id"])
-        for key, endpoint in STORED["endpoints"].items():
+        for key, endpoint in self.stored["endpoints"].items():
             result = api.call("POST", "/v1/endpoints", endpoint["request"],
                               idempotency_key=key)
             self.assertEqual(result["id"], endpoint["id"])
 
     def check_api_keys_and_schema(self, api):
-        api.call("GET", "/v1/endpoints", key=STORED["keys"]["read"])
+        api.call("GET", "/v1/endpoints", key=self.stored["keys"]["read"])
         for scope, tenant, total, status in (
                 ("ingest", "acme", 1, 201), ("ingest", "acme", "text", 422),
                 ("ingest", "other", 1, 403), ("read", "acme", 1, 403)):
             response = api.request("POST", "/v1/events", {
                 "tenant": tenant, "type": "invoice.paid",
-                "payload": {"total": total}}, key=STORED["keys"][scope])
+                "payload": {"total": total}}, key=self.stored["keys"][scope])
             self.assertEqual(response.status, status, response.body)
 
     def check_webhook(self, webhook, event):
-        endpoint = STORED["endpoints"][event["endpoint"]]
+        endpoint = self.stored["endpoints"][event["endpoint"]]
         request = event["request"]
         self.assertEqual(webhook.path, f"/{event['endpoint']}")
         self.assertEqual(webhook.body, b64decode(request["payload_base64"]))
@@ -157,8 +155,8 @@ class Dump(unittest.TestCase):
                    "Authorization": CREDENTIALS.get(event["endpoint"]),
                    **endpoint["request"].get("headers", {})}
         # Receivers deduplicate on this ID, so an upgrade must not change it.
-        if event["key"] in STORED["webhook_ids"]:
-            headers["webhook-id"] = STORED["webhook_ids"][event["key"]]
+        if event["key"] in self.stored["webhook_ids"]:
+            headers["webhook-id"] = self.stored["webhook_ids"][event["key"]]
         self.assertEqual({name: webhook.headers[name] for name in headers},
                          headers)
         self.check_signatures(webhook, endpoint)
@@ -180,6 +178,14 @@ class Dump(unittest.TestCase):
             digest = hmac.digest(endpoint["secrets"][-1].encode(), webhook.body,
                                  "sha256")
             self.assertEqual(headers["X-Signature"], f"sha256={digest.hex()}")
+
+
+class DumpWithFeatures(Dump):
+    release = RELEASES["0.2.0"]
+
+    def test_upgrade(self):
+        super().test_upgrade()
+        stored_features.check(self, self.db, self.stored["features"])
 
 
 if __name__ == "__main__":

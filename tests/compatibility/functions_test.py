@@ -7,7 +7,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from harness import RELEASE, database, postrider, sql
+from harness import database, postrider, sql
+from releases import RELEASES
 
 STORE = Path(__file__).resolve().parents[2] / "store"
 
@@ -47,7 +48,9 @@ class Functions(unittest.TestCase):
                                  "run store/new-migration and rebuild")
 
     def test_released_migrations_are_unchanged(self):
-        for line in (RELEASE / "migrations.sha256").read_text().splitlines():
+        lists = "".join((release.folder / "migrations.sha256").read_text()
+                        for release in RELEASES.values())
+        for line in lists.splitlines():
             checksum, name = line.split()
             content = (STORE / "migrations" / name).read_bytes()
             self.assertEqual(hashlib.sha256(content).hexdigest(), checksum,

@@ -1,6 +1,7 @@
 """Collects the public names of a binary as (scope, name) pairs.
 
-release/names/<kind>.txt stores them as lines of `scope: name name ...`.
+<release>/names/<kind>.txt stores those that a release added, as lines of
+`scope: name name ...`.
 """
 import json
 import os
@@ -14,15 +15,16 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from harness import (API_KEY, BINARY, RELEASE, TIMEOUT, Client, Webhook,
-                     database, environment, node, poll, postrider, receiver,
-                     sql)
+from harness import (API_KEY, BINARY, TIMEOUT, Client, Webhook, database,
+                     environment, node, poll, postrider, receiver, sql)
+from releases import Release
 
 Names = Iterable[tuple[str, str]]
 
 
-def load(kind: str) -> set[tuple[str, str]]:
-    lines = (RELEASE / "names" / f"{kind}.txt").read_text().splitlines()
+def load(kind: str, releases: Iterable[Release]) -> set[tuple[str, str]]:
+    files = [release.folder / "names" / f"{kind}.txt" for release in releases]
+    lines = [line for file in files for line in file.read_text().splitlines()]
     return {(scope, name)
             for scope, names in (line.rsplit(": ", 1) for line in lines)
             for name in names.split()}

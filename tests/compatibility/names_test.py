@@ -1,8 +1,9 @@
-"""Every public name of the release still exists. New names are allowed."""
+"""Every public name of a release still exists. New names are allowed."""
 import unittest
 
 import names
 from harness import poll
+from releases import RELEASES
 
 
 class Names(unittest.TestCase):
@@ -10,7 +11,7 @@ class Names(unittest.TestCase):
         with names.installation() as current:
             for kind in names.KINDS:
                 with self.subTest(kind):
-                    released = names.load(kind)
+                    released = names.load(kind, RELEASES.values())
                     self.assertTrue(released)
                     collect = getattr(current, kind)
                     if kind == "metrics":  # Some need a background sample.

@@ -1,47 +1,39 @@
-"""Writes release/ from a released binary. Never run it to fix a failing test.
+"""Records a release of releases.txt. Never run it to fix a failing test.
 
-    export POSTRIDER_BINARY=... POSTRIDER_TEST_PG=...
-    PYTHONPATH=../support python3 -B record_release.py
+    export POSTRIDER_BINARY=build/tools/postrider-VERSION POSTRIDER_TEST_PG=...
+    export PYTHONPATH=tests/support
+    python3 -B tests/compatibility/record_release.py VERSION names calls
+    python3 -B tests/compatibility/record_release.py VERSION dump
 
-The stored files come from Postrider 0.1.0 (commit 5817f6c, schema 36).
-PostgreSQL and the binary ran 2000 days in the past, so a test that depends on
-the dump being recent fails now, not years later. To do the same, start
-PostgreSQL under `faketime --exclude-monotonic -f -2000d` and wrap the binary in
-a script that exports the following. The last two libraries replace jemalloc,
-which conflicts with libfaketime.
+For the dumps, PostgreSQL and the binary ran 2000 days in the past, so a test
+that depends on a dump being recent fails now, not years later. To do the same,
+start PostgreSQL under `faketime --exclude-monotonic -f -2000d` and wrap the
+binary in a script that exports the following. The last two libraries replace
+jemalloc, which conflicts with libfaketime.
 
     FAKETIME=-2000d FAKETIME_DONT_FAKE_MONOTONIC=1
     LD_PRELOAD='/usr/$LIB/faketime/libfaketimeMT.so.1 libc.so.6 libstdc++.so.6'
 
-The dump's only changes by SQL are those in `freeze`.
+A dump's only changes by SQL postpone times, here and in stored_features.py.
 """
 import base64
 import json
 import re
-import secrets
 import subprocess
+import sys
 from itertools import groupby
 from typing import Any
 
+import calls
 import names
-from harness import (API_KEY, MASTER_KEY, RELEASE, TLS_CERT, TLS_KEY, Client,
-                     database, node, poll, postrider, receiver, sql)
+import stored_features
+from harness import (TLS_CERT, TLS_KEY, Client, database, node, poll, postrider,
+                     receiver, sql)
+from releases import RELEASES, Release
 
 NEVER = "2200-01-01T00:00:00Z"
 # Parsing and serializing this JSON would change its bytes.
 PAYLOAD = '{ "total":1.50,\n "name" : "Zoë \\u00e9", "a":1e2}'.encode()
-
-
-def create_keys() -> None:
-    API_KEY.write_text(f"test-only-{secrets.token_hex(16)}\n")
-    MASTER_KEY.write_bytes(base64.encodebytes(secrets.token_bytes(32)))
-    subprocess.run([
-        "faketime", "2020-01-01",
-        "openssl", "req", "-x509", "-newkey", "ed25519", "-nodes",
-        "-days", "60000", "-subj", "/CN=test-only",
-        "-addext", "subjectAltName=IP:127.0.0.1",
-        "-keyout", TLS_KEY, "-out", TLS_CERT], check=True)
-    TLS_KEY.chmod(0o644)
 
 
 def create_endpoints(api: Client, origin: str) -> dict[str, Any]:
@@ -141,6 +133,7 @@ def populate(db: str) -> dict[str, Any]:
 def read_responses(db: str, stored: dict[str, Any]) -> dict[str, Any]:
     paths = ["/v1/tenants", "/v1/api-keys", "/v1/event-types/invoice.paid",
              "/v1/dead-letters", "/api/v1/app/acme/endpoint"]
+    paths += stored.get("features", {}).pop("paths", [])
     for endpoint in stored["endpoints"].values():
         paths += [f"/v1/endpoints/{endpoint['id']}{suffix}"
                   for suffix in ("", "/secret", "/health")]
@@ -150,6 +143,8 @@ def read_responses(db: str, stored: dict[str, Any]) -> dict[str, Any]:
                   f"/v1/deliveries/{event['delivery']}/attempts"]
     with node(db, "node.role=api") as (api, _):
         responses = {path: api.call("GET", path) for path in paths}
+        for response in responses.values():
+            response.pop("lag_seconds", None)  # grows with the dump's age
         # Reading a secret adds an entry, so the test must read this first.
         return {"/v1/audit-log": api.call("GET", "/v1/audit-log"), **responses}
 
@@ -160,12 +155,20 @@ def freeze(db: str) -> None:
                           ("endpoint_secret", "expires_at"),
                           ("endpoint_health", "retire_at"),
                           ("endpoint_health", "suspended_since"),
-                          ("kept_answer", "began_at")):
-        sql(db, f"update postrider.{table} set {column} = %s "
-                f"where {column} is not null", NEVER)
+                          ("kept_answer", "began_at"),
+                          ("scheduled_delivery", "due_at"),
+                          ("portal_link", "expires_at"),
+                          ("webhook_source", "previous_until")):
+        if sql(db, "select to_regclass(%s)", f"postrider.{table}")[0][0]:
+            sql(db, f"update postrider.{table} set {column} = %s "
+                    f"where isfinite({column})", NEVER)
 
 
-def write_dump(db: str) -> None:
+def earlier(release: Release) -> list[Release]:
+    return [one for one in RELEASES.values() if one.schema < release.schema]
+
+
+def write_dump(release: Release, db: str) -> None:
     """Omits empty daily partitions and pg_dump's comments to save space."""
     partitions = sql(db, "select oid::regclass from pg_class "
                          "where relispartition and relkind = 'r'")
@@ -174,40 +177,54 @@ def write_dump(db: str) -> None:
     dump = subprocess.check_output(
         ["pg_dump", "--no-owner", "--rows-per-insert=500", *omitted, db],
         encoding="utf-8")
-    (RELEASE / "dump.sql").write_text(re.sub(
+    (release.folder / "dump.sql").write_text(re.sub(
         r"(?m)^\n*--\n-- .*\n--\n|^\\(un)?restrict .*\n", "",
         dump).strip() + "\n")
-    (RELEASE / "migrations.sha256").write_text("".join(
+    (release.folder / "migrations.sha256").write_text("".join(
         f"{checksum}  {name}.sql\n" for name, checksum in sql(
-            db, "select name, checksum from postrider.migration order by 1")))
+            db, "select name, checksum from postrider.migration "
+                "where number > %s order by 1",
+            max((one.schema for one in earlier(release)), default=0))))
 
 
-def write_names() -> None:
-    with names.installation() as release:
+def record_names(release: Release) -> None:
+    (release.folder / "names").mkdir(exist_ok=True)
+    with names.installation() as running:
         sampled = {"postrider_deliveries",
                    "postrider_retention_overdue_seconds"}
-        assert poll(lambda: sampled <= dict(release.metrics()).keys())
+        assert poll(lambda: sampled <= dict(running.metrics()).keys())
         for kind in names.KINDS:
-            found = sorted(set(getattr(release, kind)()))
-            (RELEASE / "names" / f"{kind}.txt").write_text("".join(
+            found = sorted(set(getattr(running, kind)())
+                           - names.load(kind, earlier(release)))
+            (release.folder / "names" / f"{kind}.txt").write_text("".join(
                 f"{scope}: {' '.join(name for _, name in group)}\n"
                 for scope, group in groupby(found, lambda pair: pair[0])))
 
 
-def main() -> None:
-    (RELEASE / "names").mkdir(parents=True, exist_ok=True)
-    create_keys()
+def record_dump(release: Release) -> None:
     with database() as db:
         postrider("migrate", "up", db=db)
-        stored = populate(db)
+        # First, since no node may deliver what `populate` leaves queued.
+        stored = ({"features": stored_features.populate(db)}
+                  if release.includes("0.2.0") else {})
+        stored |= populate(db)
         freeze(db)
-        for name, value in (("contents", stored),
-                            ("responses", read_responses(db, stored))):
-            (RELEASE / f"{name}.json").write_text(
+        for name, value in (("responses", read_responses(db, stored)),
+                            ("contents", stored)):
+            (release.folder / f"{name}.json").write_text(
                 json.dumps(value, indent=1) + "\n")
-        write_dump(db)
-    write_names()
+        write_dump(release, db)
+
+
+def main(version: str, *parts: str) -> None:
+    release = RELEASES[version]
+    if version not in postrider("--version").split():
+        sys.exit(f"POSTRIDER_BINARY is not release {version}")
+    release.folder.mkdir(exist_ok=True)
+    for part in parts:
+        {"names": record_names, "calls": calls.record,
+         "dump": record_dump}[part](release)
 
 
 if __name__ == "__main__":
-    main()
+    main(*sys.argv[1:])
