@@ -3,7 +3,7 @@ import random
 import unittest
 from collections import defaultdict
 
-from harness import database, node, postrider, sql
+from harness import migrated_database, node, sql
 
 ERRORS = {400: "http_4xx", 429: "http_429", 500: "http_5xx", 503: "http_5xx"}
 
@@ -28,8 +28,7 @@ def totals(letters):
 
 class DeadLetterSummary(unittest.TestCase):
     def test_totals_by_error_follow_the_filter_and_the_key(self):
-        db = self.enterContext(database())
-        postrider("migrate", "up", db=db)
+        db = self.enterContext(migrated_database())
         api, _ = self.enterContext(node(db))
         path = "/v1/dead-letters/summary"
         self.assertEqual(api.call("GET", path)["by_error"], [])

@@ -9,6 +9,7 @@ from contextlib import closing
 from urllib.parse import quote
 
 import harness
+from insight_case import InsightCase, minutes_ago
 
 JSON = "application/json"
 NDJSON = "application/x-ndjson"
@@ -27,8 +28,7 @@ NEW_YEAR = (
 class InputForms(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(harness.migrated_database())
         cls.api, _ = cls.enterClassContext(harness.node(db))
         cls.api.call("PUT", "/v1/tenants/42")
 
@@ -162,19 +162,6 @@ class InputForms(unittest.TestCase):
                 self.assert_refused(self.api.request(
                     "GET", path + "2026-01-01T00:00:00Z"), 400, "later than")
 
-    def test_every_enumerated_parameter_ignores_case(self):
-        endpoint = self.create()["id"]
-        queries = [
-            (f"{path.format(id=endpoint)}?{parameter['name']}=", value)
-            for path, methods in self.get("/openapi.json")["paths"].items()
-            for parameter in methods.get("get", {}).get("parameters", [])
-            for value in parameter.get("schema", {}).get("enum", [])[:2]]
-        self.assertGreater(len(queries), 20)
-        for path, value in (*queries, ("/v1/attempts?error=", "http_5xx"),
-                            ("/v1/audit-log?action=", "endpoint.created")):
-            self.assertEqual(self.get(path + value.upper()).get("data"),
-                             self.get(path + value).get("data"))
-
     def test_repeated_parameters(self):
         self.api.call("POST", "/v1/endpoints/"
                       f"{self.create(types=['held'])['id']}/pause")
@@ -281,6 +268,50 @@ class InputForms(unittest.TestCase):
             self.assertEqual([200, 412], [
                 self.raw(f"/v1/endpoints/{endpoint['id']}", b'{"rate":1}',
                          method="PATCH", **condition).status for _ in range(2)])
+
+
+class EnumeratedParameters(InsightCase):
+    def setUp(self):
+        super().setUp()
+        self.start()
+        self.healthy = self.endpoint()
+        self.endpoint("/400", retry="1ms")
+        self.act(self.endpoint("/paused"), "pause")
+        self.send()
+        self.wait(lambda: self.get("/v1/dead-letters")["data"])
+        self.wait(lambda: self.get("/v1/deliveries", state="succeeded")["data"])
+        self.api.call("POST", "/v1/replays", {"filter": {
+            "endpoint": self.healthy, "since": minutes_ago(5)}})
+        self.wait(lambda: self.get("/v1/operations", state="done")["data"])
+
+    def expect_any_case(self, route, name, values):
+        def get(value):
+            return self.api.call("GET", route.format(id=self.healthy)
+                                 + f"?{name}={value}")
+
+        def agree():
+            lower = [get(value) for value in values]
+            upper = [get(value.upper()) for value in values]
+            # Results that are all alike, such as empty lists, prove nothing.
+            return lower == upper and lower.count(lower[0]) < len(lower)
+
+        # Statistics are stored every few seconds, and can change in between.
+        with self.subTest(route=route, name=name):
+            self.wait(agree)
+
+    def test_every_enumerated_parameter_ignores_case(self):
+        parameters = [
+            (route, parameter["name"], parameter["schema"]["enum"])
+            for route, methods in self.document["paths"].items()
+            for parameter in methods.get("get", {}).get("parameters", [])
+            if "enum" in parameter.get("schema", {})]
+        self.assertGreater(len(parameters), 15)
+        for parameter in (
+                *parameters,
+                ("/v1/attempts", "error", ["http_4xx", "http_5xx"]),
+                ("/v1/audit-log", "action",
+                 ["endpoint.created", "endpoint.deleted"])):
+            self.expect_any_case(*parameter)
 
 
 if __name__ == "__main__":

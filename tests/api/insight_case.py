@@ -5,7 +5,7 @@ from urllib.parse import urlencode
 
 import jsonschema
 
-from harness import API_KEY, database, node, poll, postrider, receiver
+from harness import API_KEY, migrated_database, node, poll, postrider, receiver
 
 
 def minutes_ago(minutes):
@@ -16,8 +16,7 @@ class InsightCase(unittest.TestCase):
     """The receiver answers /503 and /400 with those statuses."""
 
     def setUp(self):
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         self.statuses = {"/503": 503, "/400": 400}
         self.origin, self.received = self.enterContext(receiver(self.statuses))
 

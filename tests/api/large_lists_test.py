@@ -1,7 +1,7 @@
 """Lists and counts that select a few rows from a large history."""
 import unittest
 
-from harness import database, node, poll, postrider, sql
+from harness import migrated_database, node, poll, sql
 
 DELIVERIES = """
 insert into postrider.attempt (delivery, endpoint, event, partition, number,
@@ -31,8 +31,7 @@ def rows(api, path):
 
 class LargeLists(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         # Endpoints 1 to 1,000 belong to the large tenant.
         sql(self.db, """
             select postrider.make_partitions(1);

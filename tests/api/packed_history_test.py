@@ -4,7 +4,7 @@ import unittest
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from harness import database, node, poll, postrider, sql
+from harness import migrated_database, node, poll, sql
 from procedures import commands, shell
 
 # Endpoints 1 to 1,000 belong to the large tenant. Each event has two
@@ -71,8 +71,7 @@ def hours_ago(hours):
 
 class PackedHistory(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         sql(self.db, HISTORY)
         self.api, _ = self.enterContext(node(self.db, "node.role=api"))
 

@@ -3,7 +3,7 @@ import datetime
 import random
 import unittest
 
-from harness import database, node, postrider, sql
+from harness import migrated_database, node, sql
 
 NOW = datetime.datetime.now(datetime.timezone.utc)
 HOURS = 12
@@ -35,8 +35,7 @@ class ReplayedTimeFilter(unittest.TestCase):
         return len(found)
 
     def test_every_time_range_lists_exactly_its_deliveries(self):
-        db = self.enterContext(database())
-        postrider("migrate", "up", db=db)
+        db = self.enterContext(migrated_database())
         api, _ = self.enterContext(node(db))
         api.call("PUT", "/v1/tenants/t", {})
         api.call("POST", "/v1/endpoints", {

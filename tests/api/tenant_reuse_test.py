@@ -6,7 +6,7 @@ from pathlib import Path
 
 import psycopg2
 
-from harness import database, node, poll, postrider, receiver, sql
+from harness import migrated_database, node, poll, receiver, sql
 
 MIGRATIONS = Path(__file__).resolve().parents[2] / "store/migrations"
 
@@ -20,8 +20,7 @@ class TenantReuse(unittest.TestCase):
     def setUpClass(cls):
         stack = ExitStack()
         cls.addClassCleanup(stack.close)
-        cls.db = stack.enter_context(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = stack.enter_context(migrated_database())
         cls.origin, _ = stack.enter_context(receiver({"/old": 400}))
         cls.api, _ = stack.enter_context(node(cls.db))
 

@@ -34,8 +34,7 @@ def free_port():
 class Pages(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(harness.migrated_database())
         cls.incoming_port = free_port()
         cls.api, cls.admin = cls.enterClassContext(harness.node(
             cls.db, f"incoming.listen=127.0.0.1:{cls.incoming_port}"))

@@ -82,8 +82,7 @@ class NodeCase(CommandCase):
 
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(harness.migrated_database())
         cls.api, cls.admin = cls.enterClassContext(harness.node(db))
         cls.url = f"http://127.0.0.1:{cls.api.port}"
 

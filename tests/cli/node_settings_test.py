@@ -4,13 +4,12 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from harness import API_KEY, BINARY, database, environment, node, postrider
+from harness import API_KEY, BINARY, environment, migrated_database, node
 
 
 class UnreadableSecrets(unittest.TestCase):
     def test_only_the_secrets_that_a_command_uses_are_required(self):
-        db = self.enterContext(database())
-        postrider("migrate", "up", db=db)
+        db = self.enterContext(migrated_database())
         api, admin = self.enterContext(node(db))
         api.call("PUT", "/v1/tenants/acme", {})
         config = Path(self.enterContext(tempfile.TemporaryDirectory()), "toml")

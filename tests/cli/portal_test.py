@@ -76,8 +76,7 @@ class Settings(CommandCase):
                      f"portal.{setting.split('=')[0]}", cause)
 
     def test_branding_reaches_the_session_and_is_reloaded(self):
-        db = self.enterContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = self.enterContext(harness.migrated_database())
         self.write("logo", LOGOS["png"])
         api, _ = self.enterContext(harness.node(
             db, "portal.name=Zoë <Shop>", "portal.color=#123",

@@ -12,8 +12,8 @@ from harness import (
     BINARY,
     MASTER_KEY,
     TIMEOUT,
-    database,
     environment,
+    migrated_database,
     node,
     poll,
     postrider,
@@ -47,8 +47,7 @@ class Receiver(http.server.ThreadingHTTPServer):
 
 class Process(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         self.receiver = self.enterContext(Receiver())
         self.addCleanup(self.receiver.shutdown)
         self.addCleanup(self.receiver.gate.set)
@@ -155,6 +154,29 @@ class Process(unittest.TestCase):
             [1, *range(1, 41)])
 
     def test_concurrent_processes_send_no_duplicates(self):
+        processes = [self.start("--watch") for _ in range(3)]
+        shares = ("select count(*) from postrider.partition "
+                  "where owner is not null group by owner order by 1")
+        self.assertTrue(poll(lambda: [
+            share for share, in sql(self.db, shares)] == [85, 85, 86]))
+        # An endpoint's partition is its id modulo 256.
+        for partition, in sql(self.db, "select min(id) from postrider.partition"
+                              " group by owner order by 1"):
+            sql(self.db, "select setval(pg_get_serial_sequence("
+                "'postrider.endpoint', 'id'), %s, false)", 256 + partition)
+            self.endpoint("a", 0)
+        self.receiver.gate.clear()
+        self.publish("a", 40)
+        self.assertTrue(poll(lambda: len(self.received) == 3))
+        self.receiver.gate.set()
+        self.assertTrue(poll(lambda: not self.count("delivery")))
+        for process in processes:
+            process.terminate()
+        self.assertEqual([self.finish(one)["attempts"] for one in processes],
+                         [40, 40, 40])
+        self.assert_delivered_once(120)
+
+    def test_passes_that_start_together_send_no_duplicates(self):
         for name in "abcdef":
             self.endpoint(name, 40)
         processes = [self.start() for _ in range(3)]

@@ -6,7 +6,7 @@ import { mkdtemp, readFile, rm, chmod } from "node:fs/promises";
 import http from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { citusDatabase, onCitus } from "./citus.js";
+import { hasCluster, migratedDatabase } from "./database.js";
 
 /** Polls until `check` answers something true, and returns that. */
 export async function until(what, check) {
@@ -29,7 +29,8 @@ export async function freePort() {
 }
 
 /**
- * Starts `postrider serve --embedded` with the tenant acme. Answers `api`,
+ * Starts a node with the tenant acme, on the cluster of tests/run if there is
+ * one, and otherwise with an embedded database. Answers `api`,
  * `key`, `database` (a URL), `call` and `stop`. `settings` are additional
  * environment variables.
  */
@@ -39,17 +40,17 @@ export async function startNode(settings = {}) {
   const data = path.join(folder, "node");
   const [port, admin] = [await freePort(), await freePort()];
   const api = `http://127.0.0.1:${port}`;
-  const citus = onCitus ? citusDatabase(data) : null;
+  const copy = hasCluster ? migratedDatabase(data) : null;
   const child = spawn(
     process.env.POSTRIDER_BINARY,
-    citus ? ["serve"] : ["serve", "--embedded", data],
+    copy ? ["serve"] : ["serve", "--embedded", data],
     {
       env: {
         ...process.env,
         POSTRIDER_API__LISTEN: `127.0.0.1:${port}`,
         POSTRIDER_ADMIN__LISTEN: `127.0.0.1:${admin}`,
         POSTRIDER_GUARD__ALLOW: "127.0.0.0/8",
-        ...citus?.environment,
+        ...copy?.environment,
         ...settings,
       },
       stdio: "inherit",
@@ -60,7 +61,7 @@ export async function startNode(settings = {}) {
       child.kill("SIGTERM");
       await once(child, "exit");
     }
-    citus?.drop();
+    copy?.drop();
     await rm(folder, { recursive: true, force: true });
   };
   try {
@@ -91,6 +92,6 @@ export async function startNode(settings = {}) {
   };
   await call("PUT", "/v1/tenants/acme", { name: "Acme" });
   const database =
-    citus?.url ?? `postgresql://postrider@/postrider?host=${data}/run`;
+    copy?.url ?? `postgresql://postrider@/postrider?host=${data}/run`;
   return { api, key, database, call, stop };
 }

@@ -29,8 +29,7 @@ def is_signed(webhook, secret):
 class DeclaredTest(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.db = self.enterContext(harness.database())
-        harness.postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(harness.migrated_database())
         self.statuses = {}
         self.origin, self.received = self.enterContext(
             harness.receiver(self.statuses))

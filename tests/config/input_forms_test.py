@@ -80,8 +80,7 @@ class InputForms(unittest.TestCase):
         self.run_with("migrate status", STORAGE__URL=f"'{db}'")
 
     def test_master_keys_are_the_same_in_every_form(self):
-        db = self.enterContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = self.enterContext(harness.migrated_database())
         new, old = (base64.b64encode(c * 32).decode() for c in (b"n", b"o"))
 
         def key_ids(text, encoding):

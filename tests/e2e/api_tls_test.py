@@ -110,8 +110,7 @@ class Listener(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(harness.migrated_database())
         cls.install("first")
         cls.api, _ = cls.enterClassContext(harness.node(
             db, "node.role=api", "api.header_timeout=3s", "api.idle_timeout=1h",

@@ -43,8 +43,7 @@ class PlainBodies(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(harness.migrated_database())
         cls.api, cls.admin = cls.enterClassContext(harness.node(
             db, "node.role=api", "api.max_buffered_bytes=16MiB",
             "api.body_timeout=5m", *cls.settings))

@@ -19,8 +19,7 @@ def handshakes(admin: harness.Client) -> tuple[int, int]:
 
 class ResumptionTest(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(harness.database())
-        harness.postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(harness.migrated_database())
 
     def test_scope_of_a_session(self):
         origin, received = self.enterContext(harness.receiver({}))

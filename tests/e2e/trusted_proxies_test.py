@@ -51,8 +51,7 @@ def is_listening(port: int) -> bool:
 class TrustedProxies(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(harness.migrated_database())
         cls.api, _ = cls.enterClassContext(harness.node(
             db, "node.role=api", "api.max_connections_per_client=8",
             f"api.trusted_proxies={PROXY},10.0.0.0/8,fd00::/8,"

@@ -50,10 +50,10 @@ class Validators:
 
 @contextmanager
 def validators():
-    with harness.database() as db, closing(psycopg2.connect(db)) as link:
+    with (harness.migrated_database() as db,
+          closing(psycopg2.connect(db)) as link):
         link.set_client_encoding("UTF8")
         link.autocommit = True
-        harness.postrider("migrate", "up", db=db)
         with harness.node(db) as (api, _):
             api.call("PUT", "/v1/tenants/acme", {})
             yield Validators(db, api, link.cursor())

@@ -62,8 +62,7 @@ class Http2Nginx(unittest.TestCase):
             [NGINX, "-p.", "-cconfig", "-estderr"], cwd=cls.folder))
         cls.addClassCleanup(nginx.kill)
         assert harness.poll(lambda: all(map(is_listening, cls.ports.values())))
-        cls.db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(harness.migrated_database())
         cls.api, cls.admin = cls.enterClassContext(harness.node(cls.db))
         cls.api.call("PUT", "/v1/tenants/acme")
 

@@ -38,8 +38,7 @@ class ServerResponses(unittest.TestCase):
         cls.server.routes = {}
         threading.Thread(target=cls.server.serve_forever).start()
         cls.addClassCleanup(cls.server.shutdown)
-        db = cls.enterClassContext(harness.database())
-        harness.postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(harness.migrated_database())
         cls.api, _ = cls.enterClassContext(
             harness.node(db, "http.user_agent=shop/1"))
         cls.api.call("PUT", "/v1/tenants/acme")

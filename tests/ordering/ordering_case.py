@@ -8,7 +8,7 @@ import unittest
 from contextlib import ExitStack
 from dataclasses import dataclass
 
-from harness import database, node, poll, postrider, sql
+from harness import migrated_database, node, poll, sql
 
 
 @dataclass
@@ -35,8 +35,7 @@ class OrderingCase(unittest.TestCase):
         self.addCleanup(self.stack.close)
         self.requests = []
         self.origin = self.listen()
-        self.db = self.stack.enter_context(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.stack.enter_context(migrated_database())
         self.running = self.stack.enter_context(ExitStack())
         self.restart()
         self.api.call("PUT", "/v1/tenants/acme", {})

@@ -10,8 +10,8 @@ from pathlib import Path
 import psycopg2
 from psycopg2.extensions import make_dsn
 
-from harness import (BINARY, CLUSTER, TIMEOUT, database, environment, poll,
-                     postrider, sql)
+from harness import (BINARY, CLUSTER, TIMEOUT, database, environment,
+                     migrated_database, poll, postrider, sql)
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAMS = max(Path("/usr/lib/postgresql").glob("*/bin"),
@@ -46,17 +46,21 @@ def metric(admin, series):
     return 0
 
 
-def install(db):
-    postrider("migrate", "up", db=db)
+def add_tenant(db):
     sql(db, "insert into postrider.tenant (id) values ('acme')")
     return db
+
+
+def install(db):
+    postrider("migrate", "up", db=db)
+    return add_tenant(db)
 
 
 @contextmanager
 def installed():
     """Yields a migrated database with the tenant acme."""
-    with database() as db:
-        yield install(db)
+    with migrated_database() as db:
+        yield add_tenant(db)
 
 
 @contextmanager

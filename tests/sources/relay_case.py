@@ -33,8 +33,7 @@ def insert_order(server, row_id, number):
 
 class RelayCase(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(harness.database())
-        harness.postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(harness.migrated_database())
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.config = self.folder / "postrider.toml"
         self.variables = {}

@@ -90,11 +90,10 @@ class SourceCase(unittest.TestCase):
         self.addCleanup(self.stack.close)
         self.folder = Path(
             self.stack.enter_context(tempfile.TemporaryDirectory()))
-        self.db = self.stack.enter_context(harness.database())
+        self.db = self.stack.enter_context(harness.migrated_database())
         self.app = self.stack.enter_context(harness.database())
         self.origin, self.received = self.stack.enter_context(
             harness.receiver({}))
-        harness.postrider("migrate", "up", db=self.db)
         sql(self.app, OUTBOX)
 
     def source(self, **keys: Any) -> str:

@@ -3,7 +3,7 @@ import json
 import random
 import unittest
 
-from harness import database, postrider, sql
+from harness import migrated_database, sql
 
 TYPES = ["a", "a.b", "a.b.c", "d", "unwanted"]
 COLUMNS = ["text", "text", "text", "bytea", "text", "bytea", "text", "jsonb",
@@ -67,10 +67,9 @@ def make_event(dice, number):
 
 class IngestBatch(unittest.TestCase):
     def setUp(self):
-        self.batched = self.enterContext(database())
-        self.single = self.enterContext(database())
+        self.batched = self.enterContext(migrated_database())
+        self.single = self.enterContext(migrated_database())
         for db in self.batched, self.single:
-            postrider("migrate", "up", db=db)
             add_endpoints(db, random.Random(1))
 
     def test_random_batches_match_single_events(self):

@@ -4,13 +4,13 @@ import re
 import unittest
 import uuid
 
-from harness import API_KEY, database, node, poll, postrider, receiver, sql
+from harness import (API_KEY, migrated_database, node, poll, postrider,
+                     receiver, sql)
 
 
 class Outcomes(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         self.origin, self.received = self.enterContext(receiver({"/bad": 500}))
 
     def start(self):

@@ -15,7 +15,8 @@ import psycopg2.extras
 from psycopg.types.json import Json, Jsonb
 from psycopg2 import errors
 
-from harness import RELEASE, TIMEOUT, database, postrider, sql
+from harness import (RELEASE, TIMEOUT, database, migrated_database, postrider,
+                     sql)
 
 CLIENTS = Path(__file__).resolve().parents[1] / "clients"
 TEXTS = [r'{"p":"C:\\temp"}', r'{"p":"a\nb"}', r'"\\x7b7d"', r'"\\101"',
@@ -31,8 +32,7 @@ BATCH = "select * from postrider.publish_batch"
 class Publish(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(migrated_database())
         cls.owner = cls.enterClassContext(
             psycopg.connect(cls.db, autocommit=True))
         cls.owner.execute(f"""

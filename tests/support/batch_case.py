@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from email.message import Message
 from typing import Any
 
-from harness import database, node, poll, postrider, sql
+from harness import migrated_database, node, poll, sql
 
 
 @dataclass
@@ -50,8 +50,7 @@ class BatchCase(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(migrated_database())
         cls.api, cls.admin = cls.enterClassContext(node(cls.db))
 
     def setUp(self):

@@ -5,7 +5,7 @@ import unittest
 import uuid
 from typing import Any
 
-from harness import database, node, poll, postrider, sql
+from harness import migrated_database, node, poll, sql
 
 
 class BrokerCase(unittest.TestCase):
@@ -15,8 +15,7 @@ class BrokerCase(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(migrated_database())
         cls.api, _ = cls.enterClassContext(node(cls.db, *cls.settings))
 
     def setUp(self) -> None:

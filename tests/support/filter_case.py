@@ -3,7 +3,7 @@ import unittest
 import uuid
 from contextlib import ExitStack
 
-from harness import Client, database, node, postrider, receiver, sql
+from harness import Client, migrated_database, node, receiver, sql
 
 
 class FilterCase(unittest.TestCase):
@@ -17,8 +17,7 @@ class FilterCase(unittest.TestCase):
         cls.addClassCleanup(stack.close)
         origin, _ = stack.enter_context(receiver({"/": 503}))
         cls.url = origin + "/"
-        cls.db = stack.enter_context(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = stack.enter_context(migrated_database())
         cls.api, _ = stack.enter_context(node(cls.db))
 
     def setUp(self) -> None:

@@ -15,7 +15,7 @@ import threading
 import time
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager
 from dataclasses import dataclass
 from email.message import Message
 from pathlib import Path
@@ -52,6 +52,10 @@ def sql(url: str, statement: str, *values: Any) -> list[Any]:
         return cursor.fetchall() if cursor.description is not None else []
 
 
+def url_of(name: str) -> str:
+    return f"{CLUSTER}{'&' if '?' in CLUSTER else '?'}dbname={name}"
+
+
 @contextmanager
 def database(template: str = "") -> Iterator[str]:
     """Yields the URL of an empty database; on Citus, of a distributed one."""
@@ -60,12 +64,41 @@ def database(template: str = "") -> Iterator[str]:
     for server in [*CITUS_WORKERS, CLUSTER]:
         sql(server, f"create database {name} template {template}")
     try:
-        yield f"{CLUSTER}{'&' if '?' in CLUSTER else '?'}dbname={name}"
+        yield url_of(name)
     finally:
         for server in [CLUSTER, *CITUS_WORKERS]:
             # Otherwise another server of a Citus cluster can connect again.
             sql(server, f"alter database {name} allow_connections false")
             sql(server, f"drop database {name} with (force)")
+
+
+def migrated_template() -> str:
+    """Names a database that BINARY has migrated, and that no node has served.
+
+    The first test that needs it creates it, once for each build of BINARY.
+    """
+    if CITUS_WORKERS:
+        return "distributed"
+    build = os.stat(BINARY)
+    name = f"template_{build.st_size}_{build.st_mtime_ns}"
+    with closing(psycopg2.connect(CLUSTER)) as connection:
+        connection.autocommit = True
+        cursor = connection.cursor()
+        cursor.execute("select pg_advisory_lock(1)")
+        cursor.execute("select from pg_database "
+                       "where datname = %s and datistemplate", (name,))
+        if not cursor.rowcount:
+            cursor.execute(f"drop database if exists {name} with (force)")
+            cursor.execute(f"create database {name} template template0")
+            postrider("migrate", "up", db=url_of(name))
+            cursor.execute(f"alter database {name} "
+                           "is_template true allow_connections false")
+    return name
+
+
+def migrated_database() -> AbstractContextManager[str]:
+    """Like `database` followed by `migrate up`, but much faster."""
+    return database(migrated_template())
 
 
 def environment(db: str = "") -> dict[str, str]:

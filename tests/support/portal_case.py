@@ -2,7 +2,7 @@
 import unittest
 import uuid
 
-from harness import database, node, poll, postrider, receiver
+from harness import migrated_database, node, poll, receiver
 
 MASK = "********"
 
@@ -12,8 +12,7 @@ class PortalCase(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(migrated_database())
         cls.origin, cls.received = cls.enterClassContext(
             receiver({"/refuse": 400, "/gone": 410}))
         cls.api, cls.admin = cls.enterClassContext(node(cls.db, *cls.settings))

@@ -4,7 +4,7 @@ import time
 import unittest
 
 from batch_case import BatchCase
-from harness import database, node, poll, postrider
+from harness import migrated_database, node, poll
 
 NEVER_MS = 60_000
 ALL = list(range(100))
@@ -117,8 +117,7 @@ class Failures(BatchCase):
 class Restarts(BatchCase):
     def test_a_stopped_or_killed_node_loses_nothing(self):
         for stop in ("terminate", "kill"):
-            with self.subTest(stop=stop), database() as self.db:
-                postrider("migrate", "up", db=self.db)
+            with self.subTest(stop=stop), migrated_database() as self.db:
                 self.interrupt(stop)
                 with node(self.db):
                     self.finish()

@@ -4,7 +4,7 @@ import socket
 import unittest
 from contextlib import ExitStack, closing
 
-from harness import API_KEY, database, node, postrider, sql
+from harness import API_KEY, migrated_database, node, postrider, sql
 
 AUTH = {"type": "basic", "username": "relay", "password": "hunter2-hunter2"}
 AMQP = {"tenant": "acme", "types": ["*"], "url": "amqp://127.0.0.2/shop",
@@ -16,8 +16,7 @@ class BrokerEndpointsTest(unittest.TestCase):
     def start(self, *settings):
         stack = ExitStack()
         self.addCleanup(stack.close)
-        self.db = stack.enter_context(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = stack.enter_context(migrated_database())
         self.api, _ = stack.enter_context(
             node(self.db, "guard.brokers=127.0.0.2/32", *settings))
         self.api.call("PUT", "/v1/tenants/acme", {})

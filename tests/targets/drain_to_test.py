@@ -6,8 +6,8 @@ import unittest
 import uuid
 from contextlib import ExitStack
 
-from harness import (BINARY, MASTER_KEY, TIMEOUT, database, environment, node,
-                     poll, postrider, receiver, sql)
+from harness import (BINARY, MASTER_KEY, TIMEOUT, environment,
+                     migrated_database, node, poll, receiver, sql)
 from rabbitmq import AUTH, rabbitmq
 
 
@@ -23,8 +23,7 @@ class DrainToTest(unittest.TestCase):
 
     def setUp(self):
         self.queue = f"q{uuid.uuid4().hex}"
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         self.origin, self.received = self.enterContext(receiver({"/down": 500}))
 
     def create(self, api, tenant="acme", **fields):

@@ -6,7 +6,7 @@ import unittest
 import uuid
 from urllib.parse import unquote
 
-from harness import database, node, poll, postrider, receiver, sql
+from harness import migrated_database, node, poll, receiver, sql
 
 # Any reformatting would change these bytes.
 PAYLOAD = '{ "total": 10.50, "big": 12345678901234567890123, "é": "\\u00e9" }'
@@ -16,8 +16,7 @@ WRAPPED = {"envelope": "payload", "standard": "data", "cloudevents": "data"}
 class Formats(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(migrated_database())
         cls.origin, cls.received = cls.enterClassContext(
             receiver({"/bad": 500}))
         cls.api, _ = cls.enterClassContext(

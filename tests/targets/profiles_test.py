@@ -5,7 +5,7 @@ import hmac
 import json
 import unittest
 
-from harness import database, node, postrider, receiver
+from harness import migrated_database, node, receiver
 
 SECRET = "the-receivers-existing-secret"
 
@@ -17,8 +17,7 @@ def digest(message):
 class Profiles(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=db)
+        db = cls.enterClassContext(migrated_database())
         cls.origin, cls.received = cls.enterClassContext(receiver(
             {f"/{status}": status for status in (302, 401, 403, 404)}))
         cls.api, _ = cls.enterClassContext(node(db))

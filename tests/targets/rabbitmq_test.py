@@ -8,7 +8,7 @@ import unittest
 import uuid
 from contextlib import ExitStack
 
-from harness import database, node, poll, postrider, receiver, sql
+from harness import migrated_database, node, poll, receiver, sql
 from rabbitmq import AUTH, rabbitmq
 
 FAST_RETRY = "200ms attempts=100"
@@ -21,8 +21,7 @@ class RabbitMqTest(unittest.TestCase):
         cls.addClassCleanup(stack.close)
         cls.broker = stack.enter_context(
             rabbitmq("heartbeat = 2\nmax_message_size = 200000"))
-        cls.db = stack.enter_context(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = stack.enter_context(migrated_database())
         cls.api, _ = stack.enter_context(
             node(cls.db, "guard.brokers=127.0.0.1/32"))
 

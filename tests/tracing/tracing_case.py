@@ -8,7 +8,7 @@ from contextlib import ExitStack, contextmanager
 from typing import Any
 from unittest import mock
 
-from harness import Client, database, node, poll, postrider, receiver, sql
+from harness import Client, migrated_database, node, poll, receiver, sql
 from mock_collector import Collector
 
 TRACE, PARENT = "4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7"
@@ -31,8 +31,7 @@ def traceparent(span: dict[str, Any]) -> str:
 
 class TracingCase(unittest.TestCase):
     def setUp(self) -> None:
-        self.db = self.enterContext(database())
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         self.statuses: dict[str, int] = {}
         self.origin, self.webhooks = self.enterContext(receiver(self.statuses))
         self.collector = self.enterContext(Collector())
