@@ -251,11 +251,23 @@ class Schemas(unittest.TestCase):
         check = self.cli("check", "a.b", "--data=1", "--unchecked=minimum")
         self.assertEqual(check.returncode, 0)
         self.assertIn("format int32 is not checked", check.stderr)
-        for option, *command in [
-                ("--unchecked", "put", "a.b", "--unchecked=format"),
-                ("--timeout", "check", "--schema={}", "--timeout=1s"),
-                ("/validate", "put", "a.b", "--validate=reject")]:
-            self.assertIn(option, self.cli(*command).stderr)
+        self.assertEqual(self.cli("check", "a.b", "--data=1").stdout,
+                         "/payload: must be at least 5 (schema /minimum)\n")
+        for command, option, code, message in [
+                ("put a.b", "--unchecked=format", 0,
+                 "--unchecked has no effect without --schema"),
+                ("check --schema={}", "--timeout=1s", 0,
+                 "--timeout had no effect: --schema needs no node"),
+                ("put a.b", "--validate=reject", 6,
+                 "/validate: must be off if there is no schema")]:
+            with self.subTest(option=option):
+                without = self.cli(*command.split())
+                self.assertEqual((without.returncode, without.stderr), (0, ""))
+                done = self.cli(*command.split(), option)
+                self.assertEqual(done.returncode, code, done.stderr)
+                self.assertIn(message, done.stderr)
+        stored = self.both.api.call("GET", "/v1/event-types/a.b")
+        self.assertEqual(stored["validate"], "off")
 
 
 if __name__ == "__main__":
