@@ -125,6 +125,12 @@ await dashboardSuite(async (suite) => {
     });
     receiver.respond("/hanging", "hang");
     await given.publish("hanging");
+    // After a slow response the page waits up to a minute before it refreshes.
+    await until("the failure to be counted", async () =>
+      (await node.call("GET", "/v1/overview")).worst.some(
+        (one) => one.id === id && one.failed_attempts > 0,
+      ),
+    );
     await open();
     await page.getByText(/endpoints? failing most attempts/).waitFor();
     await worst(page).getByRole("link", { name: "hanging" }).click();
