@@ -1,6 +1,7 @@
 """Renders the Helm chart, and runs its job and pods as local processes."""
 import json
 import re
+import socket
 import subprocess
 import tomllib
 import unittest
@@ -36,7 +37,8 @@ serviceAccountName: postrider
 config:
   include: ["conf.d/*.toml"]
   api: {key_file: null}
-  delivery: {window: 8000, notify: off}
+  delivery: {window: 8000, notify: off, pack_successes: off}
+  incoming: {listen: "0.0.0.0:8443"}
   guard: {ports: [25, 5432]}
   health: {held_max: 2000000, failure_ratio: 0.25}
   tenant: [{id: acme, name: "Müller \"&\" <Söhne> \\ 1.0 {{ x }} 😀"}]
@@ -49,6 +51,36 @@ config:
     - {tenant: acme, uid: orders, url: "https://shop.example/hooks",
        types: [order.*], auth: {type: bearer, token_env: ORDERS_TOKEN}}
 """
+DOUBTFUL = MINIMAL + r"""
+config:
+  incoming: {listen: "127.0.0.1:8443"}
+  endpoint:
+    - filter:
+        country: [DE, NO]
+        zip: ["10115", 01067]
+        id: [12345678901234567890]
+        total: [{numeric: [">", 5]}, {exists: true}]
+        on: [x]
+      secret: hunter2
+      auth: {type: bearer, token: hunter2, token_url: "https://a.example"}
+      headers: {X-Api-Key: hunter2, X-Token_env: TOKEN, X-Team: shop}
+      client_certificate: {key: hunter2}
+      http2: false
+    - {filter: '{"paid": [true]}', secret_file: "credential:orders"}
+  event_type:
+    - schema: {properties: {secret: {const: null}, a: {enum: [yes]}}}
+  source:
+    - {provider: github, secret: hunter2}
+    - {url: "postgresql://shop:hunter2@db/shop"}
+    - {url: "postgresql://shop@db:5432/shop"}
+"""
+WARNED = ["incoming.listen", "source[0].secret", "source[1].url",
+          "event_type[0].schema.properties.secret.const",
+          "event_type[0].schema.properties.a.enum[0]",
+          *(f"endpoint[0].{name}" for name in (
+              "filter", "filter.country[1]", "filter.zip[1]", "filter.id[0]",
+              "secret", "auth.token", "headers.X-Api-Key",
+              "client_certificate.key"))]
 VALUE_SETS = {"minimal": MINIMAL, "documented": DOCUMENTED,
               "everything": EVERYTHING}
 
@@ -65,6 +97,17 @@ def render(values, release="postrider"):
     assert done.returncode == 0, done.stderr
     return {f"{one['kind']}/{one['metadata']['name']}": one
             for one in yaml.safe_load_all(done.stdout) if one}
+
+
+def notes(values):
+    # A dry run needs no cluster; the address keeps Helm from looking for one.
+    with socket.socket() as unused:
+        unused.bind(("127.0.0.1", 0))
+        done = helm(values, "install", "postrider", "--dry-run=client",
+                    "--kubeconfig=/dev/null",
+                    "--kube-apiserver=http://%s:%d" % unused.getsockname())
+    assert done.returncode == 0, done.stderr
+    return done.stdout.rpartition("NOTES:")[2]
 
 
 def with_config(**config):
@@ -85,7 +128,8 @@ class Pod(Container):
         super().__init__(
             test, containers.image_environment()
             | {one["name"]: one["value"] for one in self.spec["env"]},
-            list(mounts.values()), {8080: free_port(), 9090: free_port()})
+            list(mounts.values()),
+            {port: free_port() for port in (8080, 8443, 9090)})
         self.command = (self.spec.get("command", ["postrider"])
                         + self.spec["args"])
         secret = {"database_url": database_url,
@@ -103,7 +147,7 @@ class Pod(Container):
         """As the kubelet does: each file is a link into a hidden folder."""
         for name, text in files.items():
             file = self.path(f"{mount}/..data/{name}")
-            file.write_text(text, encoding="utf-8")
+            file.write_text(self.remap(text), encoding="utf-8")
             file.chmod(mode)
             self.path(f"{mount}/{name}").symlink_to(f"..data/{name}")
 
@@ -132,12 +176,52 @@ class Rendering(unittest.TestCase):
         config = tomllib.loads(text["postrider.toml"])
         given = yaml.safe_load(EVERYTHING)["config"]
         given["delivery"]["notify"] = "off"
+        given["delivery"]["pack_successes"] = "off"
         given["event_type"][0]["validate"] = "off"
         given["api"] = {}
         for section, expected in given.items():
             # As JSON, because 8000 == 8000.0.
             self.assertEqual(json.dumps(config[section], sort_keys=True),
                              json.dumps(expected, sort_keys=True))
+
+    def test_every_on_or_off_setting_may_be_unquoted(self):
+        schema = json.loads(harness.postrider("config", "schema"))
+        switches = [(section, key)
+                    for section, table in schema["properties"].items()
+                    for key, rule in table.get("properties", {}).items()
+                    if rule.get("default") in ("on", "off")]
+        self.assertIn(("delivery", "pack_successes"), switches)
+        for section, key in switches:
+            objects = render(with_config(**{section: {key: False}}))
+            text = objects["ConfigMap/postrider"]["data"]["postrider.toml"]
+            self.assertEqual(tomllib.loads(text)[section][key], "off")
+
+    def test_warnings_name_the_value(self):
+        for values in VALUE_SETS.values():
+            self.assertNotIn("WARNING", notes(values))
+        for text in (notes(DOUBTFUL), helm(DOUBTFUL, "template").stdout):
+            self.assertCountEqual(
+                re.findall(r"WARNING: config\.(\S+)", text), WARNED)
+        self.assertNotIn("hunter2", notes(DOUBTFUL))
+
+    def test_notes_count_the_connections_of_a_rollout(self):
+        self.assertIn("up to 60 database connections. A rollout needs 90, "
+                      "and up to 120", notes(MINIMAL))
+        # Three API pods with 19 each, and no workers.
+        self.assertIn("up to 57 database connections. A rollout needs 76,",
+                      notes(MINIMAL + """
+api: {replicas: 3}
+worker: {replicas: 0}
+config: {ingest: {connections: 4}, source: [{name: orders}]}"""))
+
+    def test_ingress_sends_incoming_webhooks_to_their_listener(self):
+        objects = render(EVERYTHING)
+        [rule] = objects["Ingress/postrider"]["spec"]["rules"]
+        self.assertEqual(
+            {path["path"]: path["backend"]["service"]["name"]
+             for path in rule["http"]["paths"]},
+            {"/in": "postrider-in", "/v1": "postrider"})
+        self.assertNotIn("Service/postrider-in", render(MINIMAL))
 
     def test_image_tag(self):
         version = harness.postrider("--version").strip()
@@ -214,6 +298,7 @@ class Rendering(unittest.TestCase):
                             for rule in selector.get("matchExpressions", []))}
 
         self.assertEqual(selected("Service/postrider"), {"api"})
+        self.assertEqual(selected("Service/postrider-in"), {"api"})
         self.assertEqual(selected("PodMonitor/postrider"), {"api", "worker"})
         for role in ("api", "worker"):
             for kind in ("Deployment", "PodDisruptionBudget"):
@@ -238,6 +323,10 @@ class Rendering(unittest.TestCase):
                 (with_config(**{"log.level": "warn"}), "log.level"),
                 (with_config(node={"name": "a"}), "config.node.name"),
                 (with_config(api={"listen": ":80"}), "config.api.listen"),
+                (with_config(incoming={"listen": "0.0.0.0:8080"}),
+                 "config.incoming.listen"),
+                (with_config(endpoint=[{"filter": {"a": [None]}}]),
+                 "config.endpoint[0].filter.a[0] is null"),
                 (with_config(storage={"url": "postgresql://"}), "ConfigMap")):
             done = helm(values, "template")
             self.assertNotEqual(done.returncode, 0, values)
@@ -273,6 +362,7 @@ class Running(unittest.TestCase):
         origin, received = self.enterContext(harness.receiver({}))
         values = with_config(guard={"allow": ["127.0.0.1/32"]},
                              http={"ca_file": str(harness.TLS_CERT)},
+                             incoming={"listen": "0.0.0.0:8443"},
                              shutdown={"delay": "5m"})
         done = self.job(values)
         self.assertEqual(done.returncode, 0, done.stdout)
@@ -297,6 +387,10 @@ class Running(unittest.TestCase):
                      {"tenant": "acme", "type": "ping", "payload": {"n": 1}})
         worker.wait_for(lambda: received)
         self.assertEqual(json.loads(received[0].body), {"n": 1})
+
+        [port] = objects["Service/postrider-in"]["spec"]["ports"]
+        incoming = harness.Client(api.ports[api.port(port["targetPort"])])
+        self.assertEqual(incoming.request("GET", "/v1/tenants").status, 404)
 
         api_process.terminate()
         # During shutdown.delay, the pod is unready but still serves.

@@ -10,7 +10,7 @@ image:
 existingSecret: ""
 
 # postrider.toml, written as YAML; see docs/configuration.md. It is stored in a
-# ConfigMap, so give secrets as files.
+# ConfigMap, so give secrets as files. Quote text such as NO, on and 1.10.
 config:
   storage:
     url_file: credential:database_url
@@ -25,7 +25,8 @@ config:
     delay: 5s
     timeout: 20s
 
-# Each pod uses up to 15 database connections.
+# Each pod uses up to 15 database connections, and a rollout adds pods: these
+# defaults need 90.
 api:
   replicas: 2
   resources:
@@ -53,6 +54,11 @@ podDisruptionBudget:
 service:
   type: ClusterIP
   port: 8080
+  annotations: {}
+
+# Created if config.incoming.listen is set. Without `port`, it has the listener's.
+incomingService:
+  type: ClusterIP
   annotations: {}
 
 # Also set config.api.trusted_proxies to the network of the ingress controller.

@@ -30,7 +30,7 @@ A TOML value. Helm reads every number as a float, which toToml would write as
 {{- define "postrider.tomlTable" -}}
 {{- range $key, $value := . }}
 {{- /* These take "on" or "off", which YAML reads as booleans unless quoted. */}}
-{{- if and (kindIs "bool" $value) (has $key (list "notify" "validate")) }}
+{{- if and (kindIs "bool" $value) (has $key (list "notify" "pack_successes" "validate")) }}
 {{- $value = ternary "on" "off" $value }}
 {{- end }}
 {{- if not (kindIs "invalid" $value) }}
@@ -75,6 +75,23 @@ include = {{ include "postrider.tomlValue" . }}
     {{- fail (printf "%s cannot be set in extraEnv: use config.shutdown, which also sets the grace period" .name) -}}
   {{- end -}}
 {{- end -}}
+{{- end }}
+
+{{/* The address of the listener for incoming webhooks; empty if there is none. */}}
+{{- define "postrider.incomingAddress" -}}
+{{- $address := dig "incoming" "listen" "" .Values.config -}}
+{{- range .Values.extraEnv -}}
+  {{- if eq (toString .name) "POSTRIDER_INCOMING__LISTEN" }}{{ $address = .value }}{{ end -}}
+{{- end -}}
+{{- $address | default "" | toString | trim -}}
+{{- end }}
+
+{{- define "postrider.incomingPort" -}}
+{{- $port := include "postrider.incomingAddress" . | regexFind ":[0-9]+$" | trimPrefix ":" | atoi -}}
+{{- if has $port (list 0 8080 9090) -}}
+  {{- fail "config.incoming.listen needs a port other than 0, 8080 and 9090, as in 0.0.0.0:8443" -}}
+{{- end -}}
+{{- $port -}}
 {{- end }}
 
 {{/*

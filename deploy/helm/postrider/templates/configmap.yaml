@@ -1,3 +1,5 @@
+{{- /* `helm template` does not show the notes. */ -}}
+# {{ cat (include "postrider.connectionsNote" .) (include "postrider.warnings" .) | replace " \n" "\n" | trim | replace "\n" "\n# " }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

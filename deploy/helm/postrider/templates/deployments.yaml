@@ -51,6 +51,9 @@ spec:
           ports:
             {{- if eq $role "api" }}
             - {name: api, containerPort: 8080}
+            {{- if include "postrider.incomingAddress" $ }}
+            - {name: incoming, containerPort: {{ include "postrider.incomingPort" $ }}}
+            {{- end }}
             {{- end }}
             - {name: admin, containerPort: 9090}
           startupProbe:

@@ -27,7 +27,12 @@ spec:
             pathType: Prefix
             backend:
               service:
+                {{- if and (include "postrider.incomingAddress" $) (regexMatch "^/in(/|$)" .) }}
+                name: {{ include "postrider.name" $ }}-in
+                port: {name: incoming}
+                {{- else }}
                 name: {{ include "postrider.name" $ }}
                 port: {name: api}
+                {{- end }}
           {{- end }}
 {{- end }}
