@@ -10,6 +10,7 @@
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
 #include "store/pg/sqlstate.hpp"
+#include "store/schema/batch_overloads.hpp"
 #include "store/schema/ddl_runner.hpp"
 #include "store/schema/grants.hpp"
 
@@ -213,9 +214,11 @@ void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
   const auto index = as_index_build(next.sql);
   const bool built =
       index && build_concurrently(ddl, what, *index, distributed);
-  const auto body = distributed && !built
-                        ? execute_on_citus_sql(next.sql)
-                        : execute_sql(built ? "select" : next.sql);
+  auto body = distributed && !built ? execute_on_citus_sql(next.sql)
+                                    : execute_sql(built ? "select" : next.sql);
+  if (ddl.connection().run(
+          [&](pqxx::work& tx) { return keeps_single_form(tx, next.number); }))
+    body += execute_sql(single_form_sql);
   ddl.run(what,
           fmt::format(fmt::runtime(apply_sql), next.number, next.name,
                       next.checksum, body),
@@ -245,7 +248,7 @@ void repair_casts(session& link, const migrator::reporter& report) {
   } catch (const error& fault) {
     if (fault.what_kind() == error::kind::transient)
       throw;
-    report(fmt::format("cannot check the casts of publish_batch: {}",
+    report(fmt::format("cannot check the casts of publish_many: {}",
                        fault.what()));
   }
 }
@@ -280,6 +283,11 @@ std::vector<std::string> migrator::up(const migration_options& options,
     return read(tx);
   });
   refuse_strangers(done);
+  if (!std::ranges::all_of(
+          wanted, [&](const auto& one) { return done.contains(one.number); }))
+    link.run([&](pqxx::work& tx) {
+      record_starting_schema(tx, static_cast<int>(done.size()));
+    });
   // Migrations refer to postrider_producer, which a restore does not create.
   repair_grants(link, report_);
   std::vector<std::string> names;
@@ -292,6 +300,8 @@ std::vector<std::string> migrator::up(const migration_options& options,
   if (!names.empty())
     repair_grants(link, report_);
   repair_casts(link, report_);
+  if (link.run(current_batch_form) == batch_form::single)
+    report_(fmt::format("{}: {}", single_form_finding, single_form_advice));
   return names;
 }
 
@@ -327,6 +337,20 @@ void migrator::check() {
                   fmt::format("the database has {} of {} migrations: run "
                               "`postrider migrate up`",
                               there, known.size())};
+  });
+}
+
+batch_form migrator::publish_batch_form() {
+  return connect(url_).run(current_batch_form);
+}
+
+void migrator::set_publish_batch_form(batch_form wanted) {
+  auto link = connect(url_);
+  exclude_other_migrators(link, 10s, report_);
+  link.run([&](pqxx::work& tx) {
+    // Grant repairs change the same catalog rows under this lock.
+    tx.exec("select pg_advisory_xact_lock(7305452002)");
+    set_batch_form(tx, wanted);
   });
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "store/migrations.hpp"
+#include "store/schema/batch_form.hpp"
 
 #include <chrono>
 #include <functional>
@@ -47,6 +48,10 @@ public:
   /// Throws `broken`, saying what to do, unless the schema is exactly what
   /// this binary needs.
   void check();
+
+  /// Both need a schema that passes `check`.
+  batch_form publish_batch_form();
+  void set_publish_batch_form(batch_form wanted);
 
   /// Makes the time partitions of `event` and `attempt` for the days from
   /// yesterday to `ahead` days from now, where they are missing. Safe at any

@@ -23,6 +23,7 @@ namespace {
 struct migrate_options {
   std::string config_file;
   std::string admin_key_file;
+  std::string release;
   bool json = false;
   bool offline = false;
   bool dry_run = false;
@@ -55,6 +56,20 @@ int distribute(store::migrator&, const std::string& url,
                              fmt::print("{}\n", line);
                              std::fflush(stdout);
                            });
+  return exit_done;
+}
+
+int publish_batch(store::migrator& schema, const std::string&,
+                  const migrate_options& options) {
+  using store::batch_form;
+  schema.check();
+  if (!options.release.empty())
+    schema.set_publish_batch_form(options.release == "0.1.0"
+                                      ? batch_form::single
+                                      : batch_form::overloaded);
+  fmt::print("{}\n", schema.publish_batch_form() == batch_form::single
+                         ? store::single_form_finding
+                         : "publish_batch has its 0.2.0 form");
   return exit_done;
 }
 
@@ -159,6 +174,15 @@ void add_migrate(CLI::App& root, action& chosen) {
   const auto [listing, listed] =
       add("status", "List migrations; exit code 1 if any are pending", status);
   listing->add_flag("--json", listed->json, "Print JSON");
+  const auto [switching, switched] =
+      add("publish-batch",
+          "Show or switch the form of the SQL function publish_batch",
+          publish_batch);
+  switching
+      ->add_option("release", switched->release,
+                   "Switch to the form that this release had")
+      ->check(one_of({"0.1.0", "0.2.0"}))
+      ->type_name("RELEASE");
   const auto [spreading, spread] = add(
       "distribute", "Distribute the tables over a Citus cluster", distribute);
   spreading->add_flag("--dry-run", spread->dry_run,

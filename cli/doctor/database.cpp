@@ -103,6 +103,14 @@ check_result check_migrations(const std::string& url) {
           "postrider migrate up"};
 }
 
+check_result check_batch_form(const std::string& url) {
+  if (store::migrator{url}.publish_batch_form() != store::batch_form::single)
+    return {"publish_batch", verdict::ok, "has its 0.2.0 form"};
+  return {"publish_batch", verdict::warn,
+          std::string{store::single_form_finding},
+          std::string{store::single_form_advice}};
+}
+
 check_result check_partitions(const store::database_facts& found) {
   const auto days = found.days_ahead.value_or(-1);
   check_result out{"partitions", verdict::ok,
@@ -162,6 +170,8 @@ check_results check_database(const std::string& url,
     out.push_back(check_settings(found));
     out.push_back(check_connections(found));
     out.push_back(check_migrations(url));
+    if (out.back().what == verdict::ok)
+      out.push_back(check_batch_form(url));
     if (!found.has_schema)
       return out;
     out.push_back(check_rights(found));

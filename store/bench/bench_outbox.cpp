@@ -54,7 +54,7 @@ from (select array_agg($10::text) as tenants, array_agg(type) as types,
              array_agg(convert_to(payload, 'UTF8') order by n) as payloads,
              array_agg(stream order by n) as streams
       from given) as batch,
-     postrider.publish_batch(tenants, types, payloads,
+     postrider.publish_many(tenants, types, payloads,
                              ordering_keys => streams))";
 
 template <class... Extra>

@@ -176,7 +176,7 @@ from (select array_agg($1::text) as tenants, array_agg(type) as types,
              array_agg('{}'::bytea) as payloads,
              array_agg(now() + (1 + random()) * interval '1 day') as due
       from unnest($2::text[]) as type) as given,
-     postrider.publish_batch(tenants, types, payloads, deliver_ats => due))",
+     postrider.publish_many(tenants, types, payloads, deliver_ats => due))",
                      tenant, text_array(types));
   });
 }

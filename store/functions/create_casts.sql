@@ -1,4 +1,4 @@
--- Lets one publish_batch overload take ids and headers of several types. The
+-- Lets one publish_many overload take ids and headers of several types. The
 -- casts affect only our own type. They belong to no schema, so a dump made with
 -- `pg_dump --schema` lacks them; this creates those that are missing.
 create or replace function postrider.create_casts() returns void

@@ -1,4 +1,4 @@
--- Checks and applies the times of a `publish` or `publish_batch` call. `events`
+-- Checks and applies the times of a `publish` or `publish_many` call. `events`
 -- has an element for each event, which is null for a duplicate.
 create or replace function postrider.schedule_published(
   events uuid[], deliver_ats timestamptz[], expires_ats timestamptz[])

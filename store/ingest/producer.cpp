@@ -11,9 +11,9 @@ namespace {
 constexpr pg::statement publish_one{
     "publish", "select from postrider.publish($1::text, $2::text, $3::bytea)"};
 
-constexpr pg::statement publish_batch{
-    "publish_batch", "select count(*) from postrider.publish_batch("
-                     "$1::text[], $2::text[], $3::bytea[])"};
+constexpr pg::statement publish_many{
+    "publish_many", "select count(*) from postrider.publish_many("
+                    "$1::text[], $2::text[], $3::bytea[])"};
 
 } // namespace
 
@@ -39,7 +39,7 @@ public:
     }
     pg::params given;
     given.add(tenants).add(types).add(payloads);
-    link_.run(publish_batch, given);
+    link_.run(publish_many, given);
   }
 
 private:

@@ -16,7 +16,7 @@ struct produced_event {
 };
 
 /// Publishes as an application does that shares the database: through
-/// `postrider.publish` and `postrider.publish_batch`, one transaction for each
+/// `postrider.publish` and `postrider.publish_many`, one transaction for each
 /// call. Throws `error` (`conflict`: an event was refused); not thread-safe.
 class producer {
 public:

@@ -17,9 +17,9 @@ const names = [texts.map(() => "t"), texts.map(() => "a")];
 for (const payloads of [texts, texts.map((text) => Buffer.from(text))]) {
   for (const payload of payloads)
     await publish("texts", "publish($1, $2, $3)", "t", "a", payload);
-  await publish("texts", "publish_batch($1, $2, $3)", ...names, payloads);
+  await publish("texts", "publish_many($1, $2, $3)", ...names, payloads);
 }
-await publish("texts", "publish_batch($1, $2, $3::text[])", ...names, texts);
+await publish("texts", "publish_many($1, $2, $3::text[])", ...names, texts);
 
 const bytes = Buffer.from(binary, "hex");
 await publish(
@@ -29,7 +29,7 @@ await publish(
 );
 await publish(
   "binary",
-  "publish_batch('{t}', '{a}', $1, content_types => '{image/png}')",
+  "publish_many('{t}', '{a}', $1, content_types => '{image/png}')",
   [bytes],
 );
 
@@ -41,10 +41,10 @@ await publish(
 );
 await publish(
   "objects",
-  "publish_batch($1, $2, $3, $4, ordering_keys => $5, headers => $6)",
+  "publish_many($1, $2, $3, $4, ordering_keys => $5, headers => $6)",
   ...values.map((value) => [value]),
 );
-await publish("empty", "publish_batch($1, $2, $3)", [], [], []);
+await publish("empty", "publish_many($1, $2, $3)", [], [], []);
 
 await client.end();
 console.log(JSON.stringify(events));

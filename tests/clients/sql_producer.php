@@ -38,22 +38,22 @@ foreach (['' => PDO::PARAM_STR, '::json' => PDO::PARAM_STR,
 }
 $repeat = fn($item) => array_fill(0, count($input->texts), $item);
 $names = [literal($repeat('t')), literal($repeat('a'))];
-publish('texts', 'publish_batch(?, ?, ?)', [...$names, literal($input->texts)]);
+publish('texts', 'publish_many(?, ?, ?)', [...$names, literal($input->texts)]);
 $marks = implode(',', $repeat('?'));
-publish('texts', "publish_batch(?, ?, array[$marks])",
+publish('texts', "publish_many(?, ?, array[$marks])",
         [...$names, ...$input->texts]);
 
 publish('binary', "publish('t', 'a', ?::bytea, content_type => 'image/png')",
         [hex2bin($input->binary)], PDO::PARAM_LOB);
 publish('binary',
-        "publish_batch('{t}', '{a}', ?, content_types => '{image/png}')",
+        "publish_many('{t}', '{a}', ?, content_types => '{image/png}')",
         [literal(['\x' . $input->binary])]);
 
 $values = [42, 'a', $input->texts[0], 99, '17', json_encode(['a' => 'b'])];
 publish('objects', 'publish(?, ?, ?, ?, ordering_key => ?, headers => ?)',
         $values);
-publish('objects', 'publish_batch(array[?], array[?], array[?], array[?], '
+publish('objects', 'publish_many(array[?], array[?], array[?], array[?], '
         . 'ordering_keys => array[?], headers => array[?])', $values);
-publish('empty', 'publish_batch(?, ?, ?)', ['{}', '{}', '{}']);
+publish('empty', 'publish_many(?, ?, ?)', ['{}', '{}', '{}']);
 
 echo json_encode($events);

@@ -1,4 +1,5 @@
 """Private clusters, PgBouncer, open transactions and sample data."""
+import hashlib
 import os
 import shutil
 import signal
@@ -53,6 +54,23 @@ def add_tenant(db):
 
 def install(db):
     postrider("migrate", "up", db=db)
+    return add_tenant(db)
+
+
+def install_schema(db, version):
+    """Like `install`, as a release with so many migrations did it."""
+    script = ["""create schema postrider;
+        create table postrider.migration (
+          number int primary key, name text not null, checksum text not null,
+          applied_at timestamptz not null default now())"""]
+    files = sorted(ROOT.glob("store/migrations/*.sql"))[:version]
+    for number, path in enumerate(files, 1):
+        checksum = hashlib.sha256(path.read_bytes()).hexdigest()
+        script += [path.read_text("utf-8"),
+                   "insert into postrider.migration "
+                   f"values ({number}, '{path.stem}', '{checksum}')"]
+    sql(db, ";\n".join(script))
+    sql(db, "select postrider.make_partitions(1)")
     return add_tenant(db)
 
 

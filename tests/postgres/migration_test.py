@@ -1,12 +1,11 @@
 """Upgrades of the released schema beside producers and readers."""
-import hashlib
 import subprocess
 import tempfile
 import unittest
 from contextlib import closing
 from pathlib import Path
 
-from fixtures import PUBLISH, ROOT, run, transaction, value
+from fixtures import PUBLISH, install_schema, run, transaction, value
 from harness import BINARY, TIMEOUT, database, environment, poll, sql
 
 INDEX_IS_VALID = """select indisvalid from pg_index
@@ -15,21 +14,7 @@ INDEX_IS_VALID = """select indisvalid from pg_index
 
 class Migration(unittest.TestCase):
     def create_schema(self, version):
-        self.db = self.enterContext(database())
-        script = ["""create schema postrider;
-            create table postrider.migration (
-              number int primary key, name text not null,
-              checksum text not null,
-              applied_at timestamptz not null default now())"""]
-        files = sorted(ROOT.glob("store/migrations/*.sql"))[:version]
-        for number, path in enumerate(files, 1):
-            checksum = hashlib.sha256(path.read_bytes()).hexdigest()
-            script += [path.read_text("utf-8"),
-                       "insert into postrider.migration "
-                       f"values ({number}, '{path.stem}', '{checksum}')"]
-        sql(self.db, ";\n".join(script))
-        sql(self.db, """select postrider.make_partitions(1);
-                        insert into postrider.tenant (id) values ('acme')""")
+        self.db = install_schema(self.enterContext(database()), version)
 
     def add_backlog(self, rows=20_000):
         sql(self.db, """
