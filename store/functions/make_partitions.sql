@@ -6,6 +6,7 @@ declare
   parent text;
   day date;
 begin
+  perform refuse_release_without_packs();
   if ahead is null or ahead not between 0 and 366 then
     raise 'ahead: % is not between 0 and 366 days', ahead
       using errcode = 'invalid_parameter_value';
