@@ -16,11 +16,11 @@ declare
     from generate_series(1, 126, 5) as i);
 begin
   execute format($definition$
-create or replace view postrider.delivery_status as
+create or replace view postrider.delivery_status_by_block as
 with e as materialized (select id, public_id from postrider.endpoint)
 select s.delivery, s.event, s.endpoint, s.partition, s.state, s.reason,
        greatest(s.attempts, 0) as attempts, s.due_at, s.ended_at,
-       'dlv_' || %s as delivery_id, 'ep_' || %s as endpoint_id
+       'dlv_' || %s as delivery_id, 'ep_' || %s as endpoint_id, s.block
 from (
   select e.public_id, d.id as delivery, d.event, d.endpoint, d.partition,
          case when d.state = 'retrying' and d.attempts = 0
@@ -34,11 +34,11 @@ from (
              and u.outcome <> 'succeeded') end as attempts,
          case when d.blocked_at is null or d.state = 'held'
               then d.due_at end as due_at,
-         null::timestamptz as ended_at, d.scheduled_as
+         null::timestamptz as ended_at, d.scheduled_as, d.id >> 12 as block
   from postrider.delivery as d join e on e.id = d.endpoint
   union all
   select e.public_id, w.id, w.event, w.endpoint, shard.id, 'scheduled', null, 0, w.due_at,
-         null, null
+         null, null, w.id >> 12
   from (select * from postrider.scheduled_delivery) as w
   join postrider.shard_partition as shard on shard.id = w.partition
   join e on e.id = w.endpoint
@@ -52,7 +52,8 @@ from (
          null, a.at,
          (select r.scheduled_as from postrider.replayed as r
           where r.event = a.event and r.endpoint = a.endpoint
-            and r.delivery = a.delivery)
+            and r.delivery = a.delivery),
+         a.delivery >> 12
   from postrider.attempt as a join e on e.id = a.endpoint
   where a.final
     and not exists (select from postrider.attempt as l
@@ -65,7 +66,8 @@ from (
          null, 1, null, s.at,
          (select r.scheduled_as from postrider.replayed as r
           where r.event = p.event and r.endpoint = s.endpoint
-            and r.delivery = p.delivery)
+            and r.delivery = p.delivery),
+         s.block
   from postrider.success as s join e on e.id = s.endpoint,
        unnest(s.deliveries, s.events) as p(delivery, event)) as s
   $definition$,
@@ -74,6 +76,10 @@ from (
     || ('x' || right(replace(s.event::text, '-', ''), 16))::bit(64)$$),
   format(base32, $$b'00' || ('x' || replace(s.public_id::text, '-', ''))::bit(128)$$));
 end $view$;
+create or replace view postrider.delivery_status as
+select delivery, event, endpoint, partition, state, reason, attempts, due_at,
+       ended_at, delivery_id, endpoint_id
+from postrider.delivery_status_by_block;
 )sql";
 
 } // namespace postrider::store::citus
