@@ -5,7 +5,7 @@ from contextlib import closing
 import psycopg2
 from psycopg2 import errors
 
-from harness import database, postrider, sql
+from harness import migrated_database, sql
 from status_history import HISTORY, check_lookups
 
 PACKS_READ = """
@@ -16,8 +16,7 @@ PACKS_READ = """
 class StatusLookup(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(database())
-        postrider("migrate", "up", db=cls.db)
+        cls.db = cls.enterClassContext(migrated_database())
         sql(cls.db, HISTORY)
 
     def test_it_returns_the_row_of_the_view(self):
