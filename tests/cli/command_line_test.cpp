@@ -20,6 +20,7 @@ TEST(CommandLine, ExplainsEveryCommandWithExamples) {
         {"migrate"},
         {"migrate", "up"},
         {"migrate", "status"},
+        {"migrate", "publish-batch"},
         {"send"},
         {"listen"},
         {"config", "example"},

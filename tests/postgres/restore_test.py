@@ -99,6 +99,7 @@ class Restore(unittest.TestCase):
         load(db, (RELEASE / "dump.sql").read_bytes())
         sql(db, "create publication everything for all tables")
         postrider("migrate", "up", db=db)
+        postrider("migrate", "publish-batch", "0.2.0", db=db)
         self.assert_grants_match_the_source(db)
         self.assertTrue(sql(db, "table postrider.attempt"))
         sql(db, "select postrider.make_partitions(9)")
