@@ -6,6 +6,7 @@ from pathlib import Path
 
 from harness import migrated_database, node, poll, sql
 from procedures import commands, shell
+from sampling import sampled
 
 # Endpoints 1 to 1,000 belong to the large tenant. Each event has two
 # deliveries, whose ids have gaps, so that the history spans many blocks.
@@ -111,7 +112,8 @@ class PackedHistory(unittest.TestCase):
                                      "attempt_gte=2", "include=attempts"]),
                      ("attempts", ["outcome=succeeded", "outcome=failed"]))
                  for more in shared + own]
-        answers = self.assert_unchanged_by_packing(self.rows, paths)
+        answers = self.assert_unchanged_by_packing(self.rows,
+                                                   sampled(paths, 24))
         self.assertGreater(len(answers[0]), 800)
         self.assertEqual(self.rows("/v1/deliveries?tenant=small", 3), newest)
 

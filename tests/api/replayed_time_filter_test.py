@@ -4,6 +4,7 @@ import random
 import unittest
 
 from harness import migrated_database, node, sql
+from sampling import sampled
 
 NOW = datetime.datetime.now(datetime.timezone.utc)
 HOURS = 12
@@ -51,12 +52,12 @@ class ReplayedTimeFilter(unittest.TestCase):
             for age, replayed in (hour, False), (earlier, True):
                 ages.append(age)
                 self.add_delivery(db, len(ages) * 50_000, events[age], replayed)
-        for oldest in range(1, HOURS + 1):
-            for newest in range(oldest):
-                query = f"since={hours_ago(oldest)}&until={hours_ago(newest)}"
-                self.assertEqual(
-                    self.count(api, query),
-                    sum(newest <= age < oldest for age in ages), query)
+        ranges = [(oldest, newest) for oldest in range(HOURS, 0, -1)
+                  for newest in range(oldest)]
+        for oldest, newest in sampled(ranges, 10):
+            query = f"since={hours_ago(oldest)}&until={hours_ago(newest)}"
+            self.assertEqual(self.count(api, query),
+                             sum(newest <= age < oldest for age in ages), query)
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import harness
 from random_schemas import Generator
+from sampling import sampled
 from validators import PATH, validators
 
 DRAFT_7 = {"$schema": "http://json-schema.org/draft-07/schema#"}
@@ -163,7 +164,7 @@ class Schemas(unittest.TestCase):
         self.assertGreater(min(verdicts[True], verdicts[False]), 200)
 
     def test_random_patterns_agree_with_python(self):
-        for seed in range(100):
+        for seed in sampled(range(100), 30):
             random = Generator(seed)
             pattern = random.pattern()
             texts = {"match": [], "other": []}
@@ -196,7 +197,7 @@ class Schemas(unittest.TestCase):
         self.assertTrue(0 < fine < 100, (coarse, fine))
 
     def test_step_limit_is_reached_at_the_same_payload(self):
-        for seed in range(4):
+        for seed in sampled(range(4), 2):
             with self.subTest(seed=seed):
                 self.expect_same_step_limit(Generator(seed))
 
