@@ -39,7 +39,7 @@ inline bench_ended bench_on_given(std::vector<std::string> arguments) {
   arguments.insert(
       arguments.end(),
       {"--database-url-file",
-       folder.write("url", postgres_server::shared().fresh_database())});
+       folder.write("url", postgres_server::shared().migrated_database())});
   return bench(std::move(arguments));
 }
 

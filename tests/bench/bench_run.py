@@ -6,7 +6,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from harness import BINARY, database, environment
+from harness import BINARY, environment, migrated_database
 
 
 class BenchTest(unittest.TestCase):
@@ -14,7 +14,7 @@ class BenchTest(unittest.TestCase):
         """Returns the report, if one was written, and sets `self.output`."""
         folder = self.enterContext(tempfile.TemporaryDirectory())
         url, report = Path(folder, "url"), Path(folder, "report.json")
-        url.write_text(self.enterContext(database()))
+        url.write_text(self.enterContext(migrated_database()))
         os.chmod(url, 0o600)
         done = subprocess.run(
             [BINARY, "bench", *arguments, "--database-url-file", url,

@@ -35,11 +35,13 @@ TEST(Dev, ReportsAndRemovesItsFolderAtTheFirstSignal) {
   const auto log = here.path() / "log";
   app::child running{{.arguments = {POSTRIDER_BINARY, "dev", "--drain", "60s"},
                       .log = log.string()}};
-  const auto end = std::chrono::steady_clock::now() + 60s;
-  while (content(log).find("Press Ctrl-C to stop") == std::string::npos) {
-    ASSERT_LT(std::chrono::steady_clock::now(), end) << content(log);
-    ASSERT_FALSE(running.status()) << content(log);
-  }
+  ASSERT_TRUE(testing::eventually(
+      [&] {
+        return content(log).find("Press Ctrl-C to stop") != std::string::npos;
+      },
+      60s))
+      << content(log);
+  ASSERT_FALSE(running.status()) << content(log);
   running.signal(SIGINT);
   EXPECT_EQ(running.wait(), app::exit_done) << content(log);
   const auto text = content(log);
