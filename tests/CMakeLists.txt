@@ -18,10 +18,27 @@ add_compile_options(
 # Debian's own, which has python3-jsonschema and python3-psycopg2.
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 
-# A label is a stage of tests/run, and <label>_tests builds its programs.
-foreach(label IN ITEMS unit pg simulation e2e faults load microbench citus)
+# <label>_tests builds the programs that the tests of a label need.
+foreach(label IN ITEMS unit pg simulation e2e script faults load microbench citus)
   add_custom_target(${label}_tests)
 endforeach()
+add_dependencies(script_tests postrider)
+
+# tests/run has six job slots per core, and a test takes as many as its
+# PROCESSORS. Scripts mostly wait, so more of them run at once. Tests that take
+# many slots get a high COST and start first, since they would not fit later.
+# See also runner/heavy_tests.cmake.
+foreach(label IN ITEMS pg simulation e2e faults)
+  set(scheduling_${label} PROCESSORS 3)
+endforeach()
+set(scheduling_load PROCESSORS 6 COST 800)
+set(scheduling_busy_script PROCESSORS 4 COST 700)
+set(scheduling_browser PROCESSORS 4 COST 600)
+set(scheduling_script PROCESSORS 2 COST 500)
+
+# For tests/run: each program with its label and sources, separated by tabs.
+set(program_list "${CMAKE_BINARY_DIR}/test-programs.txt")
+file(WRITE "${program_list}" "")
 
 # postrider_test(<name> LABEL <label> SOURCES ... LIBRARIES ... [HEADERS ...]
 #                [UNITE] [SHARDS <count>])
@@ -46,12 +63,17 @@ function(postrider_test name)
     target_sources(${name} PRIVATE $<TARGET_OBJECTS:postrider_test_findings>)
   endif()
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
-    PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180)
+    PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180 ${scheduling_${arg_LABEL}})
   add_dependencies(${arg_LABEL}_tests ${name})
+  set(files "")
+  foreach(source IN LISTS arg_SOURCES)
+    cmake_path(ABSOLUTE_PATH source)
+    string(APPEND files "\t${source}")
+  endforeach()
+  file(APPEND "${program_list}" "${name}\t${arg_LABEL}${files}\n")
   if(NOT arg_LABEL STREQUAL "unit")
     return()
   endif()
-  set_property(GLOBAL APPEND PROPERTY postrider_unit_programs ${name})
   if(NOT arg_SHARDS)
     set(arg_SHARDS 1)
   endif()
@@ -69,12 +91,13 @@ endfunction()
 # Runs these tests again as http2.<test>; see support/http2_mode.hpp.
 function(postrider_test_over_http2 name)
   cmake_parse_arguments(arg "" "LABEL" "TESTS;EXCEPT" ${ARGN})
+  file(APPEND "${program_list}" "${name}\thttp2\n")
   list(JOIN arg_TESTS ":" tests)
   list(JOIN arg_EXCEPT ":" except)
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     TEST_PREFIX http2. TEST_FILTER "${tests}-${except}"
     TEST_LIST ${name}_HTTP2_TESTS PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180
-    ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
+    ${scheduling_${arg_LABEL}} ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
   if(arg_LABEL STREQUAL "unit")
     add_test(NAME ${name}/http2
       COMMAND ${name} "--gtest_filter=${tests}-${except}")
@@ -100,11 +123,6 @@ foreach(folder IN ITEMS support core net store config targets sources actors api
   add_subdirectory(${folder})
 endforeach()
 
-# The names that `tests/run --quick` accepts.
-get_property(programs GLOBAL PROPERTY postrider_unit_programs)
-list(JOIN programs " " programs)
-file(WRITE "${CMAKE_BINARY_DIR}/unit-programs.txt" "${programs}")
-
 # <folder>/<name>_test.py is the test <folder>.<name>. It can import from support.
 file(GLOB scripts CONFIGURE_DEPENDS */*_test.py)
 set(environment "POSTRIDER_BINARY=$<TARGET_FILE:postrider>"
@@ -112,15 +130,18 @@ set(environment "POSTRIDER_BINARY=$<TARGET_FILE:postrider>"
 foreach(script IN LISTS scripts)
   string(REGEX REPLACE ".*/(.*)/(.*)_test.py" "\\1.\\2" name "${script}")
   add_test(NAME ${name} COMMAND "${PYTHON}" -B "${script}")
-  set_tests_properties(${name} PROPERTIES LABELS e2e TIMEOUT 180
-    SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
+  set_tests_properties(${name} PROPERTIES LABELS script TIMEOUT 300
+    ${scheduling_script} SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
   if(name MATCHES "^citus[.]")
-    set_tests_properties(${name} PROPERTIES LABELS citus TIMEOUT 600)
+    set_tests_properties(${name} PROPERTIES LABELS citus TIMEOUT 600 PROCESSORS 1)
+  elseif(name MATCHES "^(bench[.]|compatibility[.]upgrade$|deploy[.]package$)")
+    set_tests_properties(${name} PROPERTIES ${scheduling_busy_script})
   endif()
   # Starting RabbitMQ takes both cores for several seconds, each time.
   file(STRINGS "${script}" starts_broker REGEX "^from rabbitmq import")
   if(starts_broker)
-    set_tests_properties(${name} PROPERTIES RESOURCE_LOCK rabbitmq TIMEOUT 360)
+    set_tests_properties(${name} PROPERTIES RESOURCE_LOCK rabbitmq TIMEOUT 360
+      ${scheduling_busy_script})
   endif()
 endforeach()
 # They run releases, which are not optimized, and with --long also build them.

@@ -4,6 +4,6 @@ foreach(script IN LISTS scripts)
   get_filename_component(name "${script}" NAME_WE)
   add_test(NAME clients.${name} COMMAND node "${script}"
     WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-  set_tests_properties(clients.${name} PROPERTIES LABELS e2e TIMEOUT 180
-    ENVIRONMENT "POSTRIDER_BINARY=$<TARGET_FILE:postrider>")
+  set_tests_properties(clients.${name} PROPERTIES LABELS script TIMEOUT 300
+    ${scheduling_script} ENVIRONMENT "POSTRIDER_BINARY=$<TARGET_FILE:postrider>")
 endforeach()

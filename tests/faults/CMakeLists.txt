@@ -143,6 +143,7 @@ foreach(program IN ITEMS nginx haproxy)
     set(${name} "")
   endif()
 endforeach()
+add_dependencies(faults_test postrider)
 target_compile_definitions(faults_test PRIVATE
   POSTRIDER_NGINX="${NGINX}" POSTRIDER_HAPROXY="${HAPROXY}"
   POSTRIDER_RULES="${CMAKE_SOURCE_DIR}/deploy/nftables/postrider.nft"

@@ -1,7 +1,12 @@
 # libFuzzer targets (cmake --preset fuzz), with instrumented copies of only the
 # sources that parse untrusted input.
-set(CMAKE_CXX_FLAGS "-O1 -g1 -fno-omit-frame-pointer")
+option(POSTRIDER_FUZZ_REPLAY "Only replay the corpora; compiles faster" OFF)
 set(sanitizers address,undefined)
+if(POSTRIDER_FUZZ_REPLAY)
+  set(CMAKE_CXX_FLAGS "-O0 -g1")
+else()
+  set(CMAKE_CXX_FLAGS "-O1 -g1 -fno-omit-frame-pointer -fsanitize=fuzzer-no-link")
+endif()
 
 set(sources
   api/common/cursor.cpp
@@ -92,11 +97,17 @@ file(GLOB schema_sources CONFIGURE_DEPENDS
 add_library(fuzzed STATIC ${sources} ${schema_sources})
 target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
-  -fsanitize=fuzzer-no-link,${sanitizers} -fno-sanitize-recover=all)
+  -fsanitize=${sanitizers} -fno-sanitize-recover=all)
 target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
   PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY}
   ${ICU_LIBRARY} ZLIB::ZLIB fmt::fmt)
 postrider_unite(fuzzed)
+postrider_precompile(fuzzed)
+
+find_program(MOLD mold)
+if(MOLD)
+  add_link_options(-fuse-ld=mold)
+endif()
 
 file(GLOB targets CONFIGURE_DEPENDS *.cpp)
 foreach(source IN LISTS targets)
@@ -104,6 +115,13 @@ foreach(source IN LISTS targets)
   add_executable(fuzz_${name} ${name}.cpp)
   target_link_libraries(fuzz_${name} PRIVATE fuzzed)
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer,${sanitizers})
-  add_test(NAME fuzz.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 8 ${name})
+  postrider_precompile(fuzz_${name} LIKE fuzzed)
+  if(POSTRIDER_FUZZ_REPLAY)
+    # Given files instead of a folder, libFuzzer runs each of them once.
+    add_test(NAME fuzz.${name} COMMAND sh -c [[exec "$0" "$1"/*]]
+      $<TARGET_FILE:fuzz_${name}> "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
+  else()
+    add_test(NAME fuzz.${name} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run" 8 ${name})
+  endif()
   set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz TIMEOUT 180)
 endforeach()

@@ -67,9 +67,12 @@ listed_for_citus() {
   sed -n "s/^[$1] //p" tests/runner/citus_tests.txt | xargs | sed 's/[.]/[.]/g; s/ /|/g'
 }
 
+# One test per core: a program takes three job slots, and a script two.
 run_tests_on_citus() {
-  filter=${filter:-"^($(listed_for_citus +))"} run_tests release "(pg|e2e|faults)" \
-    "$(nproc)" -E "^($(listed_for_citus -))"
+  local filter=${filter:-"^($(listed_for_citus +))"} excluded
+  excluded="^($(listed_for_citus -))"
+  run_tests release "(pg|e2e|faults)" $((3 * $(nproc))) -E "$excluded"
+  run_tests release script $((2 * $(nproc))) -E "$excluded"
 }
 
 stop_citus() {

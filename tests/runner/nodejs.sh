@@ -44,3 +44,19 @@ use_debian_nodejs() {
   PATH=$nodejs_folder/bin:$PATH
   echo "Node.js $(node --version), npm $(npm --version)"
 }
+
+# install_npm_packages FOLDER...: skips a folder whose package lists have not
+# changed since its last installation.
+install_npm_packages() {
+  local folder stamp sum command
+  for folder in "$@"; do
+    stamp=$folder/node_modules/.installed
+    sum=$(cat "$folder"/package*.json | sha256sum)
+    if grep -qsxF "$sum" "$stamp"; then continue; fi
+    command=(install --no-package-lock)
+    if [ -f "$folder/package-lock.json" ]; then command=(ci); fi
+    (cd "$folder" && npm "${command[@]}" --ignore-scripts --no-audit --no-fund \
+      --loglevel=error)
+    echo "$sum" >"$stamp"
+  done
+}

@@ -2,7 +2,8 @@
 
 FOLDER holds CTest's JUnit files, and the names of other checks in the files
 `passed` and `failed`. Names each failed and skipped test, prints the totals,
-and exits with 1 if a test failed or none passed.
+and exits with 1 if a test failed or none passed. Writes a regular expression
+for the failed tests and checks to the file `failed-filter`.
 """
 
 import re
@@ -61,12 +62,22 @@ def lines_of(file: Path) -> list[str]:
     return file.read_text().splitlines() if file.exists() else []
 
 
+def filter_for(names: list[str]) -> str:
+    """Escapes only what is special to CTest, bash and Python alike."""
+    return "|".join("^" + re.sub(r"[][(){}.*+?|^$\\]", r"\\\g<0>", name) + "$"
+                    for name in names)
+
+
 def main(folder: Path) -> int:
     totals = Totals(len(lines_of(folder / "passed")),
                     lines_of(folder / "failed"))
+    to_repeat = list(totals.failed)
     for file in sorted(folder.glob("*.xml")):
         for case in ElementTree.parse(file).iter("testcase"):
             totals.add(case)
+            if case.get("status") != "run" and not skipped_itself(case):
+                to_repeat.append(case.get("name", ""))
+    (folder / "failed-filter").write_text(filter_for(to_repeat))
     for line in totals.skipped:
         print("skipped:", line)
     for line in totals.failed:

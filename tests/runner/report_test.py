@@ -1,5 +1,6 @@
 """The summary of tests/run, from the results of a real CTest."""
 
+import re
 import subprocess
 import sys
 import tempfile
@@ -7,6 +8,7 @@ import unittest
 from pathlib import Path
 
 REPORT = Path(__file__).with_name("report.py")
+SLOWEST = Path(__file__).with_name("slowest.py")
 START = "[==========] Running\n"
 PASS = "[ RUN      ] A.Passes\n[       OK ] A.Passes (0 ms)\n"
 FAIL = "[ RUN      ] A.Fails\n[  FAILED  ] A.Fails (0 ms)\n"
@@ -60,6 +62,38 @@ class Report(unittest.TestCase):
     def test_counts_the_cases_of_a_script(self):
         self.assertEqual(report("# pass 7\n# fail 0\n", 0),
                          (0, "7 passed, 0 failed, 0 skipped"))
+
+
+class AfterARun(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def run_here(self, *command):
+        return subprocess.run(command, cwd=self.folder, capture_output=True,
+                              text=True).stdout
+
+    def test_the_filter_selects_exactly_the_failed_tests(self):
+        codes = {"A.B": 1, "AxB": 0, "A.BC": 0, "P/A.B/(1, [2]+)": 1, "S": 77}
+        (self.folder / "CTestTestfile.cmake").write_text("".join(
+            f'add_test("{name}" sh -c "exit {code}")\n'
+            f'set_tests_properties("{name}" PROPERTIES SKIP_RETURN_CODE 77)\n'
+            for name, code in codes.items()))
+        self.run_here("ctest", "--output-junit", "result.xml")
+        self.run_here(sys.executable, REPORT, ".")
+        selected = self.run_here("ctest", "-N", "-R", (
+            self.folder / "failed-filter").read_text())
+        self.assertEqual(re.findall(r"Test +#\d+: (.*)", selected),
+                         ["A.B", "P/A.B/(1, [2]+)"])
+
+    def test_the_twenty_slowest_tests_of_all_stages_are_listed(self):
+        for first in 0, 1:
+            (self.folder / f"{first}.xml").write_text(
+                "<testsuite>" + "".join(
+                    f'<testcase name="t{number}" time="{number}.1"/>'
+                    for number in range(first, 30, 2)) + "</testsuite>")
+        listed = self.run_here(sys.executable, SLOWEST, ".").splitlines()
+        self.assertEqual([line.split() for line in listed], [
+            [str(number), "s", f"t{number}"] for number in range(29, 9, -1)])
 
 
 if __name__ == "__main__":

@@ -24,4 +24,4 @@ postrider_unite(postrider_test_postgres)
 add_executable(outbox_probe outbox_probe.cpp)
 target_link_libraries(outbox_probe PRIVATE postrider_flags postrider_store
   nlohmann_json::nlohmann_json)
-add_dependencies(e2e_tests outbox_probe)
+add_dependencies(script_tests outbox_probe)
