@@ -96,7 +96,8 @@ void update_app(call_ptr request) {
     }
     auto fields = draft->fields;
     if (const auto was = store::find_tenant(db, id)) {
-      if (auto refused = draft->rate.contradiction(was->limits.rate))
+      if (auto refused =
+              draft->rate.contradiction(was->limits.rate, was->updated_at))
         return answer_invalid(of, *std::move(refused));
       fields.rate = draft->rate.changed_from(was->limits.rate);
     }

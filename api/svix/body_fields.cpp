@@ -131,7 +131,12 @@ rate_draft read_rate(object_reader& body, body_use use, int highest) {
   const auto former = body.whole("rateLimit", 1, highest);
   const auto rate =
       body.whole("throttleRate", 1, highest).value_or(former.value_or(0));
-  return {rate, former.value_or(rate) != rate};
+  rate_draft out{rate, std::nullopt};
+  if (const auto* fetched = body.present("updatedAt");
+      fetched && fetched->kind == json_kind::string
+      && former.value_or(rate) != rate)
+    out.disagrees_as_of = parse_rfc3339(unescape(*fetched).value_or(""));
+  return out;
 }
 
 std::optional<double>
@@ -139,9 +144,9 @@ rate_draft::changed_from(std::optional<double> stored) const {
   return stored && value == std::ceil(*stored) ? std::nullopt : value;
 }
 
-std::optional<problem>
-rate_draft::contradiction(std::optional<double> stored) const {
-  if (!names_disagree || changed_from(stored))
+std::optional<problem> rate_draft::contradiction(std::optional<double> stored,
+                                                 time_ms updated_at) const {
+  if (disagrees_as_of != updated_at || changed_from(stored))
     return std::nullopt;
   return invalid_field("/rateLimit", "not_together",
                        "contradicts throttleRate: send only one of them");

@@ -56,13 +56,15 @@ std::optional<std::string> read_metadata(object_reader& body, body_use use,
 struct rate_draft {
   /// `throttleRate`, or else its former name `rateLimit`; 0 removes the limit.
   std::optional<double> value;
-  bool names_disagree = false;
+  /// The body's `updatedAt`, if its two names for the rate disagree.
+  std::optional<time_ms> disagrees_as_of;
 
   /// Nothing if `value` is how `stored` is shown: Svix has only whole numbers.
   std::optional<double> changed_from(std::optional<double> stored) const;
-  /// An error if a fetched object came back with only `rateLimit` edited.
-  /// Applying that edit would undo one of `throttleRate` that is sent twice.
-  std::optional<problem> contradiction(std::optional<double> stored) const;
+  /// An error if the current object was fetched and came back with only
+  /// `rateLimit` edited. Any other body may be a repeated request.
+  std::optional<problem> contradiction(std::optional<double> stored,
+                                       time_ms updated_at) const;
 };
 rate_draft read_rate(object_reader& body, body_use use, int highest);
 

@@ -64,7 +64,7 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
                             "uid_taken",
                             "another endpoint of this application has this uid",
                             {{"/uid", "uid_taken", "is already in use"}}});
-  if (auto refused = draft.rate.contradiction(was.rate))
+  if (auto refused = draft.rate.contradiction(was.rate, was.updated_at))
     return answer_invalid(request, *std::move(refused));
   draft.fields.rate = draft.rate.changed_from(was.rate);
   std::optional<std::int64_t> expected;

@@ -34,7 +34,11 @@ export default {
       const fetched = await node.call("GET", path);
       const put = (edit) => node.call("PUT", path, { ...fetched, ...edit });
       await assert.rejects(put({ rateLimit: 9 }), /contradicts throttleRate/);
-      assert.equal((await put({ throttleRate: 7 })).rateLimit, 7);
+      const both = {rateLimit : 5, throttleRate : 8, updatedAt : undefined};
+      for (const edit of [{throttleRate : 7}, both]) {
+        assert.equal((await put(edit)).rateLimit, edit.throttleRate);
+        assert.equal((await put(edit)).rateLimit, edit.throttleRate);
+      }
       const former = await put({ rateLimit: 9, throttleRate: undefined });
       assert.equal(former.throttleRate, 9);
     }
