@@ -20,8 +20,8 @@ std::string address_of(const health_options& options) {
                                          : "http://127.0.0.1:9090";
 }
 
-void print_health(const std::string& body) {
-  fmt::print("status  {}\n", shown_member(body, "status"));
+void print_health(const health_options& options, const std::string& body) {
+  print_object(options, body);
   const auto report = std::get<api::json_value>(api::read_json(body));
   for (const auto& [name, checks] : api::members_of(report)) {
     if (name != "checks" || checks.kind != api::json_kind::array)
@@ -54,7 +54,7 @@ int health(const health_options& options) {
   if (options.json)
     fmt::print("{}\n", answer.body);
   else if (!options.quiet)
-    print_health(answer.body);
+    print_health(options, answer.body);
   return answer.status == 200 ? exit_done : exit_failed;
 }
 

@@ -179,7 +179,7 @@ class Effects(NodeCase):
     def test_health_lists_checks(self):
         self.url = f"http://127.0.0.1:{self.admin.port}"
         self.assertRegex(self.cli("health --ready"),
-                         r"^status  ok\n(  \w+ +pass.*\n)+$")
+                         r"^status  ok\nchecks  .+\n(  \w+ +pass.*\n)+$")
         self.assertEqual(self.json("health --ready")["status"], "ok")
 
 
