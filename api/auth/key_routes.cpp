@@ -200,6 +200,7 @@ std::vector<route> key_routes() {
        operation{.id = "create_api_key",
                  .summary = "Create an API key",
                  .body = &new_key_body,
+                 .body_restricts = true,
                  .example =
                      R"({"name":"shop","scopes":["ingest"],"tenant":"acme"})",
                  .statuses = {201},

@@ -28,6 +28,21 @@ bool has_field(const shape& body, const std::string& name) {
   return body.schema().find('"' + name + "\":{") != std::string::npos;
 }
 
+/// For routes that ignore their query. A badly encoded value is left as it is.
+std::vector<std::pair<std::string, std::string>>
+lenient_parameters(std::string_view query) {
+  std::vector<std::pair<std::string, std::string>> out;
+  while (!query.empty()) {
+    const auto pair = query.substr(0, query.find('&'));
+    query.remove_prefix(std::min(pair.size() + 1, query.size()));
+    const auto name = pair.substr(0, pair.find('='));
+    const auto value = pair.substr(std::min(name.size() + 1, pair.size()));
+    out.emplace_back(name,
+                     percent_decode(value, ' ').value_or(std::string{value}));
+  }
+  return out;
+}
+
 /// An unescaped `+` before a UTC offset has been decoded as a space.
 std::string with_offset_sign(std::string text) {
   static const RE2 lost_sign{R"((:[\d.,]+(?: | GMT)?) (\d\d))"};
@@ -120,17 +135,26 @@ std::optional<problem> refuse_misplaced_option(const call& of) {
   const auto& chosen = *of.chosen;
   if (chosen.method == "GET" || !chosen.spec.query.empty())
     return std::nullopt;
-  for (auto rest = of.query; !rest.empty();) {
-    const std::string name{rest.substr(0, rest.find_first_of("=&"))};
-    rest.remove_prefix(std::min(rest.find('&'), rest.size() - 1) + 1);
-    const auto* body = chosen.spec.body;
-    if (body && has_field(*body, name)) {
+  const auto* body = chosen.spec.body;
+  for (const auto& [name, value] : lenient_parameters(of.query)) {
+    if (name == "dry_run" && parse_boolean(value) == false)
+      continue;
+    if (name == "tenant" && value == of.who.tenant)
+      continue;
+    if (chosen.spec.body_restricts && has_field(*body, name)) {
       if (of.request.body.find('"' + name + '"') == std::string::npos)
         return bad_query("`" + name + "` belongs in the request body");
     } else if (name == "dry_run") {
       return bad_query("this operation has no dry run");
     }
   }
+  return std::nullopt;
+}
+
+std::optional<std::string> tenant_in_query(const call& of) {
+  for (auto& [name, value] : lenient_parameters(of.query))
+    if (name == "tenant" && !value.empty())
+      return std::move(value);
   return std::nullopt;
 }
 

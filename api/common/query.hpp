@@ -36,10 +36,12 @@ std::variant<query_values, problem>
 read_parameters(const call& of, const std::vector<std::string>& names,
                 const std::vector<std::string>& lists = {});
 
-/// A route without parameters ignores its query, unless that names a body field
-/// which the body lacks, or `dry_run`: ignoring those would change more than
-/// the caller intended.
+/// A route without parameters ignores its query, unless that would change more
+/// than the caller intended: the query asks for a dry run, or has a field that
+/// is missing from a restricting body (`operation::body_restricts`).
 std::optional<problem> refuse_misplaced_option(const call& of);
+/// The `tenant` in the query of a route without parameters.
+std::optional<std::string> tenant_in_query(const call& of);
 
 /// Reads `since` and `until`, each a time in RFC 3339 where it is given; or
 /// what is called so in this query.

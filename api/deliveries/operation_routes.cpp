@@ -231,6 +231,7 @@ std::vector<route> operation_routes() {
            .about = "Creates new deliveries in the background, each with a new "
                     "`webhook-id`. Returns 200 for a `dry_run`.",
            .body = &replay_body,
+           .body_restricts = true,
            .example = R"({"filter":{"status":"succeeded",)"
                       R"("since":"2026-12-01T10:00:00Z"},"dry_run":true})",
            .statuses = {200, 202},
@@ -247,6 +248,7 @@ std::vector<route> operation_routes() {
                  "If set, `{id}` may also be a client-assigned event id in "
                  "this tenant."}},
            .body = &event_replay_body,
+           .body_restricts = true,
            .example = R"({"rate_per_second":10})",
            .may_be_empty = true,
            .statuses = {202},

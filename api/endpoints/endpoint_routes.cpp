@@ -167,6 +167,11 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
 
 void apply(call& request, store::catalog& db, const uuid& id,
            const endpoint_patch& patch, std::optional<std::int64_t> wanted) {
+  if (const auto tenant = tenant_in_query(request))
+    if (const auto row = store::find_endpoint(db, id);
+        row && row->tenant != *tenant)
+      return answer(request,
+                    bad_query("`tenant` is not the endpoint's tenant"));
   for (int round = 0; round < most_rounds; ++round) {
     auto planned = plan(db, id, patch, wanted, request.who.portal.has_value());
     if (auto* refused = std::get_if<problem>(&planned))

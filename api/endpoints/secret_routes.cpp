@@ -193,6 +193,7 @@ std::vector<route> secret_routes() {
            .about = "Previous secrets remain active for a grace period so that "
                     "receivers can migrate.",
            .body = &secret_change_body,
+           .body_restricts = true,
            .example = R"({"grace_seconds":3600})",
            .may_be_empty = true,
            .answer = &rotated_secret,

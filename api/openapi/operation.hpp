@@ -29,6 +29,8 @@ struct operation {
   std::vector<member> query = {};
   /// Of the request's body; null: it has none.
   const shape* body = nullptr;
+  /// Omitting a field of the body can change or grant more, as with a filter.
+  bool body_restricts = false;
   /// One that works, as JSON: a test sends it.
   std::string_view example = {};
   bool may_be_empty = false; ///< the body may be left out

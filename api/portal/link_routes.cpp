@@ -101,6 +101,7 @@ std::vector<route> portal_link_routes() {
                  .about = "A tenant has at most 1,000 valid links; one more "
                           "revokes the oldest.",
                  .body = &new_link_body,
+                 .body_restricts = true,
                  .example = R"({"read_only":true,"expires_in_seconds":900})",
                  .may_be_empty = true,
                  .statuses = {201},

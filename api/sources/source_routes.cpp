@@ -235,6 +235,7 @@ std::vector<route> source_routes() {
        operation{.id = "retry_source_rows",
                  .summary = "Read failed rows again and publish them",
                  .body = &row_selection,
+                 .body_restricts = true,
                  .example = R"({"all":true})",
                  .statuses = {202},
                  .answer = &rows_requested}},
@@ -244,6 +245,7 @@ std::vector<route> source_routes() {
                  .about = "Each row is marked or deleted like a published one, "
                           "but no event is created.",
                  .body = &row_selection,
+                 .body_restricts = true,
                  .example = R"({"row_ids":["17"]})",
                  .statuses = {202},
                  .answer = &rows_requested}},

@@ -179,6 +179,9 @@ class InputForms(unittest.TestCase):
                 ("/v1/replays?dry_run=true", {"filter": {}}, "request body"),
                 ("/v1/replays?a&tenant=42", {"filter": {}}, "request body"),
                 (purge + "?tenant=42", {"expect_count": 0}, "request body"),
+                ("/v1/api-keys?tenant=42", {"name": "a", "scopes": ["read"]},
+                 "request body"),
+                (purge + "?dry_run", {"expect_count": 0}, "no dry run"),
                 (purge + "?dry_run=1", {"expect_count": 0}, "no dry run")):
             self.assert_refused(self.api.request("POST", path, body),
                                 400, reason)
@@ -186,7 +189,22 @@ class InputForms(unittest.TestCase):
     def test_a_change_ignores_unrelated_parameters_as_released(self):
         self.api.call("POST", "/v1/events/batch?trace=1", [EVENT])
         made = self.api.call("POST", "/v1/endpoints?tenant=42", ENDPOINT)
-        self.api.call("DELETE", f"/v1/endpoints/{made['id']}?_=1")
+        path = f"/v1/endpoints/{made['id']}"
+        for rate, query in enumerate((
+                "tenant=42", "tenant=%34%32", "tenant=", "dry_run=false",
+                "dry_run=0", "format=json", "version=1", "token=a", "a=%"), 1):
+            self.assertEqual(self.api.call(
+                "PATCH", f"{path}?{query}", {"rate": rate})["rate"], rate)
+        self.assert_refused(self.api.request(
+            "PATCH", f"{path}?tenant=43", {"rate": 1}), 400, "not the endpoint")
+        self.api.call("POST", f"{path}/pause?reason=a")
+        self.api.call("DELETE", f"{path}?_=1&dry_run=False")
+
+    def test_a_filter_in_the_query_may_repeat_the_tenant_of_the_key(self):
+        key = self.api.call("POST", "/v1/api-keys", {
+            "name": "own", "scopes": ["manage"], "tenant": "42"})["key"]
+        self.api.call("POST", "/v1/replays?tenant=42",
+                      {"filter": {}, "dry_run": True}, key=key)
 
     def test_endpoint_fields_are_stored_in_canonical_form(self):
         for name, given, stored in (
