@@ -50,6 +50,13 @@ def only_names(value: Any) -> Any:
     return "<any>"
 
 
+def excerpt(value: Any, varies: bool, keep: str) -> Any:
+    """`keep` names the fields to write down, if not all."""
+    if keep:
+        value = {name: value[name] for name in keep.split() if name in value}
+    return only_names(value) if varies else value
+
+
 @dataclass
 class Session:
     """The calls of one subject, which has a tenant of its name."""
@@ -65,7 +72,6 @@ class Session:
     def http(self, method: str, path: str, body: Any = None,
              headers: dict[str, str] | None = None, key: str = "",
              varies: bool = False, keep: str = "") -> Any:
-        """`keep` names the fields to write down, if not all."""
         data = body if isinstance(body, str | None) else json.dumps(body)
         token = key or API_KEY.read_text().strip()
         with closing(HTTPConnection("127.0.0.1", self.api.port,
@@ -75,12 +81,8 @@ class Session:
                 **({"Content-Type": "application/json"} if data else {}),
                 **(headers or {})})
             response = connection.getresponse()
-            value = shown = parsed(response.read().decode("utf-8", "replace"))
-        if response.status < 300 and keep:
-            shown = {name: value[name] for name in keep.split()
-                     if name in value}
-        if response.status < 300 and varies:
-            shown = only_names(shown)
+            value = parsed(response.read().decode("utf-8", "replace"))
+        shown = excerpt(value, varies, keep) if response.status < 300 else value
         found = {name: ID.sub(r"<\1>", text) if name in USUAL_HEADERS else text
                  for name, text in response.getheaders()
                  if name not in ("Date", "Content-Length")}
@@ -93,7 +95,8 @@ class Session:
             {"status": response.status, "headers": found, "body": shown})
         return value
 
-    def cli(self, line: str, stdin: str = "", varies: bool = False) -> Any:
+    def cli(self, line: str, stdin: str = "", varies: bool = False,
+            keep: str = "") -> Any:
         done = subprocess.run(
             [BINARY, *shlex.split(line)], input=stdin, capture_output=True,
             encoding="utf-8", timeout=TIMEOUT, cwd=self.folder,
@@ -108,7 +111,7 @@ class Session:
                 line.split()[0] if varies else re.sub("  +", "  ", line)
                 for line in value.splitlines() if line.strip()]}
         else:
-            output = {"json": only_names(value) if varies else value}
+            output = {"json": excerpt(value, varies, keep)}
         self.note(f"postrider {line}" + (f" < {stdin!r}" if stdin else ""),
                   {"exit": done.returncode, **output,
                    "stderr": [] if varies else done.stderr.splitlines()})

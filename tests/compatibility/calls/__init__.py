@@ -11,7 +11,7 @@ from harness import database, node, postrider, receiver
 from releases import Release
 from transcript import Session
 
-from . import api, commands, features, functions, svix, webhooks
+from . import api, commands, features, functions, svix, unusual, webhooks
 
 # Each with the first release that has it.
 SUBJECTS = (
@@ -21,6 +21,8 @@ SUBJECTS = (
     ("0.1.0", svix.messages), ("0.1.0", commands.resources),
     ("0.1.0", commands.deliveries), ("0.1.0", commands.tools),
     ("0.1.0", functions.publishing), ("0.1.0", webhooks.signatures),
+    ("0.1.0", unusual.requests), ("0.1.0", unusual.svix_fields),
+    ("0.1.0", unusual.options),
     ("0.2.0", features.portal), ("0.2.0", features.sources),
     ("0.2.0", features.routing), ("0.2.0", svix.extras),
     ("0.2.0", commands.additions), ("0.2.0", functions.overloads),
