@@ -10,12 +10,14 @@ import { hasCluster, migratedDatabase } from "./database.js";
 
 /** Polls until `check` answers something true, and returns that. */
 export async function until(what, check) {
-  const end = Date.now() + 60_000;
+  const began = Date.now();
   for (;;) {
     const found = await check();
     if (found) return found;
-    if (Date.now() > end) throw new Error(`waited in vain for ${what}`);
-    await new Promise((done) => setTimeout(done, 20));
+    const waited = Date.now() - began;
+    if (waited > 60_000) throw new Error(`waited in vain for ${what}`);
+    const pause = Math.min(Math.max(waited / 8, 20), 250);
+    await new Promise((done) => setTimeout(done, pause));
   }
 }
 

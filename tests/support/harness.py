@@ -37,9 +37,13 @@ TIMEOUT = 60
 
 def poll(condition: Callable[[], Any]) -> Any:
     """Returns the first true result, or a false one after TIMEOUT seconds."""
-    deadline = time.monotonic() + TIMEOUT
-    while not (result := condition()) and time.monotonic() < deadline:
-        time.sleep(0.05)
+    began = time.monotonic()
+    while not (result := condition()):
+        waited = time.monotonic() - began
+        if waited >= TIMEOUT:
+            break
+        # Backs off, since most conditions cost a connection or a query plan.
+        time.sleep(min(max(waited / 8, 0.05), 0.25))
     return result
 
 
