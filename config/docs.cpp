@@ -37,8 +37,21 @@ For each key, later sources override earlier ones:
 secrets and lists keys that are set in more than one file.
 
 Variables such as `${NAME}` are not expanded in strings. Keywords such as `info`
-may have any letter case. For encodings and size limits, see
+may have any letter case. For encodings, see
 [input files](cli.md#input-files).
+
+## File limits
+
+A file over a limit is refused, at startup and on reload. At most 50 errors and 50
+warnings are reported.
+
+| What | Limit |
+|---|---|
+| one file | 1 MiB and 1,000 settings, not counting declared resources |
+| includes | 200 files, nested 8 deep; none is read once the files have 16 MiB in all |
+| nesting of table headers, dotted keys, inline tables and arrays together | 256 levels |
+| a key with the names of its tables | 4,096 bytes |
+| keys of a resource or of its `headers` and other tables, except `schema`, `sample` and `filter` | 200 |
 
 ## Values
 

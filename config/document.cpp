@@ -2,6 +2,7 @@
 
 #include "config/excerpt.hpp"
 #include "config/resources/tables.hpp"
+#include "config/toml_limits.hpp"
 #include "core/text/input_file.hpp"
 #include "core/utf8.hpp"
 
@@ -16,6 +17,8 @@ namespace postrider::config {
 namespace {
 
 constexpr std::size_t largest = 1 << 20;
+// Several times as many as exist.
+constexpr std::size_t max_settings = 1'000;
 
 place to_place(const toml::source_region& region) {
   place found{static_cast<std::uint32_t>(region.begin.line),
@@ -59,6 +62,8 @@ value to_value(const toml::node& node) {
 void walk(const toml::table& table, const std::string& section,
           std::vector<entry>& into) {
   for (const auto& [name, node] : table) {
+    if (into.size() > max_settings)
+      return;
     const std::string text{name.str()};
     const auto at = to_place(name.source());
     if (const auto* inner = node.as_table()) {
@@ -100,6 +105,7 @@ document read_document(const std::string& path) {
         {path, fmt::format("cannot be read: {}", error.what())});
     return read;
   }
+  read.bytes = text.size();
   if (text.find('\n') == std::string::npos)
     std::replace(text.begin(), text.end(), '\r', '\n');
   if (!text.ends_with('\n'))
@@ -113,10 +119,19 @@ document read_document(const std::string& path) {
                            "is not valid UTF-8 (save the file as UTF-8)"});
     return read;
   }
+  if (auto excess = find_excess(text)) {
+    read.faults.push_back(
+        {fmt::format("{}:{}", path, excess->line), std::move(excess->what)});
+    return read;
+  }
   try {
     auto root = toml::parse(std::string_view{text}, std::string_view{path});
     extract_resources(root, read);
     walk(root, "", read.entries);
+    if (read.entries.size() > max_settings)
+      read.faults.push_back(
+          {path, fmt::format("exceeds the limit of {} settings in one file",
+                             max_settings)});
   } catch (const toml::parse_error& error) {
     read.faults.push_back(
         read.at(to_place(error.source()), std::string{error.description()}));

@@ -36,6 +36,7 @@ struct document {
   std::vector<resource> resources = {};
   /// Includes whose directory is missing; only pruning treats them as errors.
   std::vector<fault> missing_includes = {};
+  std::size_t bytes = 0;
 
   /// A fault with its place and line; a line that may hold a secret is left
   /// out, and with `hide_value` what stands behind the `=`.

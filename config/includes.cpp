@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::size_t most_files = 200;
 constexpr std::size_t deepest = 8;
+constexpr std::size_t most_mebibytes = 16;
 
 std::string escape_glob(const std::string& path) {
   std::string escaped;
@@ -57,6 +58,7 @@ public:
   void read(const std::string& path) {
     const auto index = all_.size();
     all_.push_back(read_document(path));
+    bytes_ += all_.back().bytes;
     chain_.push_back(identity(path));
     seen_.push_back(chain_.back());
     // A copy: reading on makes the list grow.
@@ -75,7 +77,10 @@ private:
     if (!patterns)
       return complain(from, list.value_at,
                       "is not a list of files (write [\"conf.d/*.toml\"])");
-    for (std::size_t i = 0; i < patterns->size(); ++i) {
+    if (patterns->size() > most_files)
+      return complain(from, list.value_at,
+                      fmt::format("exceeds the limit of {} files", most_files));
+    for (std::size_t i = 0; i < patterns->size() && !is_full(); ++i) {
       const auto& where = list.items_at[i];
       if (const auto* pattern = std::get_if<std::string>(&(*patterns)[i]);
           pattern && !pattern->empty())
@@ -106,8 +111,12 @@ private:
       all_[from].missing_includes.push_back(all_[from].at(
           where, "include: the directory of " + full + " does not exist"));
     for (const auto& name : *names)
-      enter(from, where, name);
+      if (!is_full())
+        enter(from, where, name);
   }
+
+  /// Further complaints would not be shown.
+  bool is_full() const { return complaints_ >= most_files; }
 
   void enter(std::size_t from, const place& where, const std::string& name) {
     const auto who = identity(name);
@@ -123,11 +132,17 @@ private:
                fmt::format(
                    "cannot include {}: the limit is {} files, nested {} deep",
                    name, most_files, deepest));
+    else if (bytes_ >= most_mebibytes << 20U)
+      complain(
+          from, where,
+          fmt::format("cannot include {}: the limit is {} MiB in all files",
+                      name, most_mebibytes));
     else
       read(name);
   }
 
   void complain(std::size_t from, const place& where, const std::string& what) {
+    ++complaints_;
     auto& document = all_[from];
     auto found = document.at(where, "include: " + what);
     found.key = "include";
@@ -137,6 +152,8 @@ private:
   std::vector<document> all_;
   std::vector<fs::path> chain_;
   std::vector<fs::path> seen_;
+  std::size_t bytes_ = 0;
+  std::size_t complaints_ = 0;
 };
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "config/assign.hpp"
 #include "config/check.hpp"
+#include "config/fault_limit.hpp"
 #include "config/includes.hpp"
 #include "config/key_table.hpp"
 #include "config/secret.hpp"
@@ -93,6 +94,8 @@ public:
       for (auto& [path, what] : doubts(out_.whole))
         warn(path, what);
     }
+    limit_faults(out_.faults);
+    limit_faults(out_.warnings);
     return std::move(out_);
   }
 

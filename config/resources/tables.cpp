@@ -13,20 +13,28 @@ namespace postrider::config {
 
 namespace {
 
+constexpr std::size_t max_resource_keys = 200;
+// Deeper values are located by an enclosing one, which bounds the memory.
+constexpr std::size_t max_located_pointer = 256;
+
 std::string location_of(const document& file, const toml::source_region& at) {
   return fmt::format("{}:{}:{}", file.path, at.begin.line, at.begin.column);
 }
 
-// The TOML parser limits the depth of this recursion.
+// `find_excess` limits the depth of this recursion.
 // NOLINTNEXTLINE(misc-no-recursion)
 nlohmann::json convert_value(const toml::node& node, const std::string& pointer,
                              resource& into, document& file) {
-  into.locations.emplace(pointer, location_of(file, node.source()));
+  const auto locate = [&](const std::string& what, const auto& source) {
+    if (what.size() <= max_located_pointer)
+      into.locations.emplace(what, location_of(file, source));
+  };
+  locate(pointer, node.source());
   if (const auto* table = node.as_table()) {
     auto object = nlohmann::json::object();
     for (const auto& [name, member] : *table) {
       const auto inner = api::pointer_to(pointer, name.str());
-      into.locations.emplace(inner, location_of(file, name.source()));
+      locate(inner, name.source());
       object[std::string{name.str()}] =
           convert_value(member, inner, into, file);
     }
@@ -46,7 +54,7 @@ nlohmann::json convert_value(const toml::node& node, const std::string& pointer,
   if (const auto* flag = node.as_boolean())
     return flag->get();
   if (const auto* number = node.as_floating_point()) {
-    if (!std::isfinite(number->get()))
+    if (!std::isfinite(number->get()) && file.faults.size() < max_resources)
       file.faults.push_back(into.error(pointer, "must be a finite number"));
     return number->get();
   }
@@ -55,7 +63,24 @@ nlohmann::json convert_value(const toml::node& node, const std::string& pointer,
   return date_or_time.str();
 }
 
+/// JSON documents have limits of their own.
+bool has_too_many_keys(const toml::table& table) {
+  for (const auto& [name, member] : table)
+    if (member.is_table() && member.as_table()->size() > max_resource_keys
+        && name != "schema" && name != "sample" && name != "filter")
+      return true;
+  return table.size() > max_resource_keys;
+}
+
 void add_resource(resource_kind kind, const toml::node& table, document& file) {
+  // Enough to exceed the limit of either resources or outbox sources.
+  if (file.resources.size() > 2 * max_resources)
+    return;
+  if (has_too_many_keys(*table.as_table()))
+    return file.faults.push_back(
+        {location_of(file, table.source()),
+         fmt::format("{}: exceeds the limit of {} keys in one table",
+                     to_string(kind), max_resource_keys)});
   resource made{kind, {}, {}, file.for_everyone};
   const auto object = convert_value(table, "", made, file);
   for (const auto& field : object.items())

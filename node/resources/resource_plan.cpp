@@ -7,6 +7,7 @@
 #include "api/events/event_type_body.hpp"
 #include "api/sources/webhook_body.hpp"
 #include "api/tenants/tenant_body.hpp"
+#include "config/fault_limit.hpp"
 #include "config/nearest.hpp"
 #include "config/resources/references.hpp"
 #include "config/sources/load_sources.hpp"
@@ -217,13 +218,10 @@ resource_plan plan_resources(const std::vector<config::resource>& resources,
   return planner.finish();
 }
 
-void load_resources(config::reading& read,
-                    const config::environment& variables) {
-  if (!read.faults.empty())
-    return;
-  config::load_sources(read, variables);
-  if (read.resources.empty())
-    return;
+namespace {
+
+void validate_resources(config::reading& read,
+                        const config::environment& variables) {
   // Validating the others would only add that a field is missing.
   std::vector<config::resource> resolved;
   for (auto& one : read.resources) {
@@ -237,6 +235,19 @@ void load_resources(config::reading& read,
   read.faults.insert(read.faults.end(), plan.errors.begin(), plan.errors.end());
   read.warnings.insert(read.warnings.end(), plan.warnings.begin(),
                        plan.warnings.end());
+}
+
+} // namespace
+
+void load_resources(config::reading& read,
+                    const config::environment& variables) {
+  if (!read.faults.empty())
+    return;
+  config::load_sources(read, variables);
+  if (!read.resources.empty())
+    validate_resources(read, variables);
+  config::limit_faults(read.faults);
+  config::limit_faults(read.warnings);
 }
 
 } // namespace postrider::app

@@ -23,6 +23,7 @@ set(sources
   bench/load/https/access_log.cpp
   bench/load/log_histogram.cpp
   config/nearest.cpp
+  config/toml_limits.cpp
   config/tracing.cpp
   core/attempt.cpp
   core/cloud_event.cpp
@@ -125,3 +126,5 @@ foreach(source IN LISTS targets)
   endif()
   set_tests_properties(fuzz.${name} PROPERTIES LABELS fuzz TIMEOUT 180)
 endforeach()
+pkg_check_modules(TOMLPLUSPLUS REQUIRED IMPORTED_TARGET tomlplusplus)
+target_link_libraries(fuzz_toml PRIVATE PkgConfig::TOMLPLUSPLUS)
