@@ -3,6 +3,7 @@
 #include "actors/meters.hpp"
 #include "core/limits/bottleneck_board.hpp"
 #include "core/ordering/unavailable_members.hpp"
+#include "core/supervision/connection_board.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -59,6 +60,7 @@ struct counters {
   std::atomic<bool> leased{false};
   engine_meters meters;
   bottleneck_board limited;
+  connection_board connections;
   unavailable_members unavailable;
 
   /// What the database's clock shows, near enough for a metric, wherever this

@@ -137,8 +137,6 @@ struct alignas(64) store_meters {
   std::array<quick_times, store_query_names.size()> duration;
   std::array<count, store::error_class_names.size()> errors;
   quick_times wait; ///< of calls for their turn on a connection
-  /// Connections of which the last use failed.
-  std::atomic<std::int64_t> broken{0};
   count rejected; ///< statements that a retry will not fix
   statement_failures failing;
   count rings; ///< wake-ups from other nodes and from producers

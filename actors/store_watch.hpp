@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/connections/connection_report.hpp"
 #include "actors/counters.hpp"
 #include "actors/keeper.hpp"
 #include "actors/log.hpp"
@@ -8,6 +9,7 @@
 
 #include <chrono>
 #include <exception>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,13 +22,15 @@ class store_watch {
 public:
   store_watch() = default;
   store_watch(std::string_view who, log_sink log, counters_ptr counters)
-      : who_{who}, log_{std::move(log)}, counters_{std::move(counters)} {}
+      : who_{who},
+        log_{std::move(log)},
+        counters_{std::move(counters)},
+        connection_{std::make_unique<connection_report>(who, counters_)} {}
   store_watch(store_watch&&) = default;
   store_watch& operator=(store_watch&&) = default;
-  /// A connection that is no more is not a broken one.
   ~store_watch() {
-    if (counters_)
-      mend();
+    if (counters_ && failing_)
+      meters().failing.clear(who_);
   }
 
   template <class T, class Call>
@@ -45,6 +49,7 @@ public:
   /// The same, but for a caller that sees to the exceptions itself.
   template <class Call>
   auto timed(store_query what, Call call) {
+    connection_->check_backoff();
     const stopwatch running{meters().duration[static_cast<std::size_t>(what)]};
     try {
       if constexpr (std::is_void_v<decltype(call())>) {
@@ -62,17 +67,12 @@ public:
   }
 
   /// Counts an error, and logs its cause unless it is an outage, which the
-  /// reader and the heartbeat report for the whole node.
+  /// prober reports for the whole node.
   void record(store_query what, const store::error& fault) {
     meters().errors[static_cast<std::size_t>(fault.what_class())].add();
-    if (fault.is_outage()) {
-      if (fault.what_class() == store::error_class::connection
-          && !std::exchange(broken_, true))
-        ++meters().broken;
+    connection_->failed(fault);
+    if (fault.is_outage())
       return;
-    }
-    if (std::exchange(broken_, false))
-      --meters().broken;
     if (fault.is_expected_conflict() && fault.sqlstate().empty())
       return;
     std::string cause = fault.what();
@@ -118,8 +118,7 @@ private:
   }
 
   void mend() {
-    if (std::exchange(broken_, false))
-      --meters().broken;
+    connection_->succeeded();
     if (std::exchange(failing_, false))
       meters().failing.clear(who_);
   }
@@ -127,7 +126,7 @@ private:
   std::string_view who_;
   log_sink log_;
   counters_ptr counters_;
-  bool broken_ = false;
+  std::unique_ptr<connection_report> connection_;
   bool failing_ = false;
   std::string logged_;
   std::chrono::steady_clock::time_point logged_at_;

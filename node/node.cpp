@@ -54,11 +54,14 @@ public:
                      ingest_->types_changed();
                      calls_.sources_changed();
                    }},
-        sources_{source_options(config_, ingest_, log_,
-                                [this] {
-                                  return engine_.state().migrated
-                                         && !resources_.readiness();
-                                })},
+        sources_{source_options(
+            config_, ingest_, log_,
+            [this] {
+              const auto& state = engine_.state();
+              return state.migrated
+                     && !state.connections.status().yields_sources
+                     && !resources_.readiness();
+            })},
         reloader_{std::move(started),
                   {std::move(again),
                    [this](const auto& wanted, const auto& changes) {

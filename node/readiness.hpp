@@ -18,7 +18,8 @@ struct node_facts {
 };
 
 /// Whether a node should be given work, as named checks: the engine has not
-/// given up, the schema was seen, the database answers, nothing stands still,
+/// given up, the schema was seen, the database answers, no connection that it
+/// needs is missing, nothing stands still,
 /// the node holds its share of the partitions (none, for role `api` or while it
 /// is drained), its clock is right enough for receivers to accept its
 /// signatures (TIME-03), and it is not leaving. The detail of `role` is the

@@ -34,8 +34,10 @@ lease_store(metered_pointer<lease_store_actor, lease_store_state> self,
       options.version, options.role);
   st.watch = {lease_store_state::name, options.log, options.counters};
   return {
-      [&st](atom::beat, store::standing how) {
-        return st.run<store::heartbeat>([&] { return st.leases->beat(how); });
+      [&st, counters = options.counters](atom::beat, store::standing how) {
+        return st.run<store::heartbeat>([&] {
+          return st.leases->beat(how, counters->connections.status().missing);
+        });
       },
       [&st](atom::acquire, int count) {
         return st.run<lease_list>([&] { return st.leases->acquire(count); });

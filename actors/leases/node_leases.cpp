@@ -37,6 +37,11 @@ void node_state::plan_beat() {
 
 void node_state::watch_progress() {
   auto now_stuck = options.stalled();
+  const auto connections = options.partition.counters->connections.status();
+  const bool yields = now_stuck.empty() && connections.yields_partitions;
+  if (yields)
+    now_stuck = "a database connection that delivery needs is missing";
+  can_drain = yields && connections.missing != connection_need::outcomes;
   if (now_stuck.empty() != stuck.empty())
     options.partition.log(now_stuck.empty() ? level::info : level::error, name,
                           now_stuck.empty()
@@ -53,7 +58,7 @@ void node_state::watch_progress() {
 store::standing node_state::standing() {
   // What is stuck can't come to an end either: others are to have it.
   if (!stuck.empty())
-    return store::standing::stalled;
+    return can_drain ? store::standing::yielding : store::standing::stalled;
   return stopping ? store::standing::leaving : store::standing::working;
 }
 
@@ -73,6 +78,7 @@ void node_state::ask() {
           [this](const caf::error& fault) {
             beating = false;
             out_of_touch = true;
+            options.partition.counters->connections.heartbeat_failed();
             reaches_store(!is_outage(fault));
             options.partition.log(level::warn, name,
                                   "heartbeat failed: " + text_of(fault));
@@ -84,6 +90,7 @@ void node_state::answered(time_point asked, store::standing how,
                           const store::heartbeat& got) {
   told = how;
   reaches_store(true);
+  weigh_connections(got.peers);
   if (how != store::standing::stalled) {
     renewed(asked, got);
     knows_leases = true;
@@ -92,6 +99,20 @@ void node_state::answered(time_point asked, store::standing how,
   // It has begun to stop, or moves again, while this was on its way.
   if (told != standing())
     ask();
+}
+
+void node_state::weigh_connections(peer_health peers) {
+  auto& connections = options.partition.counters->connections;
+  const bool yielded = connections.status().yields_partitions;
+  // Two more heartbeats, so that peers with the same trouble have said so.
+  auto patience = std::max<std::chrono::milliseconds>(options.heartbeat * 3 / 2,
+                                                      std::chrono::seconds{1});
+  // A node that has just joined must not take what it cannot deliver.
+  if (mine.empty() && !yielded)
+    patience = {};
+  connections.heartbeat(peers, options.takes_leases, patience, now());
+  if (connections.status().yields_partitions != yielded)
+    watch_progress();
 }
 
 /// The reader tells it of a node that reads; one without partitions asks the
@@ -128,7 +149,7 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
       }
       drive(lease);
       // Those before this supervisor may have left something in flight.
-      mine.at(lease.partition).draining = stopping;
+      mine.at(lease.partition).draining = stopping || !stuck.empty();
     }
   meters().careful =
       std::count_if(got.held.begin(), got.held.end(), [](const auto& one) {

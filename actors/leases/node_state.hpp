@@ -48,6 +48,7 @@ struct node_state {
   void ask();
   store::standing standing();
   void watch_progress();
+  void weigh_connections(peer_health peers);
   std::chrono::milliseconds pause() const;
   lease_meters& meters();
   void answered(time_point asked, store::standing how,
@@ -115,6 +116,8 @@ struct node_state {
   bool drain = false;                      ///< an operator wants it
   bool hungry = false; ///< others are about to give what is this node's
   std::string stuck;   ///< what stands still
+  /// `stuck` is a missing connection, and partitions can still be drained.
+  bool can_drain = false;
   store::standing told = store::standing::working;
   bool stopping = false;
   bool left = false;

@@ -31,7 +31,8 @@ void apply_live(const live_options& from, node_options& to);
 ///
 /// While something in the process stands still it renews nothing and gives back
 /// what it can, so that others take over; while an operator wants the node
-/// drained it gives back all, each when what is in flight has ended.
+/// drained it gives back all, each when what is in flight has ended. It also
+/// releases them when the `connection_board` says so.
 node_supervisor_actor
 spawn_node_supervisor(caf::actor_system& system, node_options options,
                       lease_store_actor store, reader_actor reader,

@@ -1,5 +1,7 @@
 #include "actors/supervision/root_supervisor.hpp"
 
+#include "actors/connections/connection_report.hpp"
+#include "actors/connections/prober.hpp"
 #include "actors/keeper.hpp"
 #include "actors/maintenance/replay_store.hpp"
 #include "actors/maintenance/sampler.hpp"
@@ -157,6 +159,7 @@ struct root_state {
       queries.push_back(watch(
           spawn_query_store(system, store, options.questions), part::service));
     options.questions->open(std::move(queries));
+    watch(spawn_prober(system, store), part::service);
     watch(spawn_sampler(system, store, options.sample_every), part::service);
     tallies = watch(spawn_tally_store(system, store, options.settler.tallies),
                     part::service);
@@ -173,7 +176,15 @@ struct root_state {
   void spawn_bell() {
     if (!options.notify)
       return;
-    bell = std::make_shared<store::listener>(options.store.database);
+    const auto report =
+        std::make_shared<connection_report>("listener", options.store.counters);
+    bell = std::make_shared<store::listener>(
+        options.store.database, [report](const store::error* failure) {
+          if (failure != nullptr)
+            report->failed(*failure);
+          else
+            report->succeeded();
+        });
     watch(spawn_listener(self->system(), options.store, bell, self),
           part::service);
     options.ingester.ring = [bell = bell, known = options.store.counters] {

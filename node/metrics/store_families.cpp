@@ -20,9 +20,7 @@ void add_connections(page& to, const sources& from) {
       all += kind.instances;
       busy += kind.busy;
     }
-  const auto down =
-      static_cast<std::size_t>(from.engine.state().meters.store.broken);
-  const auto broken = std::min(all, down);
+  const auto broken = std::min(all, from.engine.state().connections.broken());
   busy = std::min(busy, all - broken);
   constexpr auto name = "postrider_storage_connections";
   to.gauge(name, "Connections to the database.",

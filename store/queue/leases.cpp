@@ -25,13 +25,14 @@ constexpr const char* beat_sql = R"(
 with me as (
   insert into postrider.node
     (id, name, version, role, standing, lease_ms, clock_ahead_ms, migrations,
-     processor)
+     processor, impaired)
   values ($1::uuid, $2, $4, case when $11::bool then 'api' else $5 end, $6,
-          $3::int8, $7::int8, $10::int4, $11::bool)
+          $3::int8, $7::int8, $10::int4, $11::bool, $12)
   on conflict (id) do update
   set name = excluded.name, version = excluded.version, role = excluded.role,
       standing = excluded.standing, lease_ms = excluded.lease_ms,
-      clock_ahead_ms = excluded.clock_ahead_ms, heartbeat_at = now()
+      clock_ahead_ms = excluded.clock_ahead_ms, heartbeat_at = now(),
+      impaired = excluded.impaired
   returning drain
 ), renewed as (
   update postrider.partition p
@@ -40,7 +41,7 @@ with me as (
       suspect_crashes = case when calm then 0 else suspect_crashes end
   from (select id as of, taken_at < now() - $8::int8 * interval '1 ms' as calm
         from postrider.partition where owner = $1::uuid) as been
-  where id = of and owner = $1::uuid and $6 <> 'stalled'
+  where id = of and owner = $1::uuid and $13::bool
   returning id, epoch, crashes,
             case when suspect_crashes >= $9::int4 then suspect end as culprit
 ), counted as (
@@ -49,11 +50,13 @@ with me as (
                           or owner <> $1::uuid and expires_at <= now()) as free
   from postrider.partition
 ), working as (
-  select id, role <> 'api' as serves, processor from postrider.node
+  select id, role, role <> 'api' as serves, processor, impaired
+  from postrider.node
   where id <> $1::uuid and standing = 'working' and not drain
     and heartbeat_at > now() - $3::int8 * interval '1 ms'
 ), others as (
   select count(*) as live, count(*) filter (where id < $1::uuid) as before,
+         count(*) filter (where impaired <> 'delivery') > 0 as can_deliver,
          string_agg(coalesce(held, 0)::text, ' ') as held_by_others
   from working
   left join (select owner, count(*) as held from postrider.partition
@@ -61,7 +64,9 @@ with me as (
   where case when $11::bool then processor else serves end
 )
 select partitions, free, live, before, drain, id, epoch, crashes, culprit,
-       held_by_others,
+       held_by_others, can_deliver,
+       exists (select from working where role in ('all', $5) and not processor
+                                     and impaired = 'no') as can_replace,
        $11::bool and exists (select from working where serves) as yields,
        (extract(epoch from clock_timestamp()) * 1000)::int8 as clock
 from counted cross join others cross join me left join renewed on true)";
@@ -143,11 +148,18 @@ const char* name_of(standing how) {
   case standing::leaving:
     return "leaving";
   case standing::stalled:
+  case standing::yielding:
     return "stalled";
   case standing::working:
     break;
   }
   return "working";
+}
+
+const char* impairment_of(connection_need missing) {
+  if (missing >= connection_need::delivery)
+    return "delivery";
+  return missing == connection_need::none ? "no" : "partly";
 }
 
 lease lease_of(const pqxx::row& row) {
@@ -187,14 +199,15 @@ leases::leases(database where, uuid node, std::string name,
 
 leases::~leases() = default;
 
-heartbeat leases::beat(standing how) {
-  return impl_->link.run([this, how](pqxx::work& work) {
+heartbeat leases::beat(standing how, connection_need missing) {
+  return impl_->link.run([this, how, missing](pqxx::work& work) {
     const auto before = wall_clock();
     const auto rows = work.exec_params(
         as_claimed(beat_sql), impl_->node, impl_->name, impl_->lease_time,
         impl_->version, impl_->role, name_of(how), impl_->clock_ahead,
         calm_milliseconds, culprit_after, migrations().size(),
-        impl_->role == "process");
+        impl_->role == "process", impairment_of(missing),
+        how != standing::stalled);
     const auto after = wall_clock();
     heartbeat out;
     // The database looked at its clock somewhere in between.
@@ -210,6 +223,8 @@ heartbeat leases::beat(standing how) {
     std::istringstream counts{rows[0]["held_by_others"].c_str()};
     for (int count = 0; counts >> count;)
       out.held_by_others.push_back(count);
+    out.peers = {rows[0]["can_deliver"].as<bool>(),
+                 rows[0]["can_replace"].as<bool>()};
     out.yields = rows[0]["yields"].as<bool>();
     out.drain = rows[0]["drain"].as<bool>();
     for (const auto& row : rows) {

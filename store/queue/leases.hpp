@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/supervision/connection_board.hpp"
 #include "core/uuid.hpp"
 #include "store/database.hpp"
 
@@ -32,6 +33,8 @@ enum class standing {
   working,
   leaving, ///< it is being stopped; what it still holds is renewed
   stalled, ///< something in it stands still; nothing is renewed
+  /// Stored as `stalled`, but leases are renewed until they are released.
+  yielding,
 };
 
 struct heartbeat {
@@ -48,6 +51,7 @@ struct heartbeat {
   int free = 0;       ///< unowned or expired
   /// The lease count of each other live node.
   std::vector<int> held_by_others;
+  peer_health peers;
   /// This node's wall clock less the database's, as far as the time that the
   /// answer took lets it be known.
   std::chrono::milliseconds clock_ahead{0};
@@ -66,7 +70,8 @@ public:
 
   /// One statement: writes the node's row, renews all its unexpired leases,
   /// and those that expired unclaimed, and counts nodes and free partitions.
-  heartbeat beat(standing how = standing::working);
+  heartbeat beat(standing how = standing::working,
+                 connection_need missing = connection_need::none);
 
   /// Takes up to `count` free or expired partitions (`SKIP LOCKED`), each
   /// under a new epoch. They are evenly spaced among those available.

@@ -31,7 +31,8 @@ constexpr milliseconds time_to_ring{2'000};
 
 class listener::impl {
 public:
-  explicit impl(database where) : where_{std::move(where)} {
+  impl(database where, observer observe)
+      : where_{std::move(where)}, observe_{std::move(observe)} {
     if (wake_ < 0)
       throw std::system_error{errno, std::generic_category(), "eventfd"};
   }
@@ -42,8 +43,9 @@ public:
   bool wait(milliseconds within) {
     try {
       return wait_for(within);
-    } catch (const error&) {
+    } catch (const error& failure) {
       link_.reset();
+      observe_(&failure);
       throw;
     }
   }
@@ -64,6 +66,7 @@ private:
     if (!link_) {
       wanted_ = false;
       link_ = open_link(where_, "postrider listener", {"listen postrider"});
+      observe_(nullptr);
     }
     for (bool heard = false;; heard = hear()) {
       const auto now = steady_clock::now();
@@ -117,6 +120,7 @@ private:
   void wake() { ::eventfd_write(wake_, 1); }
 
   database where_;
+  observer observe_;
   int wake_ = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
   std::atomic<bool> wanted_{false};
   std::atomic<bool> ended_{false};
@@ -124,8 +128,8 @@ private:
   steady_clock::time_point rung_{};
 };
 
-listener::listener(database where)
-    : impl_{std::make_unique<impl>(std::move(where))} {}
+listener::listener(database where, observer observe)
+    : impl_{std::make_unique<impl>(std::move(where), std::move(observe))} {}
 
 listener::~listener() = default;
 

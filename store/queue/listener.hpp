@@ -1,8 +1,10 @@
 #pragma once
 
 #include "store/database.hpp"
+#include "store/error.hpp"
 
 #include <chrono>
+#include <functional>
 #include <memory>
 
 namespace postrider::store {
@@ -13,7 +15,11 @@ namespace postrider::store {
 /// one thread, the others may be called from any.
 class listener {
 public:
-  explicit listener(database where);
+  /// Called by `wait` with each error, and with null after connecting.
+  using observer = std::function<void(const error*)>;
+
+  explicit listener(
+      database where, observer observe = [](const error*) {});
   ~listener();
   listener(const listener&) = delete;
   listener& operator=(const listener&) = delete;

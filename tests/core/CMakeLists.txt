@@ -7,6 +7,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     attempt_test.cpp
     crypto/base64_test.cpp
     supervision/clock_skew_test.cpp
+    supervision/connection_board_test.cpp
     crypto/constant_time_test.cpp
     schema/decimal_test.cpp
     crypto/ed25519_test.cpp

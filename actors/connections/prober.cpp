@@ -1,0 +1,64 @@
+#include "actors/connections/prober.hpp"
+
+#include "actors/supervision/metered.hpp"
+#include "store/maintenance/login_probe.hpp"
+
+#include <caf/actor_system.hpp>
+
+#include <chrono>
+#include <string>
+#include <utility>
+
+namespace postrider::actors {
+
+namespace {
+
+struct prober_state {
+  static constexpr const char* name = "prober";
+  using pointer = metered_pointer<prober_actor, prober_state>;
+
+  explicit prober_state(pointer owner) : self{owner} {}
+
+  void round() {
+    auto& board = options.counters->connections;
+    const auto began = std::chrono::steady_clock::now();
+    if (const auto users = board.probe_due(began); !users.empty()) {
+      const auto refusal = store::probe_logins(options.database, users);
+      board.probed(began, refusal, std::chrono::steady_clock::now());
+    }
+    log_change(board.status().cause);
+    self->delayed_send(self, connection_board::shortest_probe_pause,
+                       atom::tick_v);
+  }
+
+  void log_change(const std::string& cause) {
+    if (std::exchange(logged, cause) == cause)
+      return;
+    if (cause.empty())
+      options.log(level::info, name, "database connections restored");
+    else
+      options.log(level::warn, name, cause);
+  }
+
+  pointer self;
+  store_options options;
+  std::string logged;
+};
+
+prober_actor::behavior_type prober(prober_state::pointer self,
+                                   store_options options) {
+  auto& st = self->state;
+  st.options = std::move(options);
+  self->send(self, atom::tick_v);
+  return {
+      [&st](atom::tick) { st.round(); },
+  };
+}
+
+} // namespace
+
+prober_actor spawn_prober(caf::actor_system& system, store_options options) {
+  return system.spawn<caf::detached>(prober, std::move(options));
+}
+
+} // namespace postrider::actors

@@ -1,0 +1,81 @@
+"""Refused logins back off, and move no lease unless another node works."""
+import signal
+import time
+import unittest
+
+from connection_case import SETTLED, TENANTS, Cluster
+
+
+class TwoNodes(Cluster):
+    def test_leases_stay_if_no_node_is_better_off(self) -> None:
+        a, b = self.start("a", "b")
+        with self.load():
+            before = self.leases()
+            with self.refused(a, "settler"), self.refused(b, "settler"):
+                self.wait_for_cause(a)
+                self.wait_for_cause(b)
+                time.sleep(SETTLED)
+                self.assertEqual(self.leases(), before)
+            self.wait_until_healthy()
+
+    def test_a_database_restart_moves_no_lease(self) -> None:
+        self.start("a", "b")
+        with self.load():
+            before = self.leases()
+            self.server.process.send_signal(signal.SIGINT)
+            self.server.process.wait()
+            time.sleep(1.5)
+            self.server.start()
+            self.wait_for_new_deliveries()
+            self.wait_until_healthy()
+            time.sleep(SETTLED)
+            self.assertEqual(self.leases(), before)
+
+
+class SoleNode(Cluster):
+    def test_it_keeps_its_leases_and_what_readiness_it_can(self) -> None:
+        [node] = self.start("a")
+        with self.load():
+            with self.refused(node, "scheduler"):
+                self.wait_for_cause(node)
+                self.assertIn("scheduler", node.missing())
+                self.assertTrue(node.is_ready())
+            with self.refused(node, "health"):
+                self.wait_for(lambda: not node.is_ready(), "an unready node")
+                self.assert_leases_stay()
+                self.wait_for_new_deliveries()
+
+    def test_requests_back_off_and_an_idle_connection_recovers(self) -> None:
+        [node] = self.start("a")
+        event = {"tenant": TENANTS[0], "type": "ping", "payload": {}}
+        # Opens the connections that publishing needs besides its own.
+        node.api.call("POST", "/v1/events", event)
+        for name, request in (("ingest", ("POST", "/v1/events", event)),
+                              ("catalog", ("GET", "/v1/tenants"))):
+            before, began = self.refused_logins(), time.monotonic()
+            with self.refused(node, name):
+                while time.monotonic() < began + 3:
+                    self.assertEqual(node.api.request(*request).status, 503)
+                self.assertLess(self.refused_logins() - before,
+                                25 + 3 * (time.monotonic() - began))
+                self.wait_for(lambda: name in node.missing(), "the name")
+                self.assertFalse(node.is_ready())
+            self.wait_until_healthy()
+            node.api.call(*request)
+
+    def test_retention_and_all_other_work_back_off(self) -> None:
+        [node] = self.start("a")
+        with self.load():
+            self.wait_for(lambda: "retention" in self.connections(node),
+                          "the first round of retention")
+            began = time.monotonic()
+            with self.refused(node, *self.connections(node) - {"ingest"}):
+                self.wait_for(lambda: "retention cleanup failed"
+                              in node.admin.log.read_text(), "a failed round")
+                time.sleep(3)
+                self.assertLess(self.refused_logins(),
+                                50 + 10 * (time.monotonic() - began))
+
+
+if __name__ == "__main__":
+    unittest.main()
