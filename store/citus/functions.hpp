@@ -103,10 +103,11 @@ begin
 end $$;
 
 -- Deletes the deliveries that pass the fence, and returns their places in the
--- arrays. One statement for all would send every row to every shard.
+-- arrays. One statement for all would send every row to every shard. Nodes of
+-- 0.2.0 call a form without the last two arrays, which their databases keep.
 create or replace function postrider.delete_settled(
   node uuid, partitions smallint[], epochs bigint[], ids bigint[],
-  attempt_counts smallint[])
+  attempt_counts smallint[], endpoints bigint[], events uuid[])
 returns table (place int, endpoint bigint, event uuid)
 language plpgsql
 set enable_hashjoin = on as $$
@@ -122,18 +123,21 @@ begin
       from unnest(leases.partitions, leases.epochs) as l(partition, epoch))
     select array_agg(distinct g.partition) as homes,
            array_agg(g.partition) as partitions, array_agg(g.id) as ids,
-           array_agg(g.attempts) as attempts, array_agg(g.n::int) as places
-    from unnest(partitions, epochs, ids, attempt_counts)
-           with ordinality as g(partition, epoch, id, attempts, n)
+           array_agg(g.attempts) as attempts, array_agg(g.n::int) as places,
+           array_agg(g.target) as targets, array_agg(g.subject) as subjects
+    from unnest(partitions, epochs, ids, attempt_counts, endpoints, events)
+           with ordinality as g(partition, epoch, id, attempts, target, subject, n)
     join lease using (partition, epoch)
     group by lease.shard_id order by lease.shard_id
   loop
     return query
       delete from postrider.delivery as d
-      using unnest(shard.partitions, shard.ids, shard.attempts, shard.places)
-              as g(partition, id, attempts, n)
+      using unnest(shard.partitions, shard.ids, shard.attempts, shard.places,
+                   shard.targets, shard.subjects)
+              as g(partition, id, attempts, n, target, subject)
       where d.partition = any(shard.homes) and d.partition = any(array[g.partition])
         and d.id = g.id and d.attempts = g.attempts
+        and (d.endpoint = g.target and d.event = g.subject) is true
       returning g.n, d.endpoint, d.event;
   end loop;
 end $$;

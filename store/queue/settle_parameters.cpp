@@ -46,6 +46,8 @@ struct common_arrays {
   pg::array duration{pg::type::int4};
   pg::array ago{pg::type::int4};
   pg::array version{pg::type::int8};
+  pg::array endpoint{pg::type::int8};
+  pg::array event{pg::type::uuid};
 
   void add(const settlement& one, steady_clock::time_point now) {
     ordinal.int4(ordinal.size());
@@ -65,11 +67,14 @@ struct common_arrays {
       version.int8(one.endpoint_version);
     else
       version.null();
+    endpoint.int8(one.endpoint);
+    event.id(one.event);
   }
 
   void put(pg::params& to) {
     to.add(partition).add(epoch).add(delivery).add(attempts);
     to.add(ordinal).add(status).add(duration).add(ago).add(version);
+    to.add(endpoint).add(event);
   }
 };
 
@@ -82,7 +87,6 @@ struct other_arrays {
   pg::array wait{pg::type::int8};
   pg::array response{pg::type::text};
   pg::array name{pg::type::text};
-  pg::array endpoint{pg::type::int8};
   pg::array hold{pg::type::boolean};
   pg::array home{pg::type::int2};
   pg::array step{pg::type::text};
@@ -102,7 +106,6 @@ struct other_arrays {
     ended.boolean(ends(one));
     sent.boolean(one.sent);
     wait.int8(one.wait.count());
-    endpoint.int8(one.endpoint);
     hold.boolean(one.state == delivery_state::held
                  && one.then <= settlement::step::advance);
     home.int2(
@@ -120,7 +123,7 @@ struct other_arrays {
 
   void put(pg::params& to) {
     to.add(outcome).add(reason).add(error).add(ended).add(sent).add(wait);
-    to.add(response).add(name).add(endpoint).add(hold);
+    to.add(response).add(name).add(hold);
     to.add(home).add(step).add(timeout).add(since_outage);
   }
 };

@@ -14,6 +14,9 @@
 // it gone or changed: it hits nothing and appends nothing. Each returns one
 // array, with the ordinals of the rows that it hit.
 //
+// The event and endpoint are compared too, because a failover or restore can
+// give the same id and epoch to another delivery.
+//
 // The plans hold whatever the statistics say. Of an empty table a plain join
 // would walk the whole index for each batch, and would go on so when the table
 // has filled; `= any(array[…])` leaves only the probe row by row. The fence is
@@ -42,18 +45,20 @@ with ended as (
          ($9::int4[])[place] as duration_ms, ($10::int4[])[place] as ago_ms,
          ($11::int8[])[place] as version
   from postrider.delete_settled($1::uuid, $3::int2[], $4::int8[], $5::int8[],
-                                $6::int2[]) */
+                                $6::int2[], $12::int8[], $13::uuid[]) */
   /*plain*/
   delete from postrider.delivery d
   using (select unnest($3::int2[]) as partition, unnest($4::int8[]) as epoch,
                 unnest($5::int8[]) as delivery, unnest($6::int2[]) as attempts,
                 unnest($7::int4[]) as n, unnest($8::int2[]) as status,
                 unnest($9::int4[]) as duration_ms,
-                unnest($10::int4[]) as ago_ms, unnest($11::int8[]) as version)"
+                unnest($10::int4[]) as ago_ms, unnest($11::int8[]) as version,
+                unnest($12::int8[]) as target, unnest($13::uuid[]) as subject)"
          + more_columns + R"() g
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
+    and (d.endpoint = g.target and d.event = g.subject) is true
     and d.attempts = g.attempts and )"
          + match + R"(
   returning d.id, d.endpoint, d.event, d.partition, d.attempts,
@@ -96,7 +101,7 @@ inline const std::string match_key =
 inline const std::string match_address =
     "d.ctid = g.location "
     "and (d.partition = g.partition and d.id = g.delivery) is true";
-inline const std::string address_column = ", unnest($12::tid[]) as location";
+inline const std::string address_column = ", unnest($14::tid[]) as location";
 
 inline const std::array succeeded_texts{
     succeeded_sql("", match_key, record_rows),
@@ -141,13 +146,14 @@ with given as materialized (
                     where e.id = g.target) end as new_owner,
          now() as moment
   from unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
-              $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::text[],
-              $13::text[], $14::text[], $15::bool[], $16::bool[], $17::int8[],
-              $18::text[], $19::text[], $20::int8[], $21::bool[], $22::int2[],
-              $23::text[], $24::int4[], $25::int8[])
+              $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::int8[],
+              $13::uuid[], $14::text[], $15::text[], $16::text[], $17::bool[],
+              $18::bool[], $19::int8[], $20::text[], $21::text[], $22::bool[],
+              $23::int2[], $24::text[], $25::int4[], $26::int8[])
          as g(partition, epoch, delivery, attempts, n, status, duration_ms,
-              ago_ms, version, outcome, reason, error, ended, sent, wait_ms,
-              response, name, target, hold, home, step, timeout_ms, outage_ms)
+              ago_ms, version, target, subject, outcome, reason, error, ended,
+              sent, wait_ms, response, name, hold, home, step, timeout_ms,
+              outage_ms)
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
@@ -156,6 +162,7 @@ with given as materialized (
   delete from postrider.delivery d using given g
   where g.ended and d.partition = any(array[g.home])
     and d.id = g.delivery and d.attempts = g.attempts
+    and (d.endpoint = g.target and d.event = g.subject) is true
   returning d.endpoint, d.event, d.stream, d.sequence, 0::int8 as place, g.*
 ), later as (
   update postrider.delivery d
@@ -173,6 +180,7 @@ with given as materialized (
   from given g
   where not g.ended and d.partition = any(array[g.home])
     and d.id = g.delivery and d.attempts = g.attempts
+    and (d.endpoint = g.target and d.event = g.subject) is true
     and (g.sent or g.held or not g.hold)
     and (g.step <> 'forward' or d.state <> 'held')
   returning d.endpoint, d.event, d.stream, d.sequence,

@@ -33,8 +33,8 @@ const std::vector<hot> reads{
     {statements::backlog_heads, 3, "delivery_pkey"},
 };
 const std::vector<hot> writes{
-    {statements::settle_succeeded, 11, "delivery_pkey"},
-    {statements::settle, 25, "delivery_pkey"},
+    {statements::settle_succeeded, 13, "delivery_pkey"},
+    {statements::settle, 26, "delivery_pkey"},
 };
 
 // Two walks: which rows, then the rows.
@@ -84,7 +84,7 @@ protected:
     for (const auto& one : writes)
       expect_walks(plan(url, statements::settler_settings(), one), one);
     const auto by_address = plan(url, statements::settler_settings(),
-                                 {statements::settle_by_address, 12, ""});
+                                 {statements::settle_by_address, 14, ""});
     EXPECT_NE(by_address.find("Tid Scan on delivery "), std::string::npos)
         << by_address;
     for (const auto& one : flips) {

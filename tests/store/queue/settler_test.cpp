@@ -138,6 +138,20 @@ TEST_F(Settler, HitsNothingUnderAnOldEpoch) {
   EXPECT_EQ(count("attempt"), "0");
 }
 
+// After a failover the same id, partition and epoch can name another delivery.
+TEST_F(Settler, HitsNothingOfAnotherEventOrEndpoint) {
+  publish(2);
+  for (const auto state : {delivery_state::succeeded, delivery_state::failed,
+                           delivery_state::retrying}) {
+    auto batch = settlements(state);
+    batch[0].event = batch[1].event;
+    ++batch[1].endpoint;
+    EXPECT_EQ(settle(batch), (hits{false, false}));
+  }
+  EXPECT_EQ(open(), "2");
+  EXPECT_EQ(count("attempt"), "0");
+}
+
 TEST_F(Settler, HitsNothingInAnothersPartition) {
   publish(1);
   own(2, 1);
