@@ -1,7 +1,7 @@
 #include "actors/engine.hpp"
 
 #include "actors/maintenance/cleaner.hpp"
-#include "actors/supervision/ending.hpp"
+#include "actors/supervision/generations.hpp"
 #include "actors/supervision/metered.hpp"
 #include "actors/supervision/progress.hpp"
 #include "actors/supervision/root_supervisor.hpp"
@@ -9,7 +9,6 @@
 #include "targets/target.hpp"
 
 #include <caf/actor_system.hpp>
-#include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
 
 #include <algorithm>
@@ -47,15 +46,6 @@ surroundings real_world() {
           }};
 }
 
-uuid new_node_id() {
-  const auto random = random_bytes(10);
-  std::array<std::uint8_t, 10> bits{};
-  std::copy(random.begin(), random.end(), bits.begin());
-  return make_uuid_v7(std::chrono::floor<std::chrono::milliseconds>(
-                          std::chrono::system_clock::now()),
-                      bits);
-}
-
 } // namespace
 
 class engine::impl {
@@ -78,9 +68,7 @@ public:
 
   void start() {
     system_.emplace(config_);
-    auto started = spawn_root_supervisor(*system_, root_settings());
-    const std::lock_guard lock{mutex_};
-    root_ = std::move(started);
+    roots_.start(*system_);
   }
 
   void ingest(std::vector<new_event> events, ingest_callback done) {
@@ -100,7 +88,7 @@ public:
           ++counters->accepted;
       done({how, std::move(results)});
     };
-    inbox_->put(
+    roots_.current()->inbox->put(
         std::make_shared<ingest_call>(std::move(events), std::move(answer)));
   }
 
@@ -117,8 +105,8 @@ public:
           --queries_;
           delete done;
         });
-    questions_->put(std::move(call),
-                    std::max<std::size_t>(1, query_limit_ / 4));
+    roots_.current()->questions->put(
+        std::move(call), std::max<std::size_t>(1, query_limit_ / 4));
   }
 
   void apply(const prepared& fresh) {
@@ -132,7 +120,7 @@ public:
     if (fresh.http)
       for (const auto& each : senders_)
         each->loop()->apply(fresh.http);
-    if (const auto to = root())
+    if (const auto to = roots_.root())
       caf::anon_send(*to, atom::apply_v, fresh.options);
   }
 
@@ -163,7 +151,7 @@ public:
   }
 
   void changed() {
-    if (const auto to = root())
+    if (const auto to = roots_.root())
       caf::anon_send(*to, atom::changed_v);
   }
 
@@ -194,17 +182,9 @@ public:
         cut_off_ = true;
         stop_now();
       }};
-      caf::scoped_actor self{*system_};
-      self->request(*root_, within + std::chrono::seconds{30}, atom::stop_v)
-          .receive([this](bool clean) { clean_ = clean; },
-                   [this](const caf::error&) { clean_ = false; });
+      clean_ = roots_.stop(within + std::chrono::seconds{30});
     }
     clean_ = clean_ && !cut_off_;
-    end_actor(*root_);
-    {
-      const std::lock_guard lock{mutex_};
-      root_.reset();
-    }
     stop_now();
     system_.reset();
     return clean_;
@@ -244,6 +224,8 @@ public:
     return dead.empty() ? stuck_actor(actors(), limits) : dead;
   }
 
+  history_status history() const { return roots_.status(); }
+
   std::string gave_up() const {
     const std::lock_guard lock{mutex_};
     return gave_up_;
@@ -259,11 +241,6 @@ private:
       keys_->use(*std::move(box));
   }
 
-  std::optional<root_supervisor_actor> root() const {
-    const std::lock_guard lock{mutex_};
-    return root_;
-  }
-
   live_options_ptr live() const {
     const std::lock_guard lock{mutex_};
     return live_;
@@ -275,18 +252,23 @@ private:
     database.statement_timeout = options_.statement_timeout;
     database.lock_timeout =
         std::min(database.lock_timeout, options_.statement_timeout);
-    out.store = {std::move(database), keys_,
-                 new_node_id(),       options_.node_name,
-                 options_.lease,      options_.log,
-                 counters_,           options_.version,
-                 options_.role,       options_.retention};
+    database.stateless = true;
+    out.store = {std::move(database),
+                 keys_,
+                 uuid{},
+                 options_.node_name,
+                 options_.lease,
+                 options_.log,
+                 counters_,
+                 options_.version,
+                 options_.role,
+                 options_.retention};
     out.store.pack_successes = options_.pack_successes;
     out.reader.log = options_.log;
     out.reader.seed = std::random_device{}();
     out.reader.counters = counters_;
     out.settler.log = options_.log;
     out.settler.counters = counters_;
-    out.ingester.inbox = inbox_;
     out.settler.watch = outcomes;
     out.ingester.patience = options_.ingest_timeout;
     out.ingester.log = options_.log;
@@ -302,7 +284,6 @@ private:
     out.node.partition.counters = counters_;
     out.ingest_connections = options_.ingest_connections;
     out.query_connections = options_.query_connections;
-    out.questions = questions_;
     out.notify = options_.notify;
     out.senders = senders_;
     apply_live(*live(), out);
@@ -316,20 +297,18 @@ private:
 
   engine_options options_;
   counters_ptr counters_;
-  std::shared_ptr<ingest_inbox> inbox_ = std::make_shared<ingest_inbox>();
-  std::shared_ptr<question_inbox> questions_ =
-      std::make_shared<question_inbox>();
   std::vector<targets::dispatcher_ptr> senders_;
   system_config config_{options_.actor_threads};
   std::optional<caf::actor_system> system_;
-  std::optional<root_supervisor_actor> root_;
+  generations roots_{[this] { return root_settings(); },
+                     [this] { return live(); }};
   std::atomic<std::size_t> queries_{0};
   std::shared_ptr<seats> samples_ =
       std::make_shared<seats>(most_samples, most_samples / 4);
   std::atomic<bool> stopping_{false};
   std::atomic<bool> cut_off_{false};
   bool clean_ = true;
-  mutable std::mutex mutex_; ///< of the root, what is live, and why it ended
+  mutable std::mutex mutex_; ///< of what is live, and why it ended
   live_options_ptr live_;
   std::shared_ptr<secret_keys> keys_ = std::make_shared<secret_keys>();
   std::atomic<std::size_t> ingest_limit_;
@@ -394,6 +373,10 @@ std::vector<actor_reading> engine::actors() const {
 
 std::string engine::stalled() const {
   return impl_->stalled();
+}
+
+history_status engine::history() const {
+  return impl_->history();
 }
 
 std::string engine::gave_up() const {

@@ -12,11 +12,14 @@
 #include "core/retry/outcome_watch.hpp"
 #include "net/http_client.hpp"
 #include "store/error.hpp"
+#include "store/history/history.hpp"
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,6 +58,16 @@ struct engine_options {
   live_options live;
   log_sink log;
   std::shared_ptr<tracing::tracer> tracer = {}; ///< null: tracing is off
+};
+
+/// Where the engine stands after failovers and restores.
+struct history_status {
+  std::uint64_t generation = 0; ///< rises whenever the engine drops its state
+  std::optional<store::history> current; ///< empty until it is joined
+  std::string refusal; ///< why the server is not used, if it is not
+  /// Changes that this node has seen.
+  std::uint64_t intact = 0;
+  std::uint64_t lossy = 0;
 };
 
 /// The engine behind plain functions: who holds it need not know of actors.
@@ -114,6 +127,8 @@ public:
 
   /// What stands still in it, in words; empty while all moves.
   std::string stalled() const;
+
+  history_status history() const;
 
   /// Why the engine has given up; empty while it has not.
   std::string gave_up() const;

@@ -75,6 +75,7 @@ struct content_query {
   std::vector<std::int64_t> endpoints;
   std::vector<std::int32_t> sizes = {}; ///< payload size of each of `events`
   std::vector<store::stream_row> ordered = {};
+  std::vector<delivery> retried = {}; ///< those whose offset has to be read
 
   void add_event(const delivery& row) {
     events.push_back(row.event);
@@ -86,6 +87,7 @@ struct contents {
   std::unordered_map<uuid, event_ptr> events;
   std::vector<endpoint_ptr> endpoints;
   store::stream_places places = {};
+  std::unordered_map<std::int64_t, std::int64_t> sequence_offsets = {};
 };
 
 /// How an endpoint's rows are to be read from now on.
@@ -237,7 +239,6 @@ using ingest_batch = std::vector<ingest_call_ptr>;
 struct fresh_batch {
   std::vector<fresh_delivery> made; ///< none when they are too many to tell
   std::vector<event_ptr> events;    ///< what is to be sent, if it is not large
-  std::uint32_t timeline = 0;       ///< of the server that took it
 };
 using fresh_ptr = std::shared_ptr<const fresh_batch>;
 

@@ -273,6 +273,8 @@ using janitor_actor = caf::typed_actor<
 using root_supervisor_actor = caf::typed_actor<
     // Ordered stop; true when nothing was left unfinished.
     caf::replies_to<atom::stop>::with<bool>,
+    // The database's history has ended: stop in order, and then quit.
+    caf::reacts_to<atom::leave>,
     // Hints for the reader, wherever it lives now.
     caf::reacts_to<atom::wake>, caf::reacts_to<atom::changed>,
     // New options, for all of them and for those that are started later.

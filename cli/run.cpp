@@ -67,6 +67,7 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_portal(root, chosen);
   add_session(root, chosen);
   add_secrets(root, chosen);
+  add_history(root, chosen);
   add_audit_log(root, chosen);
   add_sources(root, chosen);
   add_nodes(root, chosen);

@@ -115,7 +115,7 @@ using event_ptr = std::shared_ptr<const event_content>;
 
 /// An open delivery as the holder of its partition read it.
 struct delivery {
-  std::int64_t id = 0; ///< the global sequence
+  std::int64_t id = 0;
   std::uint16_t partition = 0;
   std::int64_t endpoint = 0;
   uuid event;
@@ -149,7 +149,11 @@ struct delivery {
   /// The `ctid` of its row when it was read, as block << 16 | offset; 0:
   /// unknown. Only a hint, since an update or a table rewrite moves the row.
   std::int64_t location = 0;
+  /// Skipped after failovers and restores, up to its first attempt.
+  std::int64_t sequence_offset = 0;
 
+  /// The number that receivers see, which rises across failovers.
+  std::int64_t global_sequence() const { return id + sequence_offset; }
   /// What its public id is made of.
   delivery_ref ref() const {
     return scheduled_as != 0 ? scheduled_ref(scheduled_as, event)

@@ -22,9 +22,10 @@ void type_directory::read(store::catalog& db) {
   const std::lock_guard lock{reader_};
   const auto began = clock::now();
   const auto forgotten = forgotten_.load();
-  auto changed = store::judged_event_types(db, generation_);
-  if (changed && changed->generation < generation_) // another database
-    changed = store::judged_event_types(db, -1);
+  const auto history = db.history_generation();
+  auto changed = store::judged_event_types(
+      db, history_ == history ? generation_.load() : -1);
+  history_ = history;
   if (changed) {
     const auto before = now_.load();
     auto fresh = std::make_shared<known_types>();

@@ -68,6 +68,7 @@ private:
   /// Since when the database has been asked; the least there is: it is not.
   std::atomic<clock::time_point> asked_at_{clock::time_point::min()};
   std::mutex reader_;
+  std::uint64_t history_ = 0; ///< of `generation_`; guarded by `reader_`
 };
 
 } // namespace postrider::api

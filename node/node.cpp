@@ -6,6 +6,7 @@
 #include "config/size.hpp"
 #include "net/http_server.hpp"
 #include "node/engine_settings.hpp"
+#include "node/history_check.hpp"
 #include "node/log/log.hpp"
 #include "node/metrics/exporter.hpp"
 #include "node/node_config.hpp"
@@ -55,7 +56,7 @@ public:
                      calls_.sources_changed();
                    }},
         sources_{source_options(
-            config_, ingest_, log_,
+            config_, ingest_, log_, engine_,
             [this] {
               const auto& state = engine_.state();
               return state.migrated
@@ -141,6 +142,7 @@ public:
   void share_counts() {
     ingest_->share_counts();
     calls_.record_rejections();
+    resources_.follow_history(engine_.history().generation);
   }
 
   void tell_changes() {
@@ -295,6 +297,7 @@ private:
                           config_.storage.unsafe_settings == "refuse"});
     if (auto pending = resources_.readiness())
       out.push_back(*std::move(pending));
+    add_history_check(out, engine_.history());
     return out;
   }
 

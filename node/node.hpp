@@ -71,7 +71,8 @@ public:
   void tell_changes();
 
   /// Tells the other nodes how much each tenant has sent to this one, if it is
-  /// time for it: to be called several times a second.
+  /// time for it, and does other periodic work: to be called several times a
+  /// second.
   void share_counts();
 
   /// Whether all its parts have moved since this was last true (`vitals`). For

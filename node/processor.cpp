@@ -99,7 +99,7 @@ private:
     ingest_->configure(
         config_.limits.tenant_ingest_rate,
         static_cast<std::int64_t>(config_.limits.tenant_daily_bytes));
-    return source_options(accepting, ingest_, lines_.sink(), [this] {
+    return source_options(accepting, ingest_, lines_.sink(), engine_, [this] {
       return engine_.state().migrated && !resources_.readiness();
     });
   }

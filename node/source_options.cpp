@@ -13,7 +13,7 @@ actors::source_plan source_plan(const config::config& from) {
 actors::source_supervisor_options
 source_options(const config::config& from,
                std::shared_ptr<ingest_pipeline> ingest, actors::log_sink log,
-               std::function<bool()> is_ready) {
+               const actors::engine& engine, std::function<bool()> is_ready) {
   return {.database_url = from.storage.url,
           .node_name = from.node.name,
           .lease = from.delivery.lease,
@@ -21,7 +21,8 @@ source_options(const config::config& from,
           .ingest = std::move(ingest),
           .is_ready = std::move(is_ready),
           .log = std::move(log),
-          .plan = source_plan(from)};
+          .plan = source_plan(from),
+          .generation = [&engine] { return engine.history().generation; }};
 }
 
 } // namespace postrider::app

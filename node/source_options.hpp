@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/engine.hpp"
 #include "actors/sources/source_supervisor.hpp"
 #include "config/config.hpp"
 
@@ -11,6 +12,6 @@ actors::source_plan source_plan(const config::config& from);
 actors::source_supervisor_options
 source_options(const config::config& from,
                std::shared_ptr<ingest_pipeline> ingest, actors::log_sink log,
-               std::function<bool()> is_ready);
+               const actors::engine& engine, std::function<bool()> is_ready);
 
 } // namespace postrider::app

@@ -149,7 +149,7 @@ cloud_attributes item_attributes(const endpoint& to, const delivery& row,
       out[name] = std::move(value);
   };
   set("webhookid", delivery_public_id(row.ref()));
-  set("webhooksequence", std::to_string(row.id));
+  set("webhooksequence", std::to_string(row.global_sequence()));
   set("streamsequence", row.sequence != 0 ? std::to_string(row.sequence) : "");
   set("webhookheaders", headers_object(to, event));
   if (!event.traceparent.empty())
@@ -160,7 +160,7 @@ cloud_attributes item_attributes(const endpoint& to, const delivery& row,
 void write_item(json_writer& out, const endpoint& to, const delivery& row,
                 const event_content& event) {
   out.key("id").string(delivery_public_id(row.ref()));
-  out.key("sequence").number(row.id);
+  out.key("sequence").number(row.global_sequence());
   if (row.sequence != 0)
     out.key("stream_sequence").number(row.sequence);
   out.text_if("traceparent", event.traceparent);

@@ -78,7 +78,6 @@ struct ingest_store_state {
   /// What the reader would have to read else.
   void hand_over(store::ingested got, std::vector<new_event> events,
                  fresh_batch& to) {
-    to.timeline = ingester->timeline();
     to.made = std::move(got.made);
     std::size_t bytes = 0;
     for (std::size_t i = 0; i < events.size(); ++i) {

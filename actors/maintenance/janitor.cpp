@@ -4,6 +4,7 @@
 #include "actors/stores.hpp"
 #include "actors/supervision/metered.hpp"
 
+#include "store/history/history_watch.hpp"
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/inspection.hpp"
 #include "store/migrator.hpp"
@@ -62,6 +63,8 @@ struct janitor_state {
 
   bool check() {
     schema().check();
+    if (const auto& history = options.database.history)
+      history->join(options.database);
     next_upkeep = now() + maintain_schema();
     check_secrets();
     check_settings();

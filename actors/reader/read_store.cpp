@@ -43,6 +43,8 @@ struct read_store_state {
       out.endpoints = reader->endpoints(asked.endpoints);
     if (!asked.ordered.empty())
       out.places = reader->places(asked.ordered);
+    if (!asked.retried.empty())
+      out.sequence_offsets = reader->sequence_offsets(asked.retried);
     return out;
   }
 

@@ -50,7 +50,7 @@ void reader_state::wake() {
 
 /// What was committed elsewhere meanwhile is found by polling.
 void reader_state::fresh(const fresh_ptr& what) {
-  if (what->made.empty() || options.overtaken(what->timeline))
+  if (what->made.empty())
     return wake();
   handed.add(what->made);
   recent.add(what->events);

@@ -131,8 +131,11 @@ void reader_state::fetch(delivery_list rows, std::size_t screened,
     if (strict || to->stream_sequence)
       query.ordered.push_back({row, to->scope(), strict, to->stream_sequence});
   }
-  if (query.events.empty() && query.endpoints.empty()
-      && query.ordered.empty()) {
+  for (const auto& row : rows)
+    if (options.history->may_predate_jump(row))
+      query.retried.push_back(row);
+  if (query.events.empty() && query.endpoints.empty() && query.ordered.empty()
+      && query.retried.empty()) {
     distribute(rows, screened, here, now());
     return go_on();
   }
@@ -158,8 +161,15 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
   // What endpoints that were not known yet may keep of theirs.
   std::map<std::int64_t, std::size_t> may;
   stream_screen screen;
+  auto& history = *options.history;
+  if (!rows.empty())
+    history.note_delivery(std::ranges::max(rows, {}, &delivery::id));
   for (std::size_t i = 0; i < rows.size(); ++i) {
     auto row = rows[i];
+    const auto earlier = got.sequence_offsets.find(row.id);
+    row.sequence_offset = earlier == got.sequence_offsets.end()
+                              ? history.sequence_offset()
+                              : earlier->second;
     // Its partition changed hands meanwhile: it is read again, if at all.
     if (!window.contains(row.id))
       continue;

@@ -15,6 +15,7 @@ store::database lease_database(const source_supervisor_options& options) {
   out.statement_timeout = out.lock_timeout =
       std::clamp<std::chrono::milliseconds>(options.lease / 4, 1s, 5s);
   out.silence = 1s;
+  out.stateless = true;
   return out;
 }
 
@@ -117,6 +118,7 @@ void source_supervisor::stop_outdated_workers(const source_plan& plan) {
     const auto* wanted = find_source(plan, name);
     if (one.worker
         && (!wanted || *wanted != one.settings || plan.rules != one.rules
+            || one.generation != options_.generation()
             || one.worker->stopping()))
       one.worker->stop();
   }
@@ -130,6 +132,7 @@ void source_supervisor::stop_outdated_workers(const source_plan& plan) {
 void source_supervisor::renew(const source_settings& source,
                               const sources::event_rules& rules) {
   auto& one = entries_[source.name];
+  const auto generation = options_.generation();
   source_status status;
   status.state = source_state::starting;
   if (one.worker)
@@ -150,6 +153,7 @@ void source_supervisor::renew(const source_settings& source,
     one.settings = source;
     one.rules = rules;
     one.epoch = one.lease->epoch;
+    one.generation = generation;
     one.worker = std::make_unique<source_worker>(
         source_worker::options{{.source = source, .rules = rules},
                                options_.ingest,

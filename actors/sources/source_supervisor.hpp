@@ -31,6 +31,8 @@ struct source_supervisor_options {
   std::function<bool()> is_ready;
   log_sink log;
   source_plan plan;
+  /// Workers are replaced when it changes: see `history_status::generation`.
+  std::function<std::uint64_t()> generation = [] { return 0; };
 };
 
 /// One configured source as this node sees it.
@@ -66,6 +68,7 @@ private:
     source_settings settings; ///< of the worker, as are `rules` and `epoch`
     sources::event_rules rules;
     std::int64_t epoch = 0;
+    std::uint64_t generation = 0;
   };
 
   void run();

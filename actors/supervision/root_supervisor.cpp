@@ -77,7 +77,7 @@ struct root_state {
   }
 
   void wait_for_storage(const caf::error& fault) {
-    if (is_broken(fault)) {
+    if (is_broken(fault) && !options.awaits_schema) {
       options.give_up(text_of(fault));
       return;
     }
@@ -104,9 +104,8 @@ struct root_state {
     const auto& store = options.store;
     auto reading = options.reader;
     reading.flights = options.node.partition.flights;
-    reading.overtaken = [known = store.database.known](std::uint32_t timeline) {
-      return known->overtaken(timeline);
-    };
+    if (store.database.history)
+      reading.history = store.database.history;
     reader = watch(spawn_reader(system, std::move(reading),
                                 watch(spawn_read_store(system, store))));
     outcomes().read_by(*reader);
@@ -302,6 +301,16 @@ struct root_state {
     return promise;
   }
 
+  /// Another root serves from now on. This one lets its requests finish, and
+  /// releases each partition once their outcomes are recorded.
+  void retire() {
+    end_part(part::service);
+    const auto quit = [this] { self->quit(); };
+    self->request(root_supervisor_actor{self},
+                  options.node.stop_within + seconds{30}, atom::stop_v)
+        .then([quit](bool) { quit(); }, [quit](const caf::error&) { quit(); });
+  }
+
   void flush(caf::typed_response_promise<bool> promise) {
     if (!settler) {
       end_all();
@@ -354,6 +363,7 @@ root_supervisor_actor::behavior_type root_supervisor(root_ptr self,
   self->send(self, atom::start_v);
   return {
       [&st](atom::stop) { return st.stop(); },
+      [&st](atom::leave) { st.retire(); },
       [&st](atom::wake) {
         if (st.reader)
           st.self->send(*st.reader, atom::wake_v);

@@ -32,6 +32,8 @@ struct root_options {
   /// The engine gives up: an actor failed too often, or the schema is not what
   /// this binary needs.
   std::function<void(std::string why)> give_up;
+  /// An unusable schema is waited for: a restore may still be in progress.
+  bool awaits_schema = false;
 };
 
 /// Puts each of them where its actor will look for it.

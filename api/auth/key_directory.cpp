@@ -43,8 +43,11 @@ void key_directory::read(store::catalog& db) {
   const std::lock_guard lock{reader_};
   const auto began = clock::now();
   const auto before = now_.load();
-  if (auto changed = store::known_keys(db, before->generation)) {
+  const auto history = db.history_generation();
+  if (auto changed = store::known_keys(
+          db, before->history == history ? before->generation : -1)) {
     auto fresh = std::make_shared<snapshot>();
+    fresh->history = history;
     fresh->generation = changed->generation;
     for (auto& key : changed->keys) {
       std::optional<clock::time_point> until;

@@ -54,6 +54,7 @@ private:
   };
   struct snapshot {
     std::int64_t generation = -1;
+    std::uint64_t history = 0;
     /// By the first bytes of the digest.
     std::unordered_multimap<std::uint64_t, known> keys;
   };

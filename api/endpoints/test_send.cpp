@@ -24,6 +24,7 @@ void send_test(const call_ptr& request, store::catalog& db, const uuid& id,
             409, "unusable",
             "the endpoint's URL, secret or one of its headers is unusable"});
   what.row.id = aimed->number;
+  what.row.sequence_offset = aimed->sequence_offset;
   what.row.partition = what.to->partition;
   what.row.event = event->id;
   const bool begun = request->on->engine.send_sample(

@@ -58,6 +58,9 @@ void webhook_directory::refresh() {
       {.tenant = "", .first = true},
       [self](store::catalog& db) {
         const auto began = clock::now();
+        const auto history = db.history_generation();
+        if (std::exchange(self->history_, history) != history)
+          self->version_ = 0;
         self->apply(store::read_webhook_sources(db, self->version_), began);
         self->finish_read(true);
       },

@@ -77,7 +77,9 @@ private:
   std::mutex waiters_mutex_;
   std::vector<waiter> waiters_; ///< at most one for each open connection
   std::atomic<bool> reading_{false};
-  std::int64_t version_ = 0; ///< used only by the read in progress
+  // Used only by the read in progress.
+  std::int64_t version_ = 0;
+  std::uint64_t history_ = 0;
 };
 
 } // namespace postrider::api

@@ -197,6 +197,8 @@ tests:
     input_series:
       - series: 'postrider_storage_up{job="postrider",instance="a"}'
         values: '1 1 0x30'
+      - series: 'postrider_storage_history_loss_timestamp_seconds{job="postrider",instance="a"}'
+        values: '0 0 120x70'
       - series: 'postrider_storage_query_duration_seconds_bucket{job="postrider",instance="a",query="finish",le="0.5"}'
         values: '0x30'
       - series: 'postrider_storage_query_duration_seconds_bucket{job="postrider",instance="a",query="finish",le="1"}'
@@ -214,6 +216,19 @@ tests:
             exp_annotations:
               summary: "a cannot reach the database"
               runbook: docs/runbook.md#storage-down
+      - eval_time: 1m
+        alertname: PostriderEventsMayBeMissing
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: PostriderEventsMayBeMissing
+        exp_alerts:
+          - exp_labels: {severity: critical, job: postrider}
+            exp_annotations:
+              summary: "A database failover or restore may have lost events"
+              runbook: docs/runbook.md#events-may-be-missing
+      - eval_time: 65m
+        alertname: PostriderEventsMayBeMissing
+        exp_alerts: []
       - eval_time: 25m
         alertname: PostriderStorageSlow
         exp_alerts:

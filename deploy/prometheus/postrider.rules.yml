@@ -126,6 +126,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot reach the database"
           runbook: docs/runbook.md#storage-down
+      - alert: PostriderEventsMayBeMissing
+        expr: |
+            time() - max by (job) (postrider_storage_history_loss_timestamp_seconds > 0) < 3600
+        labels:
+          severity: critical
+        annotations:
+          summary: "A database failover or restore may have lost events"
+          runbook: docs/runbook.md#events-may-be-missing
       - alert: PostriderStorageSlow
         expr: |
             histogram_quantile(0.99, sum by (job, query, le) (

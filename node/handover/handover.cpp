@@ -108,13 +108,16 @@ private:
     }
   }
 
-  /// Assigns the stream sequence numbers that a node would, and sorts by them.
+  /// Assigns the sequence numbers that a node would, and sorts by them.
   void number(std::vector<delivery>& page) {
     std::vector<store::stream_row> wanted;
     for (const auto& row : page)
       if (const auto to = endpoints_.find(row.endpoint);
           to != endpoints_.end() && to->second.stream_sequence)
         wanted.push_back({row, to->second.scope(), false, true});
+    const auto offsets = reader_.sequence_offsets(page);
+    for (auto& row : page)
+      row.sequence_offset = offsets.at(row.id);
     const auto places = reader_.places(wanted);
     for (auto& row : page)
       if (const auto found = places.find(row.id); found != places.end()) {

@@ -29,6 +29,23 @@ void add_connections(page& to, const sources& from) {
   to.gauge(name, "", static_cast<double>(broken), {{"state", "broken"}});
 }
 
+void add_history(page& to, const sources& from) {
+  const auto status = from.engine.history();
+  constexpr auto changes = "postrider_storage_history_changes_total";
+  to.counter(changes,
+             "Database failovers and restores that this node has seen.",
+             static_cast<double>(status.intact), {{"result", "intact"}});
+  to.counter(changes, "", static_cast<double>(status.lossy),
+             {{"result", "lossy"}});
+  const auto& latest = status.current;
+  const bool is_lossy =
+      latest && latest->is_decided() && latest->outcome != "intact";
+  to.gauge("postrider_storage_history_loss_timestamp_seconds",
+           "When the latest failover or restore was noticed, if it may have "
+           "lost events; otherwise 0.",
+           is_lossy ? static_cast<double>(latest->noticed_ms) / 1000 : 0);
+}
+
 } // namespace
 
 void add_retention(page& to, const sources& from) {
@@ -78,6 +95,7 @@ void add_leases(page& to, const sources& from) {
 void add_store(page& to, const sources& from) {
   const auto& of = from.engine.state().meters.store;
   add_connections(to, from);
+  add_history(to, from);
   to.gauge("postrider_storage_up", "1 while the database is reachable.",
            from.engine.state().storage_up ? 1 : 0);
   to.counter(

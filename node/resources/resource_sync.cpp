@@ -52,6 +52,7 @@ void resource_sync::start() {
   if (pending_.resources.empty())
     return;
   const std::lock_guard lock{mutex_};
+  state_ = state::awaiting_database;
   try_pending();
   if (is_waiting())
     retries_ = std::thread{[this] { retry(); }};
@@ -71,15 +72,34 @@ void resource_sync::reload(const config::reading& fresh, bool apply,
   add_to_report(result, report);
   if (!apply || !result.errors.empty())
     return;
+  pending_ = fresh;
   if (is_waiting())
     state_ = state::applied;
   if (!result.changes.empty())
     changed_();
 }
 
+void resource_sync::follow_history(std::uint64_t generation) {
+  if (generation <= generation_)
+    return;
+  std::unique_lock lock{mutex_, std::try_to_lock};
+  if (!lock)
+    return;
+  generation_ = generation;
+  if (state_ != state::applied || pending_.resources.empty())
+    return;
+  lock.unlock();
+  wake_.notify_one();
+  if (retries_.joinable())
+    retries_.join();
+  state_ = state::reapplying;
+  retries_ = std::thread{[this] { retry(); }};
+}
+
 std::optional<api::health_check> resource_sync::readiness() const {
   switch (state_.load()) {
   case state::applied:
+  case state::reapplying:
     return std::nullopt;
   case state::awaiting_upgrade:
     // Ready, or a rolling upgrade would never replace the older nodes.
@@ -92,20 +112,18 @@ std::optional<api::health_check> resource_sync::readiness() const {
 }
 
 bool resource_sync::is_waiting() const {
-  return state_ == state::awaiting_database
-         || state_ == state::awaiting_upgrade;
+  return state_ != state::applied && state_ != state::failed;
 }
 
 /// True if the resources were applied.
 bool resource_sync::try_pending() {
   using actors::level;
-  const bool serving = state_ == state::awaiting_upgrade;
+  const bool serving = state_ != state::awaiting_database;
   resource_report result;
   try {
     result = apply_resources(pending_, {});
   } catch (const std::exception& error) {
-    wait_for(serving ? state::awaiting_upgrade : state::awaiting_database,
-             error.what());
+    wait_for(state_, error.what());
     return false;
   }
   if (result.until_upgraded) {

@@ -35,6 +35,11 @@ public:
   void reload(const config::reading& fresh, bool apply,
               api::config_report& report);
 
+  /// Applies the latest resources again, in the background, when the engine's
+  /// generation has changed: a failover or restore may have undone them. To be
+  /// called regularly, from one thread.
+  void follow_history(std::uint64_t generation);
+
   /// Absent once there is nothing left to apply.
   std::optional<api::health_check> readiness() const;
   /// The database rejected the file that the node started with.
@@ -45,6 +50,7 @@ private:
     applied,
     awaiting_database,
     awaiting_upgrade,
+    reapplying,
     failed
   };
 
@@ -60,6 +66,7 @@ private:
   std::mutex mutex_; ///< held while applying
   std::condition_variable wake_;
   bool ending_ = false;
+  std::uint64_t generation_ = 1;
   std::string logged_cause_;
   std::thread retries_;
 };

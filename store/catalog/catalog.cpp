@@ -4,6 +4,7 @@
 #include "store/citus/dialect.hpp"
 #include "store/citus/sessions.hpp"
 #include "store/error.hpp"
+#include "store/history/history_watch.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -84,6 +85,11 @@ catalog::catalog(database where)
     : impl_{std::make_unique<impl>(std::move(where))} {}
 
 catalog::~catalog() = default;
+
+std::uint64_t catalog::history_generation() const {
+  const auto& history = impl_->where.history;
+  return history ? history->generation() : 0;
+}
 
 void catalog::hold_to(const tenant_quota& quota) {
   impl_->quota = quota;

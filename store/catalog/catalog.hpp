@@ -37,6 +37,9 @@ public:
   /// The same with master keys that stay, 32 bytes each.
   void use_secret_key(std::string_view keys);
 
+  /// Ids and versions that were read under another value mean nothing here.
+  std::uint64_t history_generation() const;
+
   /// For the query functions; see catalog_impl.hpp.
   class impl;
   impl& state() { return *impl_; }

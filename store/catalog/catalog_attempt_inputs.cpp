@@ -11,6 +11,7 @@ namespace {
 
 const std::string attempt_inputs_sql = R"(
 select e.id, a.sequence, e.updated_at > a.started_at as changed,
+       a.started_at,
        case when e.deleted_at is null then e.url end as url
 from )" + packs::attempts_of("$1::int8")
                                        + R"( a
@@ -22,9 +23,19 @@ order by a.at limit 1)";
 
 std::optional<attempt_inputs> find_attempt_inputs(catalog& db,
                                                   const attempt_row& attempt) {
+  std::int64_t sequence_offset = 0;
   const auto found = db.state().link.run([&](pqxx::work& work) {
-    return work.exec_params(attempt_inputs_sql, attempt.delivery.id,
-                            attempt.number, to_string(attempt.event));
+    auto rows = work.exec_params(attempt_inputs_sql, attempt.delivery.id,
+                                 attempt.number, to_string(attempt.event));
+    if (!rows.empty())
+      sequence_offset =
+          work.exec_params1("select postrider.sequence_offset($1::int2, "
+                            "$2::int8, $3::timestamptz)",
+                            static_cast<int>(attempt.delivery.partition),
+                            attempt.delivery.id,
+                            text_of(rows[0]["started_at"]))[0]
+              .as<std::int64_t>();
+    return rows;
   });
   if (found.empty())
     return std::nullopt;
@@ -37,6 +48,7 @@ std::optional<attempt_inputs> find_attempt_inputs(catalog& db,
   out.row.event = attempt.event;
   out.row.attempts = attempt.number;
   out.row.sequence = found[0]["sequence"].as<std::int64_t>(0);
+  out.row.sequence_offset = sequence_offset;
   out.row.scheduled_as = attempt.scheduled_as;
   // As the owner of its partition reads them, on a temporary connection.
   reader rows{db.state().where};

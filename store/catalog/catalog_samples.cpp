@@ -10,7 +10,8 @@ namespace postrider::store {
 std::optional<sample_target> find_sample_target(catalog& db, const uuid& id) {
   const auto found = db.state().link.run([&](pqxx::work& work) {
     return work.exec_params(
-        "select id, nextval('postrider.delivery_id') as number "
+        "select id, nextval('postrider.delivery_id') as number, "
+        "(select max(sequence_offset) from postrider.history) as skipped "
         "from postrider.endpoint "
         "where public_id = $1::uuid and deleted_at is null",
         to_string(id));
@@ -22,7 +23,8 @@ std::optional<sample_target> find_sample_target(catalog& db, const uuid& id) {
   const auto to = rows.endpoints(std::array{found[0]["id"].as<std::int64_t>()});
   if (to.empty())
     return std::nullopt;
-  return sample_target{to.front(), found[0]["number"].as<std::int64_t>()};
+  return sample_target{to.front(), found[0]["number"].as<std::int64_t>(),
+                       found[0]["skipped"].as<std::int64_t>()};
 }
 
 } // namespace postrider::store

@@ -81,6 +81,7 @@ operate_endpoint(catalog& db, const uuid& id, health_action what,
 struct sample_target {
   endpoint_ptr to;
   std::int64_t number = 0;
+  std::int64_t sequence_offset = 0;
 };
 std::optional<sample_target> find_sample_target(catalog& db, const uuid& id);
 /// What waits there; nothing when there is no such endpoint.

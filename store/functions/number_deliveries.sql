@@ -1,6 +1,7 @@
 -- Gives each delivery that has none the next number of its stream, in the order
 -- of ids, and returns the numbers of all. A delivery that committed late is
--- placed after those that are numbered already.
+-- placed after those that are numbered already. A stream skips the numbers of
+-- every jump since its endpoint or group was created.
 create or replace function postrider.number_deliveries(
   partitions smallint[], ids bigint[], scopes bigint[], streams bigint[])
 returns table (id bigint, sequence bigint, stream_order bigint)
@@ -13,11 +14,21 @@ set enable_hashjoin = off
 set enable_mergejoin = off
 set jit = off as $$
 #variable_conflict use_column
+declare
+  total_offset bigint := (select h.sequence_offset from history as h
+                          order by h.number desc limit 1);
 begin
   -- Locks the counters, in case a former owner of the partition is here too.
-  insert into stream_counter as c (scope, stream, sequence, stream_order)
-  select distinct scope, stream, 0, 0
-  from unnest(scopes, streams) as w(scope, stream) order by scope, stream
+  insert into stream_counter as c (scope, stream, sequence, stream_order,
+                                   sequence_offset)
+  select w.scope, w.stream, 0, 0, case when total_offset = 0 then 0 else (
+           select coalesce(max(h.sequence_offset), 0) from history as h
+           where h.noticed_at <= least(
+             (select e.created_at from endpoint as e where e.id = w.scope),
+             (select min(e.created_at) from endpoint as e
+              where e.group_id = w.scope and e.deleted_at is null))) end
+  from (select distinct * from unnest(scopes, streams)) as w(scope, stream)
+  order by w.scope, w.stream
   on conflict (scope, stream) do update set sequence = c.sequence where false;
 
   return query
@@ -31,7 +42,8 @@ begin
         /*plain*/ for no key update /*end*/) as d
     ), numbered as materialized (
       select a.partition, a.id, a.scope, a.stream,
-             c.sequence + row_number() over line as sequence,
+             c.sequence + total_offset - c.sequence_offset
+               + row_number() over line as sequence,
              greatest(a.id * 16384, c.stream_order + row_number() over line)
                as place
       from asked as a
@@ -47,7 +59,8 @@ begin
       where d.partition = any(array[n.partition]) and d.id = n.id
     ), counted as (
       update stream_counter as c
-      set sequence = n.sequence, stream_order = n.place
+      set sequence = n.sequence, stream_order = n.place,
+          sequence_offset = total_offset
       from (select scope, stream, max(sequence) as sequence, max(place) as place
             from numbered group by scope, stream) as n
       where c.scope = any(array[n.scope]) and c.stream = n.stream

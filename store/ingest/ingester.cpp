@@ -2,6 +2,7 @@
 
 #include "store/citus/workers.hpp"
 #include "store/error.hpp"
+#include "store/history/history_watch.hpp"
 #include "store/ingest/ingest_parameters.hpp"
 #include "store/pg/pg.hpp"
 
@@ -141,11 +142,15 @@ public:
       if (distributed)
         workers_.run_on_each(confirm);
     }
+    if (const auto& history = link_.where().history)
+      for (const auto& one : out)
+        if (one.what == ingest_result::status::accepted) {
+          history->note_event(one.id);
+          break;
+        }
     all.made = made_of(rows.int8s(0, made_column), batch, out);
     return all;
   }
-
-  std::uint32_t timeline() const { return link_.timeline(); }
 
 private:
   pg::rows write(std::span<const new_event> batch, bool tell) {
@@ -181,10 +186,6 @@ std::vector<ingest_result> ingester::ingest(std::span<const new_event> batch) {
 
 ingested ingester::ingest_and_tell(std::span<const new_event> batch) {
   return impl_->ingest(batch, true);
-}
-
-std::uint32_t ingester::timeline() const {
-  return impl_->timeline();
 }
 
 } // namespace postrider::store

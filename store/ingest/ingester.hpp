@@ -33,9 +33,6 @@ public:
   /// The same, and tells the deliveries that were made.
   ingested ingest_and_tell(std::span<const new_event> batch);
 
-  /// Of the server that took the last batch (`known_server`).
-  std::uint32_t timeline() const;
-
 private:
   class impl;
   std::unique_ptr<impl> impl_;

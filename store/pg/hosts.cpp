@@ -114,17 +114,13 @@ int count_hosts(const settings_map& settings) {
   return out;
 }
 
-settings_map rotated(settings_map settings) {
-  // One port may stand for all hosts; then there is nothing to turn.
-  for (const char* list : {"host", "hostaddr", "port"}) {
-    const auto found = settings.find(list);
-    if (found == settings.end())
-      continue;
-    auto& text = found->second;
-    const auto comma = text.find(',');
-    if (comma != std::string::npos)
-      text = text.substr(comma + 1) + "," + text.substr(0, comma);
-  }
+settings_map with_host(settings_map settings, int index) {
+  const int hosts = count_hosts(settings);
+  // One port may stand for all hosts. libpq reports any other mismatch.
+  for (const char* list : {"host", "hostaddr", "port"})
+    if (const auto found = settings.find(list);
+        found != settings.end() && parts(found->second) == hosts)
+      found->second = split(found->second).at(static_cast<std::size_t>(index));
   return settings;
 }
 

@@ -22,7 +22,7 @@ settings_map connection_settings(const std::string& url,
 std::vector<std::uint16_t> database_ports(const std::string& url);
 
 int count_hosts(const settings_map& settings);
-/// With the first host as the last one.
-settings_map rotated(settings_map settings);
+/// The settings for one host of the list, counted from 0.
+settings_map with_host(settings_map settings, int index);
 
 } // namespace postrider::store

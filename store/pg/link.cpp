@@ -1,16 +1,18 @@
 #include "store/pg/link.hpp"
 
 #include "store/error.hpp"
+#include "store/history/history_watch.hpp"
 #include "store/pg/exchange.hpp"
 #include "store/pg/hosts.hpp"
 #include "store/pg/pooler.hpp"
+#include "store/pg/server_identity.hpp"
 #include "store/pg/sqlstate.hpp"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <cstdlib>
-#include <optional>
+#include <poll.h>
 #include <utility>
 
 namespace postrider::store {
@@ -72,12 +74,6 @@ void take_notice(void* in_doubt, const PGresult* notice) {
   if (from != nullptr && from == standby_wait)
     *static_cast<bool*>(in_doubt) = true;
 }
-
-// A server that answers and is not the one that is wanted.
-struct other_server : error {
-  explicit other_server(const std::string& why)
-      : error{kind::transient, why, error_class::connection} {}
-};
 
 [[noreturn]] void refuse(const std::string& why) {
   throw error{error::kind::transient, why, error_class::connection};
@@ -148,20 +144,6 @@ bool set_up_for_citus(PGconn* link) {
   return true;
 }
 
-// Nothing where the server does not tell: some that are rented don't.
-std::optional<server_identity> identity_of(PGconn* link) {
-  const auto told = exchange{link, greeting_time}.ask(
-      "select system_identifier, "
-      "('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int "
-      "from pg_control_system()");
-  if (PQresultStatus(told.get()) != PGRES_TUPLES_OK
-      || PQntuples(told.get()) != 1)
-    return std::nullopt;
-  return server_identity{
-      PQgetvalue(told.get(), 0, 0),
-      static_cast<std::uint32_t>(std::stoul(PQgetvalue(told.get(), 0, 1)))};
-}
-
 bool is_standby(PGconn* link) {
   const char* said = PQparameterStatus(link, "in_hot_standby");
   return said != nullptr && std::string_view{said} == "on";
@@ -188,8 +170,43 @@ std::string set_application_name_sql(PGconn* link, const std::string& name) {
   return fmt::format("set application_name = {}", quoted.get());
 }
 
-link greet(const database& where, settings_map to,
+/// After a failover the old primary can come back writable. Only the other
+/// hosts of the list can reveal that to a process that did not see it happen.
+void look_for_promotion(known_server& known, const settings_map& all, int host,
+                        const server_identity& found) {
+  for (int other = 0; other < count_hosts(all); ++other) {
+    if (other == host)
+      continue;
+    auto to = with_host(all, other);
+    take_application_name(to);
+    to["connect_timeout"] = "2";
+    try {
+      const auto theirs = identify_server(connect(to).get());
+      if (theirs.timeline > found.timeline && same_cluster(theirs, found))
+        known.judge(theirs);
+    } catch (const error&) {
+      // Down or a standby.
+    }
+  }
+}
+
+/// Returns the server's identity, unless it must not be used.
+server_identity accept_server(PGconn* link, known_server& known,
+                              const settings_map& all, int host) {
+  const auto found = identify_server(link);
+  if (known.current().started != found.started)
+    look_for_promotion(known, all, host, found);
+  auto why = known.judge(found);
+  if (!why.empty())
+    why = known.judge(found, restore_declared_at(link));
+  if (!why.empty())
+    refuse(why);
+  return found;
+}
+
+link greet(const database& where, const settings_map& all, int host,
            std::vector<std::string> settings) {
+  auto to = with_host(all, host);
   link out;
   out.application_name = take_application_name(to);
   out.handle = connect(to);
@@ -199,7 +216,7 @@ link greet(const database& where, settings_map to,
   out.address = PQhostaddr(handle);
   PQsetNoticeReceiver(handle, take_notice, out.in_doubt.get());
   if (is_standby(handle) && !where.standby_too)
-    throw other_server{"the server is a standby; waiting for the primary"};
+    refuse("the server is a standby; waiting for the primary");
   out.backend =
       require_own_backend(handle, [&] { return connect(same_host(to, out)); });
   settings.insert(settings.begin(),
@@ -208,31 +225,54 @@ link greet(const database& where, settings_map to,
   out.distributed = set_up_for_citus(handle);
   if (is_standby(handle))
     return out;
-  if (const auto found = identity_of(handle)) {
-    if (const auto why = where.known->judge(*found); !why.empty())
-      throw other_server{why};
-    out.timeline = found->timeline;
-  }
+  const auto server = accept_server(handle, *where.known, all, host);
+  out.timeline = server.timeline;
+  where.known->prefer_host(host);
+  if (where.history && !where.outlives_history)
+    where.history->verify(server, [&](const std::string& sql) {
+      const auto result = exchange{handle, greeting_time}.ask(sql.c_str());
+      if (PQresultStatus(result.get()) != PGRES_TUPLES_OK)
+        refuse(handle, result.get());
+      return PQntuples(result.get()) > 0;
+    });
   return out;
+}
+
+bool history_has_ended(const database& where) {
+  return where.history && !where.outlives_history && where.history->has_ended();
 }
 
 } // namespace
 
 link open_link(const database& where, const std::string& name,
                const std::vector<std::string>& settings) {
-  auto to = connection_settings(where.url, name);
+  if (history_has_ended(where))
+    throw history_changed_error();
+  auto all = connection_settings(where.url, name);
   if (where.standby_too)
-    to.erase("target_session_attrs");
-  // libpq takes the first host that will do by its own rules. When ours refuse
-  // that one, the others come first for once.
-  for (int left = count_hosts(to); left > 1; --left) {
+    all.erase("target_session_attrs");
+  // The host that worked last comes first, so that one that no longer responds
+  // does not delay every connection.
+  const int hosts = count_hosts(all);
+  const int first = where.known->preferred_host();
+  std::string reasons;
+  for (int tried = 0; tried < hosts; ++tried) {
     try {
-      return greet(where, to, settings);
-    } catch (const other_server&) {
-      to = rotated(std::move(to));
+      return greet(where, all, (first + tried) % hosts, settings);
+    } catch (const error& fault) {
+      if (hosts == 1 || fault.what_class() != error_class::connection)
+        throw;
+      reasons += (reasons.empty() ? "" : "; ") + std::string{fault.what()};
     }
   }
-  return greet(where, to, settings);
+  refuse(reasons);
+}
+
+bool is_outdated(const database& where, const link& idle, int socket) {
+  if (history_has_ended(where) || where.known->overtaken(idle.timeline))
+    return true;
+  pollfd closed{socket, POLLRDHUP, 0};
+  return where.stateless && ::poll(&closed, 1, 0) > 0;
 }
 
 void cancel(const database& where, const link& given_up) noexcept {

@@ -28,10 +28,13 @@ struct link {
 
 /// Connects to the primary, within the times that `where` gives, and runs
 /// `settings`. The connection is non-blocking. A standby, another cluster, an
-/// old primary and a transaction pooler are refused.
+/// old primary, another history and a transaction pooler are refused.
 /// Throws `error`, with no part of the URL in it.
 link open_link(const database& where, const std::string& name,
                const std::vector<std::string>& settings = {});
+
+/// Whether an idle connection with that socket has to be replaced before use.
+bool is_outdated(const database& where, const link& idle, int socket);
 
 /// Asks the server of a connection that is given up to end what it does there,
 /// on another connection, so that no backend waits on for nobody. Takes a few

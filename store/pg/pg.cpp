@@ -33,7 +33,7 @@ connection::connection(database where, options what)
     : where_{std::move(where)}, options_{std::move(what)} {}
 
 void connection::connect() {
-  if (link_.handle && !where_.known->overtaken(link_.timeline))
+  if (link_.handle && !is_outdated(where_, link_, PQsocket(link_.handle.get())))
     return;
   link_.handle.reset();
   prepared_.clear();

@@ -81,11 +81,11 @@ public:
   rows run(const statement& what, const params& given);
   /// Whether the database is distributed by Citus. Connects if need be.
   bool distributed();
+  /// The next statement connects again.
+  void close() noexcept { link_.handle.reset(); }
   const database& where() const noexcept { return where_; }
   /// How often it was opened so far.
   std::uint64_t opened() const noexcept { return opened_; }
-  /// Of the server that it is connected to (`known_server`).
-  std::uint32_t timeline() const noexcept { return link_.timeline; }
 
 private:
   rows run_once(const statement& what, const params& given);

@@ -39,7 +39,7 @@ public:
 
   pqxx::connection_base& begin() {
     // Opened with its own bounds, before the time runs.
-    if (!link_ || where_.known->overtaken(raw_.timeline))
+    if (!link_ || is_outdated(where_, raw_, link_->sock()))
       open();
     guard_.begin(where_.statement_timeout + where_.silence);
     return *link_;

@@ -2,6 +2,7 @@
 
 #include "core/failpoint.hpp"
 #include "core/supervision/caution.hpp"
+#include "store/history/history_watch.hpp"
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
 
@@ -140,6 +141,8 @@ database in_time(database where, milliseconds lease_time) {
   where.statement_timeout = std::min(where.statement_timeout, most);
   where.lock_timeout = std::min(where.lock_timeout, most);
   where.silence = std::min(where.silence, most);
+  // Leases are renewed until the outcomes of an ended history are recorded.
+  where.outlives_history = true;
   return where;
 }
 
@@ -174,13 +177,31 @@ class leases::impl {
 public:
   impl(database where, uuid id, std::string called, milliseconds span,
        std::string release, std::string part)
-      : link{in_time(std::move(where), span), "postrider leases"},
+      : history{where.history},
+        server{where.known},
+        link{in_time(std::move(where), span), "postrider leases"},
         node{to_string(id)},
         name{std::move(called)},
         lease_time{span.count()},
         version{std::move(release)},
         role{std::move(part)} {}
 
+  /// What a heartbeat means in the history that the node has joined.
+  void apply_history(pqxx::work& work, heartbeat& got) {
+    if (!history->is_decided())
+      got.free = 0;
+    if (history->is_drained() && !has_beaten) {
+      work.exec_params0(
+          "update postrider.node set drain = true where id = $1::uuid", node);
+      got.drain = true;
+    }
+    history->note_drain(got.drain);
+    has_beaten = true;
+  }
+
+  std::shared_ptr<history_watch> history; ///< may be null
+  std::shared_ptr<known_server> server;
+  bool has_beaten = false;
   session link;
   std::string node;
   std::string name;
@@ -200,6 +221,8 @@ leases::leases(database where, uuid node, std::string name,
 leases::~leases() = default;
 
 heartbeat leases::beat(standing how, connection_need missing) {
+  if (impl_->history)
+    impl_->history->confirm(impl_->link, *impl_->server);
   return impl_->link.run([this, how, missing](pqxx::work& work) {
     const auto before = wall_clock();
     const auto rows = work.exec_params(
@@ -231,6 +254,8 @@ heartbeat leases::beat(standing how, connection_need missing) {
       if (!row["id"].is_null())
         out.held.push_back(lease_of(row));
     }
+    if (impl_->history)
+      impl_->apply_history(work, out);
     return out;
   });
 }
@@ -280,6 +305,8 @@ void leases::leave() {
     work.exec_params0("delete from postrider.node where id = $1::uuid",
                       impl_->node);
   });
+  if (impl_->history)
+    impl_->history->confirm(impl_->link, *impl_->server, true);
 }
 
 int leases::sweep() {

@@ -144,10 +144,19 @@ void reader::impl::expect_the_same() {
     throw error{error::kind::transient, "the database connection was reset"};
 }
 
+void reader::impl::expect_rising(std::int64_t allocated) {
+  if (std::exchange(highest_allocated, allocated) <= allocated
+      || opened != link.opened())
+    return;
+  link.close();
+  throw error{error::kind::transient, "the delivery ids were reset"};
+}
+
 reader::impl::position reader::impl::peek() {
   const auto found = link.run(statements::peek, {});
   position out{{}, std::string{found.bytes(0, 1)}, found.micros(0, 3)};
   out.ids.allocated = found.int8(0, 0);
+  expect_rising(out.ids.allocated);
   out.ids.distributed = link.distributed();
   out.ids.seen = parse_snapshot(out.snapshot);
   set_next(out.ids.seen, found.int4(0, 2));
@@ -180,6 +189,7 @@ new_rows reader::impl::rows_seen(const pg::rows& found,
     if (!found.null(row, id_column))
       continue;
     out.allocated = found.int8(row, allocated_column);
+    expect_rising(out.allocated);
     out.seen = parse_snapshot(found.bytes(row, snapshot_column));
     set_next(out.seen, found.int4(row, next_column));
     break;
@@ -320,6 +330,9 @@ swept_rows reader::sweep(std::uint16_t partition, std::int64_t after,
   impl_->expect_the_same();
   swept_rows out;
   out.rows = all_of(found);
+  // Only a sweep finds reissued ids, which are behind the cursor.
+  if (!out.rows.empty() && !at)
+    peek();
   out.upto = std::numeric_limits<std::int64_t>::max();
   for (int row = 0; row < found.size(); ++row)
     if (!found.null(row, walked_column))

@@ -143,6 +143,10 @@ public:
   /// predecessors.
   stream_places places(std::span<const stream_row> rows);
 
+  /// The `sequence_offset` of each, by id.
+  std::unordered_map<std::int64_t, std::int64_t>
+  sequence_offsets(std::span<const delivery> rows);
+
   /// Endpoints by key, deleted ones too; absent when there is no such row.
   /// A URL or header that can't be used leaves it without a target, and so do
   /// secrets of which none can be used; one that is sealed with a key that is

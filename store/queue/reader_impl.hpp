@@ -32,11 +32,15 @@ public:
   new_rows rows_seen(const pg::rows& found, const std::optional<position>& at);
   /// Throws when the connection is not the one of the last start.
   void expect_the_same();
+  /// Reconnects if ids went back, as when a dump is restored into a database
+  /// that is in use. The new connection then finds that the history has ended.
+  void expect_rising(std::int64_t allocated);
 
   pg::connection link;
   pg::connection writer;    ///< opened only for sequence numbers
   citus::workers workers;
   std::uint64_t opened = 0; ///< as of the last start
+  std::int64_t highest_allocated = 0;
 
   /// Builds endpoints of what a statement found, and notes which are locked.
   std::vector<endpoint_ptr> take(const pg::rows& found);

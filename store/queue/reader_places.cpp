@@ -1,3 +1,4 @@
+#include "store/history/history_watch.hpp"
 #include "store/queue/reader.hpp"
 #include "store/queue/reader_impl.hpp"
 #include "store/queue/stream_statements.hpp"
@@ -28,6 +29,10 @@ void number(pg::connection& link, std::span<const stream_row> rows,
                pg::params{}.add(partitions).add(ids).add(scopes).add(streams));
   for (int row = 0; row < found.size(); ++row)
     out[found.int8(row, 0)] = {found.int8(row, 1), found.int8(row, 2)};
+  if (const auto& history = link.where().history; history && found.size() > 0)
+    for (const auto& one : rows)
+      if (one.row.id == found.int8(0, 0))
+        history->note_number(one.scope, one.row.stream, found.int8(0, 1));
 }
 
 std::multimap<std::int64_t, std::int64_t>
@@ -121,6 +126,22 @@ stream_places reader::places(std::span<const stream_row> rows) {
   stream_places out;
   number(impl_->writer, rows, out);
   find_blockers(impl_->link, rows, out);
+  return out;
+}
+
+std::unordered_map<std::int64_t, std::int64_t>
+reader::sequence_offsets(std::span<const delivery> rows) {
+  pg::array partitions{pg::type::int2};
+  pg::array ids{pg::type::int8};
+  for (const auto& row : rows) {
+    partitions.int2(static_cast<std::int16_t>(row.home()));
+    ids.int8(row.id);
+  }
+  const auto found = impl_->link.run(statements::sequence_offsets,
+                                     pg::params{}.add(partitions).add(ids));
+  std::unordered_map<std::int64_t, std::int64_t> out;
+  for (int row = 0; row < found.size(); ++row)
+    out[found.int8(row, 0)] = found.int8(row, 1);
   return out;
 }
 

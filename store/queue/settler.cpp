@@ -54,12 +54,18 @@ pg::connection::options settler_options() {
           .settings = statements::settler_settings()};
 }
 
+/// An outcome from before a failover still counts if its delivery survived.
+database in_any_history(database where) {
+  where.outlives_history = true;
+  return where;
+}
+
 } // namespace
 
 class settler::impl {
 public:
   impl(database where, uuid node, std::string node_name, bool may_pack)
-      : link_{std::move(where), settler_options()},
+      : link_{in_any_history(std::move(where)), settler_options()},
         workers_{link_, settler_options()},
         node_{node},
         name_{std::move(node_name)},

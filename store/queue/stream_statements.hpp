@@ -55,4 +55,8 @@ inline constexpr pg::statement number_deliveries{"number_deliveries", R"(
 select * from postrider.number_deliveries($1::int2[], $2::int8[], $3::int8[],
                                           $4::int8[]))"};
 
+inline constexpr pg::statement sequence_offsets{"sequence_offsets", R"(
+select id, postrider.sequence_offset(home, id, 'infinity')
+from unnest($1::int2[], $2::int8[]) as w(home, id))"};
+
 } // namespace postrider::store::statements

@@ -23,7 +23,7 @@ void add_profile_headers(header_lines& out, const endpoint& to,
   };
   if (to.profile == "shop") {
     add("X-Shopware-Event-Id", event_id);
-    add("X-Shopware-Sequence", std::to_string(of.id));
+    add("X-Shopware-Sequence", std::to_string(of.global_sequence()));
     add("X-Shopware-Attempt", std::to_string(attempts_since_reset(of)));
   } else if (to.profile == "railhook-out") {
     const std::chrono::milliseconds time = now.time_since_epoch();

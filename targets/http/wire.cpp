@@ -119,7 +119,7 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
   add_webhook_headers(out, to, id, now, *event.payload);
   out.add_valid(prefix, "Event-Id", event_public_id(event.id));
   // Also validates the prefix: a bad one makes all of `out` unfit to be sent.
-  out.add(prefix, "Sequence", of.id);
+  out.add(prefix, "Sequence", of.global_sequence());
   out.add(prefix, "Attempt", attempts_since_reset(of));
   add_text(out, prefix, "Event-Type", event.type);
   if (!event.key.empty())
@@ -145,7 +145,7 @@ header_lines batch_headers(const targets::attempt_context& first,
   const std::string_view prefix = options.header_prefix;
   out.add("content-type", targets::batch_content_type(first.to));
   add_webhook_headers(out, first.to, id, first.now, body);
-  out.add(prefix, "Sequence", first.row.id);
+  out.add(prefix, "Sequence", first.row.global_sequence());
   out.add(prefix, "Attempt", attempts_since_reset(first.row));
   out.add("user-agent", options.user_agent);
   add_custom_headers(out, first.to, {}, prefix);

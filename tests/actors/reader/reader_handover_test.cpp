@@ -138,21 +138,6 @@ TEST_F(ReaderHandover, IsWaitedForWhereItFillsAGap) {
   EXPECT_EQ(world_.asked["read"], 0);
 }
 
-TEST_F(ReaderHandover, OfAServerThatWasLeftBehindIsNoWord) {
-  auto careful = options();
-  careful.overtaken = [](std::uint32_t timeline) { return timeline < 2; };
-  reader_ = keep(actors::spawn_reader(system, careful, store_));
-  own();
-  pass(100ms);
-  zero_.seen = {};
-  const auto id = add();
-  world_.table.remove(id); // the standby had not got it
-  batch_.timeline = 1;
-  hand_over();
-  pass(1s);
-  EXPECT_TRUE(zero_.seen.claimed.empty());
-}
-
 TEST_F(ReaderHandover, OfAPartitionThatIsDrivenElsewhereIsPassedBy) {
   const auto others = world_.add(3, 1);
   batch_.made.push_back({*world_.table.find(others), true});
