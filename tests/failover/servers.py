@@ -1,0 +1,142 @@
+"""PostgreSQL servers that can be copied, crashed and promoted.
+
+Postrider's role owns the database, is no superuser, and by default may not
+call pg_control_system(), as on some managed services.
+"""
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+from pathlib import Path
+
+import psycopg2
+
+from harness import poll, postrider, sql
+from postgres_server import PROGRAMS
+
+USER = "postgres" if os.getuid() == 0 else None
+
+
+def url(*folders, user="postrider"):
+    return f"host={','.join(map(str, folders))} user={user} dbname=app"
+
+
+class Server:
+    """Stopped until `start`. Without `copy_of` it is a new, migrated one."""
+
+    def __init__(self, case, copy_of=None, reveals_cluster=False):
+        self.folder = Path(case.enterContext(tempfile.TemporaryDirectory()))
+        self.admin = url(self.folder, user="postgres")
+        self.process = None
+        case.addCleanup(self.crash)
+        if USER:
+            shutil.chown(self.folder, USER)
+        if copy_of:
+            self.run("cp", "-a", copy_of.folder / "data", "data")
+            return
+        self.run(PROGRAMS / "initdb", "data", "--username=postgres",
+                 "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync")
+        self.start("postgres")
+        for statement in ("create role postrider_producer",
+                          "create role postrider login",
+                          "create database app owner postrider"):
+            sql(self.admin + " dbname=postgres", statement)
+        if not reveals_cluster:
+            self.sql("revoke all on function pg_control_system() from public")
+        postrider("migrate", "up", db=url(self.folder))
+        self.stop()
+
+    def run(self, *command):
+        subprocess.run(command, cwd=self.folder, user=USER, check=True,
+                       stdout=subprocess.DEVNULL)
+
+    def sql(self, statement, *values):
+        return sql(self.admin, statement, *values)
+
+    def value(self, statement, *values):
+        return self.sql(statement, *values)[0][0]
+
+    def start(self, database="app"):
+        path = self.folder / "log"
+        with path.open("a") as log:
+            self.process = subprocess.Popen(
+                [PROGRAMS / "postgres", "-D", "data", "-k", self.folder, "-F",
+                 "--listen_addresses=", "--wal_keep_size=64MB",
+                 "--shared_buffers=32MB"],
+                cwd=self.folder, user=USER, stdout=log, stderr=log)
+
+        def accepts():
+            assert self.process.poll() is None, path.read_text()
+            try:
+                return sql(f"{self.admin} dbname={database}", "select 1")
+            except psycopg2.OperationalError:
+                return False
+
+        assert poll(accepts)
+        return self
+
+    def stop(self, how=signal.SIGINT):
+        if self.process:
+            self.process.send_signal(how)
+            self.process.wait()
+            self.process = None
+
+    def crash(self):
+        self.stop(signal.SIGQUIT)
+
+    def configure(self, name, value):
+        self.sql(f"alter system set {name} = %s", value)
+        self.sql("select pg_reload_conf()")
+
+    def promote(self):
+        assert self.value("select pg_promote()")
+
+
+class Pair:
+    """A primary and its standby, and `address`, a link that can move."""
+
+    def __init__(self, case, synchronous=False, **options):
+        self.primary = Server(case, **options)
+        self.standby = Server(case, self.primary)
+        self.standby.run("touch", "data/standby.signal")
+        self.primary.start()
+        self.standby.start().configure(
+            "primary_conninfo", f"host={self.primary.folder} user=postgres")
+        self.catch_up()
+        if synchronous:
+            self.primary.configure("synchronous_standby_names", "*")
+            assert poll(lambda: self.primary.sql(
+                "select from pg_stat_replication where sync_state = 'sync'"))
+        self.host_list = url(self.primary.folder, self.standby.folder)
+        self.link = self.primary.folder / "address"
+        self.address = url(self.link)
+        self.point_at(self.primary)
+
+    def point_at(self, server):
+        new = self.link.with_name("new")
+        new.symlink_to(server.folder)
+        new.rename(self.link)
+        self.current = server
+
+    def catch_up(self):
+        position = self.primary.value("select pg_current_wal_flush_lsn()")
+        assert poll(lambda: self.standby.value(
+            "select pg_last_wal_receive_lsn() >= %s", position))
+
+    def cut(self):
+        """The standby gets no later write, and will draw the same numbers."""
+        # A sequence logs 32 values ahead, which a promoted standby skips.
+        for (name,) in self.primary.sql("""
+                select oid::regclass::text from pg_class
+                where relkind = 'S'"""):
+            self.primary.sql(f"""select nextval('{name}')
+                from generate_series(1, (select log_cnt from {name}))""")
+        self.catch_up()
+        self.standby.configure("primary_conninfo", "")
+        assert poll(lambda: not self.primary.sql("table pg_stat_replication"))
+
+    def fail_over(self):
+        self.primary.crash()
+        self.standby.promote()
+        self.point_at(self.standby)
