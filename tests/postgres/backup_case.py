@@ -14,7 +14,7 @@ from traffic import (TENANT, TYPES, Producer, Receiver, await_events, event_of,
                      over_http, over_sql, payload_of, producer_of, public_id,
                      type_of)
 
-ROLES, LOAD, SKIP_SEQUENCE, MIGRATE = commands("backup.md", "Restore")
+ROLES, LOAD, MIGRATE, DECLARE = commands("backup.md", "Restore")
 CONFIG = """
 node = {name = "a", threads = 1}
 api.listen = "127.0.0.1:0"
@@ -127,15 +127,14 @@ class ServerBackupCase(BackupCase):
 
     def check_restored(self, server):
         """The steps after the data is back, and their result."""
-        admin = as_administrator(server)
         db = make_dsn(server, dbname="app", user="postrider")
         self.assertEqual(
             value(db, "select count(owner) from postrider.partition"), 256)
-        shell(SKIP_SEQUENCE, self.folder, **admin)
-        shell(MIGRATE, self.folder, POSTRIDER_CONFIG=str(self.config),
-              POSTRIDER_STORAGE__URL=db, SHOP_URL=self.shop)
-        shell(*commands("backup.md", "Outbox sources"), self.folder,
-              BACKUP_TIME=self.backup_time, SOURCE_URL=self.shop)
+        shell(MIGRATE + DECLARE, self.folder, POSTRIDER_CONFIG=str(self.config),
+              POSTRIDER_STORAGE__URL=db, SHOP_URL=self.shop,
+              BACKUP_TIME=self.backup_time)
+        shell(*commands("failover.md", "Outbox sources"), self.folder,
+              MISSING_FROM=self.backup_time, SOURCE_URL=self.shop)
 
         restored = self.stored(db)
         self.assertLessEqual({*self.before, "scheduled-0"}, restored.keys())

@@ -1,5 +1,6 @@
 """A `serve --embedded` folder is restored as docs/backup.md describes."""
 import shutil
+import time
 import unittest
 
 from backup_case import CONFIG, BackupCase
@@ -10,8 +11,7 @@ from traffic import event_of
 
 class Embedded(BackupCase):
     def test_an_archive_of_the_folder_is_restored(self):
-        archive, extract, skip_sequence = commands("backup.md",
-                                                   "Embedded database")
+        archive, extract, declare = commands("backup.md", "Embedded database")
         self.folder.chmod(0o755)
         self.config.write_text(CONFIG + f'api.key_file = "{API_KEY}"')
         data = self.folder / "first"
@@ -30,6 +30,7 @@ class Embedded(BackupCase):
             self.assertIn("COPY postrider.delivery ", shell(
                 f"pg_dump --host={data}/run --username=postrider postrider",
                 self.folder))
+        backup_time = str(int(time.time()))
         shell(archive, self.folder, DIR=str(data))
         with node() as (api, _):
             lost = publish(api, range(10, 20))
@@ -42,7 +43,10 @@ class Embedded(BackupCase):
         self.receiver.behaviour = {}
         failure = len(self.receiver.requests)
         with node() as (api, _):
-            shell(skip_sequence, self.folder, DIR=str(data))
+            shell(declare, self.folder, DIR=str(data), BACKUP_TIME=backup_time)
+            self.assertTrue(poll(lambda: "may be missing" in api.log.read_text()
+                                 and api.request("GET", "/v1/nodes").status
+                                 == 200))
             new = publish(api, range(20, 30))
             self.operate(api, "resume")
             self.receiver.await_all(kept | new)
