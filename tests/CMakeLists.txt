@@ -144,6 +144,8 @@ foreach(script IN LISTS scripts)
       ${scheduling_busy_script})
   endif()
 endforeach()
+# With --long it fails over twenty times.
+set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
 # They run releases, which are not optimized, and with --long also build them.
 set_tests_properties(compatibility.upgrade compatibility.embedded_upgrade
   compatibility.open_circuit PROPERTIES TIMEOUT 1200)
