@@ -11,7 +11,7 @@ namespace {
 connection_user user_of_component(std::string_view component) {
   using need = connection_need;
   static const std::map<std::string_view, connection_user> users{
-      {"settle_store", {"settler", need::outcomes}},
+      {"settle_store", {"settler", need::outcomes, true}},
       {"read_store", {"reader", need::delivery, true}},
       {"health_store", {"health", need::delivery}},
       {"lease_store", {"leases", need::delivery}},

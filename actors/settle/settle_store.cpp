@@ -4,6 +4,7 @@
 #include "core/failpoint.hpp"
 
 #include <caf/actor_system.hpp>
+#include <caf/mailbox_element.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
@@ -39,6 +40,13 @@ struct settle_store_state {
     return batch;
   }
 
+  /// Keeps the connection open, so that a node learns that it lacks one before
+  /// it sends what it could not record.
+  settle_report connect() {
+    settler->settle({});
+    return {};
+  }
+
   settle_report settle(const settlement_list& given) {
     POSTRIDER_FAILPOINT("settle.before");
     const auto batch = without_stale_holds(given);
@@ -72,8 +80,22 @@ settle_store(metered_pointer<settle_store_actor, settle_store_state> self,
                                                 options.pack_successes);
   st.watch = {settle_store_state::name, options.log, options.counters};
   st.counters = options.counters;
+  const auto connect_in = [self](std::chrono::seconds pause) {
+    // Without a sender, so that the reply is dropped.
+    self->clock().schedule_message(
+        self->clock().now() + pause, caf::strong_actor_ptr{self->ctrl()},
+        caf::make_mailbox_element(nullptr, caf::make_message_id(), {},
+                                  atom::settle_v, settlement_list{}));
+  };
+  if (options.role != "api")
+    connect_in(std::chrono::seconds{0});
   return {
-      [&st](atom::settle, const settlement_list& batch) {
+      [&st, connect_in](atom::settle, const settlement_list& batch) {
+        if (batch.empty()) {
+          connect_in(std::chrono::seconds{1});
+          return st.watch.run<settle_report>(store_query::upkeep,
+                                             [&] { return st.connect(); });
+        }
         return st.watch.run<settle_report>(store_query::finish,
                                            [&] { return st.settle(batch); });
       },

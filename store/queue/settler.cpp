@@ -74,13 +74,17 @@ public:
   /// If a later statement of a batch fails, the rerun misses what the earlier
   /// ones committed. Those outcomes are still reported as hits, once.
   settled settle(std::span<const settlement> batch) {
+    if (batch.empty()) {
+      distributed_ = link_.distributed(); // connects
+      return {};
+    }
     unreported_.insert(committed_.begin(), committed_.end());
     committed_.clear();
     std::this_thread::sleep_until(paused_until_);
     const auto began = clock::now();
     auto out = write_batch(batch);
     // On Citus each batch costs a statement per shard, so small ones are paced.
-    if (!batch.empty() && batch.size() < large_batch && distributed_)
+    if (batch.size() < large_batch && distributed_)
       paused_until_ = clock::now()
                       + std::min<clock::duration>(3 * (clock::now() - began),
                                                   longest_pause);
