@@ -120,6 +120,8 @@ public:
   std::shared_ptr<outcome_watch> outcomes() const;
 
   const counters& state() const noexcept { return *counters_; }
+  /// For parts of the node that report into it.
+  const counters_ptr& shared_state() const noexcept { return counters_; }
   net::http_client_gauges connections() const;
   /// One for each HTTP loop; they live as long as the engine.
   std::vector<const net::http_client_meters*> loops() const;

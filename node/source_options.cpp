@@ -22,7 +22,8 @@ source_options(const config::config& from,
           .is_ready = std::move(is_ready),
           .log = std::move(log),
           .plan = source_plan(from),
-          .generation = [&engine] { return engine.history().generation; }};
+          .generation = [&engine] { return engine.history().generation; },
+          .counters = engine.shared_state()};
 }
 
 } // namespace postrider::app

@@ -17,6 +17,7 @@ connection_user user_of_component(std::string_view component) {
       {"lease_store", {"leases", need::delivery}},
       {"ingest_store", {"ingest", need::requests}},
       {"query_store", {"catalog", need::requests}},
+      {"source_supervisor", {"source leases", need::background}},
       {"listener", {"listener", need::background}},
       {"schedule_store", {"scheduler", need::background}},
       {"replay_store", {"replayer", need::background}},

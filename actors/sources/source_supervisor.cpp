@@ -102,7 +102,10 @@ bool source_supervisor::supervise(const source_plan& plan) {
       at = entries_.erase(at);
     }
     logged_error_.clear();
+    connection_.succeeded();
   } catch (const std::exception& error) {
+    if (const auto* from_store = dynamic_cast<const store::error*>(&error))
+      connection_.failed(*from_store);
     if (std::exchange(logged_error_, error.what()) != error.what())
       options_.log(level::warn, "source",
                    "cannot renew leases: " + logged_error_);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/connections/connection_report.hpp"
 #include "actors/sources/source_worker.hpp"
 #include "store/sources/source_store.hpp"
 
@@ -33,6 +34,7 @@ struct source_supervisor_options {
   source_plan plan;
   /// Workers are replaced when it changes: see `history_status::generation`.
   std::function<std::uint64_t()> generation = [] { return 0; };
+  counters_ptr counters = std::make_shared<actors::counters>();
 };
 
 /// One configured source as this node sees it.
@@ -80,6 +82,7 @@ private:
 
   source_supervisor_options options_;
   store::source_store store_;
+  connection_report connection_{"source_supervisor", options_.counters};
   std::map<std::string, entry> entries_; ///< used only by the thread
   std::string logged_error_;
   mutable std::mutex mutex_; ///< guards `options_.plan` and the members below

@@ -3,7 +3,8 @@ import signal
 import time
 import unittest
 
-from connection_case import SETTLED, TENANTS, Cluster
+import harness
+from connection_case import SETTLED, TENANTS, Cluster, Node
 
 
 class TwoNodes(Cluster):
@@ -62,6 +63,31 @@ class SoleNode(Cluster):
                 self.assertFalse(node.is_ready())
             self.wait_until_healthy()
             node.api.call(*request)
+
+    def test_the_connection_for_source_leases_is_named(self) -> None:
+        self.server.sql("""create table outbox (
+            position serial, id text primary key, type text, aggregateid text,
+            payload text, published_at timestamptz)""")
+        config = self.server.folder / "source.toml"
+        config.write_text(f"""
+            api = {{listen = "127.0.0.1:0", key_file = "{harness.API_KEY}"}}
+            admin.listen = "127.0.0.1:0"
+            storage.secret_key_file = "{harness.MASTER_KEY}"
+            [[source]]
+            name = "shop"
+            kind = "postgresql-outbox"
+            url_env = "SHOP_URL"
+            tenant = "red"
+            """)
+        node = Node("a", *self.enterContext(harness.serving(
+            [harness.BINARY, "serve", "--config", config],
+            harness.environment(self.url("a"))
+            | {"SHOP_URL": self.server.url})))
+        self.wait_for(lambda: "source leases" in self.connections(node),
+                      "the connection")
+        with self.refused(node, "source leases"):
+            self.wait_for(lambda: "source leases" in node.missing(), "the name")
+        self.wait_for(lambda: not node.missing(), "recovery")
 
     def test_retention_and_all_other_work_back_off(self) -> None:
         [node] = self.start("a")
