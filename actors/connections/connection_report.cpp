@@ -40,7 +40,8 @@ connection_report::~connection_report() {
 }
 
 void connection_report::check_backoff() const {
-  if (!is_listed_)
+  // Heartbeats pace themselves, and a stopping node has one try to leave.
+  if (!is_listed_ || user_.name == "leases")
     return;
   if (const auto cause = counters_->connections.backoff(
           this, std::chrono::steady_clock::now()))
