@@ -49,14 +49,14 @@ TEST(Hosts, TellTheirPorts) { // J-12
   EXPECT_EQ(database_ports("postgresql://[x/y"), ports{});
 }
 
-TEST(Hosts, TakeTurns) {
+TEST(Hosts, AreTriedOneByOne) {
   auto some = connection_settings("host=a,b,c port=1,2,3 dbname=x", "n");
-  some = rotated(std::move(some));
-  EXPECT_EQ(some.at("host"), "b,c,a");
-  EXPECT_EQ(some.at("port"), "2,3,1");
+  some = with_host(std::move(some), 1);
+  EXPECT_EQ(some.at("host"), "b");
+  EXPECT_EQ(some.at("port"), "2");
   auto same_port = connection_settings("host=a,b port=1 dbname=x", "n");
-  same_port = rotated(std::move(same_port));
-  EXPECT_EQ(same_port.at("host"), "b,a");
+  same_port = with_host(std::move(same_port), 1);
+  EXPECT_EQ(same_port.at("host"), "b");
   EXPECT_EQ(same_port.at("port"), "1");
 }
 
