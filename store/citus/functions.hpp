@@ -103,8 +103,7 @@ begin
 end $$;
 
 -- Deletes the deliveries that pass the fence, and returns their places in the
--- arrays. One statement for all would send every row to every shard. Nodes of
--- 0.2.0 call a form without the last two arrays, which their databases keep.
+-- arrays. One statement for all would send every row to every shard.
 create or replace function postrider.delete_settled(
   node uuid, partitions smallint[], epochs bigint[], ids bigint[],
   attempt_counts smallint[], endpoints bigint[], events uuid[])
@@ -137,9 +136,21 @@ begin
               as g(partition, id, attempts, n, target, subject)
       where d.partition = any(shard.homes) and d.partition = any(array[g.partition])
         and d.id = g.id and d.attempts = g.attempts
-        and (d.endpoint = g.target and d.event = g.subject) is true
+        and (d.endpoint = g.target and d.event = g.subject) is not false
       returning g.n, d.endpoint, d.event;
   end loop;
+end $$;
+
+-- For nodes of 0.2.0, which name no endpoints or events.
+create or replace function postrider.delete_settled(
+  node uuid, partitions smallint[], epochs bigint[], ids bigint[],
+  attempt_counts smallint[])
+returns table (place int, endpoint bigint, event uuid)
+language plpgsql
+set enable_hashjoin = on as $$
+begin
+  return query select * from postrider.delete_settled(
+    node, partitions, epochs, ids, attempt_counts, null, null);
 end $$;
 
 -- Likewise, asks each shard only for its own ids.
