@@ -146,7 +146,7 @@ void reader::impl::expect_the_same() {
 
 void reader::impl::expect_rising(std::int64_t allocated) {
   if (std::exchange(highest_allocated, allocated) <= allocated
-      || opened != link.opened())
+      || opened != link.opened() || !link.where().history)
     return;
   link.close();
   throw error{error::kind::transient, "the delivery ids were reset"};
