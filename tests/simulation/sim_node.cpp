@@ -49,6 +49,7 @@ root(actors::root_supervisor_actor::pointer self,
                   [=](const caf::error&) { done(false); });
         return true;
       },
+      [](atom::leave) {},
       [=](atom::wake) {
         if (node->reader)
           self->send(*node->reader, atom::wake_v);
