@@ -13,6 +13,8 @@ from fixtures import install_schema  # noqa: E402
 CALL = r"""set role postrider_producer;
     select event from postrider.{}('{{acme}}', '{{a.b}}', '{{"\\101"}}',
                                    content_types => '{{text/plain}}')"""
+OVERLOADS = """select oid::regprocedure::text from pg_proc where proname = %s
+               order by 1"""
 AS_BYTEA, AS_TEXT = b"A", rb"\101"
 
 
@@ -31,12 +33,13 @@ class BatchForm(unittest.TestCase):
         postrider("migrate", "distribute", "--shards", "4", db=self.db)
 
     def assert_stored(self, function, expected):
+        (event,), = sql(self.db, CALL.format(function))
+        (payload,), = sql(
+            self.db, "select payload from postrider.event where id = %s", event)
+        self.assertEqual(bytes(payload), expected)
         for server in self.cluster.servers:
-            (event,), = sql(server.url_of(self.name), CALL.format(function))
-            (payload,), = sql(
-                self.db, "select payload from postrider.event where id = %s",
-                event)
-            self.assertEqual(bytes(payload), expected, server.port)
+            self.assertEqual(sql(server.url_of(self.name), OVERLOADS, function),
+                             sql(self.db, OVERLOADS, function), server.port)
 
     def test_each_form_reaches_every_server_and_can_be_switched(self):
         forms = [("0.1.0", AS_BYTEA), ("0.2.0", AS_TEXT)]

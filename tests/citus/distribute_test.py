@@ -36,6 +36,8 @@ def new_database():
 class ReleasedDatabase(dump_test.Dump):
     """What the release stored is whole and usable on the workers."""
 
+    rewritten_column = "migration.least"  # keeps 0.1.0 from starting
+
     def create_database(self):
         self.name = new_database()
         return cluster.coordinator.url_of(self.name)

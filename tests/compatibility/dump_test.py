@@ -30,6 +30,7 @@ def verify_ed25519(public_key, message, signature):
 
 
 class Dump(unittest.TestCase):
+    rewritten_column = ""
     maxDiff = None
     release = RELEASES["0.1.0"]
 
@@ -58,11 +59,12 @@ class Dump(unittest.TestCase):
 
     def check_migration_keeps_every_row(self):
         queries = [query for query, in sql(self.db, """
-            select format('select row(%s)::text from postrider.%I',
+            select format('select row(%%s)::text from postrider.%%I',
                           string_agg(quote_ident(column_name), ', '),
                           table_name)
             from information_schema.columns where table_schema = 'postrider'
-            group by table_name""")]
+              and table_name || '.' || column_name <> %s
+            group by table_name""", self.rewritten_column)]
         before = {query: set(sql(self.db, query)) for query in queries}
         self.assertTrue(any(before.values()))
         self.migrate()
