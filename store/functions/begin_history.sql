@@ -16,7 +16,7 @@ begin
   insert into history (number, cause, cluster, objects, timeline, missing_from,
                        lost, sequence_offset)
   select max(h.number) + 1, cause, cluster, objects, timeline,
-         least(intact_until, undecided_from),
+         greatest(least(intact_until, undecided_from), '1970-01-01Z'),
          cause <> 'failover' or undecided_from is not null,
          max(h.sequence_offset)
   from history as h

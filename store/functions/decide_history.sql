@@ -34,8 +34,8 @@ begin
     -- It would not add the offset. It may still be reconnecting.
     when exists (select from node
                  where migrations < 85
-                   and -ms_until(heartbeat_at) < lease_ms
-                       * case latest.cause when 'declared' then 1 else 10 end)
+                   and lease_ms > -ms_until(heartbeat_at)
+                       / case latest.cause when 'declared' then 1 else 10 end)
     then 'older_nodes'
     else 'jumped' end;
   last_id := coalesce(pg_sequence_last_value('postrider.delivery_id'), 0);

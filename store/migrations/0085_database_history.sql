@@ -1,32 +1,36 @@
 -- One row for each period in which the database lost no committed transaction.
 -- The server's columns are null until a node has seen it, or if it does not tell.
 create table postrider.history (
-  number          bigint primary key,
+  number          bigint primary key check (number between 1 and 2147483647),
   id              uuid not null default gen_random_uuid(),
   cause           text not null,
   cluster         text,
   objects         text,
   timeline        bigint,
-  noticed_at      timestamptz not null default clock_timestamp(),
+  noticed_at      timestamptz not null default clock_timestamp()
+                  check (noticed_at between '1970-01-01Z' and '9999-01-01Z'),
   -- What was committed after this time in the previous history may be lost.
-  missing_from    timestamptz,
+  missing_from    timestamptz
+                  check (missing_from between '1970-01-01Z' and '9999-01-01Z'),
   -- Something is known to be lost; a node has found all of its own work.
   lost            boolean not null default false,
   confirmed       boolean not null default false,
   -- Null while the nodes that ran before are awaited.
-  outcome         text,
-  decided_at      timestamptz,
+  outcome         text check (outcome in ('intact', 'jumped', 'older_nodes')),
+  decided_at      timestamptz
+                  check (decided_at between '1970-01-01Z' and '9999-01-01Z'),
   last_delivery   bigint not null default 0,
   -- The sum of all jumps so far.
   sequence_offset bigint not null default 0
+                  check (sequence_offset between 0 and 281474976710656)
 );
 -- This may be a restored backup, so it starts when a node last did something.
 insert into postrider.history (number, cause, outcome, decided_at)
 select 1, 'install', 'intact', coalesce(
   greatest((select max(heartbeat_at) from postrider.node
-            where isfinite(heartbeat_at)),
+            where heartbeat_at between '1970-01-01Z' and now()),
            (select max(taken_at) from postrider.partition
-            where isfinite(taken_at))),
+            where taken_at between '1970-01-01Z' and now())),
   now());
 
 -- Each process counts its heartbeats here, and so notices when commits vanish.
@@ -35,15 +39,17 @@ create table postrider.history_witness (
   history        uuid not null,
   beats          bigint not null,
   -- 0 once it has stopped.
-  lease_ms       bigint not null,
-  seen_at        timestamptz not null default clock_timestamp(),
+  lease_ms       bigint not null check (lease_ms between 0 and 31536000000),
+  seen_at        timestamptz not null default clock_timestamp()
+                 check (seen_at between '1970-01-01Z' and '9999-01-01Z'),
   server_started timestamptz not null default pg_postmaster_start_time()
 ) with (fillfactor = 20, autovacuum_vacuum_scale_factor = 0,
         autovacuum_vacuum_threshold = 200);
 
 -- The history's offset when the stream was last numbered.
 alter table postrider.stream_counter
-  add column sequence_offset bigint not null default 0;
+  add column sequence_offset bigint not null default 0,
+  add check (sequence_offset between 0 and 281474976710656) not valid;
 
 -- Records that the database may have lost committed transactions, and returns
 -- the new row. All that was committed before `intact_until` is still there.
@@ -63,7 +69,7 @@ begin
   insert into history (number, cause, cluster, objects, timeline, missing_from,
                        lost, sequence_offset)
   select max(h.number) + 1, cause, cluster, objects, timeline,
-         least(intact_until, undecided_from),
+         greatest(least(intact_until, undecided_from), '1970-01-01Z'),
          cause <> 'failover' or undecided_from is not null,
          max(h.sequence_offset)
   from history as h
@@ -107,8 +113,8 @@ begin
     -- It would not add the offset. It may still be reconnecting.
     when exists (select from node
                  where migrations < 85
-                   and -ms_until(heartbeat_at) < lease_ms
-                       * case latest.cause when 'declared' then 1 else 10 end)
+                   and lease_ms > -ms_until(heartbeat_at)
+                       / case latest.cause when 'declared' then 1 else 10 end)
     then 'older_nodes'
     else 'jumped' end;
   last_id := coalesce(pg_sequence_last_value('postrider.delivery_id'), 0);
