@@ -37,7 +37,7 @@ class Asynchronous(Case):
                 tenants.remove("lost")
                 with frozen(dice.choice([[], [a], [a, b]])):
                     pair.fail_over()
-                    before = self.requests[:]
+                    promoted, before = time.monotonic(), self.requests[:]
                     for number in range(dice.randrange(3, 30)):
                         self.publish_in_sql(pair.address, dice.choice(tenants),
                                             f"early-{number}")
@@ -47,11 +47,7 @@ class Asynchronous(Case):
                 self.publish(b, "new", "second")
                 tenants.append("new")
                 self.await_more(40)
-            # A response from before the crash can be noted a moment after it.
-            later = self.accepted[self.accepted.index(
-                next(one for one in self.accepted if one[1] == "early-0")):]
-            later = [one for one in later if not any(
-                old.payload["key"] == one[1] for old in before)]
+            later = self.accepted_since(promoted)
             self.check_record(pair.standby, survivors + later)
             self.check_numbers_rise(before, later)
             self.assertEqual(pair.standby.sql(

@@ -28,12 +28,12 @@ class Restore(Case):
                 self.await_more(60)
                 before = self.requests[:]
                 restore()
+                restored = time.monotonic()
                 self.publish_in_sql(db, "ann", "early")
                 self.subscribe(b, "new")
                 self.publish(a, "new", "second")
                 self.await_more(20)
-            later = self.accepted[self.accepted.index(("new", "second")):]
-            later.append(("ann", "early"))
+            later = self.accepted_since(restored)
             self.check_record(server, survivors + later)
             self.check_numbers_rise(before, later)
             self.assertTrue(poll(lambda: changes_seen(admin)["lossy"]))

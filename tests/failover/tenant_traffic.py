@@ -71,6 +71,7 @@ class Case(unittest.TestCase):
         self.addCleanup(self.receiver.shutdown)
         self.requests = self.receiver.requests
         self.accepted = []  # of (tenant, key), in the order of the responses
+        self.begun = {}  # when each key's request began, on the monotonic clock
 
     def node(self, db, *settings):
         return node(db, *SETTINGS, *settings)
@@ -95,11 +96,17 @@ class Case(unittest.TestCase):
     def url(self, tenant, name):
         return f"http://127.0.0.1:{self.receiver.server_port}/{tenant}/{name}"
 
+    def accepted_since(self, moment):
+        """A response that came later can still be from the previous server."""
+        return [one for one in self.accepted if self.begun[one[1]] >= moment]
+
     def publish(self, api, tenant, key):
+        self.begun[key] = time.monotonic()
         self.insist(api, "POST", "/v1/events", event(tenant, key))
         self.accepted.append((tenant, key))
 
     def publish_in_sql(self, db, tenant, key):
+        self.begun[key] = time.monotonic()
         sql(db, "select from postrider.publish(%s, 'a.b', %s::text, key => %s)",
             tenant, json.dumps(event(tenant, key)["payload"]), key)
         self.accepted.append((tenant, key))
@@ -125,6 +132,7 @@ class Case(unittest.TestCase):
                     return
 
         def over_http(dice, tenant, key):
+            self.begun[key] = time.monotonic()
             if dice.choice(apis).request(
                     "POST", "/v1/events", event(tenant, key)).status == 201:
                 self.accepted.append((tenant, key))
