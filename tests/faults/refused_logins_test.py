@@ -57,9 +57,13 @@ class SoleNode(Cluster):
             with self.refused(node, name):
                 while time.monotonic() < began + 3:
                     self.assertEqual(node.api.request(*request).status, 503)
-                self.assertLess(self.refused_logins() - before,
-                                25 + 3 * (time.monotonic() - began))
+                logins = self.refused_logins() - before
+                limit = 25 + 3 * (time.monotonic() - began)
                 self.wait_for(lambda: name in node.missing(), "the name")
+                # The server does not log whose logins they were, and a
+                # connection that was not open yet is refused as well.
+                users = node.missing().partition(":")[0].split(", ")
+                self.assertLess(logins, limit * len(users), users)
                 self.assertFalse(node.is_ready())
             self.wait_until_healthy()
             node.api.call(*request)
