@@ -1,9 +1,8 @@
 #include "store/history/history.hpp"
 
-#include "cli/client/client_command.hpp"
+#include "cli/admin/database_command.hpp"
 #include "cli/client/output.hpp"
 #include "core/timestamp.hpp"
-#include "store/error.hpp"
 #include "store/migrator.hpp"
 
 namespace postrider::app {
@@ -68,34 +67,9 @@ int run_history_verb(const history_options& options, history_verb work) {
     return exit_config;
   if (config->storage.url.empty())
     throw failure{exit_config, "database not configured: set storage.url_file"};
-  try {
-    store::migrator{config->storage.url}.check();
-    work(options, config->storage.url);
-    return exit_done;
-  } catch (const store::error& fault) {
-    throw failure{fault.what_kind() == store::error::kind::transient
-                      ? exit_unreachable
-                      : exit_failed,
-                  fault.what()};
-  }
-}
-
-void add_history_verb(CLI::App& noun, action& chosen, const std::string& name,
-                      const std::string& description,
-                      const std::string& example, history_verb work) {
-  auto given = std::make_shared<history_options>();
-  auto* made = noun.add_subcommand(name, description);
-  made->footer("EXAMPLES\n  " + example);
-  add_config_option(*made, given->config);
-  made->add_flag("--json", given->json, "Print JSON");
-  if (work == declare)
-    made->add_option("--backup-time", given->backup_time,
-                     "When the backup began; by default the start of the "
-                     "previous history, which makes a larger jump")
-        ->type_name("TIME");
-  made->callback([&chosen, given, work] {
-    chosen = [given, work] { return run_history_verb(*given, work); };
-  });
+  store::migrator{config->storage.url}.check();
+  work(options, config->storage.url);
+  return exit_done;
 }
 
 } // namespace
@@ -103,17 +77,22 @@ void add_history_verb(CLI::App& noun, action& chosen, const std::string& name,
 void add_history(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "history",
                         "List and declare database failovers and restores");
-  add_history_verb(*noun, chosen, "list",
-                   "List failovers and restores, and from when events may be "
-                   "missing",
-                   "postrider history list --config postrider.toml",
-                   list_changes);
-  add_history_verb(*noun, chosen, "declare-restore",
-                   "Declare that the database was restored: running nodes drop "
-                   "their caches and sequence numbers jump",
-                   "postrider history declare-restore --backup-time "
-                   "2026-01-31T02:00:00Z",
-                   declare);
+  add_database_command<history_options>(
+      *noun, chosen, "list",
+      "List failovers and restores, and from when events may be missing",
+      "postrider history list --config postrider.toml",
+      [](const auto& given) { return run_history_verb(given, list_changes); });
+  const auto [command, options] = add_database_command<history_options>(
+      *noun, chosen, "declare-restore",
+      "Declare that the database was restored: running nodes drop their caches "
+      "and sequence numbers jump",
+      "postrider history declare-restore --backup-time 2026-01-31T02:00:00Z",
+      [](const auto& given) { return run_history_verb(given, declare); });
+  command
+      ->add_option("--backup-time", options->backup_time,
+                   "When the backup began; by default the start of the "
+                   "previous history, which makes a larger jump")
+      ->type_name("TIME");
 }
 
 } // namespace postrider::app

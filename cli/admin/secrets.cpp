@@ -1,7 +1,6 @@
-#include "cli/client/client_command.hpp"
+#include "cli/admin/database_command.hpp"
 #include "cli/client/output.hpp"
 #include "cli/client/work_progress.hpp"
-#include "store/error.hpp"
 #include "store/maintenance/resealing.hpp"
 #include "store/secrets/sealing.hpp"
 
@@ -29,14 +28,7 @@ int with_keys(const secrets_options& options, secrets_verb work) {
   if (url.empty() || keys.empty())
     throw failure{exit_config, "database or master key not configured: set "
                                "storage.url_file and storage.secret_key_file"};
-  try {
-    return work(options, url, store::box_of(keys));
-  } catch (const store::error& fault) {
-    throw failure{fault.what_kind() == store::error::kind::transient
-                      ? exit_unreachable
-                      : exit_failed,
-                  fault.what()};
-  }
+  return work(options, url, store::box_of(keys));
 }
 
 std::string_view meaning(const store::sealing_key& one) {
@@ -120,20 +112,15 @@ int reseal(const secrets_options& options, const std::string& url,
 void add_secrets_verb(CLI::App& noun, action& chosen, const std::string& name,
                       const std::string& description,
                       const std::string& example, secrets_verb work) {
-  auto given = std::make_shared<secrets_options>();
-  auto* made = noun.add_subcommand(name, description);
-  made->footer("EXAMPLES\n  " + example);
-  add_config_option(*made, given->config);
-  made->add_flag("--json", given->json, "Print JSON");
+  const auto [made, given] = add_database_command<secrets_options>(
+      noun, chosen, name, description, example,
+      [work](const auto& options) { return with_keys(options, work); });
   if (work == reseal) {
     made->add_option("--batch", given->batch, "Secrets per transaction")
         ->check(CLI::Range(1, 10'000))
         ->type_name("N");
     made->add_flag("-q,--quiet", given->quiet, "Do not show progress");
   }
-  made->callback([&chosen, given, work] {
-    chosen = [given, work] { return with_keys(*given, work); };
-  });
 }
 
 } // namespace
