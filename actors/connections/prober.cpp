@@ -1,6 +1,7 @@
 #include "actors/connections/prober.hpp"
 
 #include "actors/supervision/metered.hpp"
+#include "store/history/history_watch.hpp"
 #include "store/maintenance/login_probe.hpp"
 
 #include <caf/actor_system.hpp>
@@ -19,11 +20,20 @@ struct prober_state {
 
   explicit prober_state(pointer owner) : self{owner} {}
 
+  /// After a failover its logins fail by design, and a new prober runs.
+  bool is_replaced() const {
+    return options.database.history && options.database.history->has_ended();
+  }
+
   void round() {
+    if (is_replaced())
+      return;
     auto& board = options.counters->connections;
     const auto began = std::chrono::steady_clock::now();
     if (const auto users = board.probe_due(began); !users.empty()) {
       const auto refusal = store::probe_logins(options.database, users);
+      if (is_replaced())
+        return;
       board.probed(began, refusal, std::chrono::steady_clock::now());
     }
     log_change(board.status().cause);
