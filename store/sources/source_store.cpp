@@ -101,7 +101,12 @@ uuid random_owner_id() {
 
 struct shared_connection {
   explicit shared_connection(const database& where)
-      : link{where, {.application_name = "postrider source failures"}} {}
+      : link{where, {.application_name = "postrider source leases"}} {}
+
+  pg::rows run(const pg::statement& statement, const pg::params& given) {
+    const std::lock_guard lock{mutex};
+    return link.run(statement, given);
+  }
 
   std::mutex mutex;
   pg::connection link;
@@ -177,9 +182,8 @@ private:
   }
 
   pg::rows run(const pg::statement& statement, const pg::params& given) {
-    const std::lock_guard lock{connection_->mutex};
     try {
-      return connection_->link.run(statement, given);
+      return connection_->run(statement, given);
     } catch (const error& cause) {
       throw error{cause.what_kind(),
                   std::string{"Postrider's database: "} + cause.what()};
@@ -195,8 +199,7 @@ private:
 } // namespace
 
 struct source_store::impl {
-  pg::connection leases;
-  std::shared_ptr<shared_connection> failures;
+  std::shared_ptr<shared_connection> connection;
   std::string node_name;
   std::chrono::milliseconds lease;
   uuid owner = random_owner_id();
@@ -204,10 +207,8 @@ struct source_store::impl {
 
 source_store::source_store(const database& where, std::string node_name,
                            std::chrono::milliseconds lease)
-    : impl_{new impl{{where, {.application_name = "postrider source leases"}},
-                     std::make_shared<shared_connection>(where),
-                     std::move(node_name),
-                     lease}} {}
+    : impl_{new impl{std::make_shared<shared_connection>(where),
+                     std::move(node_name), lease}} {}
 
 source_store::~source_store() = default;
 
@@ -224,20 +225,20 @@ std::optional<source_lease> source_store::renew(const source_settings& source,
   status.retained_wal_bytes ? given.int8(*status.retained_wal_bytes)
                             : given.null();
   given.bytes(storable_message(status.error));
-  const auto rows = impl_->leases.run(renew_source, given);
+  const auto rows = impl_->connection->run(renew_source, given);
   if (rows.size() == 0)
     return std::nullopt;
   return source_lease{rows.int8(0, 0), rows.int8(0, 1), rows.int8(0, 2)};
 }
 
 void source_store::release(const std::string& source) {
-  impl_->leases.run(release_source,
-                    pg::params{}.bytes(source).id(impl_->owner));
+  impl_->connection->run(release_source,
+                         pg::params{}.bytes(source).id(impl_->owner));
 }
 
 std::unique_ptr<failure_log> source_store::failures(const std::string& source,
                                                     std::int64_t epoch) const {
-  return std::make_unique<stored_failures>(impl_->failures, source,
+  return std::make_unique<stored_failures>(impl_->connection, source,
                                            impl_->owner, epoch);
 }
 

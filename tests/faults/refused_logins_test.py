@@ -89,6 +89,11 @@ class SoleNode(Cluster):
             | {"SHOP_URL": self.server.url})))
         self.wait_for(lambda: "source leases" in self.connections(node),
                       "the connection")
+        self.server.sql("insert into outbox values (1, 'a', 'no type!')")
+        self.wait_for(lambda: self.server.sql("table postrider.source_failure"),
+                      "a failed row")
+        self.assertEqual({name for name in self.connections(node)
+                          if name.startswith("source ")}, {"source leases"})
         with self.refused(node, "source leases"):
             self.wait_for(lambda: "source leases" in node.missing(), "the name")
         self.wait_for(lambda: not node.missing(), "recovery")
