@@ -36,7 +36,15 @@ def new_database():
 class ReleasedDatabase(dump_test.Dump):
     """What the release stored is whole and usable on the workers."""
 
-    rewritten_column = "migration.least"  # keeps 0.1.0 from starting
+    rewritten_column = "migration.least"
+
+    def check_migration_keeps_every_row(self):
+        least = "select number, least from postrider.migration"
+        before = dict(sql(self.db, least))
+        super().check_migration_keeps_every_row()
+        after = dict(sql(self.db, least))
+        # The one change keeps 0.1.0 from starting.
+        self.assertEqual(after, after | before | {80: 80})
 
     def create_database(self):
         self.name = new_database()
