@@ -20,8 +20,8 @@ struct source_lease {
   std::int64_t failed_rows = 0;
 };
 
-/// One node's leases on sources, and their failed rows. Both use one connection,
-/// so a node that cannot record failed rows loses its leases. Throws `error`.
+/// One node's leases on sources, and their failed rows. Both use one
+/// connection, so a node that lacks it loses its leases. Throws `error`.
 class source_store {
 public:
   source_store(const database& where, std::string node_name,
