@@ -46,9 +46,12 @@ std::string attempts_of_event(std::string_view event, std::string_view first,
 std::string leading(std::string_view columns, std::string_view alias,
                     std::string_view condition, std::string_view order,
                     std::string_view rows) {
+  // Citus drops `with ties` on the workers, so there the order must be total.
   return fmt::format("(select {0} from postrider.packed_attempt {1} where {2} "
-                     "order by {1}.{3} fetch first ({4}) rows with ties)",
-                     columns, alias, condition, order, rows);
+                     "order by {1}.{3} /*citus: , {1}.delivery {4} */ "
+                     "fetch first ({5}) rows with ties)",
+                     columns, alias, condition, order,
+                     order.ends_with("desc") ? "desc" : "", rows);
 }
 
 } // namespace postrider::store::packs

@@ -16,6 +16,23 @@ LISTS = {"deliveries": (*SHARED, "event", "state", "attempt_gte", "include"),
          "dead-letters": (*SHARED, "include"),
          "events": ("tenant", "type", "since", "until")}
 
+# Two endpoints of one shard, whose packs hold more than a page or a replay step.
+LARGE_PACKS = """
+insert into postrider.tenant (id) values ('a');
+insert into postrider.endpoint (public_id, tenant, partition, url)
+select gen_random_uuid(), 'a', 7, 'https://127.0.0.1:1/'
+from generate_series(1, 2);
+insert into postrider.subscription (tenant, pattern, endpoint)
+select tenant, '*', id from postrider.endpoint;
+select from postrider.publish_many(array_fill('a'::text, '{2100}'),
+  array_fill('a.b'::text, '{2100}'), array_fill('{}'::bytea, '{2100}'));
+with gone as (delete from postrider.delivery returning *)
+insert into postrider.success
+select now(), id >> 12, endpoint, 1, partition, 204, 'first',
+       array_agg(id order by id), array_agg(event order by id), array_agg(0),
+       array_agg(0)
+from gone group by 2, 3, 5"""
+
 
 def in_hours(hours):
     return f"{datetime.now(UTC) + timedelta(hours=hours):%FT%TZ}"
@@ -66,12 +83,12 @@ def queries(endpoint, event):
                     f"{key}={value}&" for key, value in zip(chosen, taken))
 
 
-def results(api, path):
+def results(api, path, limit=10):
     """The rows of all pages, or the status of a refusal."""
     rows, cursor = [], ""
     while cursor is not None:
         response = api.request(
-            "GET", f"{path}limit=10{cursor and '&cursor='}{cursor}")
+            "GET", f"{path}limit={limit}{cursor and '&cursor='}{cursor}")
         if response.status != 200:
             return response.status
         rows += response.json()["data"]
@@ -95,6 +112,30 @@ class Lists(unittest.TestCase):
             for path in paths:
                 with self.subTest(path):
                     self.assertEqual(results(api, path), expected[path])
+
+    def test_lists_and_replays_skip_no_member_of_a_large_pack(self):
+        db = self.enterContext(CitusCluster(2, "fsync=off")).coordinator.url
+        postrider("migrate", "up", db=db)
+        sql(db, LARGE_PACKS)
+        paths = ["/v1/attempts?", "/v1/deliveries?", "/v1/deliveries?tenant=a&"]
+        with node(db, "node.role=api") as (api, _):
+            expected = {path: results(api, path, 250) for path in paths}
+        postrider("migrate", "distribute", "--shards", "4", db=db)
+        with node(db) as (api, _):
+            for path in paths:
+                with self.subTest(path):
+                    found = results(api, path, 250)
+                    self.assertEqual(len(found), 4200)
+                    self.assertTrue(found == expected[path])
+            for endpoint in api.call("GET", "/v1/endpoints")["data"]:
+                api.call("POST", f"/v1/endpoints/{endpoint['id']}/pause", {})
+            replay = api.call("POST", "/v1/replays", {
+                "filter": {"status": "succeeded", "tenant": "a"},
+                "rate_per_second": 10000})
+            self.assertTrue(poll(lambda: api.call(
+                "GET", f"/v1/operations/{replay['id']}")["state"] == "done"))
+        self.assertEqual(sql(db, "select count(*) from postrider.replayed"),
+                         [(4200,)])
 
 
 if __name__ == "__main__":
