@@ -2,6 +2,7 @@
 
 #include "actors/keeper.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace postrider::actors {
@@ -22,10 +23,13 @@ void node_state::drained(std::uint16_t partition) {
 void node_state::give(const lease_list& leases) {
   // A heartbeat that is on its way may still list them.
   meters().released.add(leases.size());
-  for (const auto& one : leases)
-    options.partition.log(level::info, name,
-                          "releasing the partition "
-                              + std::to_string(one.partition) + " lease");
+  unlogged_releases += leases.size();
+  const auto drains = [](const auto& one) { return one.second.draining; };
+  if (unlogged_releases > 0 && std::ranges::none_of(mine, drains))
+    options.partition.log(
+        level::info, name,
+        "releasing partition leases: "
+            + std::to_string(std::exchange(unlogged_releases, 0)));
   for (const auto& one : leases) {
     releasing.insert(one.partition);
     options.partition.flights->note_release(one);

@@ -118,6 +118,8 @@ struct node_state {
   std::string stuck;   ///< what stands still
   /// `stuck` is a missing connection, and partitions can still be drained.
   bool can_drain = false;
+  /// A handover is logged once, when its last partition has drained.
+  std::size_t unlogged_releases = 0;
   store::standing told = store::standing::working;
   bool stopping = false;
   bool left = false;

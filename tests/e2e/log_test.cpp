@@ -46,7 +46,7 @@ TEST(Log, TellsWhatHappenedAndNothingSecret) {
   const auto text = node.log();
   const auto lines = lines_of(text);
   EXPECT_TRUE(has(lines, "info", "acquired leases on"));
-  EXPECT_TRUE(has(lines, "info", "releasing the partition")); // a lease
+  EXPECT_TRUE(has(lines, "info", "releasing partition leases: 256"));
   EXPECT_TRUE(has(lines, "info", "ready"));
   EXPECT_TRUE(has(lines, "info", "draining"));
   EXPECT_TRUE(has(lines, "info", "stopped"));
