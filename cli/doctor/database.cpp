@@ -1,6 +1,7 @@
 #include "cli/doctor/database.hpp"
 
 #include "store/error.hpp"
+#include "store/history/history.hpp"
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/resealing.hpp"
 #include "store/migrator.hpp"
@@ -111,6 +112,18 @@ check_result check_batch_form(const std::string& url) {
           std::string{store::single_form_advice}};
 }
 
+check_result check_history(const std::string& url) {
+  const auto since = std::chrono::system_clock::now() - std::chrono::days{1};
+  for (const auto& one : store::list_histories(url))
+    if (one.cause != "install" && one.outcome != "intact"
+        && std::chrono::milliseconds{one.noticed_ms} > since.time_since_epoch())
+      return {"history", verdict::warn,
+              fmt::format("{} at {}: events after {} may be missing", one.cause,
+                          one.noticed_at, one.missing_from),
+              "postrider history list; see docs/failover.md"};
+  return {"history", verdict::ok, "no loss noticed in the last 24 hours"};
+}
+
 check_result check_partitions(const store::database_facts& found) {
   const auto days = found.days_ahead.value_or(-1);
   check_result out{"partitions", verdict::ok,
@@ -170,7 +183,8 @@ check_results check_database(const std::string& url,
     out.push_back(check_settings(found));
     out.push_back(check_connections(found));
     out.push_back(check_migrations(url));
-    if (out.back().what == verdict::ok)
+    const bool is_migrated = out.back().what == verdict::ok;
+    if (is_migrated)
       out.push_back(check_batch_form(url));
     if (!found.has_schema)
       return out;
@@ -178,6 +192,8 @@ check_results check_database(const std::string& url,
     out.push_back(check_grants(found));
     out.push_back(check_partitions(found));
     out.push_back(check_retention(found, kept));
+    if (is_migrated && found.missing_rights.empty())
+      out.push_back(check_history(url));
   } catch (const store::error& fault) {
     out.push_back({"database", verdict::fail, fault.what(),
                    fault.is_outage()
