@@ -49,21 +49,22 @@ class SoleNode(Cluster):
     def test_requests_back_off_and_an_idle_connection_recovers(self) -> None:
         [node] = self.start("a")
         event = {"tenant": TENANTS[0], "type": "ping", "payload": {}}
-        # Opens the connections that publishing needs besides its own.
+        # The server does not log whose logins it refuses, so every other
+        # connection must be open.
         node.api.call("POST", "/v1/events", event)
+        self.wait_for(lambda: {"retention", "tallies", "sampler"}
+                      <= self.connections(node), "the periodic work")
         for name, request in (("ingest", ("POST", "/v1/events", event)),
                               ("catalog", ("GET", "/v1/tenants"))):
             before, began = self.refused_logins(), time.monotonic()
             with self.refused(node, name):
                 while time.monotonic() < began + 3:
                     self.assertEqual(node.api.request(*request).status, 503)
-                logins = self.refused_logins() - before
-                limit = 25 + 3 * (time.monotonic() - began)
+                self.assertLess(self.refused_logins() - before,
+                                25 + 3 * (time.monotonic() - began),
+                                node.missing())
                 self.wait_for(lambda: name in node.missing(), "the name")
-                # The server does not log whose logins they were, and a
-                # connection that was not open yet is refused as well.
-                users = node.missing().partition(":")[0].split(", ")
-                self.assertLess(logins, limit * len(users), users)
+                self.assertIn(f"connection for {name}: ", node.missing())
                 self.assertFalse(node.is_ready())
             self.wait_until_healthy()
             node.api.call(*request)
