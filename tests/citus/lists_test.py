@@ -16,16 +16,16 @@ LISTS = {"deliveries": (*SHARED, "event", "state", "attempt_gte", "include"),
          "dead-letters": (*SHARED, "include"),
          "events": ("tenant", "type", "since", "until")}
 
-# Two endpoints of one shard, whose packs hold more than a page or a replay step.
+# Packs in one shard, with more ties than a page or a replay step has rows.
 LARGE_PACKS = """
 insert into postrider.tenant (id) values ('a');
 insert into postrider.endpoint (public_id, tenant, partition, url)
 select gen_random_uuid(), 'a', 7, 'https://127.0.0.1:1/'
-from generate_series(1, 2);
+from generate_series(1, 60);
 insert into postrider.subscription (tenant, pattern, endpoint)
 select tenant, '*', id from postrider.endpoint;
-select from postrider.publish_many(array_fill('a'::text, '{2100}'),
-  array_fill('a.b'::text, '{2100}'), array_fill('{}'::bytea, '{2100}'));
+select from postrider.publish_many(array_fill('a'::text, '{70}'),
+  array_fill('a.b'::text, '{70}'), array_fill('{}'::bytea, '{70}'));
 with gone as (delete from postrider.delivery returning *)
 insert into postrider.success
 select now(), id >> 12, endpoint, 1, partition, 204, 'first',
@@ -127,7 +127,7 @@ class Lists(unittest.TestCase):
                     found = results(api, path, 250)
                     self.assertEqual(len(found), 4200)
                     self.assertTrue(found == expected[path])
-            for endpoint in api.call("GET", "/v1/endpoints")["data"]:
+            for endpoint in results(api, "/v1/endpoints?"):
                 api.call("POST", f"/v1/endpoints/{endpoint['id']}/pause", {})
             replay = api.call("POST", "/v1/replays", {
                 "filter": {"status": "succeeded", "tenant": "a"},
