@@ -83,7 +83,7 @@ class Restore(Case):
         self.assertEqual(self.arrivals("refused"), [])
 
     def test_another_cluster_is_refused_until_a_restore_is_declared(self):
-        pair, other = Pair(self), Server(self).start()
+        pair, other = Pair(self), Server(self, cluster="other").start()
         with self.node(url(other.folder)) as (api, _):
             self.subscribe(api, "ann")
         with self.node(pair.address) as (api, admin):

@@ -3,11 +3,13 @@
 Postrider's role owns the database, is no superuser, and by default may not
 call pg_control_system(), as on some managed services.
 """
+import atexit
 import os
 import shutil
 import signal
 import subprocess
 import tempfile
+from functools import cache
 from pathlib import Path
 
 import psycopg2
@@ -22,30 +24,17 @@ def url(*folders, user="postrider"):
     return f"host={','.join(map(str, folders))} user={user} dbname=app"
 
 
-class Server:
-    """Stopped until `start`. Without `copy_of` it is a new, migrated one."""
+class Postgres:
+    """A server in a temporary folder, which `at_end` is told to remove."""
 
-    def __init__(self, case, copy_of=None, reveals_cluster=False):
-        self.folder = Path(case.enterContext(tempfile.TemporaryDirectory()))
+    def __init__(self, at_end):
+        self.folder = Path(tempfile.mkdtemp())
         self.admin = url(self.folder, user="postgres")
         self.process = None
-        case.addCleanup(self.crash)
+        at_end(shutil.rmtree, self.folder)
+        at_end(self.crash)
         if USER:
             shutil.chown(self.folder, USER)
-        if copy_of:
-            self.run("cp", "-a", copy_of.folder / "data", "data")
-            return
-        self.run(PROGRAMS / "initdb", "data", "--username=postgres",
-                 "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync")
-        self.start("postgres")
-        for statement in ("create role postrider_producer",
-                          "create role postrider login",
-                          "create database app owner postrider"):
-            sql(self.admin + " dbname=postgres", statement)
-        if not reveals_cluster:
-            self.sql("revoke all on function pg_control_system() from public")
-        postrider("migrate", "up", db=url(self.folder))
-        self.stop()
 
     def run(self, *command):
         subprocess.run(command, cwd=self.folder, user=USER, check=True,
@@ -63,7 +52,7 @@ class Server:
             self.process = subprocess.Popen(
                 [PROGRAMS / "postgres", "-D", "data", "-k", self.folder, "-F",
                  "--listen_addresses=", "--wal_keep_size=64MB",
-                 "--shared_buffers=32MB"],
+                 "--shared_buffers=32MB", "--wal_retrieve_retry_interval=50ms"],
                 cwd=self.folder, user=USER, stdout=log, stderr=log)
 
         def accepts():
@@ -93,6 +82,42 @@ class Server:
         assert self.value("select pg_promote()")
 
 
+@cache
+def migrated(reveals_cluster, cluster):
+    """A stopped server to copy. Each set of arguments is another cluster."""
+    server = Postgres(atexit.register)
+    server.run(PROGRAMS / "initdb", "data", "--username=postgres",
+               "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync",
+               "--wal-segsize=1")
+    server.start("postgres")
+    for statement in ("create role postrider_producer",
+                      "create role postrider login",
+                      "create database app owner postrider"):
+        sql(server.admin + " dbname=postgres", statement)
+    if not reveals_cluster:
+        server.sql("revoke all on function pg_control_system() from public")
+    postrider("migrate", "up", db=url(server.folder))
+    # They would be most of the files of each copy.
+    for name in "postgres", "template0", "template1":
+        server.sql(f"alter database {name} is_template false")
+        server.sql(f"drop database {name}")
+    server.stop()
+    return server
+
+
+class Server(Postgres):
+    """Stopped until `start`. Without `copy_of` it is a newly migrated one.
+
+    Those with the same options have the same system identifier.
+    """
+
+    def __init__(self, case, copy_of=None, reveals_cluster=False,
+                 cluster="usual"):
+        super().__init__(case.addCleanup)
+        original = copy_of or migrated(reveals_cluster, cluster)
+        self.run("cp", "-a", original.folder / "data", "data")
+
+
 class Pair:
     """A primary and its standby, and `address`, a link that can move."""
 
@@ -103,7 +128,8 @@ class Pair:
         self.primary.start()
         self.standby.start().configure(
             "primary_conninfo", f"host={self.primary.folder} user=postgres")
-        self.catch_up()
+        assert poll(lambda: self.primary.sql(
+            "select from pg_stat_replication where state = 'streaming'"))
         if synchronous:
             self.primary.configure("synchronous_standby_names", "*")
             assert poll(lambda: self.primary.sql(
@@ -121,8 +147,10 @@ class Pair:
 
     def catch_up(self):
         position = self.primary.value("select pg_current_wal_flush_lsn()")
+        # WAL that came with the copy does not count as received.
         assert poll(lambda: self.standby.value(
-            "select pg_last_wal_receive_lsn() >= %s", position))
+            """select greatest(pg_last_wal_receive_lsn(),
+                               pg_last_wal_replay_lsn()) >= %s""", position))
 
     def cut(self):
         """The standby gets no later write, and will draw the same numbers."""
