@@ -10,11 +10,12 @@ import unittest
 from collections import defaultdict
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from datetime import datetime, timedelta, timezone
 from email.message import Message
 
 import psycopg2
 
-from harness import node, poll, sql
+from harness import node, poll, postrider, sql
 
 SETTINGS = ("delivery.heartbeat=500ms", "delivery.lease=16s")
 MAX_EVENTS = 3000  # per producer
@@ -22,18 +23,23 @@ MAX_EVENTS = 3000  # per producer
 
 @dataclass
 class Request:
+    """One delivery's part of a request, which is all of it without `batch`."""
+
     tenant: str  # whose URL it reached
     path: str
     payload: dict
     headers: Message
     body: bytes
+    item: dict | None = None  # of a batch
     status: int = 0
 
     @property
     def id(self):
-        return self.headers["webhook-id"]
+        return self.item["id"] if self.item else self.headers["webhook-id"]
 
     def number(self, name):
+        if self.item and name != "Attempt":
+            return int(self.item[name.lower().replace("-", "_")])
         return int(self.headers[f"X-Postrider-{name}"])
 
 
@@ -42,11 +48,18 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        request = Request(self.path.split("/")[1], self.path, json.loads(body),
-                          self.headers, body)
-        self.server.requests.append(request)
-        request.status = self.server.respond(request)
-        self.send_response_only(request.status)
+        content = json.loads(body)
+        parts = ([(item["data"], item) for item in content]
+                 if "X-Postrider-Batch-Size" in self.headers
+                 else [(content, None)])
+        requests = [Request(self.path.split("/")[1], self.path, payload,
+                            self.headers, body, item)
+                    for payload, item in parts]
+        self.server.requests += requests
+        status = self.server.respond(requests[0])
+        for request in requests:
+            request.status = status
+        self.send_response_only(status)
         self.send_header("Content-Length", "0")
         self.end_headers()
 
@@ -64,6 +77,8 @@ class Receiver(http.server.ThreadingHTTPServer):
 
 
 class Case(unittest.TestCase):
+    settings = SETTINGS
+
     def setUp(self):
         self.receiver = self.enterContext(Receiver())
         threading.Thread(target=self.receiver.serve_forever,
@@ -72,9 +87,10 @@ class Case(unittest.TestCase):
         self.requests = self.receiver.requests
         self.accepted = []  # of (tenant, key), in the order of the responses
         self.begun = {}  # when each key's request began, on the monotonic clock
+        self.fields = defaultdict(dict)  # of each path's endpoint
 
     def node(self, db, *settings):
-        return node(db, *SETTINGS, *settings)
+        return node(db, *self.settings, *settings)
 
     def insist(self, api, method, path, body=None):
         """Repeats a request that gets 503, as a client does."""
@@ -87,6 +103,7 @@ class Case(unittest.TestCase):
         return response.json()
 
     def subscribe(self, api, tenant, name="a", **fields):
+        self.fields[f"/{tenant}/{name}"] = fields
         self.insist(api, "PUT", f"/v1/tenants/{tenant}", {})
         return self.insist(api, "POST", "/v1/endpoints", {
             "tenant": tenant, "types": ["*"], "stream_sequence": True,
@@ -96,19 +113,28 @@ class Case(unittest.TestCase):
     def url(self, tenant, name):
         return f"http://127.0.0.1:{self.receiver.server_port}/{tenant}/{name}"
 
+    def stream(self, request):
+        """The members of an order group share theirs, and its numbers."""
+        group = self.fields[request.path].get("order_group")
+        return f"{request.tenant}'s group {group}" if group else request.path
+
     def accepted_since(self, moment):
         """A response that came later can still be from the previous server."""
         return [one for one in self.accepted if self.begun[one[1]] >= moment]
 
-    def publish(self, api, tenant, key):
+    def publish(self, api, tenant, key, deliver_at=None):
         self.begun[key] = time.monotonic()
-        self.insist(api, "POST", "/v1/events", event(tenant, key))
+        self.insist(api, "POST", "/v1/events", event(tenant, key, deliver_at))
         self.accepted.append((tenant, key))
 
-    def publish_in_sql(self, db, tenant, key):
+    def publish_in_sql(self, db, tenant, key, deliver_at=None):
         self.begun[key] = time.monotonic()
-        sql(db, "select from postrider.publish(%s, 'a.b', %s::text, key => %s)",
-            tenant, json.dumps(event(tenant, key)["payload"]), key)
+        values = [tenant, json.dumps(event(tenant, key)["payload"]), key]
+        call = "select from postrider.publish(%s, 'a.b', %s::text, key => %s"
+        if deliver_at:
+            sql(db, call + ", deliver_at => %s)", *values, deliver_at)
+        else:
+            sql(db, call + ")", *values)
         self.accepted.append((tenant, key))
 
     def arrivals(self, key):
@@ -119,22 +145,26 @@ class Case(unittest.TestCase):
         return self.arrivals(key)[0]
 
     @contextmanager
-    def load(self, seed, apis, db, tenants):
-        """Publishes over HTTP and in SQL. `tenants` may change meanwhile."""
+    def load(self, seed, apis, db, tenants, scheduled=0):
+        """Publishes over HTTP and in SQL. `tenants` may change meanwhile.
+
+        `scheduled` is the share of events that are due within two seconds.
+        """
         stop = threading.Event()
 
         def produce(name, publish):
             dice = random.Random(f"{seed}{name}")
             for number in range(MAX_EVENTS):
+                due = dice.random() < scheduled and from_now(2 * dice.random())
                 with suppress(psycopg2.Error):
-                    publish(dice, dice.choice(tenants), f"{name}-{number}")
+                    publish(dice, dice.choice(tenants), f"{name}-{number}", due)
                 if stop.wait(0.03):
                     return
 
-        def over_http(dice, tenant, key):
+        def over_http(dice, tenant, key, due):
             self.begun[key] = time.monotonic()
-            if dice.choice(apis).request(
-                    "POST", "/v1/events", event(tenant, key)).status == 201:
+            if dice.choice(apis).request("POST", "/v1/events", event(
+                    tenant, key, due)).status == 201:
                 self.accepted.append((tenant, key))
 
         threads = [threading.Thread(target=produce, args=one) for one in (
@@ -155,9 +185,14 @@ class Case(unittest.TestCase):
         self.assertTrue(poll(lambda: len(self.accepted) >= goals[0]
                              and len(self.requests) >= goals[1]))
 
+    def await_drain(self, server):
+        self.assertTrue(poll(lambda: not server.sql("""
+            select from postrider.delivery
+            union all select from postrider.scheduled_delivery""")))
+
     def check_record(self, server, must_survive):
         """Compares each tenant's requests with the drained database."""
-        poll(lambda: not server.sql("table postrider.delivery"))
+        self.await_drain(server)
         self.assertEqual([one for one in self.requests
                           if one.payload["tenant"] != one.tenant], [])
         recorded, received = defaultdict(set), defaultdict(set)
@@ -184,7 +219,7 @@ class Case(unittest.TestCase):
             deliveries = defaultdict(set)
             first_attempts = set()
             for one in self.requests:
-                deliveries[one.path, one.number(name)].add(one.id)
+                deliveries[self.stream(one), one.number(name)].add(one.id)
                 if one.number("Attempt") == 0:
                     first_attempts.add((one.id, one.number(name)))
                 self.assertIn((one.id, one.number(name)), first_attempts,
@@ -200,24 +235,44 @@ class Case(unittest.TestCase):
         for name in "Sequence", "Stream-Sequence":
             highest = defaultdict(int)
             for one in before:
-                highest[one.path] = max(highest[one.path], one.number(name))
+                stream = self.stream(one)
+                highest[stream] = max(highest[stream], one.number(name))
             for one in later:
-                self.assertGreater(one.number(name), highest[one.path], name)
+                self.assertGreater(one.number(name), highest[self.stream(one)],
+                                   (name, one))
                 self.assertLess(one.number(name), 2 ** 49)
+
+    def check_order(self):
+        """Each stream's numbers first arrive in rising order."""
+        arrived = defaultdict(list)
+        for one in self.requests:
+            fields = self.fields[one.path]
+            if fields.get("ordering") != "none":
+                arrived[self.stream(one), "Stream-Sequence"].append(one)
+                if fields.get("commit_order"):
+                    arrived[self.stream(one), "Sequence"].append(one)
+        for (stream, name), requests in arrived.items():
+            numbers = list(dict.fromkeys(one.number(name) for one in requests))
+            self.assertEqual(numbers, sorted(numbers), (stream, name))
 
     def check_no_duplicate_or_gap(self):
         attempts = [(one.id, one.number("Attempt")) for one in self.requests]
         self.assertEqual(len(attempts), len(set(attempts)))
         numbers = defaultdict(set)
         for one in self.requests:
-            numbers[one.path].add(one.number("Stream-Sequence"))
-        for path, seen in numbers.items():
-            self.assertEqual(sorted(seen), list(range(1, len(seen) + 1)), path)
+            numbers[self.stream(one)].add(one.number("Stream-Sequence"))
+        for name, seen in numbers.items():
+            self.assertEqual(sorted(seen), list(range(1, len(seen) + 1)), name)
 
 
-def event(tenant, key):
+def event(tenant, key, deliver_at=None):
     return {"tenant": tenant, "type": "a.b", "id": key,
-            "payload": {"tenant": tenant, "key": key}}
+            "payload": {"tenant": tenant, "key": key},
+            **({"deliver_at": deliver_at} if deliver_at else {})}
+
+
+def from_now(seconds):
+    return (datetime.now(timezone.utc) + timedelta(seconds=seconds)).isoformat()
 
 
 def misbehave(request):
@@ -238,6 +293,18 @@ def changes_seen(admin):
     return {result: metric(
         admin, f'postrider_storage_history_changes_total{{result="{result}"}}')
         for result in ("intact", "lossy")}
+
+
+def await_history(db, cause):
+    """The last line of `history list`, once it has `cause` and an outcome."""
+    def decided():
+        last = json.loads(postrider("history", "list", "--json",
+                                    db=db))["data"][-1]
+        return last["cause"] == cause and last["outcome"] and last
+
+    found = poll(decided)
+    assert found, postrider("history", "list", db=db)
+    return found
 
 
 @contextmanager
