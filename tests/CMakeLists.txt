@@ -148,4 +148,4 @@ endforeach()
 set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
 # They run releases, which are not optimized, and with --long also build them.
 set_tests_properties(compatibility.upgrade compatibility.embedded_upgrade
-  compatibility.open_circuit PROPERTIES TIMEOUT 1200)
+  compatibility.open_circuit failover.older_release PROPERTIES TIMEOUT 1200)
