@@ -1,7 +1,7 @@
 // Signing in, keys with fewer scopes, the keyboard, and a server that fails.
 import assert from "node:assert/strict";
 import { loaded, press, scenario } from "./scenario.js";
-import { dashboardSuite, expectAccessible } from "./support.js";
+import { dashboardSuite, expectAccessible, until } from "./support.js";
 
 await dashboardSuite(async (suite) => {
   const { node, test } = suite;
@@ -100,6 +100,44 @@ await dashboardSuite(async (suite) => {
     await page.reload();
     const scheme = "getComputedStyle(document.documentElement).colorScheme";
     assert.equal(await page.evaluate(scheme), "dark");
+  });
+
+  await test("only a server that stays slow is asked less often", async (t) => {
+    const { page, open } = t;
+    const [shown] = (await node.call("GET", "/v1/nodes")).data;
+    await page.clock.install({ time: 0 });
+    await page.clock.pauseAt(Date.now());
+    // Each response waits for the test, which moves the clock meanwhile.
+    await page.addInitScript(`{
+      const real = fetch;
+      window.waiting = [];
+      window.fetch = (url, options) => url.endsWith("/v1/nodes")
+        ? new Promise((resolve) => waiting.push(resolve))
+        : real(url, options);
+    }`);
+    const waiting = () => page.evaluate("waiting.length");
+    await open("/nodes");
+    await page.reload(); // drops the overview's request
+    await until("the first request", waiting);
+
+    for (const [step, [tookMs, pauseMs]] of [
+      [4000, 5000],
+      [1000, 20_000],
+      [4000, 20_000],
+      [4000, 60_000],
+      [0, 5000],
+      [4000, 5000],
+    ].entries()) {
+      const name = `response ${step}`;
+      const body = JSON.stringify({ data: [{ ...shown, name }] });
+      await page.clock.runFor(tookMs);
+      await page.evaluate(`waiting.pop()(Response.json(${body}))`);
+      await page.getByText(name).waitFor();
+      await page.clock.runFor(pauseMs - 1);
+      assert.equal(await waiting(), 0, `too early after ${name}`);
+      await page.clock.runFor(1);
+      assert.equal(await waiting(), 1, `too late after ${name}`);
+    }
   });
 
   await test("a failing server is never called fine", async ({

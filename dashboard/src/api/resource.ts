@@ -18,8 +18,9 @@ export function refreshAll(): void {
   changes.value++;
 }
 
-// A slow request is repeated less often, which bounds the load that an open
-// page puts on a struggling database.
+// A request that is slow twice in a row is repeated less often, which bounds the
+// load that an open page puts on a struggling database. Once may be a hiccup of
+// the network or the browser, and must not leave the page stale.
 const idleFactor = 20;
 const maxDelayMs = 60_000;
 
@@ -44,6 +45,7 @@ export function useLoader<T>(
     if (key === null) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let running = new AbortController();
+    let previousMs = 0;
     const stop = () => {
       clearTimeout(timer);
       running.abort();
@@ -63,7 +65,9 @@ export function useLoader<T>(
       );
       if (signal.aborted) return;
       setState((old) => ({ ...(old.key === key && old), ...result, key }));
-      const delay = (performance.now() - started) * idleFactor;
+      const tookMs = performance.now() - started;
+      const delay = Math.min(tookMs, previousMs) * idleFactor;
+      previousMs = tookMs;
       timer = setTimeout(
         tick,
         Math.max(latest.current.refreshMs, Math.min(delay, maxDelayMs)),
