@@ -42,6 +42,9 @@ export function launchBrowser() {
  * Opens an empty page with storage of its own. `problems` collects uncaught
  * errors, CSP violations, native dialogs and requests to other `origins`, which
  * are blocked. `clicks()` resolves to the number of clicks since its last call.
+ *
+ * The page's stopwatch stands still, so it refreshes at its usual pace on a slow
+ * machine too. Otherwise it could wait for longer than a test does.
  */
 export async function newPage(browser, origins, options = {}) {
   const context = await browser.newContext({
@@ -65,8 +68,11 @@ export async function newPage(browser, origins, options = {}) {
   await context.exposeFunction("reportViolation", (text) =>
     problems.push(`CSP violation: ${text}`),
   );
+  // If its target has moved, Playwright stops a click at the window and repeats
+  // it. Only the one that counts reaches the document.
   await context.addInitScript(`
-    addEventListener("pointerdown", () => reportClick(), true);
+    performance.now = () => 0;
+    document.addEventListener("pointerdown", () => reportClick(), true);
     addEventListener("securitypolicyviolation", (event) =>
       reportViolation(event.violatedDirective + " " + event.blockedURI), true);`);
   const page = await context.newPage();
@@ -121,10 +127,14 @@ export async function expectAccessible(page, name) {
   }
   const before = page.viewportSize();
   await page.setViewportSize(phone);
-  await page
-    .waitForFunction(fitsViewport, null, { timeout: 5_000 })
-    .catch(() => assert.fail(`${page.url()} scrolls sideways on a phone`))
-    .finally(() => capture("phone"));
+  // Charts shrink a few frames later, however long a frame takes.
+  let fits = false;
+  for (let frame = 0; frame < 30 && !fits; frame++) {
+    await nextFrame();
+    fits = await page.evaluate(fitsViewport);
+  }
+  await capture("phone");
+  assert.ok(fits, `${page.url()} scrolls sideways on a phone`);
   await page.setViewportSize(before);
   await nextFrame();
 }

@@ -7,6 +7,23 @@ await dashboardSuite(async (suite) => {
   const { node, receiver, test } = suite;
   const given = scenario(suite);
   const worst = (page) => page.getByRole("table", { name: "Worst endpoints" });
+  // Nodes store their counts every few seconds, after the attempts themselves.
+  const untilFailureIsCounted = (id) =>
+    until("the failure to be counted", async () =>
+      (await node.call("GET", "/v1/overview")).worst.some(
+        (one) => one.id === id && one.failed_attempts > 0,
+      ),
+    );
+  // The charts also leave out the last step, which has not ended.
+  const untilCharted = (attempts) =>
+    until("the attempts to be charted", async () => {
+      const since = new Date(Date.now() - 15 * 60_000).toISOString();
+      const target = `/v1/series?metric=deliveries&step=10s&since=${since}`;
+      const { series } = await node.call("GET", target);
+      const counts = [series.succeeded, series.retried, series.failed];
+      const ended = counts.flatMap((values) => values.slice(0, -1));
+      return ended.reduce((sum, count) => sum + count) >= attempts;
+    });
 
   await test("a new installation says what to do", async ({ page, open }) => {
     await open();
@@ -40,6 +57,7 @@ await dashboardSuite(async (suite) => {
 
     await open("/?range=1h");
     await page.getByRole("link", { name: "1 endpoint suspended" }).waitFor();
+    await untilCharted(8);
     await press(page, "15m");
     const chart = (name) => page.getByRole("region", { name });
     await chart("Throughput").getByText("7 delivered").waitFor();
@@ -90,6 +108,7 @@ await dashboardSuite(async (suite) => {
       "the blocker",
       async () => (await given.health(id)).blocked_by,
     );
+    await untilFailureIsCounted(id);
 
     await open();
     await worst(page).getByRole("link", { name: "strict" }).click();
@@ -125,12 +144,7 @@ await dashboardSuite(async (suite) => {
     });
     receiver.respond("/hanging", "hang");
     await given.publish("hanging");
-    // After a slow response the page waits up to a minute before it refreshes.
-    await until("the failure to be counted", async () =>
-      (await node.call("GET", "/v1/overview")).worst.some(
-        (one) => one.id === id && one.failed_attempts > 0,
-      ),
-    );
+    await untilFailureIsCounted(id);
     await open();
     await page.getByText(/endpoints? failing most attempts/).waitFor();
     await worst(page).getByRole("link", { name: "hanging" }).click();

@@ -35,6 +35,13 @@ await dashboardSuite(async ({ node, receiver, test }) => {
     assert.match(problems.pop(), /^request to another host/);
   });
 
+  await test("a click that misses is not counted", async ({ page, clicks }) => {
+    const dodge = "this.onpointerover = null; this.style.marginTop = '200px'";
+    await page.goto(serve(`<button onpointerover="${dodge}">Go`));
+    await page.getByRole("button").click();
+    assert.equal(await clicks(), 1);
+  });
+
   await test("low contrast in the dark theme", async ({ page }) => {
     const dim = "@media (prefers-color-scheme: dark) { p { color: #eee } }";
     await page.goto(serve(`<style>${dim}</style><p>Some text</p>`));
