@@ -54,11 +54,19 @@ void arrival_ledger::check_order(const bench_arrival& one) {
   // The same one again is a duplicate and no matter of order.
   if (one.sequence < last.sequence) {
     ++totals_.inversions;
+    ++last.inversions;
     if (overtakings_.size() < most_overtakings)
       overtakings_.push_back({one.number, last.intended});
   }
   last.sequence = std::max(last.sequence, one.sequence);
   last.intended = std::max(last.intended, one.intended);
+}
+
+void arrival_ledger::excuse_inversion(std::size_t endpoint) {
+  if (auto& count = last_.at(endpoint).inversions; count > 0) {
+    --count;
+    --totals_.inversions;
+  }
 }
 
 void arrival_ledger::signature(bool good) {

@@ -52,6 +52,8 @@ public:
   void arrived(const bench_arrival& one);
   void foreign() { ++totals_.foreign; }
   void signature(bool good);
+  /// Takes one of the endpoint's inversions, if it has any, out of the totals.
+  void excuse_inversion(std::size_t endpoint);
   /// Latencies count from events that were meant to be sent from then on, and
   /// the pace from that moment; what was counted before is forgotten.
   void measure_from(std::int64_t moment);
@@ -84,6 +86,7 @@ private:
   struct endpoint_state {
     std::int64_t sequence = 0; ///< the highest so far
     std::int64_t intended = 0; ///< the latest so far
+    std::uint64_t inversions = 0;
   };
 
   std::vector<bool> seen_; ///< by number

@@ -32,11 +32,13 @@ std::optional<load_portion> load_plan::next() {
   load_portion one;
   one.first = first_ + at;
   one.count = std::min(portion_, events_ - at);
-  one.intended = rate_ > 0 ? start_
-                                 + static_cast<std::int64_t>(
-                                     static_cast<double>(at) * 1e6 / rate_)
-                           : monotonic_now();
+  one.intended = rate_ > 0 ? intended(at) : monotonic_now();
   return one;
+}
+
+std::int64_t load_plan::intended(std::uint64_t at) const {
+  return start_
+         + static_cast<std::int64_t>(static_cast<double>(at) * 1e6 / rate_);
 }
 
 bool load_plan::wait_for(const load_portion& one) const {

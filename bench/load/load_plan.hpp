@@ -27,6 +27,8 @@ public:
 
   /// Nothing once all were handed out, or after `end`.
   std::optional<load_portion> next();
+  /// When the event at this position of an open loop is due.
+  std::int64_t intended(std::uint64_t at) const;
   /// Waits for the moment of a portion; false after `end`.
   bool wait_for(const load_portion& one) const;
   void end() { ended_ = true; }

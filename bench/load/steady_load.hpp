@@ -32,6 +32,8 @@ public:
   std::int64_t measured() const noexcept { return measured_; }
   std::int64_t end() const noexcept { return end_; }
   std::uint64_t planned() const noexcept { return planned_; }
+  /// When its event at this position is due.
+  std::int64_t intended(std::uint64_t at) const { return plan_.intended(at); }
   const load_tally& tally() const noexcept { return tally_; }
   bool done() const { return http_ ? http_->done() : sql_->done(); }
   /// No more events; what is under way may end.

@@ -114,6 +114,16 @@ TEST(ArrivalLedger, KeepsTheOrderOfWhatItTurnedAway) {
   EXPECT_EQ(ledger.totals().inversions, 1U);
 }
 
+TEST(ArrivalLedger, ExcusesOneInversionOfOneEndpointAtATime) {
+  arrival_ledger ledger{2};
+  for (const int number : {3, 2, 1})
+    ledger.arrived(arrival(number, number));
+  ledger.excuse_inversion(1);
+  EXPECT_EQ(ledger.totals().inversions, 2U);
+  ledger.excuse_inversion(0);
+  EXPECT_EQ(ledger.totals().inversions, 1U);
+}
+
 TEST(ArrivalLedger, ForgetsEarlierLatenciesWhenAnotherPartBegins) {
   arrival_ledger ledger{1};
   ledger.arrived(arrival(1, 1));

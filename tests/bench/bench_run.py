@@ -6,16 +6,21 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from harness import BINARY, environment, migrated_database
+from harness import BINARY, environment, migrated_database, sql
 
 
 class BenchTest(unittest.TestCase):
-    def bench(self, *arguments, code=0):
-        """Returns the report, if one was written, and sets `self.output`."""
+    def bench(self, *arguments, code=0, prepare=""):
+        """Returns the report, if one was written, and sets `self.output`.
+
+        `prepare` is SQL to run on the database first.
+        """
         folder = self.enterContext(tempfile.TemporaryDirectory())
         url, report = Path(folder, "url"), Path(folder, "report.json")
         url.write_text(self.enterContext(migrated_database()))
         os.chmod(url, 0o600)
+        if prepare:
+            sql(url.read_text(), prepare)
         done = subprocess.run(
             [BINARY, "bench", *arguments, "--database-url-file", url,
              "--report", report],

@@ -5,6 +5,13 @@ import unittest
 from bench_run import BenchTest
 from https_test import NGINX
 
+SLOW_COMMITS = """
+create function sleep() returns trigger language plpgsql
+as 'begin perform pg_sleep(1); return null; end';
+create constraint trigger slow after insert on postrider.delivery
+initially deferred for each row when (new.id % 5 = 0) execute function sleep()
+"""
+
 
 class OriginsBenchmarkTest(BenchTest):
     def origins(self, *arguments, code=0):
@@ -23,6 +30,14 @@ class OriginsBenchmarkTest(BenchTest):
         self.assertGreater(further["facts"]["handshakes"], 0)
         self.assertEqual(further["facts"]["resumed"],
                          further["facts"]["handshakes"])
+
+    def test_concurrent_events_may_commit_in_any_order(self):
+        report = self.bench(
+            "origins", "--nginx", NGINX, "--origins", "2", "--by", "sql",
+            "--interval", "100ms", "--rounds", "9", "--max-memory", "100000",
+            prepare=SLOW_COMMITS)
+        self.assertEqual(report["phases"][-1]["count"], 18)
+        self.assertEqual(report["faults"], [])
 
     def test_too_much_memory_fails(self):
         report = self.origins("--by", "sql", "--max-memory", "1", code=8)

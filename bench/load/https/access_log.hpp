@@ -31,6 +31,9 @@ public:
 
   /// The next bytes of the log, which may end within a line.
   void read(std::string_view bytes);
+  void excuse_inversion(std::size_t endpoint) {
+    ledger_.excuse_inversion(endpoint);
+  }
 
   const arrival_totals& totals() const noexcept { return ledger_.totals(); }
   const tls_totals& tls() const noexcept { return tls_; }

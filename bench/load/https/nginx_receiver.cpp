@@ -127,7 +127,7 @@ std::string nginx_receiver::url(nginx_mode mode, std::size_t endpoint) const {
       addresses[endpoint % addresses.size()], ports_.at(mode), endpoint);
 }
 
-const access_log& nginx_receiver::log() {
+access_log& nginx_receiver::log() {
   check();
   std::array<char, 16 << 10> buffer{};
   for (file_.clear(); file_;) {

@@ -32,7 +32,7 @@ public:
   /// Endpoints are assigned to the addresses round-robin.
   std::string url(nginx_mode mode, std::size_t endpoint) const;
   /// Its requests so far, at most 5 ms late. Throws if nginx has exited.
-  const access_log& log();
+  access_log& log();
 
 private:
   void write_config() const;

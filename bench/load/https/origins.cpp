@@ -29,10 +29,7 @@ log_histogram arrival_latencies(std::istream& log,
                                 const steady_load& load) {
   using micros = std::chrono::duration<double, std::micro>;
   const auto now = micros{std::chrono::system_clock::now().time_since_epoch()};
-  const auto start =
-      now.count() - static_cast<double>(monotonic_now() - load.measured());
-  const auto step =
-      micros{options.interval}.count() / static_cast<double>(options.origins);
+  const auto boot = now.count() - static_cast<double>(monotonic_now());
   std::vector<std::size_t> rounds(options.origins);
   log_histogram latencies;
   log.clear();
@@ -40,11 +37,23 @@ log_histogram arrival_latencies(std::istream& log,
   for (std::string path; log >> seconds >> path;) {
     const auto origin = std::stoul(path.substr(path.rfind('/') + 1));
     const auto number = (rounds.at(origin)++ * options.origins) + origin;
-    const auto planned = start + (static_cast<double>(number) * step);
+    const auto planned = boot + static_cast<double>(load.intended(number));
     latencies.add(std::max<std::int64_t>(
         static_cast<std::int64_t>((seconds * 1e6) - planned), 0));
   }
   return latencies;
+}
+
+/// An event that is accepted only after the origin's next one was due is
+/// concurrent with it, and the two may commit in either order.
+void excuse_concurrent_events(access_log& log, const origins_options& options,
+                              const steady_options& how,
+                              const steady_load& load) {
+  for (std::uint64_t i = 0; i + options.origins < load.planned(); ++i) {
+    const auto next_due = load.intended(i + options.origins);
+    if (load.tally().accepted_at(how.first + i) >= next_due)
+      log.excuse_inversion((how.first + i) % options.origins);
+  }
 }
 
 } // namespace
@@ -90,6 +99,7 @@ bench_report bench_origins(bench_stage& stage, const origins_options& options) {
           return stage.wait_until_delivered(accepted, name);
         });
     const auto& sent = load.value(); // NOLINT(*-unchecked-optional-access)
+    excuse_concurrent_events(stage.nginx().log(), options, how, sent);
     how.first += sent.planned();
     judge_load(sent.tally(), name, report);
     if (const auto refused = sent.tally().counts().refused; refused > 0)
