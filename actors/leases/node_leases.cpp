@@ -138,7 +138,7 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
   note_return();
   options.partition.counters->others = got.live_nodes - 1;
   meters().renewed.add(got.held.size());
-  compare_clocks(got.clock_ahead);
+  compare_clocks(got);
   drop_lost(got.held);
   for (const auto& lease : got.held)
     if (!mine.contains(lease.partition)
@@ -171,14 +171,11 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
       .then([](int) {}, [](const caf::error&) {});
 }
 
-void node_state::compare_clocks(std::chrono::milliseconds ahead) {
+void node_state::compare_clocks(const store::heartbeat& got) {
+  const auto ahead = got.clock_ahead;
   auto& known = *options.partition.counters;
   known.clock_ahead = ahead.count();
-  known.database_clock =
-      std::chrono::duration_cast<std::chrono::microseconds>(
-          std::chrono::system_clock::now().time_since_epoch() - ahead
-          - std::chrono::steady_clock::now().time_since_epoch())
-          .count();
+  known.database_clock = got.database_clock.count();
   const auto now_judged = judge_clock(ahead);
   // A jump is told once, wherever it leads.
   if (now_judged == skew && judge_clock(ahead - told_ahead) == clock_skew::none)

@@ -54,7 +54,7 @@ struct node_state {
   void answered(time_point asked, store::standing how,
                 const store::heartbeat& got);
   void renewed(time_point asked, const store::heartbeat& got);
-  void compare_clocks(std::chrono::milliseconds ahead);
+  void compare_clocks(const store::heartbeat& got);
   void drop_lost(const lease_list& held);
   void balance(const store::heartbeat& got);
   void note_return();

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 
 namespace postrider {
@@ -19,6 +20,15 @@ constexpr clock_skew judge_clock(std::chrono::milliseconds ahead) {
   if (off > std::chrono::seconds{60})
     return clock_skew::too_large;
   return off > std::chrono::seconds{5} ? clock_skew::notable : clock_skew::none;
+}
+
+/// The least skew that fits a query which ended at `ours`, `took` that long on
+/// the monotonic clock, and saw `theirs`. The wall clock is read only once,
+/// because it may jump during the query.
+constexpr std::chrono::milliseconds
+least_skew(std::chrono::milliseconds ours, std::chrono::milliseconds took,
+           std::chrono::milliseconds theirs) {
+  return std::clamp(theirs, ours - took, ours) - theirs;
 }
 
 } // namespace postrider

@@ -2,6 +2,7 @@
 
 #include "core/failpoint.hpp"
 #include "core/supervision/caution.hpp"
+#include "core/supervision/clock_skew.hpp"
 #include "store/history/history_watch.hpp"
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
@@ -129,9 +130,15 @@ const char* as_claimed(const char* sql) {
   return sql;
 }
 
-std::chrono::milliseconds wall_clock() {
+void compare_clocks(std::chrono::steady_clock::time_point asked,
+                    std::chrono::milliseconds theirs, heartbeat& out) {
   using namespace std::chrono;
-  return floor<milliseconds>(system_clock::now().time_since_epoch());
+  const auto ours = floor<microseconds>(system_clock::now().time_since_epoch());
+  const auto now = steady_clock::now();
+  out.clock_ahead = least_skew(floor<milliseconds>(ours),
+                               ceil<milliseconds>(now - asked), theirs);
+  out.database_clock =
+      ours - out.clock_ahead - floor<microseconds>(now.time_since_epoch());
 }
 
 // A heartbeat that hangs has to be given up while there is time for another
@@ -224,20 +231,17 @@ heartbeat leases::beat(standing how, connection_need missing) {
   if (impl_->history)
     impl_->history->confirm(impl_->link, *impl_->server);
   return impl_->link.run([this, how, missing](pqxx::work& work) {
-    const auto before = wall_clock();
+    const auto asked = std::chrono::steady_clock::now();
     const auto rows = work.exec_params(
         as_claimed(beat_sql), impl_->node, impl_->name, impl_->lease_time,
         impl_->version, impl_->role, name_of(how), impl_->clock_ahead,
         calm_milliseconds, culprit_after, migrations().size(),
         impl_->role == "process", impairment_of(missing),
         how != standing::stalled);
-    const auto after = wall_clock();
     heartbeat out;
-    // The database looked at its clock somewhere in between.
-    const std::chrono::milliseconds theirs{rows[0]["clock"].as<std::int64_t>()};
-    out.clock_ahead = before > theirs  ? before - theirs
-                      : after < theirs ? after - theirs
-                                       : std::chrono::milliseconds{0};
+    compare_clocks(
+        asked, std::chrono::milliseconds{rows[0]["clock"].as<std::int64_t>()},
+        out);
     impl_->clock_ahead = out.clock_ahead.count();
     out.partitions = rows[0]["partitions"].as<int>();
     out.free = rows[0]["free"].as<int>();

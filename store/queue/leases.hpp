@@ -55,6 +55,8 @@ struct heartbeat {
   /// This node's wall clock less the database's, as far as the time that the
   /// answer took lets it be known.
   std::chrono::milliseconds clock_ahead{0};
+  /// The database's clock less this node's monotonic one.
+  std::chrono::microseconds database_clock{0};
 };
 
 /// Leases of one node, on a connection of its own. Throws `error`; not

@@ -7,10 +7,12 @@
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
+#include <pqxx/pqxx>
 
 #include <chrono>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -128,6 +130,19 @@ struct seen_attempts {
   }
 };
 
+void during_a_heartbeat(fault_bench& bench, const std::function<void()>& act) {
+  pqxx::connection link{bench.here().url()};
+  pqxx::work holder{link};
+  holder.exec("select from postrider.node for update");
+  EXPECT_TRUE(eventually([&] {
+    return bench.here().sql("select count(*) > 0 from pg_stat_activity where "
+                            "datname = current_database() and wait_event_type "
+                            "= 'Lock' and query like '%clock_ahead_ms%'")
+           == "t";
+  }));
+  act();
+}
+
 // F-01, TIME-02: the wall clock of a node jumps, under way, to where no clock
 // should be. What is due stays due, no time is negative or huge, and only
 // signatures follow the clock.
@@ -162,7 +177,7 @@ TEST(WrongClocks, ThatJumpMoveNothingThatIsDue) {
   // Back and forth by an hour and a day, to 2038 and to 2106.
   for (const long jump :
        {-3'600L, 3'600L, -86'400L, 380'000'000L, 2'540'000'000L, 0L}) {
-    clock.set(jump);
+    during_a_heartbeat(bench, [&] { clock.set(jump); });
     some(10);
     ++jumps;
     EXPECT_TRUE(eventually([&] { return told() == jumps; }))

@@ -19,5 +19,12 @@ TEST(ClockSkew, IsNotableAboveFiveSecondsAndTooLargeAboveSixty) {
   }
 }
 
+TEST(ClockSkew, IsTheLeastThatFitsTheQuery) {
+  for (const auto& during : {900ms, 950ms, 1'000ms})
+    EXPECT_EQ(least_skew(1'000ms, 100ms, during), 0ms);
+  EXPECT_EQ(least_skew(1'000ms, 100ms, 300ms), 600ms);
+  EXPECT_EQ(least_skew(1'000ms, 100ms, 1'300ms), -300ms);
+}
+
 } // namespace
 } // namespace postrider
