@@ -67,7 +67,8 @@ replay_query::replay_query(const replay_order& order, int looks, int takes)
 }
 
 // In the order of the deliveries that there were: what did not succeed, and
-// what ended at one endpoint, have indexes of their own.
+// what ended at one endpoint, have indexes of their own. `offset 0` keeps a
+// planner without statistics from repeating the lookups for every endpoint.
 void replay_query::by_delivery(const replay_order& order, int looks,
                                int takes) {
   const auto& of = order.of;
@@ -142,7 +143,8 @@ with looked as materialized (
 ), chosen as materialized (
   select l.delivery as ordinal, l.event, l.endpoint, {}
   from looked l
-  join postrider.endpoint e on e.id = l.endpoint
+  cross join lateral (select * from postrider.endpoint
+                      where id = l.endpoint offset 0) e
   left join postrider.endpoint_health h on h.endpoint = e.id
   left join lateral (select * from postrider.event_summary(l.event) v
                      where v.erased_at is null
