@@ -21,8 +21,7 @@ class ScheduleCase(OrderingCase):
     def schedule(self, *arguments, **fields):
         """Publishes over HTTP; returns the path of the only delivery."""
         event = self.post("/v1/events", self.body(*arguments, **fields))
-        delivery, = self.listed(f"event={event['id']}")
-        return f"/v1/deliveries/{delivery['id']}"
+        return self.api.only_delivery(event["id"])
 
     def get(self, path):
         return self.api.call("GET", path)

@@ -36,8 +36,7 @@ class Outcomes(unittest.TestCase):
         key = uuid.uuid4().hex
         sql(self.db, "select postrider.publish('t', %s, '1', %s)", name, key)
         event = self.get(f"/v1/events/{key}?tenant=t")["id"]
-        delivery, = self.get(f"/v1/deliveries?event={event}")["data"]
-        return f"/v1/deliveries/{delivery['id']}"
+        return self.api.only_delivery(event)
 
     def expect(self, expected, read):
         poll(lambda: read() == expected)

@@ -161,6 +161,21 @@ class Client:
         assert response.status < 300, f"{method} {path}: {response.body!r}"
         return response.json()
 
+    def only_delivery(self, event: str) -> str:
+        """Returns the path of the event's only delivery.
+
+        On Citus a list can miss or repeat a delivery that is changing state
+        (docs/citus.md), so there it is read until it has one row.
+        """
+        rows: list[Any] = []
+
+        def has_one_row() -> bool:
+            rows[:] = self.call("GET", f"/v1/deliveries?event={event}")["data"]
+            return len(rows) == 1
+
+        assert poll(has_one_row) if CITUS_WORKERS else has_one_row(), rows
+        return f"/v1/deliveries/{rows[0]['id']}"
+
 
 @contextmanager
 def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
