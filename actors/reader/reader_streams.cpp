@@ -98,7 +98,7 @@ delivery_list reader_state::take_passable() {
 }
 
 /// Adds what the database says about the row's stream. False if the row has
-/// been postponed again.
+/// been postponed again or given back.
 bool reader_state::place_in_stream(delivery& row, const endpoint_ptr& to,
                                    const contents& got, stream_screen& screen) {
   const auto found = got.places.find(row.id);
@@ -107,6 +107,12 @@ bool reader_state::place_in_stream(delivery& row, const endpoint_ptr& to,
   if (place.sequence != 0) {
     row.sequence = place.sequence;
     row.stream_order = place.stream_order;
+  }
+  // Numbering did not find it. If it still exists, it is read again.
+  if (to->stream_sequence && row.sequence == 0) {
+    window.give_back(row);
+    screen.upto.clear();
+    return false;
   }
   // `after` is still set if the row has waited for a predecessor before.
   const bool waited = std::exchange(row.after, place.after) != 0;

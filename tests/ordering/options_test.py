@@ -66,6 +66,23 @@ class Options(OrderingCase):
         self.wait_empty()
         self.assertEqual(self.sequences(), [(1, 1), (2, 2), (1, 1)])
 
+    def test_a_delivery_that_ends_before_it_is_numbered_is_not_sent(self):
+        self.endpoint(stream_sequence=True)
+        counter = self.transaction()
+        counter.cursor().execute("lock postrider.stream_counter")
+        self.send(1, 2, 3)
+        self.wait(lambda: sql(self.db, """
+            select from pg_stat_activity
+            where datname = current_database() and wait_event_type = 'Lock'
+              and application_name = 'postrider numbering'"""))
+        _, (second,), _ = sql(self.db,
+                              "select id from postrider.delivery order by id")
+        sql(self.db, "delete from postrider.delivery where id = %s", second)
+        counter.commit()
+        self.wait_empty()
+        self.assertEqual([(r.number, r.sequence) for r in self.requests],
+                         [(1, "1"), (3, "2")])
+
     def test_keys_from_a_header_or_the_payload_separate_streams(self):
         self.respond = lambda r: 500 if r.number == 1 else 204
         events = [{"tenant": "acme", "type": "a", "headers": {"X-Key": key},
