@@ -13,6 +13,7 @@ import subprocess
 import tempfile
 import threading
 import time
+import traceback
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
@@ -220,7 +221,8 @@ def serving(command: list[Any],
                 assert process.wait(TIMEOUT) == 0, "the node exited uncleanly"
         except BaseException:
             process.kill()
-            print(log.read_text())
+            # The cause comes first, in case the output is cut short.
+            print(traceback.format_exc(), log.read_text(), sep="\n")
             raise
 
 
