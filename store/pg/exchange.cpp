@@ -40,6 +40,7 @@ std::string one_line(const char* text) {
   std::string out{text == nullptr ? "" : text};
   while (!out.empty() && (out.back() == '\n' || out.back() == ' '))
     out.pop_back();
+  std::erase(out, '\t'); // libpq indents its hints
   std::replace(out.begin(), out.end(), '\n', ' ');
   return out;
 }

@@ -1,4 +1,5 @@
 #include "store/error.hpp"
+#include "store/pg/exchange.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/pg/snapshot.hpp"
 #include "store/queue/response_text.hpp"
@@ -7,6 +8,11 @@
 
 using namespace postrider;
 using namespace postrider::store;
+
+TEST(OneLine, JoinsIndentedLines) {
+  EXPECT_EQ(one_line("Connection refused\n\tIs the server running?\n"),
+            "Connection refused Is the server running?");
+}
 
 TEST(ResponseText, KeepsWellFormedTextAndReplacesTheRest) {
   EXPECT_EQ(response_text("caf\xc3\xa9 \xe2\x82\xac \xf0\x9f\x98\x80"),
