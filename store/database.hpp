@@ -39,6 +39,10 @@ struct database {
   bool stateless = false;
   /// For those who only look: a standby will do.
   bool standby_too = false;
+
+  bool is_bound_to_history() const noexcept {
+    return history && !outlives_history;
+  }
 };
 
 } // namespace postrider::store

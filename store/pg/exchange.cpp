@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cerrno>
 #include <poll.h>
+#include <string_view>
+#include <utility>
 
 namespace postrider::store {
 
@@ -32,6 +34,12 @@ bool poll_until(int socket, short events, steady_clock::time_point deadline) {
 bool is_good(const PGresult* result) {
   const auto status = PQresultStatus(result);
   return status == PGRES_TUPLES_OK || status == PGRES_COMMAND_OK;
+}
+
+bool ends_session(const PGresult* result) {
+  const char* severity =
+      PQresultErrorField(result, PG_DIAG_SEVERITY_NONLOCALIZED);
+  return severity != nullptr && std::string_view{severity} != "ERROR";
 }
 
 } // namespace
@@ -74,6 +82,31 @@ result_ptr exchange::ask(const char* sql) {
     if (!out || is_good(out.get()))
       out = std::move(one);
   return out;
+}
+
+result_ptr exchange::finish() {
+  flush();
+  auto out = next();
+  for (bool after_null = false;;) {
+    // Now, since libpq discards the message at a pipeline's next command.
+    if (ends_session(out.get()))
+      throw error{error::kind::transient,
+                  one_line(PQresultErrorMessage(out.get())),
+                  error_class::connection};
+    auto later = next();
+    if (PQresultStatus(later.get()) == PGRES_PIPELINE_SYNC) {
+      if (PQexitPipelineMode(link_) != 1)
+        broken();
+      return out;
+    }
+    if (!later && PQpipelineStatus(link_) == PQ_PIPELINE_OFF)
+      return out;
+    // One null follows each command of a pipeline; after two, no sync follows.
+    if (std::exchange(after_null, !later) && !later)
+      broken();
+    if (later && is_good(out.get()) && !is_good(later.get()))
+      out = std::move(later);
+  }
 }
 
 void exchange::wait(short events) {

@@ -25,6 +25,10 @@ public:
   /// Of some statements without parameters: sends them and returns the last
   /// result, or the first one that is a failure.
   result_ptr ask(const char* sql);
+  /// Sends what is queued and reads all its results. Returns the first failure,
+  /// which can be the commit's, or else the first result. A pipeline must end
+  /// with its only sync; the connection then leaves pipeline mode.
+  result_ptr finish();
 
 private:
   void wait(short events);

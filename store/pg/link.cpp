@@ -228,7 +228,7 @@ link greet(const database& where, const settings_map& all, int host,
   const auto server = accept_server(handle, *where.known, all, host);
   out.timeline = server.timeline;
   where.known->prefer_host(host);
-  if (where.history && !where.outlives_history)
+  if (where.is_bound_to_history())
     where.history->verify(server, [&](const std::string& sql) {
       const auto result = exchange{handle, greeting_time}.ask(sql.c_str());
       if (PQresultStatus(result.get()) != PGRES_TUPLES_OK)
@@ -239,7 +239,7 @@ link greet(const database& where, const settings_map& all, int host,
 }
 
 bool history_has_ended(const database& where) {
-  return where.history && !where.outlives_history && where.history->has_ended();
+  return where.is_bound_to_history() && where.history->has_ended();
 }
 
 } // namespace

@@ -15,6 +15,16 @@ namespace {
 // How often a statement is run that others have rolled back.
 constexpr int tries = 4;
 
+// A restore can replace the tables while connections stay open. So this is
+// described, not executed, between each statement and its commit. The regclass
+// makes PostgreSQL analyze it again once the table has changed, and a new table
+// has a new row type, which a prepared statement's result may not have. That
+// takes no lock and no further round trip.
+constexpr statement same_tables{
+    "same_tables",
+    "select 'postrider.migration'::regclass, null::postrider.migration"};
+constexpr std::string_view result_type_changed = "0A000";
+
 /// The connection's planner settings and lock timeout, for Citus workers.
 std::string shard_settings(const std::vector<std::string>& settings,
                            const database& where) {
@@ -39,6 +49,8 @@ void connection::connect() {
   prepared_.clear();
   link_ = open_link(where_, options_.application_name, options_.settings);
   ++opened_;
+  if (where_.is_bound_to_history())
+    prepare(same_tables);
 }
 
 bool connection::distributed() {
@@ -51,6 +63,9 @@ rows connection::run(const statement& what, const params& given) {
     try {
       return run_once(what, given);
     } catch (const error& fault) {
+      // The new connection finds out whether the history has ended.
+      if (fault.sqlstate() == result_type_changed)
+        connect();
       if (left == 0 || fault.what_remedy() != remedy::again)
         throw;
     }
@@ -85,9 +100,14 @@ rows connection::execute(const statement& what, const params& given) {
   const auto values = given.values();
   const auto lengths = given.lengths();
   const std::vector<int> formats(values.size(), 1);
-  if (PQsendQueryPrepared(link_.handle.get(), what.name, given.size(),
-                          values.data(), lengths.data(), formats.data(), 1)
-      != 1)
+  auto* handle = link_.handle.get();
+  if (PQenterPipelineMode(handle) != 1
+      || PQsendQueryPrepared(handle, what.name, given.size(), values.data(),
+                             lengths.data(), formats.data(), 1)
+             != 1
+      || (where_.is_bound_to_history()
+          && PQsendDescribePrepared(handle, same_tables.name) != 1)
+      || PQpipelineSync(handle) != 1)
     fail(nullptr);
   POSTRIDER_FAILPOINT(std::string{"pg.sent."} + what.name);
   return wait();
@@ -108,12 +128,7 @@ rows connection::wait() {
   exchange with{link_.handle.get(), where_.statement_timeout + where_.silence};
   rows out{nullptr};
   try {
-    with.flush();
-    out = rows{with.next().release()};
-    // If the commit fails, its error follows the statement's own result.
-    while (auto later = with.next())
-      if (out.good())
-        out = rows{later.release()};
+    out = rows{with.finish().release()};
   } catch (const error& fault) {
     if (fault.what_class() == error_class::timeout)
       cancel(where_, link_);

@@ -32,8 +32,8 @@ public:
   new_rows rows_seen(const pg::rows& found, const std::optional<position>& at);
   /// Throws when the connection is not the one of the last start.
   void expect_the_same();
-  /// Reconnects if ids went back, as when a dump is restored into a database
-  /// that is in use. The new connection then finds that the history has ended.
+  /// Reconnects if ids went back, as after a data-only restore into tables that
+  /// are in use. The new connection then finds that the history has ended.
   void expect_rising(std::int64_t allocated);
 
   pg::connection link;

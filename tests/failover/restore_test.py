@@ -7,7 +7,7 @@ import unittest
 from harness import BINARY, environment, poll, postrider
 from postgres_server import PROGRAMS
 from servers import Pair, Server, url
-from tenant_traffic import Case, changes_seen, misbehave
+from tenant_traffic import Case, changes_seen, frozen, misbehave
 
 
 class Restore(Case):
@@ -40,21 +40,34 @@ class Restore(Case):
 
     def test_a_dump_replaces_the_schema_while_connections_stay_open(self):
         server = Server(self, reveals_cluster=True).start()
-        dump = []
+        # A session looks for a deadlock only once, so a producer that has
+        # waited for over a second would block the restore for good.
+        server.sql("alter role postrider set lock_timeout = '5s'")
+        dumps = []
+        self.under_two_nodes(server, lambda: dumps.append(server.dump()),
+                             lambda: server.restore(dumps[0]))
 
-        def restore():
-            # Producers that hold a lock can deadlock with the drop.
-            return subprocess.run(
-                [PROGRAMS / "psql", "-1q", "-vON_ERROR_STOP=1", server.admin,
-                 "-c", "set deadlock_timeout = '1 min'",
-                 "-c", "drop schema postrider cascade", "-f", "-"],
-                input=dump[0], capture_output=True)
-
-        self.under_two_nodes(
-            server,
-            lambda: dump.append(subprocess.check_output(
-                [PROGRAMS / "pg_dump", "--schema=postrider", server.admin])),
-            lambda: self.assertEqual((done := restore()).returncode, 0, done))
+    def test_a_dump_is_noticed_before_the_next_heartbeat(self):
+        """Its endpoint has a cached id, and its delivery ids are no lower."""
+        server, other = (Server(self, reveals_cluster=True).start()
+                         for _ in range(2))
+        with self.node(url(other.folder)) as (api, _):
+            self.subscribe(api, "bea")
+        for number in range(3):
+            self.publish_in_sql(url(other.folder), "bea", f"restored-{number}")
+        survivors, dump = self.accepted[:], other.dump()
+        with self.node(url(server.folder), "delivery.heartbeat=10s",
+                       "delivery.lease=40s") as (api, _):
+            cached = self.subscribe(api, "ann")["id"]
+            self.publish(api, "ann", "first")
+            self.await_drain(server)
+            # So that the dump's endpoint does not have a later version.
+            api.call("PATCH", f"/v1/endpoints/{cached}", {"max_in_flight": 3})
+            self.assertTrue(poll(
+                lambda: "endpoint updated" in api.log.read_text()))
+            with frozen([api]):
+                server.restore(dump)
+            self.check_record(server, survivors)
 
     def test_a_disk_snapshot_comes_back_on_the_same_timeline(self):
         server = Server(self).start()

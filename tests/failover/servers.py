@@ -117,6 +117,22 @@ class Server(Postgres):
         original = copy_of or migrated(reveals_cluster, cluster)
         self.run("cp", "-a", original.folder / "data", "data")
 
+    def dump(self):
+        return subprocess.check_output(
+            [PROGRAMS / "pg_dump", "--schema=postrider", self.admin])
+
+    def restore(self, dump):
+        """Replaces the schema in one transaction; connections stay open.
+
+        The drop can deadlock with others, who must be the ones to give up.
+        """
+        subprocess.run(
+            [PROGRAMS / "psql", "-1q", "-vON_ERROR_STOP=1", self.admin,
+             "-c", "set deadlock_timeout = '2 min'",
+             "-c", "set client_min_messages = warning",
+             "-c", "drop schema postrider cascade", "-f", "-"],
+            input=dump, stdout=subprocess.DEVNULL, check=True)
+
 
 class Pair:
     """A primary and its standby, and `address`, a link that can move."""

@@ -42,6 +42,18 @@ TEST_F(Pg, ReportsACommitThatFailsAfterItsStatementSucceeded) {
   EXPECT_EQ(link.run({"rows", "table pg_temp.late"}, {}).size(), 0);
 }
 
+TEST_F(Pg, ReportsWhyTheServerClosedTheConnection) {
+  try {
+    link.run({"gone", "select pg_terminate_backend(pg_backend_pid())"}, {});
+    FAIL() << "the connection is still open";
+  } catch (const error& closed) {
+    EXPECT_EQ(closed.what_class(), error_class::connection);
+    EXPECT_NE(std::string{closed.what()}.find("administrator command"),
+              std::string::npos)
+        << closed.what();
+  }
+}
+
 TEST_F(Pg, CarriesArraysOfEachTypeWithNulls) {
   pg::array small{pg::type::int2};
   pg::array plain{pg::type::int4};
