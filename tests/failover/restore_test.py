@@ -43,9 +43,7 @@ class Restore(Case):
         # A session looks for a deadlock only once, so a producer that has
         # waited for over a second would block the restore for good.
         server.sql("alter role postrider set lock_timeout = '5s'")
-        dumps = []
-        self.under_two_nodes(server, lambda: dumps.append(server.dump()),
-                             lambda: server.restore(dumps[0]))
+        self.under_two_nodes(server, server.dump, server.restore)
 
     def test_a_dump_is_noticed_before_the_next_heartbeat(self):
         """Its endpoint has a cached id, and its delivery ids are no lower."""
@@ -55,7 +53,8 @@ class Restore(Case):
             self.subscribe(api, "bea")
         for number in range(3):
             self.publish_in_sql(url(other.folder), "bea", f"restored-{number}")
-        survivors, dump = self.accepted[:], other.dump()
+        survivors = self.accepted[:]
+        other.dump()
         with self.node(url(server.folder), "delivery.heartbeat=10s",
                        "delivery.lease=40s") as (api, _):
             cached = self.subscribe(api, "ann")["id"]
@@ -66,7 +65,7 @@ class Restore(Case):
             self.assertTrue(poll(
                 lambda: "endpoint updated" in api.log.read_text()))
             with frozen([api]):
-                server.restore(dump)
+                server.restore(other)
             self.check_record(server, survivors)
 
     def test_a_disk_snapshot_comes_back_on_the_same_timeline(self):

@@ -16,6 +16,7 @@ import psycopg2
 
 from harness import poll, postrider, sql
 from postgres_server import PROGRAMS
+from procedures import commands, shell
 
 USER = "postgres" if os.getuid() == 0 else None
 
@@ -117,21 +118,20 @@ class Server(Postgres):
         original = copy_of or migrated(reveals_cluster, cluster)
         self.run("cp", "-a", original.folder / "data", "data")
 
-    def dump(self):
-        return subprocess.check_output(
-            [PROGRAMS / "pg_dump", "--schema=postrider", self.admin])
+    def follow_manual(self, heading, folder, **variables):
+        shell(*commands("backup.md", heading), folder, PGHOST=str(self.folder),
+              PGUSER="postgres", **variables)
 
-    def restore(self, dump):
+    def dump(self):
+        self.follow_manual("Backup", self.folder)
+
+    def restore(self, dump_of=None):
         """Replaces the schema in one transaction; connections stay open.
 
         The drop can deadlock with others, who must be the ones to give up.
         """
-        subprocess.run(
-            [PROGRAMS / "psql", "-1q", "-vON_ERROR_STOP=1", self.admin,
-             "-c", "set deadlock_timeout = '2 min'",
-             "-c", "set client_min_messages = warning",
-             "-c", "drop schema postrider cascade", "-f", "-"],
-            input=dump, stdout=subprocess.DEVNULL, check=True)
+        self.follow_manual("Into the same database", (dump_of or self).folder,
+                           PGOPTIONS="-c deadlock_timeout=2min")
 
 
 class Pair:
