@@ -8,6 +8,7 @@ declare
   absent_until timestamptz;
   last_id bigint;
   result text;
+  jumped_offset numeric;
 begin
   select * into strict latest from history order by number desc limit 1;
   if latest.outcome is not null then
@@ -40,14 +41,22 @@ begin
     else 'jumped' end;
   last_id := coalesce(pg_sequence_last_value('postrider.delivery_id'), 0);
   -- The jump takes the oldest open delivery past every number that can have
-  -- been used, at a million a second and with a minute for clock differences.
-  -- It grows with time, so it also passes an earlier jump that was lost.
+  -- been used: a million a second from each known point, and a minute for clock
+  -- differences. It grows with time and counts no period twice, so it also
+  -- passes earlier jumps that were lost.
+  select last_id + max(known.reached + 1000000 * (60 + greatest(0, extract(
+           epoch from clock_timestamp() - greatest(known.at, latest.missing_from)))))
+  into jumped_offset
+  from (select h.sequence_offset, h.decided_at from history as h
+        where h.outcome is not null
+        union all
+        select w.reached, w.reached_at from history_witness as w
+        union all
+        select 0, null) as known(reached, at);
   update history
   set outcome = result, decided_at = clock_timestamp(), last_delivery = last_id,
       sequence_offset = case when result <> 'jumped' then sequence_offset
-        else least(2::numeric ^ 48, sequence_offset + last_id + 1000000 * (
-          60 + greatest(0, extract(epoch from clock_timestamp() - missing_from))))
-        end
+                        else least(2::numeric ^ 48, jumped_offset) end
   where number = latest.number
   returning * into latest;
   return latest;

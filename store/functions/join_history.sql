@@ -1,10 +1,12 @@
 -- Registers a node as a witness of the current history, which it begins if the
 -- server is not the recorded one or has lost what the node saw. `survived` says
 -- whether all that the node saw until `last_seen` is still there; both are null
--- for a node that has just started.
+-- for a node that has just started. Sequence numbers were at most `reached` when
+-- its previous history began, at `reached_at`; a restore can erase that history.
 create or replace function postrider.join_history(
   witness uuid, beats bigint, lease_ms bigint, cluster text, objects text,
-  timeline bigint, survived boolean, last_seen timestamptz)
+  timeline bigint, survived boolean, last_seen timestamptz, reached bigint,
+  reached_at timestamptz)
 returns postrider.history
 language plpgsql set search_path = postrider, pg_temp as $$
 #variable_conflict use_variable
@@ -22,7 +24,10 @@ begin
   elsif not survived and not exists (
       select from history as h
       where h.outcome is null
-         or h.outcome <> 'intact' and h.decided_at > last_seen) then
+         or h.outcome <> 'intact' and h.decided_at > last_seen
+            and (h.outcome <> 'jumped' or h.sequence_offset
+                 >= reached + 1000000 * extract(
+                      epoch from last_seen - greatest(reached_at, h.missing_from)))) then
     cause := 'rewind';
   end if;
   if cause is not null then
@@ -42,10 +47,12 @@ begin
       confirmed = h.confirmed or h.outcome is null and survived is true
   where h.number = latest.number and (h.outcome is null or h.objects is null);
 
-  insert into history_witness as w (id, history, beats, lease_ms)
-  values (witness, latest.id, beats, lease_ms)
+  insert into history_witness as w (id, history, beats, lease_ms, reached,
+                                    reached_at)
+  values (witness, latest.id, beats, lease_ms, reached, reached_at)
   on conflict on constraint history_witness_pkey do update
   set history = excluded.history, beats = excluded.beats,
+      reached = excluded.reached, reached_at = excluded.reached_at,
       seen_at = excluded.seen_at, server_started = excluded.server_started;
   latest := decide_history();
   if latest.outcome is not null then

@@ -69,7 +69,7 @@ std::string describe(const history& change) {
                         "running: upgrade them, then run `postrider history "
                         "declare-restore`"}
       : change.is_decided()
-          ? fmt::format("Sequence numbers continue from {}",
+          ? fmt::format("Sequence numbers continue above {}",
                         change.sequence_offset)
           : std::string{"Sequence numbers jump once all nodes have noticed"};
   return what

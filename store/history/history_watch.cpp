@@ -93,6 +93,8 @@ void history_watch::join(const database& where) {
     report = fmt::format("{}, '{}'", predecessor_->survived_sql(),
                          predecessor_->seen_at_);
     beats += predecessor_->beats_;
+    earlier_ = predecessor_->decided_ ? *predecessor_->current_
+                                      : predecessor_->earlier_;
   }
   session link{where, "postrider janitor"};
   const auto joined = link.run([&](pqxx::work& work) {
@@ -106,10 +108,12 @@ void history_watch::join(const database& where) {
                         options_.lease.count());
     return work.exec(fmt::format(
         "select clock_timestamp() as seen_at, h.decided_at >= now() as fresh, "
-        "{} from postrider.join_history('{}', {}, {}, {}, {}) h",
+        "{} from postrider.join_history('{}', {}, {}, {}, {}, {}, "
+        "to_timestamp({} / 1000.0)) h",
         history_columns, to_string(options_.witness), beats,
-        options_.lease.count(), server_literals(where.known->current()),
-        report));
+        options_.lease.count(), server_literals(where.known->current()), report,
+        earlier_.sequence_offset + earlier_.last_delivery,
+        earlier_.noticed_ms));
   });
   predecessor_.reset();
   {

@@ -104,6 +104,7 @@ private:
   std::atomic<std::int64_t> sequence_offset_{0};
   std::atomic<std::int64_t> last_delivery_{0};
   std::shared_ptr<history_watch> predecessor_; ///< used only by `join`
+  history earlier_; ///< the process's last decided one before this; from `join`
 
   mutable std::mutex mutex_; ///< guards the members below
   std::optional<history> current_;
