@@ -70,8 +70,6 @@ void stall_in_the_gap(const gap_case& what) {
   for (int i = 0; i < 20; ++i)
     EXPECT_TRUE(bench.insist(fmt::format("k{}", i)));
   EXPECT_TRUE(bench.drained()) << first.log();
-  bench.producer().write_durably(
-      mark_line{"pause", "n1", from, ledger_now(), 0});
   // Its loop turns again, and what it held back is given up.
   EXPECT_TRUE(eventually(
       [&] {
@@ -79,6 +77,9 @@ void stall_in_the_gap(const gap_case& what) {
       },
       30s))
       << first.log();
+  // Only now: the other node can drain the queue long before the stall ends.
+  bench.producer().write_durably(
+      mark_line{"pause", "n1", from, ledger_now(), 0});
   const auto verdicts = bench.judge();
   EXPECT_TRUE(holds(verdicts)) << bench.said();
   const auto repeats = number_of(verdicts, "I2", "U2");
