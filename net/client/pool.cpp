@@ -80,6 +80,8 @@ bool pool::serve(exchange_ptr& work) {
 }
 
 void pool::serve_waiting() {
+  if (!waiting_.empty())
+    discount_stall(steady::now());
   while (!waiting_.empty() && serve(waiting_.front()))
     waiting_.pop_front();
 }

@@ -36,8 +36,8 @@ public:
   /// Before many are submitted: hears what has come for those that are idle.
   void look() { ready_.poll(); }
   /// If the event loop is running late, extends the deadlines of requests that
-  /// are still connecting by the delay, so that they are not sent with their
-  /// timeout already spent.
+  /// are connecting or queued by the delay, so that they are not sent with
+  /// their timeout already spent.
   void discount_stall(steady::time_point now);
   /// Ends every request and closes every connection; later ones are cancelled.
   void shut_down();

@@ -42,6 +42,11 @@ void pool::discount_stall(steady::time_point now) {
       until += stall;
     }
   }
+  for (const auto& each : waiting_)
+    each->deadline += stall;
+  for (const auto& [where, each] : http2_origins_)
+    for (const auto& session : each.sessions)
+      session->extend_queued_deadlines(stall);
 }
 
 void pool::tick() {

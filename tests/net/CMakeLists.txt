@@ -15,8 +15,8 @@ postrider_test(net_client_test UNITE LABEL unit SHARDS 4
 # or of as many connections as requests.
 postrider_test_over_http2(net_client_test LABEL unit
   TESTS HttpClient.* HttpClientCases.* HttpClientDeadline.* HttpClientIdentity.*
-    HttpClientPool.* HttpClientProxy.* HttpClientSettings.* HttpClientTls.*
-    HttpClientToken.* IdleTlsLimit.*
+    HttpClientPool.* HttpClientProxy.* HttpClientSettings.* HttpClientStall.*
+    HttpClientTls.* HttpClientToken.* IdleTlsLimit.*
   EXCEPT *Unasked* *OnceAByteHasCome *PeerSpeaksNoTls *AThousandAtOnce*
     *IsResetAtOnce HttpClientPool.NeverFailsOnAStaleConnection)
 

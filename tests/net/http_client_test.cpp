@@ -148,36 +148,6 @@ TEST(HttpClient, EndsASilentResponseAtTheDeadline) { // 6.3 rows 15, 25, 28
   }
 }
 
-// An answer that came in time is no timeout, though its loop saw to something
-// else until after the deadline.
-TEST(HttpClient, ReadsWhatHasComeBeforeItCallsAnAnswerLate) {
-  receiver there{[](const arrival& got) -> script {
-    const auto wait = got.target == "/first"    ? 0ms
-                      : got.target == "/second" ? 50ms
-                                                : 300ms;
-    return {pause(wait), write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"),
-            keep};
-  }};
-  http_client client{loopback_allowed()};
-  // The first holds the loop up until its clock and the second answer are due
-  // in one turn; the second, which comes first there, until the third is past
-  // its time.
-  const auto hold_up = [&](const char* target, std::chrono::milliseconds time) {
-    client.send(request_to(there.url(target)), [time](const attempt_result&) {
-      std::this_thread::sleep_for(time);
-    });
-  };
-  auto third = request_to(there.url("/third"));
-  third.timeout = 600ms;
-  std::promise<attempt_result> result;
-  client.send(std::move(third),
-              [&](attempt_result got) { result.set_value(std::move(got)); });
-  hold_up("/second", 700ms);
-  hold_up("/first", 150ms);
-  const auto got = result.get_future().get();
-  EXPECT_EQ(got.status, 200) << to_string(got.error);
-}
-
 TEST(HttpClient, EndsARequestThatIsNotReadAtTheDeadline) {
   receiver::options early;
   early.answer_after_head = true;

@@ -54,6 +54,11 @@ void session::start(exchange_ptr work) {
                     });
 }
 
+void session::extend_queued_deadlines(steady::duration by) {
+  for (const auto& each : queue_)
+    each.work->deadline += by;
+}
+
 void session::ready(bool ended) {
   if (closed_)
     return;

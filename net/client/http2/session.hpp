@@ -39,6 +39,7 @@ public:
   /// Queues the request. All that one turn of the loop queues is written
   /// together, after that turn.
   void start(exchange_ptr work);
+  void extend_queued_deadlines(steady::duration by);
 
   void ready(bool ended) override;
   bool idle() const override { return idle_; }

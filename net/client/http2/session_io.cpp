@@ -97,6 +97,7 @@ bool session::open_next() {
     return false;
   const auto next = queue_.begin();
   const auto now = steady::now();
+  owner_.discount_stall(now);
   if (too_late(next->work->request, now)) {
     finish(next, attempt_error::cancelled);
     return true;
