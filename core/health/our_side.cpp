@@ -57,9 +57,12 @@ void our_side::answered(time_point at) {
     return;
   }
   // All partitions write here: seldom, so that they don't wait for each other.
-  const auto seen = answered_.load(std::memory_order_relaxed);
-  if (seen == never || at - time_point{time_point::duration{seen}} >= grain)
-    answered_.store(at.time_since_epoch().count(), std::memory_order_relaxed);
+  // A thread that was preempted must not set the time back.
+  auto seen = answered_.load(std::memory_order_relaxed);
+  while (seen == never || at - time_point{time_point::duration{seen}} >= grain)
+    if (answered_.compare_exchange_weak(seen, at.time_since_epoch().count(),
+                                        std::memory_order_relaxed))
+      return;
 }
 
 // Only before an outage: in one, an answer goes to the rules itself, and one
