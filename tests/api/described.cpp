@@ -7,12 +7,17 @@
 #include <valijson/validator.hpp>
 
 #include <algorithm>
+#include <map>
 
 namespace postrider::testing {
 
 namespace {
 
 using nlohmann::json;
+
+constexpr auto date_time =
+    R"(^\d{4}-(?!02-3|(0[469]|11)-31)(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]))"
+    R"(T([01]\d|2[0-3])(:[0-5]\d){2}(\.\d+)?Z$)";
 
 /// True when `path` is what the template means; the fewer holes the better.
 bool fits(std::string_view path, std::string_view pattern) {
@@ -54,16 +59,31 @@ json whole(const json& document, const json& schema) {
   if (out.value("type", json{}) == "object" && out.contains("properties")
       && !out.contains("additionalProperties"))
     out["additionalProperties"] = false;
+  // valijson caches a pattern, but compiles a format anew for every value.
+  if (out.value("format", json{}) == "date-time" && !out.contains("pattern")) {
+    out.erase("format");
+    out["pattern"] = date_time;
+  }
   return out;
 }
 
-std::string faults_of(const json& schema, const json& value) {
-  valijson::Schema rules;
-  valijson::SchemaParser parser;
-  parser.populateSchema(valijson::adapters::NlohmannJsonAdapter{schema}, rules);
+/// Compiling takes far longer than a request, so each schema is compiled once.
+/// All callers pass the document of this build.
+const valijson::Schema& compiled(const json& document, const json& schema) {
+  thread_local std::map<std::string, valijson::Schema> cache;
+  const auto [entry, added] = cache.try_emplace(schema.dump());
+  if (added)
+    valijson::SchemaParser{}.populateSchema(
+        valijson::adapters::NlohmannJsonAdapter{whole(document, schema)},
+        entry->second);
+  return entry->second;
+}
+
+std::string faults_of(const valijson::Schema& rules, const json& value) {
+  thread_local valijson::Validator validator; // caches regular expressions
   valijson::ValidationResults results;
-  if (valijson::Validator{}.validate(
-          rules, valijson::adapters::NlohmannJsonAdapter{value}, &results))
+  if (validator.validate(rules, valijson::adapters::NlohmannJsonAdapter{value},
+                         &results))
     return "";
   std::string out;
   for (valijson::ValidationResults::Error error; results.popError(error);) {
@@ -91,7 +111,7 @@ std::string undescribed_problem(const json& document, const json& said,
   const auto codes = parts.at(1).at("properties").at("code").at("enum");
   if (std::ranges::find(codes, body.at("code")) == codes.end())
     return "the code " + body.at("code").dump() + " is none of " + codes.dump();
-  return faults_of(whole(document, parts.at(0)), body);
+  return faults_of(compiled(document, parts.at(0)), body);
 }
 
 } // namespace
@@ -135,7 +155,7 @@ std::string undescribed(const json& document, std::string_view method,
   return types.contains("*/*")
              ? ""
              : faults_of(
-                 whole(document, types.at("application/json").at("schema")),
+                 compiled(document, types.at("application/json").at("schema")),
                  json::parse(answer.body));
 }
 
