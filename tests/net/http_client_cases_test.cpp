@@ -192,7 +192,9 @@ TEST_F(HttpClientCases, DeliversInSpiteOfHeadersWithoutMeasure) {
     dribble.push_back(write("X-N: " + std::string(1017, 'a') + "\r\n"));
     dribble.push_back(pause(25ms));
   }
-  there_.behave(always(dribble));
+  // The handshake must not use up the short timeout.
+  there_.behave(in_turn({answer(200), dribble}));
+  ASSERT_EQ(post(client_, there_.url()).status, 200);
   const auto result = post_in(400ms);
   EXPECT_EQ(result.status, 200);
   EXPECT_EQ(result.error, attempt_error::timeout_response);

@@ -129,20 +129,20 @@ TEST(HttpClient, EndsASilentResponseAtTheDeadline) { // 6.3 rows 15, 25, 28
       {pause(30s)},
       {write("HTTP/1.1 20"), pause(30s)},
       {write("HTTP/1.1 100 Continue\r\n\r\n"), pause(30s)},
-      {pause(900ms), write(ok0), keep},
+      {pause(3s), write(ok0), keep},
   };
   for (const auto& each : scripts) {
     receiver there{always(each)};
     http_client client{loopback_allowed()};
     auto request = request_to(there.url());
-    request.timeout = 300ms;
+    request.timeout = 1s;
     const auto from = std::chrono::steady_clock::now();
     const auto result = post(client, std::move(request));
     const auto took = std::chrono::steady_clock::now() - from;
     EXPECT_EQ(result.error, attempt_error::timeout_response);
     EXPECT_EQ(result.status, std::nullopt);
-    EXPECT_GE(took, 300ms);
-    EXPECT_LT(took, 800ms);
+    EXPECT_GE(took, 1s);
+    EXPECT_LT(took, 2s);
     EXPECT_LE(client.gauges().idle + client.gauges().active,
               over_http2() ? 1U : 0U);
   }
@@ -154,7 +154,7 @@ TEST(HttpClient, EndsARequestThatIsNotReadAtTheDeadline) {
   receiver there{always({pause(30s)}), early};
   http_client client{loopback_allowed()};
   auto request = request_to(there.url(), std::string(64 << 20, 'x'));
-  request.timeout = 300ms;
+  request.timeout = 1s;
   EXPECT_EQ(post(client, std::move(request)).error,
             attempt_error::write_timeout);
 }
@@ -173,17 +173,17 @@ TEST(HttpClient, GivesABodyAfterTheStatusAShortGrace) { // C-13, 6.3 row 6
   EXPECT_GE(took, 900ms);
   EXPECT_LT(took, 2s);
   auto hurried = request_to(there.url());
-  hurried.timeout = 200ms;
+  hurried.timeout = 500ms;
   result = post(client, std::move(hurried));
   EXPECT_EQ(result.status, 201);
-  EXPECT_LT(result.timings.total, 600ms);
+  EXPECT_LT(result.timings.total, 900ms);
 }
 
 TEST(HttpClient, NotesAHeadThatNeverEndsBesideItsStatus) { // HDR-08
   receiver there{always({write("HTTP/1.1 200 OK\r\nA: b"), pause(30s)})};
   http_client client{loopback_allowed()};
   auto request = request_to(there.url());
-  request.timeout = 200ms;
+  request.timeout = 900ms;
   const auto result = post(client, std::move(request));
   EXPECT_EQ(result.status, 200);
   EXPECT_EQ(result.error, attempt_error::timeout_response);

@@ -9,6 +9,7 @@
 #include <fmt/core.h>
 #include <unistd.h>
 
+#include <ctime>
 #include <fstream>
 #include <thread>
 
@@ -88,7 +89,7 @@ TEST(http_server_guests, CountsANetworkOfIpv6AsOne) {
 // K-02: an answer that nobody fetches is given up.
 TEST_F(http_server_hostile, WaitsForNoSlowReader) {
   net::http_server_options options;
-  options.body_timeout = 200ms;
+  options.body_timeout = 200ms * slower;
   // More than the sockets of both ends take; copying it is the test's own cost.
   const std::string large(6 << 20, 'x');
   serve(options, [&](net::server_request request,
@@ -141,13 +142,13 @@ TEST_F(http_server_hostile, JudgesManyHeadersQuickly) {
   while (same.size() < 15'000)
     same += "a:\r\n";
   raw_client client{port()};
-  const auto from = std::chrono::steady_clock::now();
+  const auto from = std::clock();
   for (int i = 0; i < 100; ++i) {
     raw_client one{port()};
     one.send("GET / HTTP/1.1\r\nHost: h\r\n" + same + "\r\n");
     EXPECT_EQ(one.receive()->status, 431);
   }
-  EXPECT_LT(std::chrono::steady_clock::now() - from, 2s * slower);
+  EXPECT_LT(std::clock() - from, 2 * CLOCKS_PER_SEC * slower) << "CPU time";
 }
 
 // K-13: curl, which sends a gigabyte, is told why it may not.

@@ -227,7 +227,7 @@ TEST_F(http_server, BoundsTheHeaders) {
 // ING-06, ING-05, K-02: total deadlines, whatever trickles in.
 TEST_F(http_server, EndsSlowHeadsSlowBodiesAndIdleConnections) {
   net::http_server_options options;
-  options.header_timeout = options.body_timeout = options.idle_timeout = 100ms;
+  options.header_timeout = options.body_timeout = options.idle_timeout = 1s;
   serve(options);
   raw_client idle{port()};
   raw_client head{port()};

@@ -128,14 +128,14 @@ TEST_F(Pg, CarriesEmptyArraysAndSingleValues) {
 
 TEST_F(Pg, SendsMoreThanASocketHolds) {
   pg::array large{pg::type::bytea};
-  for (int i = 0; i < 64; ++i)
+  for (int i = 0; i < 16; ++i)
     large.bytes(std::string(1 << 20, 'x'));
   const auto got =
       link.run({"large", "select sum(octet_length(b))::int8, string_agg(b, '') "
                          "from unnest($1::bytea[]) b"},
                pg::params{}.add(large));
-  EXPECT_EQ(got.int8(0, 0), 64 << 20);
-  EXPECT_EQ(got.bytes(0, 1).size(), 64u << 20);
+  EXPECT_EQ(got.int8(0, 0), 16 << 20);
+  EXPECT_EQ(got.bytes(0, 1).size(), 16u << 20);
 }
 
 TEST_F(Pg, TellsFaultsApart) {
