@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include <chrono>
+#include <ctime>
 #include <limits>
 #include <random>
 
@@ -155,17 +156,18 @@ TEST(json_text, ReadsDeepTextInLinearTime) {
       text += "]}";
     auto best = std::chrono::nanoseconds::max();
     for (int round = 0; round < 5; ++round) {
-      auto start = std::chrono::steady_clock::now();
+      const auto start = std::clock(); // CPU time, in microseconds
       EXPECT_TRUE(accepts(text));
       best = std::min<std::chrono::nanoseconds>(
-          best, std::chrono::steady_clock::now() - start);
+          best, std::chrono::microseconds{std::clock() - start});
     }
     return best;
   };
   auto small = time_of(100'000);
-  auto large = time_of(200'000);
+  auto large = time_of(1'600'000);
   EXPECT_LT(small, std::chrono::milliseconds{50});
-  EXPECT_LT(large, small * 5 / 2 + std::chrono::milliseconds{1});
+  // Four doublings, each at most 2.5 times as slow.
+  EXPECT_LT(large, small * 39 + std::chrono::milliseconds{1});
 }
 
 TEST(json_text, TakesObjectsApartWithoutTouchingTheirText) {

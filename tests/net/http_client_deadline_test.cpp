@@ -105,7 +105,7 @@ TEST_F(HttpClientStall, IsNoTimeoutWhileWaitingForAFreeConnection) {
 }
 
 // The first job lets the pool's timer expire, and the second runs between the
-// loop's poll and that timer. So the timer fires with the response still unread.
+// loop's poll and that timer. So the timer fires with the response unread.
 TEST_F(HttpClientStall, IsNoTimeoutIfTheResponseArrivedInTime) {
   healthy.behave([this](const arrival&) {
     const auto stalling = std::make_shared<std::promise<void>>();
