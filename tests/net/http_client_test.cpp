@@ -142,7 +142,7 @@ TEST(HttpClient, EndsASilentResponseAtTheDeadline) { // 6.3 rows 15, 25, 28
     EXPECT_EQ(result.error, attempt_error::timeout_response);
     EXPECT_EQ(result.status, std::nullopt);
     EXPECT_GE(took, 1s);
-    EXPECT_LT(took, 2s);
+    EXPECT_LT(took, 1500ms);
     EXPECT_LE(client.gauges().idle + client.gauges().active,
               over_http2() ? 1U : 0U);
   }
