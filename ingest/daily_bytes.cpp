@@ -1,6 +1,6 @@
 #include "ingest/ingest_spans.hpp"
 #include "ingest/pipeline.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "ingest/pipeline.hpp"
 
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <chrono>
 #include <utility>

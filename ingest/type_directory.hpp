@@ -2,7 +2,7 @@
 
 #include "core/schema/payload_rules.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/event_types.hpp"
+#include "store/catalog/events/event_types.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,7 +1,7 @@
 #include "api/common/list.hpp"
 #include "api/endpoints/lag.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/overview.hpp"
+#include "store/catalog/stats/overview.hpp"
 
 namespace postrider::api {
 

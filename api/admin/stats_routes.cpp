@@ -3,7 +3,7 @@
 #include "api/routes.hpp"
 #include "config/nearest.hpp"
 #include "core/retry/retry.hpp"
-#include "store/catalog/statistics.hpp"
+#include "store/catalog/stats/statistics.hpp"
 
 #include <algorithm>
 #include <array>

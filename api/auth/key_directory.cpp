@@ -1,7 +1,7 @@
 #include "api/auth/key_directory.hpp"
 
 #include "core/crypto/signature.hpp"
-#include "store/catalog/api_keys.hpp"
+#include "store/catalog/access/api_keys.hpp"
 
 #include <cstring>
 

@@ -7,7 +7,7 @@
 #include "config/nearest.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/text_encoding.hpp"
-#include "store/catalog/api_keys.hpp"
+#include "store/catalog/access/api_keys.hpp"
 
 namespace postrider::api {
 

@@ -1,8 +1,8 @@
 #include "api/portal/endpoint_rules.hpp"
 #include "api/portal/links.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/api_keys.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/access/api_keys.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 namespace postrider::api {
 

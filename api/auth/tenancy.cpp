@@ -2,8 +2,8 @@
 
 #include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 #include <functional>
 

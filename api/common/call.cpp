@@ -6,10 +6,10 @@
 #include "core/ascii.hpp"
 #include "core/http/client_address.hpp"
 #include "core/public_id.hpp"
+#include "store/catalog/access/portal_refusal.hpp"
+#include "store/catalog/endpoints/order_group_conflict.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/older_node.hpp"
-#include "store/catalog/order_group_conflict.hpp"
-#include "store/catalog/portal_refusal.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -5,7 +5,7 @@
 #include "core/access.hpp"
 #include "core/json/json_writer.hpp"
 #include "net/http_server.hpp"
-#include "store/catalog/audit.hpp"
+#include "store/catalog/access/audit.hpp"
 #include "store/catalog/kept_answer.hpp"
 
 #include <array>

@@ -1,14 +1,14 @@
 #pragma once
 
 #include "core/json/json_writer.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/events.hpp"
-#include "store/catalog/health_view.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/deliveries/operations.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/endpoints/health_view.hpp"
+#include "store/catalog/events/events.hpp"
 #include "store/catalog/history.hpp"
 #include "store/catalog/nodes.hpp"
-#include "store/catalog/operations.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <string_view>
 

@@ -3,7 +3,7 @@
 #include "api/routes.hpp"
 #include "core/crypto/redaction.hpp"
 #include "core/http/header_names.hpp"
-#include "store/catalog/attempt_inputs.hpp"
+#include "store/catalog/deliveries/attempt_inputs.hpp"
 #include "targets/broker_target.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/common/call.hpp"
-#include "store/catalog/operations.hpp"
+#include "store/catalog/deliveries/operations.hpp"
 
 #include <functional>
 #include <optional>

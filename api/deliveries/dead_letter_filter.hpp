@@ -3,7 +3,7 @@
 #include "api/common/object_reader.hpp"
 #include "api/common/query.hpp"
 #include "core/json/faults.hpp"
-#include "store/catalog/dead_letters.hpp"
+#include "store/catalog/deliveries/dead_letters.hpp"
 
 #include <variant>
 

@@ -7,7 +7,7 @@
 #include "api/openapi/bodies.hpp"
 #include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/operations.hpp"
+#include "store/catalog/deliveries/operations.hpp"
 
 namespace postrider::api {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/common/problem.hpp"
-#include "store/catalog/deliveries.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
 
 #include <optional>
 

@@ -3,7 +3,7 @@
 #include "api/common/object_reader.hpp"
 #include "api/common/problem.hpp"
 #include "core/http/address.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 #include <optional>
 #include <string_view>

@@ -2,7 +2,7 @@
 
 #include "api/common/call.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 #include <optional>
 #include <string>

@@ -5,7 +5,7 @@
 #include "core/http/address.hpp"
 #include "core/json/faults.hpp"
 #include "core/json/json_text.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 #include <optional>
 #include <string>

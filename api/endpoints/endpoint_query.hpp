@@ -2,7 +2,7 @@
 
 #include "api/common/query.hpp"
 #include "api/openapi/shape.hpp"
-#include "store/catalog/endpoint_filter.hpp"
+#include "store/catalog/endpoints/endpoint_filter.hpp"
 
 #include <variant>
 #include <vector>

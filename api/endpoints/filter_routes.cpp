@@ -3,8 +3,8 @@
 #include "api/endpoints/filter_body.hpp"
 #include "api/events/event_name.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/filter_trial.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/endpoints/filter_trial.hpp"
 
 namespace postrider::api {
 

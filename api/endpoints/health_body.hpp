@@ -2,7 +2,7 @@
 
 #include "api/common/call.hpp"
 #include "api/common/query.hpp"
-#include "store/catalog/health_view.hpp"
+#include "store/catalog/endpoints/health_view.hpp"
 
 #include <optional>
 #include <string>

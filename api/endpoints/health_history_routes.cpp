@@ -1,6 +1,6 @@
 #include "api/common/list.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/health_history.hpp"
+#include "store/catalog/endpoints/health_history.hpp"
 
 namespace postrider::api {
 

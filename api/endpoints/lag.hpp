@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/json/json_writer.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 namespace postrider::api {
 

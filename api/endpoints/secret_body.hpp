@@ -3,7 +3,7 @@
 #include "api/common/call.hpp"
 #include "api/common/object_reader.hpp"
 #include "core/crypto/signature.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 
 #include <chrono>

@@ -4,7 +4,7 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
-#include "store/catalog/secrets.hpp"
+#include "store/catalog/endpoints/secrets.hpp"
 
 #include <algorithm>
 

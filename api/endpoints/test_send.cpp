@@ -1,7 +1,7 @@
 #include "api/endpoints/test_send.hpp"
 
 #include "api/common/list.hpp"
-#include "store/catalog/portal_refusal.hpp"
+#include "store/catalog/access/portal_refusal.hpp"
 #include "targets/target.hpp"
 
 namespace postrider::api {

@@ -3,7 +3,7 @@
 #include "api/common/problem.hpp"
 #include "core/json/faults.hpp"
 #include "core/json/json_text.hpp"
-#include "store/catalog/event_types.hpp"
+#include "store/catalog/events/event_types.hpp"
 
 namespace postrider::api {
 

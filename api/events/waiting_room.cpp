@@ -1,7 +1,7 @@
 #include "api/events/waiting_room.hpp"
 
 #include "core/limits/seats.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/events/events.hpp"
 
 #include <condition_variable>
 #include <deque>

@@ -2,7 +2,7 @@
 
 #include "api/common/call.hpp"
 #include "api/common/object_reader.hpp"
-#include "store/catalog/portal_links.hpp"
+#include "store/catalog/access/portal_links.hpp"
 
 #include <optional>
 #include <string>

@@ -3,8 +3,8 @@
 #include "api/common/list.hpp"
 #include "api/openapi/shape.hpp"
 #include "core/names.hpp"
-#include "store/catalog/sources.hpp"
-#include "store/catalog/webhook_sources.hpp"
+#include "store/catalog/sources/sources.hpp"
+#include "store/catalog/sources/webhook_sources.hpp"
 
 #include <optional>
 #include <string_view>

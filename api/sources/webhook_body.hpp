@@ -4,7 +4,7 @@
 #include "api/openapi/shape.hpp"
 #include "core/json/json_writer.hpp"
 #include "sources/webhook/settings.hpp"
-#include "store/catalog/webhook_sources.hpp"
+#include "store/catalog/sources/webhook_sources.hpp"
 
 #include <optional>
 #include <string_view>

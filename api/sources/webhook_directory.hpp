@@ -3,7 +3,7 @@
 #include "core/limits/intake_limits.hpp"
 #include "sources/webhook/settings.hpp"
 #include "store/catalog/query.hpp"
-#include "store/catalog/webhook_sources.hpp"
+#include "store/catalog/sources/webhook_sources.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/svix/body_fields.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 namespace postrider::api::svix {
 

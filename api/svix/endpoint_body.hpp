@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/svix/body_fields.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 namespace postrider::api::svix {
 

@@ -7,7 +7,7 @@
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
-#include "store/catalog/secrets.hpp"
+#include "store/catalog/endpoints/secrets.hpp"
 
 namespace postrider::api::svix {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "api/svix/body_fields.hpp"
-#include "store/catalog/event_types.hpp"
+#include "store/catalog/events/event_types.hpp"
 
 #include <map>
 

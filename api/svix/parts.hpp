@@ -1,9 +1,9 @@
 #pragma once
 
 #include "api/common/call.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/events.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/events/events.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <functional>
 #include <optional>

@@ -2,7 +2,7 @@
 #include "api/routes.hpp"
 #include "api/svix/body_fields.hpp"
 #include "api/svix/parts.hpp"
-#include "store/catalog/secrets.hpp"
+#include "store/catalog/endpoints/secrets.hpp"
 
 namespace postrider::api::svix {
 

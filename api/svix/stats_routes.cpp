@@ -1,7 +1,7 @@
 #include "api/routes.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
-#include "store/catalog/statistics.hpp"
+#include "store/catalog/stats/statistics.hpp"
 
 #include <numeric>
 

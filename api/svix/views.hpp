@@ -1,11 +1,11 @@
 #pragma once
 
 #include "core/json/json_writer.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/events/events.hpp"
 #include "store/catalog/history.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <optional>
 #include <string_view>

@@ -1,6 +1,6 @@
 #include "api/tenants/tenant_body.hpp"
 
-#include "store/catalog/quota.hpp"
+#include "store/catalog/tenants/quota.hpp"
 
 namespace postrider::api {
 

@@ -2,7 +2,7 @@
 
 #include "api/common/object_reader.hpp"
 #include "api/openapi/shape.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 namespace postrider::api {
 

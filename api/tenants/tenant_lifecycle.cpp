@@ -2,8 +2,8 @@
 
 #include "api/auth/key_directory.hpp"
 #include "api/sources/webhook_directory.hpp"
-#include "store/catalog/tenant_reuse.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenant_reuse.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 namespace postrider::api {
 

@@ -6,8 +6,8 @@
 #include "config/secret.hpp"
 #include "core/crypto/signature.hpp"
 #include "node/embedded/local_keys.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "store/migrator.hpp"
 
 #include <fmt/format.h>

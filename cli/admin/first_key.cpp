@@ -3,7 +3,7 @@
 #include "api/auth/auth.hpp"
 #include "core/crypto/signature.hpp"
 #include "node/process/secret_file.hpp"
-#include "store/catalog/api_keys.hpp"
+#include "store/catalog/access/api_keys.hpp"
 #include "store/catalog/catalog.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "cli/config/source_check.hpp"
 
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "store/error.hpp"
 #include "store/outbox/outbox_reader.hpp"
 

@@ -3,8 +3,8 @@
 #include "cli/client/json_text.hpp"
 #include "cli/dev/demo_event.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "node/node_config.hpp"
 #include "node/resources/resource_plan.hpp"
-#include "store/catalog/audit.hpp"
+#include "store/catalog/access/audit.hpp"
 #include "store/migrator.hpp"
 
 #include <fmt/format.h>

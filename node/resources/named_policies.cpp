@@ -5,7 +5,7 @@
 #include "config/resources/health_settings.hpp"
 #include "core/retry/retry.hpp"
 #include "node/engine_settings.hpp"
-#include "store/catalog/health_rules.hpp"
+#include "store/catalog/endpoints/health_rules.hpp"
 
 #include <array>
 

@@ -2,7 +2,7 @@
 
 #include "sources/webhook/rejection.hpp"
 #include "store/catalog/query.hpp"
-#include "store/catalog/webhook_rejections.hpp"
+#include "store/catalog/sources/webhook_rejections.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/catalog/quota.hpp"
+#include "store/catalog/tenants/quota.hpp"
 #include "store/database.hpp"
 #include "store/secrets/sealing.hpp"
 

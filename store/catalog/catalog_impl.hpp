@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/catalog/audit.hpp"
+#include "store/catalog/access/audit.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 #include "store/pg/session.hpp"

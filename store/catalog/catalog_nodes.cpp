@@ -1,4 +1,4 @@
-#include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/nodes.hpp"
 
 namespace postrider::store {

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/destination.hpp"
-#include "store/catalog/audit.hpp"
+#include "store/catalog/access/audit.hpp"
 #include "store/error.hpp"
 
 #include <string>

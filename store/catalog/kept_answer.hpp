@@ -2,7 +2,7 @@
 
 #include "core/http/header.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/operations.hpp"
+#include "store/catalog/deliveries/operations.hpp"
 
 #include <chrono>
 #include <string>

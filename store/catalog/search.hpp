@@ -1,7 +1,7 @@
 #pragma once
 
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/events/events.hpp"
 
 #include <optional>
 #include <string>

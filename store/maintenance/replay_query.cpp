@@ -1,6 +1,6 @@
 #include "store/maintenance/replay_query.hpp"
 
-#include "store/catalog/tenant_reuse.hpp"
+#include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 

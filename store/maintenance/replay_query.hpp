@@ -1,7 +1,7 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
-#include "store/catalog/operations.hpp"
+#include "store/catalog/deliveries/operations.hpp"
 
 #include <cstdint>
 #include <string>

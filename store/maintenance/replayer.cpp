@@ -2,9 +2,9 @@
 
 #include "core/failpoint.hpp"
 #include "store/catalog/catalog_impl.hpp"
-#include "store/catalog/dead_letter_chunk.hpp"
-#include "store/catalog/erase_event.hpp"
-#include "store/catalog/tenant_reuse.hpp"
+#include "store/catalog/deliveries/dead_letter_chunk.hpp"
+#include "store/catalog/events/erase_event.hpp"
+#include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/citus/sessions.hpp"
 #include "store/maintenance/replay_query.hpp"
 #include "store/maintenance/retention_lock.hpp"

@@ -1,8 +1,8 @@
 #include "store/maintenance/resealing.hpp"
 
 #include "core/crypto/base64.hpp"
-#include "store/catalog/catalog_webhook_sources.hpp"
 #include "store/catalog/kept_answer.hpp"
+#include "store/catalog/sources/catalog_webhook_sources.hpp"
 #include "store/error.hpp"
 #include "store/pg/session.hpp"
 #include "store/secrets/sealed_kinds.hpp"

@@ -1,6 +1,6 @@
 #include "core/failpoint.hpp"
-#include "store/catalog/endpoint_columns.hpp"
-#include "store/catalog/health_rules.hpp"
+#include "store/catalog/endpoints/endpoint_columns.hpp"
+#include "store/catalog/endpoints/health_rules.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/pg/member_json.hpp"
 #include "store/queue/health_rows.hpp"

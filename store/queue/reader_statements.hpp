@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/catalog/endpoint_columns.hpp"
+#include "store/catalog/endpoints/endpoint_columns.hpp"
 #include "store/citus/dialect.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/health_rows.hpp"

@@ -2,7 +2,7 @@
 
 #include "core/http/header.hpp"
 #include "core/uuid.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 #include "store/secrets/sealing.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/engine.hpp"
 
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 #include "tests/store/sql.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/postgres.hpp"

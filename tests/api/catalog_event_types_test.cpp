@@ -1,5 +1,5 @@
 #include "ingest/schema_rules.hpp"
-#include "store/catalog/event_types.hpp"
+#include "store/catalog/events/event_types.hpp"
 #include "tests/api/keyed_catalog.hpp"
 #include "tests/support/eventually.hpp"
 

@@ -1,5 +1,5 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "store/ingest/producer.hpp"
 #include "tests/bench/bench_run.hpp"
 #include "tests/support/eventually.hpp"

@@ -4,7 +4,7 @@
 #include "store/catalog/declared/prune.hpp"
 #include "store/catalog/declared/reconcile.hpp"
 #include "store/catalog/older_node.hpp"
-#include "store/catalog/tenant_reuse.hpp"
+#include "store/catalog/tenants/tenant_reuse.hpp"
 
 #include <utility>
 

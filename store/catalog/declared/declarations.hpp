@@ -3,9 +3,9 @@
 #include "core/crypto/signature.hpp"
 #include "core/endpoint_fields.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/event_types.hpp"
-#include "store/catalog/tenants.hpp"
-#include "store/catalog/webhook_sources.hpp"
+#include "store/catalog/events/event_types.hpp"
+#include "store/catalog/sources/webhook_sources.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <cstddef>
 #include <cstdint>

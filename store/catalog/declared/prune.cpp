@@ -1,8 +1,8 @@
 #include "store/catalog/declared/prune.hpp"
 
-#include "store/catalog/catalog_event_types.hpp"
-#include "store/catalog/catalog_tenants.hpp"
-#include "store/catalog/catalog_webhook_sources.hpp"
+#include "store/catalog/events/catalog_event_types.hpp"
+#include "store/catalog/sources/catalog_webhook_sources.hpp"
+#include "store/catalog/tenants/catalog_tenants.hpp"
 #include "store/error.hpp"
 
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "store/catalog/catalog_endpoints.hpp"
 #include "store/catalog/declared/declarations.hpp"
+#include "store/catalog/endpoints/catalog_endpoints.hpp"
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 #include "core/public_id.hpp"
-#include "store/catalog/catalog_audit.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/declared/endpoint_difference.hpp"
 #include "store/catalog/declared/reconcile.hpp"
 

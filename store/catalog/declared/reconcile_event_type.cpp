@@ -1,5 +1,5 @@
-#include "store/catalog/catalog_event_types.hpp"
 #include "store/catalog/declared/reconcile.hpp"
+#include "store/catalog/events/catalog_event_types.hpp"
 #include "store/catalog/older_node.hpp"
 
 #include <fmt/format.h>

@@ -1,5 +1,5 @@
-#include "store/catalog/catalog_webhook_sources.hpp"
 #include "store/catalog/declared/reconcile.hpp"
+#include "store/catalog/sources/catalog_webhook_sources.hpp"
 
 #include <nlohmann/json.hpp>
 

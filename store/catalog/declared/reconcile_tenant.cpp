@@ -1,5 +1,5 @@
-#include "store/catalog/catalog_tenants.hpp"
 #include "store/catalog/declared/reconcile.hpp"
+#include "store/catalog/tenants/catalog_tenants.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #include "store/catalog/declared/stored_secrets.hpp"
 
-#include "store/catalog/catalog_secrets.hpp"
+#include "store/catalog/endpoints/catalog_secrets.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 
 #include <optional>
 #include <string>

@@ -1,10 +1,10 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/events/events.hpp"
 #include "store/catalog/history.hpp"
 #include "store/catalog/nodes.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <gtest/gtest.h>

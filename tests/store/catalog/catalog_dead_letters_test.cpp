@@ -1,9 +1,9 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/dead_letters.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/delivery_filter.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/deliveries/dead_letters.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/deliveries/delivery_filter.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/events/events.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <atomic>

@@ -1,7 +1,7 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/delivery_filter.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/deliveries/delivery_filter.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"
 

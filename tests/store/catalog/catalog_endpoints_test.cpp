@@ -1,8 +1,8 @@
 #include "core/public_id.hpp"
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/health_view.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/endpoints/health_view.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 

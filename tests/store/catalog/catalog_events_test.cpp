@@ -1,5 +1,5 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/events/events.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 

@@ -1,5 +1,5 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/delivery_query.hpp"
+#include "store/catalog/deliveries/delivery_query.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"
 

@@ -1,8 +1,8 @@
 #include "core/crypto/signature.hpp"
-#include "store/catalog/api_keys.hpp"
+#include "store/catalog/access/api_keys.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "store/error.hpp"
 #include "tests/store/backlog.hpp"
 

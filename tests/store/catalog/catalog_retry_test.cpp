@@ -1,6 +1,6 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/delivery_filter.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/deliveries/delivery_filter.hpp"
 #include "store/queue/reader.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"

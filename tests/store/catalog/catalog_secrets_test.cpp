@@ -1,6 +1,6 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/secrets.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/endpoints/secrets.hpp"
 #include "store/error.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/backlog.hpp"

@@ -1,7 +1,7 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/events.hpp"
-#include "store/catalog/operations.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/deliveries/operations.hpp"
+#include "store/catalog/events/events.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/backlog.hpp"
 

@@ -1,5 +1,5 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/endpoints.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
 #include "tests/store/tenancy.hpp"
 #include "tests/support/postgres.hpp"
 

@@ -1,8 +1,8 @@
 #include "store/maintenance/inspection.hpp"
 
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/endpoints.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/endpoints/endpoints.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "store/secrets/sealing.hpp"
 #include "tests/support/postgres.hpp"
 

@@ -1,5 +1,5 @@
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/deliveries.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/retention.hpp"
 #include "tests/store/backlog.hpp"

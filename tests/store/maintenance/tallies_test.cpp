@@ -1,7 +1,7 @@
 #include "store/maintenance/tallies.hpp"
 
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/tenants.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 #include "tests/store/backlog.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // Successes that are stored many to a row read back as if each had its own.
 #include "store/catalog/catalog.hpp"
-#include "store/catalog/deliveries.hpp"
-#include "store/catalog/events.hpp"
+#include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/events/events.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/retention.hpp"
 #include "store/queue/settler.hpp"

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "store/catalog/access/audit_values.hpp"
+#include "store/catalog/catalog_impl.hpp"
+
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace postrider::store {
+
+/// Writes into the audit log, in the transaction of the change. `action` is
+/// what was done, such as `endpoint.changed`, `object` the public id. Throws
+/// `foreign_change` where the author may not do that to `tenant`.
+void note(pqxx::work& work, const author& by, std::string_view action,
+          const std::string& object, const std::string& tenant,
+          const difference& what);
+/// One entry for each of `objects`.
+void note_all(pqxx::work& work, const author& by, std::string_view action,
+              std::span<const std::string> objects, const std::string& tenant,
+              const difference& what);
+
+} // namespace postrider::store

@@ -1,0 +1,95 @@
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/delivery_query.hpp"
+#include "store/catalog/deliveries/delivery_walk.hpp"
+#include "store/catalog/deliveries/scheduled.hpp"
+
+#include <unordered_map>
+
+namespace postrider::store {
+
+namespace {
+
+// Listing by endpoint reads up to a page of rows for each, deleted ones too.
+constexpr int most_endpoints_read = 250;
+
+bool has_many_endpoints(catalog& db, const std::string& tenant) {
+  return db.state().link.run([&](pqxx::work& work) {
+    return !work.exec_params("select from postrider.endpoint where tenant = $1 "
+                             "offset $2::int4 limit 1",
+                             tenant, most_endpoints_read)
+                .empty();
+  });
+}
+
+} // namespace
+
+std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    const auto found = delivery_query{id}.run(work);
+    const auto key = found.empty() ? current_ref(work, id) : id;
+    return key == id ? found : delivery_query{key}.run(work);
+  });
+  if (rows.empty())
+    return std::nullopt;
+  auto out = read_delivery_row(rows[0]);
+  // The salt tells a guess, or an id from before a backup was restored.
+  if (out.name() != id)
+    return std::nullopt;
+  return out;
+}
+
+delivery_page list_deliveries(catalog& db, const delivery_filter& wanted,
+                              const page& where) {
+  auto filter = wanted;
+  filter.large_tenant = filter.tenant && !filter.endpoint && !filter.event
+                        && has_many_endpoints(db, *filter.tenant);
+  if (needs_walk(filter)) {
+    auto found = db.state().link.run(
+        [&](pqxx::work& work) { return walk_deliveries(work, filter, where); });
+    complete_deliveries(db, found.rows, filter);
+    return found;
+  }
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    return delivery_query{filter, where}.run(work);
+  });
+  delivery_page out;
+  for (const auto& row : rows) {
+    if (std::ssize(out.rows) == bounded_limit(where)) {
+      out.next = out.rows.back().id.id;
+      break;
+    }
+    out.rows.push_back(read_delivery_row(row));
+  }
+  complete_deliveries(db, out.rows, filter);
+  return out;
+}
+
+void complete_deliveries(catalog& db, std::vector<delivery_row>& rows,
+                         const delivery_filter& by) {
+  if (by.with_event) {
+    std::vector<uuid> ids;
+    for (const auto& row : rows)
+      ids.push_back(row.event);
+    std::unordered_map<uuid, event_row> found;
+    for (auto& event : list_events(db, ids))
+      found.emplace(event.id, std::move(event));
+    for (auto& row : rows)
+      if (const auto place = found.find(row.event); place != found.end())
+        row.brings = place->second;
+  }
+  if (!by.with_attempts)
+    return;
+  std::unordered_map<std::int64_t, delivery_row*> places;
+  std::vector<std::int64_t> ids;
+  for (auto& row : rows) {
+    row.tried.emplace();
+    places.emplace(row.id.id, &row);
+    ids.push_back(row.id.id);
+  }
+  for (auto& one : last_attempts(db, ids))
+    if (const auto place = places.find(one.delivery.id);
+        place != places.end() && place->second->id == one.delivery)
+      place->second->tried->push_back(std::move(one));
+}
+
+} // namespace postrider::store

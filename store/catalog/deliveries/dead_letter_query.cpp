@@ -1,0 +1,91 @@
+#include "store/catalog/deliveries/dead_letter_query.hpp"
+
+#include "store/catalog/endpoints/type_pattern.hpp"
+#include "store/citus/sessions.hpp"
+
+#include <fmt/core.h>
+
+namespace postrider::store {
+
+delivery_state state_of(const dead_letter_filter& filter) {
+  const auto reason = parse_end_reason(filter.reason.value_or(""));
+  using enum end_reason;
+  return reason == endpoint_disabled || reason == endpoint_deleted
+                 || reason == shed || reason == evicted || reason == withdrawn
+                 || reason == payload_erased || reason == drained
+             ? delivery_state::cancelled
+             : delivery_state::failed;
+}
+
+std::string not_replayed(std::string_view attempt) {
+  return fmt::format(" and not exists (select from postrider.replayed r "
+                     "where r.event = {0}.event and r.endpoint = {0}.endpoint "
+                     "and r.delivery > {0}.delivery)",
+                     attempt);
+}
+
+// The bound on the time spares a lookup in the table of every earlier day. It
+// allows for a database clock that was set back.
+std::string last_end(std::string_view attempt) {
+  return fmt::format(" and not exists (select from postrider.attempt l "
+                     "where l.delivery = {0}.delivery and l.final "
+                     "/*citus: and l.partition = {0}.partition */ "
+                     "and l.number > {0}.number "
+                     "and l.at > {0}.at - interval '2 h')",
+                     attempt);
+}
+
+dead_letter_query::dead_letter_query(const dead_letter_filter& filter)
+    : condition_{// The second outcome names the index that holds few rows.
+                 fmt::format("a.final and a.outcome = '{}' ",
+                             to_string(state_of(filter)))
+                 + "and a.outcome <> 'succeeded' "
+                   "and not exists (select from postrider.delivery o "
+                   "where o.partition = a.partition and o.id = a.delivery)"
+                 + last_end("a") + not_replayed("a")} {
+  const auto add = [this](const char* condition, std::string value) {
+    condition_ += fmt::format(fmt::runtime(condition), bind(std::move(value)));
+  };
+  const auto text = [](time_ms when) {
+    return std::to_string(when.time_since_epoch().count());
+  };
+  if (filter.tenant)
+    add(" and a.endpoint in (select id from postrider.endpoint "
+        "where tenant = {})",
+        *filter.tenant);
+  if (filter.endpoint)
+    add(" and a.endpoint = (select id from postrider.endpoint "
+        "where public_id = {}::uuid)",
+        to_string(*filter.endpoint));
+  if (filter.error)
+    add(" and postrider.failure(a.status, a.error, a.reason) = {}",
+        *filter.error);
+  if (filter.reason)
+    add(" and a.reason = {}", *filter.reason);
+  if (filter.status) {
+    add(" and a.status >= {}::int4", std::to_string(filter.status->first));
+    add(" and a.status <= {}::int4", std::to_string(filter.status->last));
+  }
+  if (filter.since)
+    add(" and a.at >= timestamptz 'epoch' + {}::int8 * interval '1 ms'",
+        text(*filter.since));
+  if (filter.until)
+    add(" and a.at < timestamptz 'epoch' + {}::int8 * interval '1 ms'",
+        text(*filter.until));
+  // Last: it looks the event up.
+  if (filter.type)
+    condition_ += " and " + event_fits_type("a.event", bind(*filter.type));
+}
+
+std::string dead_letter_query::bind(std::string value) {
+  values_.push_back(std::move(value));
+  return fmt::format("${}", values_.size());
+}
+
+pqxx::result dead_letter_query::run(pqxx::work& work,
+                                    const std::string& sql) const {
+  return work.exec_params(citus::sql_for(work, sql),
+                          pqxx::prepare::make_dynamic_params(values_));
+}
+
+} // namespace postrider::store

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/dead_letters.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace postrider::store {
+
+/// Leaves out what a replay has made anew since: the new delivery stands for
+/// it. `attempt` is what the statement calls the final attempt.
+std::string not_replayed(std::string_view attempt);
+
+/// Leaves out an end after which the delivery was retried and ended again.
+std::string last_end(std::string_view attempt);
+
+/// The condition of a statement over final attempts, called `a`, that are
+/// dead letters: the delivery failed, and was neither put back nor replayed.
+class dead_letter_query {
+public:
+  explicit dead_letter_query(const dead_letter_filter& filter);
+
+  const std::string& condition() const { return condition_; }
+  /// One more parameter, as it stands in the statement.
+  std::string bind(std::string value);
+  pqxx::result run(pqxx::work& work, const std::string& sql) const;
+
+private:
+  std::string condition_;
+  std::vector<std::string> values_;
+};
+
+} // namespace postrider::store

@@ -1,0 +1,201 @@
+#include "store/catalog/deliveries/delivery_walk.hpp"
+
+#include "store/catalog/deliveries/delivery_query.hpp"
+#include "store/citus/sessions.hpp"
+#include "store/queue/packs.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+#include <utility>
+
+namespace postrider::store {
+
+namespace {
+
+using clock = std::chrono::steady_clock;
+
+constexpr std::chrono::milliseconds patience{250};
+// Twice as many each time: ids of what is long gone cost nothing.
+constexpr std::int64_t first_range = 4'000;
+// Ids and the times of events rise together, but for what was written at the
+// same time, and by clocks that differ.
+constexpr std::chrono::minutes disorder{10};
+
+/// Of the filter what an index leads to.
+delivery_filter indexed(const delivery_filter& filter) {
+  delivery_filter out;
+  if (!filter.large_tenant)
+    out.tenant = filter.tenant;
+  out.endpoint = filter.endpoint;
+  out.event = filter.event;
+  if (filter.state != delivery_state::queued)
+    out.state = filter.state;
+  return out;
+}
+
+class walk {
+public:
+  walk(pqxx::work& work, const delivery_filter& filter, const page& where)
+      : work_{work},
+        filter_{filter},
+        indexed_{indexed(filter)},
+        most_{bounded_limit(where)},
+        before_{where.before > 0 ? where.before
+                                 : std::numeric_limits<std::int64_t>::max()} {}
+
+  // Ids follow event times, except that a replay gives an old event a new id.
+  delivery_page run() {
+    const auto too_new =
+        filter_.until ? place_of(*filter_.until + disorder) : before_;
+    const auto end = clock::now() + patience;
+    // On Citus, the skip's lookups would each be a round trip.
+    bool may_skip =
+        filter_.large_tenant && !filter_.state && !citus::is_distributed(work_);
+    for (auto range = first_range;; range *= 2) {
+      if (before_ > too_new)
+        before_ = std::max(too_new, newest_replay_in_span() + 1);
+      const auto top = newest(before_);
+      if (!top
+          || (filter_.since && time_of(*top) < *filter_.since - disorder
+              && !is_replay(*top)))
+        return std::move(out_);
+      before_ = top->id.id + 1;
+      if (look(std::max<std::int64_t>(before_ - range, 1)))
+        return std::move(out_);
+      if (std::exchange(may_skip, false) && out_.rows.empty()) {
+        before_ = above_tenants_newest();
+      } else if (before_ > 1 && clock::now() >= end) {
+        out_.next = before_;
+        return std::move(out_);
+      }
+    }
+  }
+
+private:
+  static time_ms time_of(const delivery_row& row) {
+    return postrider::time_of(row.event);
+  }
+
+  std::optional<delivery_row> newest(std::int64_t before) {
+    const auto rows = delivery_query{indexed_, {before, 1}}.run(work_);
+    return rows.empty() ? std::nullopt
+                        : std::optional{read_delivery_row(rows[0])};
+  }
+
+  bool is_replay(const delivery_row& row) {
+    return !work_
+                .exec_params("select from postrider.replayed "
+                             "where event = $1::uuid and delivery = $2::int8",
+                             to_string(row.event), row.id.id)
+                .empty();
+  }
+
+  /// The highest id below `before_` of a replayed event that the time filter
+  /// matches, or 0.
+  std::int64_t newest_replay_in_span() {
+    constexpr const char* sql = R"(
+select coalesce(max(delivery), 0) from postrider.replayed
+where event >= postrider.uuid_at(timestamptz 'epoch' + $1::int8 * interval '1 ms')
+  and event < postrider.uuid_at(timestamptz 'epoch' + $2::int8 * interval '1 ms')
+  and delivery < $3::int8)";
+    return work_
+        .exec_params1(sql, number_of(filter_.since).value_or(0),
+                      number_of(filter_.until), before_)[0]
+        .as<std::int64_t>();
+  }
+
+  /// Skips other tenants' deliveries while a large tenant has been quiet. It
+  /// costs a lookup per endpoint, so with too many it returns `before_`.
+  std::int64_t above_tenants_newest() {
+    constexpr int most_endpoints = 20'000;
+    const auto sql =
+        R"(
+with s as materialized (
+  select id from postrider.endpoint where tenant = $1 limit $3::int4 + 1)
+select case when (select count(*) from s) > $3::int4 then $2::int8 else (
+  select 1 + coalesce(max(greatest(
+    (select max(id + 0) from postrider.delivery
+     where endpoint = s.id and id + 0 < $2::int8),
+    (select max(id + 0) from postrider.scheduled_delivery
+     where endpoint = s.id and id + 0 < $2::int8),
+    (select max(delivery) from postrider.attempt
+     where endpoint = s.id and final and delivery < $2::int8),
+    (select max(delivery) from )"
+        + packs::leading(
+            "p.delivery", "p",
+            "p.endpoint = s.id and p.delivery < $2::int8 and p.block <= "
+                + packs::block_of("$2::int8"),
+            "block desc", "1")
+        + " as newest))), 0) from s) end";
+    work_.exec0("set local jit = off");
+    return work_.exec_params1(sql, filter_.tenant, before_, most_endpoints)[0]
+        .as<std::int64_t>();
+  }
+
+  /// An id above which everything but replays is later than that.
+  std::int64_t place_of(time_ms when) {
+    const auto top = newest(before_);
+    if (!top || time_of(*top) <= when)
+      return before_;
+    std::int64_t low = 1;
+    auto high = top->id.id;
+    while (low < high) {
+      const auto middle = low + (high - low) / 2;
+      const auto row = newest(middle + 1);
+      if (row && time_of(*row) > when)
+        high = row->id.id;
+      else
+        low = middle + 1;
+    }
+    return high;
+  }
+
+  /// True when the page is full.
+  bool look(std::int64_t from) {
+    const auto wanted = most_ - static_cast<int>(std::ssize(out_.rows));
+    // By a number of attempts the server expects next to nothing, and would
+    // read the whole range to sort it.
+    if (filter_.attempts)
+      work_.exec0("set local enable_sort = off");
+    const auto found =
+        delivery_query{filter_, {before_, std::max(wanted, 1)}, from}.run(
+            work_);
+    if (filter_.attempts)
+      work_.exec0("set local enable_sort = on");
+    for (const auto& row : found) {
+      if (std::ssize(out_.rows) == most_) {
+        out_.next = out_.rows.back().id.id;
+        return true;
+      }
+      out_.rows.push_back(read_delivery_row(row));
+    }
+    before_ = from;
+    return false;
+  }
+
+  pqxx::work& work_;
+  const delivery_filter& filter_;
+  delivery_filter indexed_;
+  int most_;
+  std::int64_t before_;
+  delivery_page out_;
+};
+
+} // namespace
+
+bool needs_walk(const delivery_filter& filter) {
+  const auto& dead = filter.dead;
+  return filter.type || filter.status || filter.error || filter.attempts
+         || filter.since || filter.until || dead.error || dead.reason
+         || dead.since || dead.until || !filter.replayed || filter.large_tenant
+         || filter.state == delivery_state::queued
+         || filter.state == delivery_state::retrying;
+}
+
+delivery_page walk_deliveries(pqxx::work& work, const delivery_filter& filter,
+                              const page& where) {
+  return walk{work, filter, where}.run();
+}
+
+} // namespace postrider::store

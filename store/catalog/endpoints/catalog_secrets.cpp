@@ -1,0 +1,143 @@
+#include "store/catalog/endpoints/catalog_secrets.hpp"
+
+#include "core/public_id.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/foreign.hpp"
+#include "store/secrets/endpoint_access.hpp"
+
+#include <fmt/core.h>
+
+#include <string>
+
+namespace postrider::store {
+
+namespace {
+
+// Locked, so that of two rotations the second sees what the first has made.
+constexpr const char* lock_endpoint_sql = R"(
+select id, version, tenant, signature, url from postrider.endpoint
+where public_id = $1::uuid and deleted_at is null for update)";
+
+constexpr const char* forget_secrets_sql = R"(
+delete from postrider.endpoint_secret
+where endpoint = $1::int8 and kind = any($3::text[])
+  and (expires_at <= now() or $2::int8 = 0))";
+
+constexpr const char* end_sql = R"(
+update postrider.endpoint_secret
+set expires_at = least(expires_at, now() + $2::int8 * interval '1 s')
+where endpoint = $1::int8 and kind = any($3::text[]))";
+
+// A new version, by which the nodes hear of it.
+constexpr const char* touch_sql = R"(
+update postrider.endpoint set deleted_at = deleted_at
+where id = $1::int8 returning version)";
+
+constexpr const char* live_sql = R"(
+select kind, sealed,
+       postrider.epoch_ms(created_at) as created_at,
+       postrider.epoch_ms(expires_at) as expires_at
+from postrider.endpoint_secret
+where endpoint = $1::int8 and kind = any($2::text[])
+  and (expires_at is null or expires_at > now())
+order by id desc)";
+
+/// Those that take each other's places.
+constexpr const char* kinds_with(bool asymmetric) {
+  return asymmetric ? "{v1a}" : "{v1,text}";
+}
+
+secret_row read_secret_row(const pqxx::row& row) {
+  return {time_of(row["created_at"]), optional_time_of(row["expires_at"])};
+}
+
+std::optional<any_signing_key> open_key(const secret_box& box, const uuid& id,
+                                        const pqxx::row& row) {
+  const auto kind = text_of(row["kind"]);
+  const auto bytes = box.open(pqxx::binarystring{row["sealed"]}.str(),
+                              sealing_context(id, kind));
+  return bytes ? signing_key_of(kind, *bytes) : std::nullopt;
+}
+
+/// Whether an endpoint that signs so has a use for a key that is a text.
+bool takes_plain(const std::string& signature) {
+  const auto read = parse_signature_scheme(signature);
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  return scheme && scheme->other;
+}
+
+} // namespace
+
+std::optional<std::vector<live_secret>>
+list_secrets(catalog& db, const uuid& id, bool asymmetric) {
+  const auto box = box_in_force(db.state().keys);
+  return db.state().link.run(
+      [&](pqxx::work& work) -> std::optional<std::vector<live_secret>> {
+        const auto found = work.exec_params(
+            "select id, tenant from postrider.endpoint "
+            "where public_id = $1::uuid and deleted_at is null",
+            to_string(id));
+        if (found.empty())
+          return std::nullopt;
+        std::vector<live_secret> out;
+        for (const auto& row :
+             work.exec_params(live_sql, found[0][0].as<std::int64_t>(),
+                              kinds_with(asymmetric)))
+          out.push_back({read_secret_row(row), open_key(*box, id, row)});
+        if (!asymmetric)
+          note(work, db.state().by, "endpoint.secret_shown",
+               endpoint_public_id(id), text_of(found[0]["tenant"]), {});
+        return out;
+      });
+}
+
+secret_rotation rotate_secret(catalog& db, pqxx::work& work, const uuid& id,
+                              const any_signing_key& fresh,
+                              std::chrono::seconds grace,
+                              std::optional<std::int64_t> expected) {
+  const auto kind = keep(fresh).kind;
+  const std::string all = kinds_with(kind == kinds::v1a);
+  using verdict = secret_rotation::verdict;
+  secret_rotation out;
+  const auto found = work.exec_params(lock_endpoint_sql, to_string(id));
+  if (found.empty()) {
+    out.what = verdict::no_endpoint;
+    return out;
+  }
+  const auto key = found[0]["id"].as<std::int64_t>();
+  refuse_broker_change(db.state().by, text_of(found[0]["url"]));
+  if (expected && *expected != found[0]["version"].as<std::int64_t>()) {
+    out.what = verdict::other_version;
+    return out;
+  }
+  if (kind == kinds::text && !takes_plain(text_of(found[0]["signature"]))) {
+    out.what = verdict::no_room_for_text;
+    return out;
+  }
+  work.exec_params0(forget_secrets_sql, key, grace.count(), all);
+  const auto before = work.exec_params(live_sql, key, all);
+  if (std::ssize(before) >= secret_rotation::most) {
+    out.what = verdict::too_many;
+    return out;
+  }
+  work.exec_params0(end_sql, key, grace.count(), all);
+  add_signing_key({work, db.state().keys, key, id}, fresh);
+  out.version = work.exec_params1(touch_sql, key)[0].as<std::int64_t>();
+  note(work, db.state().by, "endpoint.secret_rotated", endpoint_public_id(id),
+       text_of(found[0]["tenant"]),
+       {"", fmt::format(R"({{"grace_seconds":{}}})", grace.count())});
+  for (const auto& row : work.exec_params(live_sql, key, all))
+    out.live.push_back(read_secret_row(row));
+  return out;
+}
+
+secret_rotation rotate_secret(catalog& db, const uuid& id,
+                              const any_signing_key& fresh,
+                              std::chrono::seconds grace,
+                              std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](pqxx::work& work) {
+    return rotate_secret(db, work, id, fresh, grace, expected);
+  });
+}
+
+} // namespace postrider::store

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/endpoints/secrets.hpp"
+
+#include <chrono>
+
+namespace postrider::store {
+
+/// `rotate_secret` inside a caller's transaction.
+secret_rotation rotate_secret(catalog& db, pqxx::work& work, const uuid& id,
+                              const any_signing_key& fresh,
+                              std::chrono::seconds grace,
+                              std::optional<std::int64_t> expected);
+
+} // namespace postrider::store

@@ -1,0 +1,170 @@
+#include "store/catalog/endpoints/endpoint_ordering.hpp"
+
+#include "core/destination.hpp"
+#include "store/catalog/endpoints/order_group_conflict.hpp"
+#include "store/catalog/older_node.hpp"
+#include "store/citus/sessions.hpp"
+
+#include <fmt/core.h>
+
+#include <pqxx/result>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* older_node_sql = R"(
+select name from postrider.node
+where migrations < $1::int4 and -postrider.ms_until(heartbeat_at) < lease_ms
+limit 1)";
+
+// Two endpoints that create the same group take turns. The lock is the one that
+// every endpoint change takes anyway.
+constexpr const char* group_lock_sql =
+    "select pg_advisory_xact_lock(7305452001)";
+
+constexpr const char* group_sql = R"(
+select min(m.group_id) as id, min(m.partition) as partition,
+       count(*) as members, min(m.partition) <> min(e.partition) as moves
+from postrider.endpoint e
+join postrider.endpoint m
+  on m.tenant = e.tenant and m.order_group = $2 and m.deleted_at is null
+where e.id = $1::int8)";
+
+// Queued deliveries are held and released again, so that the new partition's
+// owner reads them in order. It waits until the old owner has learned of the
+// move and its requests have ended. Locked rows have an outcome being recorded.
+constexpr const char* hand_over_sql = R"(
+with queued as materialized (
+  select partition, id from postrider.delivery
+  where endpoint = $1::int8 and due_at is null
+  limit $2::int4 /*plain*/ for no key update skip locked /*end*/
+), held as (
+  update postrider.delivery d set state = 'held', due_at = 'infinity'
+  from queued q where d.partition = q.partition and d.id = q.id
+    and d.due_at is null
+), released as (
+  insert into postrider.endpoint_health as h (
+    endpoint, partition, releasing, not_before, revision)
+  select e.id, e.partition, true,
+         case when p.owner is not null and p.expires_at > now()
+              then now() + (coalesce(e.timeout_ms, 15000) + 2000)
+                           * interval '1 ms' end,
+         nextval('postrider.endpoint_health_revision')
+  from postrider.endpoint e join postrider.partition p on p.id = e.partition
+  where e.id = $1::int8
+    and (exists (select from queued)
+         or exists (select from postrider.endpoint_health
+                    where endpoint = e.id and releasing and not paused))
+  on conflict (endpoint) do update
+    set releasing = h.releasing or h.state = 'healthy',
+        not_before = greatest(h.not_before, excluded.not_before),
+        revision = excluded.revision
+)
+select count(*) from queued)";
+constexpr int max_handed_over = 100'000;
+
+// Group ids are negative, so that they never equal an endpoint's id.
+constexpr const char* join_sql = R"(
+with health as (
+  update postrider.endpoint_health set partition = $3::int2
+  where endpoint = $1::int8 and partition <> $3::int2)
+update postrider.endpoint
+set group_id = coalesce($2::int8, -nextval('postrider.endpoint_version')),
+    partition = coalesce($3::int2, partition)
+where id = $1::int8)";
+
+// Nodes look for deliveries in a former partition only if an endpoint has a
+// group id, so one that has ever been in a group keeps a group of its own.
+constexpr const char* leave_sql = R"(
+update postrider.endpoint set group_id = -nextval('postrider.endpoint_version')
+where id = $1::int8)";
+
+/// The first field that needs the current release; empty if there is none.
+std::string newer_field(const endpoint_fields& to) {
+  const auto key = to.ordering_key.value_or("");
+  if (to.ordering == "strict")
+    return "strict ordering";
+  if (key.find(':') != std::string::npos)
+    return "ordering_key " + key;
+  if (!to.order_group.value_or("").empty())
+    return "order_group";
+  if (to.commit_order.value_or(false))
+    return "commit_order";
+  if (to.stream_sequence.value_or(false))
+    return "stream_sequence";
+  if (!to.health_rules.value_or("").empty())
+    return "health_policy: a named policy";
+  if (to.format.value_or("raw") != "raw")
+    return "format";
+  return to.profile.value_or("").empty() ? "" : "profile";
+}
+
+/// The most recent feature in use, and the migration that came with it.
+std::pair<std::string, int> newest_feature(const endpoint_fields& to) {
+  if (!to.filter.value_or("").empty())
+    return {"filter", 66};
+  if (!to.batch.value_or("").empty())
+    return {"batch", 66};
+  if (kind_of_url(to.url.value_or("")) != target_kind::http)
+    return {"a broker URL", 63};
+  return {newer_field(to), 56};
+}
+
+void join_order_group(pqxx::work& work, std::int64_t endpoint,
+                      const std::string& name) {
+  work.exec(group_lock_sql);
+  const auto group = work.exec_params1(group_sql, endpoint, name);
+  if (group["members"].as<int>() >= max_group_members)
+    throw order_group_conflict{
+        fmt::format("`{}` already has {} endpoints", name, max_group_members)};
+  if (group["moves"].as<bool>(false)
+      && work.exec_params1(citus::sql_for(work, hand_over_sql), endpoint,
+                           max_handed_over + 1)[0]
+                 .as<int>()
+             > max_handed_over)
+    throw order_group_conflict{
+        fmt::format("the endpoint has over {} queued deliveries; pause it, set "
+                    "the group, then resume it",
+                    max_handed_over)};
+  const auto text = [&](const char* column) {
+    return group[column].is_null() ? nullptr : group[column].c_str();
+  };
+  work.exec_params0(join_sql, endpoint, text("id"), text("partition"));
+}
+
+} // namespace
+
+void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields) {
+  const auto [feature, needed_migrations] = newest_feature(fields);
+  if (feature.empty())
+    return;
+  if (const auto older = work.exec_params(older_node_sql, needed_migrations);
+      !older.empty())
+    throw older_node_running{feature, older[0][0].c_str()};
+}
+
+void change_ordering(pqxx::work& work, std::int64_t endpoint,
+                     const endpoint_fields& fields) {
+  if (!fields.ordering && !fields.gap_timeout && !fields.order_group)
+    return;
+  const auto was = work.exec_params1(
+      "select ordering, gap_timeout_ms, coalesce(order_group, '') "
+      "from postrider.endpoint where id = $1::int8",
+      endpoint);
+  const bool regrouped =
+      fields.order_group && *fields.order_group != was[2].c_str();
+  if (was[0].as<std::string>() == "strict"
+      && (regrouped || fields.ordering.value_or("strict") != "strict"
+          || (fields.gap_timeout
+              && fields.gap_timeout->count() != was[1].as<std::int64_t>())))
+    work.exec_params("select postrider.wake_streams($1::int8)", endpoint);
+  if (!regrouped)
+    return;
+  if (fields.order_group->empty())
+    work.exec_params0(leave_sql, endpoint);
+  else
+    join_order_group(work, endpoint, *fields.order_group);
+}
+
+} // namespace postrider::store

@@ -1,0 +1,209 @@
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/operations.hpp"
+#include "store/catalog/endpoints/type_pattern.hpp"
+#include "store/catalog/events/events.hpp"
+#include "store/catalog/tenants/tenant_reuse.hpp"
+#include "store/citus/sessions.hpp"
+#include "store/pg/header_json.hpp"
+#include "store/queue/packs.hpp"
+
+#include <fmt/core.h>
+
+namespace postrider::store {
+
+namespace {
+
+const std::string select_event = std::string{"select "} + event_owner + R"(
+       as tenant, id, key, type, kind, content_type, headers, ordering_key,
+       correlation_id, producer, schema_version,
+       postrider.epoch_ms(occurred_at) as occurred_at,
+       octet_length(payload) as size, deliveries,
+       postrider.epoch_ms(erased_at) as erased_at,
+       postrider.epoch_ms(deliver_at) as deliver_at,
+       postrider.epoch_ms(expires_at) as expires_at
+from postrider.event v )";
+
+// There is no index by tenant or type, which each event would pay for: a page
+// is looked for among so many of the latest, and the next one goes on there.
+constexpr int looked_at = 5'000;
+// Until the page is full.
+constexpr int most_looks = 20;
+
+const std::string list_sql = R"(
+with looked as materialized (
+  select id, tenant, type from postrider.event
+  where id < coalesce($1::uuid, 'ffffffff-ffff-ffff-ffff-ffffffffffff')
+    and id >= coalesce(
+          postrider.uuid_at(timestamptz 'epoch' + $2::int8 * interval '1 ms'),
+          '00000000-0000-0000-0000-000000000000')
+    and id < coalesce(
+          postrider.uuid_at(timestamptz 'epoch' + $3::int8 * interval '1 ms'),
+          'ffffffff-ffff-ffff-ffff-ffffffffffff')
+  order by id desc limit $4
+)
+select array(select id from looked v
+             where ($5::text is null or tenant = split_part($5, '~', 1) and )"
+                             + std::string{event_owner} + " = $5) and "
+                             + fits_type("type", "$6") + R"( is not false
+             order by id desc limit $7) as ids,
+       (select count(*) from looked) as looked,
+       (select id from looked order by id limit 1) as last)";
+
+// By the range of ids that an event's deliveries lie in, and the new ids of
+// those that were scheduled; each has ended once at least.
+const std::string ended_sql = fmt::format(
+    R"(
+with v as materialized (
+  select id, first_delivery, last_delivery, deliveries from postrider.event
+  where id = any($1::uuid[])
+), wanted as materialized (
+  select id as event, first_delivery as first, last_delivery as last from v
+  union all
+  select event, delivery, delivery from postrider.replayed
+  where event = any($1::uuid[]) and scheduled_as + 0 is not null
+), ended as materialized (
+  select w.event, a.delivery from wanted w
+  cross join lateral (
+    select delivery from postrider.attempt
+    where delivery between w.first and w.last and event = w.event and final
+    /*plain*/ offset 0 /*end*/) a
+  union
+  select w.event, p.delivery from wanted w
+  cross join lateral (
+    select delivery from postrider.packed_attempt
+    where block between {}{}{} and w.event = any(events)
+      and delivery between w.first and w.last and event = w.event
+    /*plain*/ offset 0 /*end*/) p
+)
+select id from (select id, deliveries from v
+                union all select event, null from ended) counted
+group by id having count(*) - 1 >= max(deliveries))",
+    packs::block_of("w.first"), " and ", packs::block_of("w.last"));
+
+event_row read_event(const pqxx::row& row) {
+  event_row out;
+  out.id = id_of(row["id"]);
+  out.tenant = text_of(row["tenant"]);
+  out.key = text_of(row["key"]);
+  out.type = text_of(row["type"]);
+  out.kind = text_of(row["kind"]) == "command" ? event_kind::command
+                                               : event_kind::event;
+  out.content_type = text_of(row["content_type"]);
+  if (!row["headers"].is_null())
+    out.headers = parse_headers(row["headers"].c_str());
+  out.ordering_key = text_of(row["ordering_key"]);
+  out.correlation_id = text_of(row["correlation_id"]);
+  out.producer = text_of(row["producer"]);
+  out.schema_version = text_of(row["schema_version"]);
+  out.occurred_at = optional_time_of(row["occurred_at"]);
+  out.accepted_at = postrider::time_of(out.id);
+  out.size = row["size"].as<std::int64_t>();
+  out.deliveries = row["deliveries"].as<int>();
+  out.erased_at = optional_time_of(row["erased_at"]);
+  out.deliver_at = optional_time_of(row["deliver_at"]);
+  out.expires_at = optional_time_of(row["expires_at"]);
+  return out;
+}
+
+std::optional<event_row> find_event(pqxx::work& work, const std::string& id) {
+  const auto rows = work.exec_params(select_event + "where id = $1::uuid", id);
+  if (rows.empty())
+    return std::nullopt;
+  return read_event(rows[0]);
+}
+
+} // namespace
+
+std::optional<event_row> find_event(catalog& db, const uuid& id) {
+  return db.state().link.run(
+      [&](pqxx::work& work) { return find_event(work, to_string(id)); });
+}
+
+std::optional<event_row> find_event_by_key(catalog& db,
+                                           const std::string& tenant,
+                                           const std::string& key) {
+  return db.state().link.run([&](pqxx::work& work) -> std::optional<event_row> {
+    const auto rows = work.exec_params(
+        "select event from postrider.event_key where tenant = $1 and key = $2",
+        tenant, key);
+    if (rows.empty())
+      return std::nullopt;
+    auto found = find_event(work, text_of(rows[0][0]));
+    return found && found->tenant == tenant ? found : std::nullopt;
+  });
+}
+
+std::optional<payload_row> find_payload(catalog& db, const uuid& id) {
+  return db.state().link.run([&](pqxx::work& work)
+                                 -> std::optional<payload_row> {
+    const auto rows =
+        work.exec_params("select payload, content_type from postrider.event "
+                         "where id = $1::uuid",
+                         to_string(id));
+    if (rows.empty())
+      return std::nullopt;
+    return payload_row{pqxx::binarystring{rows[0][0]}.str(),
+                       text_of(rows[0][1])};
+  });
+}
+
+event_page list_events(catalog& db, const event_filter& filter,
+                       const std::optional<uuid>& before, int limit) {
+  const auto most = bounded_limit(limit);
+  const auto look = filter.tenant || filter.type ? looked_at : most + 1;
+  return db.state().link.run([&](pqxx::work& work) {
+    event_page out;
+    out.next = before;
+    for (int looks = 0; looks < most_looks; ++looks) {
+      const auto found = work.exec_params1(
+          list_sql,
+          out.next ? std::optional{to_string(*out.next)} : std::nullopt,
+          number_of(filter.since), number_of(filter.until), look, filter.tenant,
+          filter.type, most + 1 - std::ssize(out.rows));
+      for (const auto& row : work.exec_params(
+               select_event + "where id = any($1::uuid[]) order by id desc",
+               text_of(found["ids"]))) {
+        if (std::ssize(out.rows) == most) {
+          out.next = out.rows.back().id;
+          return out;
+        }
+        out.rows.push_back(read_event(row));
+      }
+      if (found["looked"].as<int>() < look)
+        return event_page{std::move(out.rows), std::nullopt};
+      out.next = id_of(found["last"]);
+    }
+    return out;
+  });
+}
+
+std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids) {
+  std::vector<std::string> wanted;
+  for (const auto& id : ids)
+    wanted.push_back(to_string(id));
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    return work.exec_params(select_event + "where id = any($1::uuid[])",
+                            text_array(wanted));
+  });
+  std::vector<event_row> out;
+  for (const auto& row : rows)
+    out.push_back(read_event(row));
+  return out;
+}
+
+std::vector<uuid> ended_events(catalog& db, const std::vector<uuid>& of) {
+  std::vector<std::string> ids;
+  for (const auto& id : of)
+    ids.push_back(to_string(id));
+  const auto rows = db.state().link.run([&](pqxx::work& work) {
+    work.exec0("set local enable_seqscan = off");
+    walk_only(work);
+    return work.exec_params(citus::sql_for(work, ended_sql), text_array(ids));
+  });
+  std::vector<uuid> out;
+  for (const auto& row : rows)
+    out.push_back(id_of(row[0]));
+  return out;
+}
+
+} // namespace postrider::store

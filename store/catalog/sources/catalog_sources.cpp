@@ -1,0 +1,137 @@
+#include "core/json/json_writer.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/sources/sources.hpp"
+
+#include <fmt/format.h>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* sources_sql = R"(
+select name, kind, lag_ms, retained_wal, error,
+       case when owned then state else 'unowned' end as state,
+       case when owned then owner_name end as owner,
+       postrider.epoch_ms(reported_at) as reported_at,
+       postrider.epoch_ms(error_at) as error_at,
+       (select count(*) from postrider.source_failure
+        where source = s.name) as failed_rows
+from postrider.source as s
+cross join lateral (
+  select owner is not null and expires_at > now() as owned) as lease
+where name = $1::text or name > $2::text
+order by name limit $3)";
+
+constexpr const char* source_failures_sql = R"(
+select number, row_id, reason, requested,
+       postrider.epoch_ms(failed_at) as failed_at
+from postrider.source_failure
+where source = $1 and number > $2 order by number limit $3)";
+
+constexpr const char* request_failures_sql = R"(
+update postrider.source_failure set requested = $2
+where source = $1 and ($3::bytea[] is null or row_id = any ($3::bytea[]))
+returning row_id)";
+
+std::vector<source_row> select_sources(catalog& db,
+                                       const std::optional<std::string>& name,
+                                       const std::optional<std::string>& after,
+                                       int limit) {
+  return db.state().link.run([&](pqxx::work& work) {
+    std::vector<source_row> out;
+    for (const auto& row : work.exec_params(sources_sql, name, after, limit)) {
+      auto& one = out.emplace_back();
+      one.name = text_of(row["name"]);
+      one.kind = text_of(row["kind"]);
+      one.state = text_of(row["state"]);
+      one.owner = text_of(row["owner"]);
+      one.reported_at = time_of(row["reported_at"]);
+      one.lag_ms = row["lag_ms"].as<std::int64_t>();
+      if (!row["retained_wal"].is_null())
+        one.retained_wal_bytes = row["retained_wal"].as<std::int64_t>();
+      one.failed_rows = row["failed_rows"].as<std::int64_t>();
+      one.last_error = text_of(row["error"]);
+      one.last_error_at = optional_time_of(row["error_at"]);
+    }
+    return out;
+  });
+}
+
+std::string bytea_array(std::vector<std::string> values) {
+  for (auto& value : values)
+    value = fmt::format(
+        "\\x{:02x}",
+        fmt::join(std::vector<unsigned char>{value.begin(), value.end()}, ""));
+  return text_array(values);
+}
+
+/// The audit log is the only trace of a discarded row, so it gets the ids.
+std::string describe_rows(const pqxx::result& rows) {
+  api::json_writer out;
+  out.begin_object().key("row_ids").begin_array();
+  for (const auto& row : rows)
+    out.string(pqxx::binarystring{row[0]}.str());
+  return out.end_array().end_object().take();
+}
+
+} // namespace
+
+std::vector<source_row> list_sources(catalog& db, const std::string& after,
+                                     int limit) {
+  return select_sources(db, std::nullopt, after, limit);
+}
+
+std::optional<source_row> find_source(catalog& db, const std::string& name) {
+  auto rows = select_sources(db, name, std::nullopt, 1);
+  if (rows.empty())
+    return std::nullopt;
+  return std::move(rows.front());
+}
+
+bool delete_source(catalog& db, const std::string& name) {
+  return db.state().link.run([&](pqxx::work& work) {
+    const auto deleted = work.exec_params(
+        "delete from postrider.source where name = $1 "
+        "and (owner is null or expires_at <= now()) returning true",
+        name);
+    if (!deleted.empty())
+      note(work, db.state().by, "source.deleted", name, "", {});
+    return !deleted.empty();
+  });
+}
+
+std::vector<source_failure_row> list_source_failures(catalog& db,
+                                                     const std::string& source,
+                                                     std::int64_t after,
+                                                     int limit) {
+  return db.state().link.run([&](pqxx::work& work) {
+    std::vector<source_failure_row> out;
+    for (const auto& row :
+         work.exec_params(source_failures_sql, source, after, limit))
+      out.push_back({row["number"].as<std::int64_t>(),
+                     pqxx::binarystring{row["row_id"]}.str(),
+                     text_of(row["reason"]), time_of(row["failed_at"]),
+                     text_of(row["requested"])});
+    return out;
+  });
+}
+
+std::int64_t
+request_for_failures(catalog& db, const std::string& source,
+                     std::string_view action,
+                     const std::optional<std::vector<std::string>>& row_ids) {
+  std::optional<std::string> selection;
+  if (row_ids)
+    selection = bytea_array(*row_ids);
+  return db.state().link.run([&](pqxx::work& work) {
+    const auto rows = work.exec_params(request_failures_sql, source,
+                                       std::string{action}, selection);
+    if (!rows.empty())
+      note(work, db.state().by,
+           action == "retry" ? "source.rows_retried" : "source.rows_discarded",
+           source, "", {"", describe_rows(rows)});
+    return static_cast<std::int64_t>(rows.size());
+  });
+}
+
+} // namespace postrider::store

@@ -1,0 +1,74 @@
+#include "core/json/json_writer.hpp"
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/sources/webhook_rejections.hpp"
+
+namespace postrider::store {
+
+namespace {
+
+// A source that is being deleted is locked, and skipped.
+constexpr const char* record_rejections_sql = R"(
+with given as (
+  select r.*
+  from json_to_recordset($1::json) as r(
+    source text, tenant text, reason text, count int8, at int8, address text,
+    request_id text)
+  join postrider.webhook_source as s
+    on s.id = r.source and s.tenant = r.tenant and s.secrets is not null
+  for share of s skip locked
+), trimmed as (
+  delete from postrider.webhook_rejection
+  where number in (
+    select old.number from given, lateral (
+      select number from postrider.webhook_rejection
+      where source = given.source and reason = given.reason
+      order by number desc offset 19) as old))
+insert into postrider.webhook_rejection
+  (source, reason, count, at, address, request_id)
+select source, reason, count, to_timestamp(at / 1000.0), address, request_id
+from given order by at)";
+
+constexpr const char* list_rejections_sql = R"(
+select number, reason, count, postrider.epoch_ms(at) as at, address, request_id
+from postrider.webhook_rejection
+where source = $1 and ($2::int8 = 0 or number < $2::int8)
+order by number desc limit $3)";
+
+} // namespace
+
+void record_webhook_rejections(catalog& db,
+                               std::span<const webhook_rejection> rows) {
+  api::json_writer out;
+  out.begin_array();
+  for (const auto& row : rows) {
+    out.begin_object();
+    out.key("source").string(row.source);
+    out.key("tenant").string(row.tenant);
+    out.key("reason").string(row.reason);
+    out.key("count").number(row.count);
+    out.key("at").number(row.at.time_since_epoch().count());
+    out.key("address").string(row.address);
+    out.key("request_id").string(row.request_id);
+    out.end_object();
+  }
+  db.state().link.run([json = out.end_array().take()](pqxx::work& work) {
+    work.exec_params0(record_rejections_sql, json);
+  });
+}
+
+std::vector<webhook_rejection>
+list_webhook_rejections(catalog& db, const std::string& source,
+                        std::int64_t before, int limit) {
+  return db.state().link.run([&](pqxx::work& work) {
+    std::vector<webhook_rejection> out;
+    for (const auto& row :
+         work.exec_params(list_rejections_sql, source, before, limit))
+      out.push_back({row["number"].as<std::int64_t>(), source, "",
+                     text_of(row["reason"]), row["count"].as<std::int64_t>(),
+                     time_of(row["at"]), text_of(row["address"]),
+                     text_of(row["request_id"])});
+    return out;
+  });
+}
+
+} // namespace postrider::store

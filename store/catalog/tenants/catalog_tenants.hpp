@@ -1,0 +1,20 @@
+#pragma once
+
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/tenants/tenants.hpp"
+
+#include <optional>
+#include <string>
+
+// The queries of tenants.hpp inside a caller's transaction.
+namespace postrider::store {
+
+std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
+                                      const char* lock = "");
+bool put_tenant(catalog& db, pqxx::work& work, const std::string& id,
+                const std::string& name, const tenant_limits& limits,
+                std::optional<std::int64_t> expected = {});
+/// Never deletes endpoints.
+removal delete_tenant(catalog& db, pqxx::work& work, const std::string& id);
+
+} // namespace postrider::store
