@@ -2,7 +2,7 @@
 
 #include "store/catalog/tenants/tenants.hpp"
 #include "store/error.hpp"
-#include "store/outbox/outbox_reader.hpp"
+#include "store/sources/outbox/outbox_reader.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 
 #include "core/model.hpp"
 #include "core/source_settings.hpp"
-#include "store/outbox/outbox_reader.hpp"
+#include "store/sources/outbox/outbox_reader.hpp"
 
 #include <cstddef>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/outbox/outbox_reader.hpp"
+#include "store/sources/outbox/outbox_reader.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -87,8 +87,8 @@ set(sources
   sources/webhook/webhook_event.cpp
   store/citus/dialect.cpp
   store/citus/script.cpp
-  store/mysql/mysql_url.cpp
-  store/replication/pgoutput.cpp
+  store/sources/mysql/mysql_url.cpp
+  store/sources/replication/pgoutput.cpp
   targets/format.cpp
   targets/rabbitmq/frame_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")

@@ -1,5 +1,5 @@
 // A database URL is rejected with an error, or gives values for C strings.
-#include "store/mysql/mysql_url.hpp"
+#include "store/sources/mysql/mysql_url.hpp"
 
 #include "store/error.hpp"
 #include "tests/fuzz/pieces.hpp"

@@ -1,6 +1,6 @@
 // A replication message yields only views into itself, and is rejected once it
 // is truncated or extended.
-#include "store/replication/pgoutput.hpp"
+#include "store/sources/replication/pgoutput.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 #include <string>

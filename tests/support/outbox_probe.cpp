@@ -2,8 +2,8 @@
 // request, and each line of output its result or `{"error": "..."}`.
 
 #include "store/error.hpp"
-#include "store/outbox/outbox_reader.hpp"
-#include "store/outbox/row_values.hpp"
+#include "store/sources/outbox/outbox_reader.hpp"
+#include "store/sources/outbox/row_values.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "store/sources/outbox/outbox_database.hpp"
+#include "store/sources/outbox/row_values.hpp"
+
+#include <memory>
+
+namespace postrider::store {
+
+/// The statements on an outbox table, for any database. A row is pending if it
+/// is neither marked nor skipped. No call leaves a transaction open.
+class outbox_table {
+public:
+  /// `layout` must have no `column_problems`.
+  outbox_table(std::shared_ptr<outbox_database> database,
+               const source_settings& source, table_layout layout);
+
+  /// One line for each statement that the server would reject.
+  std::vector<std::string> statement_problems();
+
+  /// Passes on the first pending rows in order, with only their ids.
+  void scan(std::size_t count, const std::function<void(outbox_row)>& on_row);
+  /// One element for each id of a prefix of `ids`, which ends when
+  /// `limits.bytes` are reached. It is empty for a row that is gone or no
+  /// longer pending.
+  std::vector<std::optional<outbox_row>>
+  fetch_pending(std::span<const std::string> ids, const outbox_limits& limits);
+  std::optional<outbox_row> find(const std::string& id,
+                                 const outbox_limits& limits);
+  /// Marks or deletes rows, and returns how many it changed. Throws, and
+  /// changes nothing, if one stays pending or an id matches several rows.
+  std::uint64_t complete(std::span<const std::string> ids);
+
+  /// A query for all pending rows in order, whose rows `decode` reads.
+  std::string pending_rows_sql(const outbox_limits& limits) const;
+  /// `to_utf8` converts text that the server has not converted.
+  outbox_row decode(
+      sql_row values, const outbox_limits& limits,
+      const std::function<std::string(std::string_view)>& to_utf8 = {}) const;
+
+  const table_layout& layout() const { return layout_; }
+  const table_column& id() const { return id_; }
+  const std::vector<row_field>& fields() const { return fields_; }
+  void interrupt() { database_->interrupt(); }
+
+private:
+  std::vector<std::optional<outbox_row>> fetch(std::span<const std::string> ids,
+                                               const outbox_limits& limits,
+                                               const std::string& condition);
+  std::string rows_sql(const std::string& source,
+                       const outbox_limits& limits) const;
+  std::string complete_sql(const std::string& condition) const;
+  std::string id_condition(std::span<const std::string> ids);
+  [[noreturn]] void reject_duplicate_ids() const;
+
+  std::shared_ptr<outbox_database> database_;
+  source_settings::completion mode_;
+  table_layout layout_;
+  table_column id_;
+  std::vector<row_field> fields_;
+  std::string mark_column_;
+  std::string order_;
+  std::string pending_;
+  std::string pending_by_id_; ///< `pending_` in a form that matches no index
+};
+
+} // namespace postrider::store

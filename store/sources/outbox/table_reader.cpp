@@ -1,0 +1,139 @@
+#include "store/sources/outbox/table_reader.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <unordered_set>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr std::size_t read_ahead_rows = 100'000;
+constexpr std::size_t read_ahead_bytes = std::size_t{8} << 20;
+
+using id_set = std::unordered_set<std::string_view>;
+
+class table_reader final : public outbox_reader {
+public:
+  explicit table_reader(outbox_table table) : table_{std::move(table)} {}
+
+  std::vector<outbox_row> read(const outbox_limits& limits,
+                               std::span<const std::string> failed) override {
+    const id_set excluded{failed.begin(), failed.end()};
+    auto rows = read_queued(limits, excluded);
+    if (rows.empty()) {
+      scan(excluded);
+      rows = read_queued(limits, excluded);
+    }
+    handed_out_ = std::max(handed_out_, rows.size());
+    return rows;
+  }
+
+  void acknowledge(std::span<const std::string> published,
+                   std::span<const std::string> failed) override {
+    table_.complete(published);
+    id_set done{published.begin(), published.end()};
+    done.insert(failed.begin(), failed.end());
+    const auto end =
+        queue_.begin()
+        + static_cast<std::ptrdiff_t>(std::min(handed_out_, queue_.size()));
+    queue_.erase(std::remove_if(queue_.begin(), end,
+                                [&](const queued_row& row) {
+                                  return done.contains(row.id);
+                                }),
+                 end);
+    handed_out_ = 0;
+  }
+
+  std::optional<outbox_row> find(const std::string& id,
+                                 const outbox_limits& limits) override {
+    return table_.find(id, limits);
+  }
+
+  outbox_backlog backlog(std::span<const std::string> failed) override {
+    outbox_backlog out;
+    for (const auto& row : read({.rows = 1, .payload = 0}, failed))
+      out.lag = age_of(row, scanned_at_);
+    return out;
+  }
+
+  void interrupt() override { table_.interrupt(); }
+
+private:
+  struct queued_row {
+    std::string id;
+    std::string error; ///< why the id cannot be looked up
+  };
+
+  void scan(const id_set& excluded) {
+    queue_.clear();
+    scanned_at_ = std::chrono::system_clock::now();
+    std::size_t bytes = 0;
+    table_.scan(read_ahead_rows + excluded.size(), [&](outbox_row row) {
+      if (bytes >= read_ahead_bytes || excluded.contains(row.id))
+        return;
+      bytes += row.id.size();
+      queue_.push_back({std::move(row.id), std::move(row.error)});
+    });
+  }
+
+  /// Reads the first queued rows. They stay queued; rows that are no longer
+  /// pending are dropped.
+  std::vector<outbox_row> read_queued(outbox_limits room,
+                                      const id_set& excluded) {
+    std::vector<outbox_row> rows;
+    std::vector<queued_row> kept;
+    while (!queue_.empty() && rows.size() < room.rows
+           && (rows.empty() || room.bytes > 0)) {
+      for (auto& row : fetch_front(room.rows - rows.size(), room)) {
+        if (row && !excluded.contains(row->id)) {
+          room.bytes -= std::min(room.bytes, row_bytes(*row));
+          rows.push_back(std::move(*row));
+          kept.push_back(std::move(queue_.front()));
+        }
+        queue_.pop_front();
+      }
+    }
+    queue_.insert(queue_.begin(), std::move_iterator{kept.begin()},
+                  std::move_iterator{kept.end()});
+    return rows;
+  }
+
+  /// One element for each of at least one and at most `count` queued rows.
+  std::vector<std::optional<outbox_row>>
+  fetch_front(std::size_t count, const outbox_limits& room) {
+    if (const auto& first = queue_.front(); !first.error.empty()) {
+      outbox_row row;
+      row.id = first.id;
+      row.error = first.error;
+      return {std::move(row)};
+    }
+    // Rows beyond the byte limit are transferred and discarded, so ask for
+    // about as many as fit.
+    count = std::min({count, queue_.size(), room.bytes / typical_bytes_ + 1});
+    std::vector<std::string> ids;
+    for (std::size_t i = 0; i < count && queue_[i].error.empty(); ++i)
+      ids.push_back(queue_[i].id);
+    auto rows = table_.fetch_pending(ids, room);
+    std::size_t bytes = 0;
+    for (const auto& row : rows)
+      bytes += row ? row_bytes(*row) : 0;
+    if (room.payload > 0)
+      typical_bytes_ = std::max(bytes / rows.size(), typical_bytes_ / 8) + 1;
+    return rows;
+  }
+
+  outbox_table table_;
+  std::deque<queued_row> queue_;
+  std::size_t handed_out_ = 0; ///< how much of `queue_` the caller has seen
+  std::size_t typical_bytes_ = std::size_t{1} << 20;
+  std::chrono::system_clock::time_point scanned_at_;
+};
+
+} // namespace
+
+std::unique_ptr<outbox_reader> make_table_reader(outbox_table table) {
+  return std::make_unique<table_reader>(std::move(table));
+}
+
+} // namespace postrider::store

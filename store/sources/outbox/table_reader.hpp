@@ -1,0 +1,15 @@
+#pragma once
+
+#include "store/sources/outbox/outbox_table.hpp"
+
+#include <memory>
+
+namespace postrider::store {
+
+/// Polls a table. One scan reads ahead the ids of up to 100,000 pending rows
+/// (8 MiB), so a backlog drains quickly even if each scan has to sort the whole
+/// table. Every scan starts at the first pending row, so a row that commits
+/// late is found by the next one.
+std::unique_ptr<outbox_reader> make_table_reader(outbox_table table);
+
+} // namespace postrider::store

@@ -1,0 +1,82 @@
+#include "store/sources/replication/change_stream.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr std::chrono::milliseconds status_interval{250};
+constexpr std::chrono::seconds request_reply_after{5};
+constexpr std::chrono::seconds max_stream_silence{60};
+
+} // namespace
+
+change_stream::change_stream(postgresql_client& client,
+                             const source_settings& source)
+    : client_{client} {
+  // Replication commands have no backslash escapes.
+  client_.run(fmt::format("START_REPLICATION SLOT {} LOGICAL 0/0 "
+                          "(proto_version '1', publication_names {})",
+                          quote_name(source.slot),
+                          quote_name(quote_name(source.publication), '\'')),
+              outbox_statement_timeout);
+}
+
+std::optional<pgoutput::message>
+change_stream::next(std::chrono::steady_clock::time_point deadline) {
+  for (;;) {
+    char* data = nullptr;
+    const int size = PQgetCopyData(client_.handle(), &data, 1);
+    buffer_.reset(data);
+    if (size < 0)
+      fail_at_end();
+    if (size > 0) {
+      silent_since_.reset();
+      if (auto parsed = pgoutput::parse({data, static_cast<std::size_t>(size)}))
+        return parsed;
+      throw error{error::kind::broken,
+                  "the server sent a malformed replication message"};
+    }
+    if (!client_.receive(deadline))
+      break;
+  }
+  const auto now = std::chrono::steady_clock::now();
+  silent_since_ = silent_since_.value_or(now);
+  if (now - *silent_since_ > max_stream_silence)
+    throw_unresponsive(max_stream_silence);
+  return std::nullopt;
+}
+
+void change_stream::confirm(pgoutput::lsn position) {
+  confirmed_ = std::max(confirmed_, position);
+}
+
+void change_stream::report() {
+  const auto now = std::chrono::steady_clock::now();
+  if (confirmed_ == reported_ && now - reported_at_ < status_interval)
+    return;
+  const auto status = pgoutput::status_update(
+      confirmed_, now - silent_since_.value_or(now) > request_reply_after,
+      std::chrono::system_clock::now());
+  if (PQputCopyData(client_.handle(), status.data(),
+                    static_cast<int>(status.size()))
+      != 1)
+    client_.fail_connection();
+  exchange{client_.handle(), outbox_statement_timeout}.flush();
+  reported_ = confirmed_;
+  reported_at_ = now;
+}
+
+void change_stream::fail_at_end() {
+  if (PQisBusy(client_.handle()) == 0)
+    if (const result_ptr result{PQgetResult(client_.handle()), &PQclear})
+      client_.deliver(result.get(), {});
+  throw error{error::kind::transient,
+              "connection lost: the server ended the replication stream",
+              error_class::connection};
+}
+
+} // namespace postrider::store

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "store/sources/outbox/postgresql_client.hpp"
+#include "store/sources/replication/pgoutput.hpp"
+
+namespace postrider::store {
+
+/// The messages of a slot, from its confirmed position on.
+class change_stream {
+public:
+  change_stream(postgresql_client& client, const source_settings& source);
+
+  /// Nothing at the deadline. Its views are valid until the next call. Throws
+  /// if the server has been silent for 60 s although it was asked to reply.
+  std::optional<pgoutput::message>
+  next(std::chrono::steady_clock::time_point deadline);
+
+  /// Lets the slot advance, from the next `report` on.
+  void confirm(pgoutput::lsn position);
+  /// Sends a new position at once and an unchanged one every 250 ms, so the
+  /// server keeps the connection even while its keepalives are not read.
+  void report();
+
+private:
+  [[noreturn]] void fail_at_end();
+
+  postgresql_client& client_;
+  std::unique_ptr<char, void (*)(void*)> buffer_{nullptr, &PQfreemem};
+  pgoutput::lsn confirmed_ = 0;
+  pgoutput::lsn reported_ = 0;
+  std::chrono::steady_clock::time_point reported_at_;
+  /// When `next` first found nothing after the last message.
+  std::optional<std::chrono::steady_clock::time_point> silent_since_;
+};
+
+} // namespace postrider::store
