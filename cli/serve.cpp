@@ -6,7 +6,7 @@
 #include "node/process/exit_code.hpp"
 #include "node/resources/resource_plan.hpp"
 #include "store/error.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

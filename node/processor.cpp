@@ -12,7 +12,7 @@
 #include "node/source_options.hpp"
 #include "node/tracing/span_exporter.hpp"
 #include "store/maintenance/due_work.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <unistd.h>
 

@@ -7,7 +7,7 @@
 #include "store/history/history_watch.hpp"
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/inspection.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>

@@ -8,7 +8,7 @@
 #include "node/embedded/local_keys.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/tenants/tenants.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>

@@ -3,7 +3,7 @@
 #include "cli/admin/database_command.hpp"
 #include "cli/client/output.hpp"
 #include "core/timestamp.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 namespace postrider::app {
 

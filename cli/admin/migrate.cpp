@@ -5,7 +5,7 @@
 #include "node/process/exit_code.hpp"
 #include "store/citus/distribute.hpp"
 #include "store/error.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

@@ -17,7 +17,7 @@
 #include "node/process/stop_signals.hpp"
 #include "node/process/work_folder.hpp"
 #include "store/bench/workbench.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

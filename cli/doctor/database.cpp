@@ -4,7 +4,7 @@
 #include "store/history/history.hpp"
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/resealing.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 #include "store/secrets/sealing.hpp"
 
 #include <fmt/format.h>

@@ -8,7 +8,7 @@
 #include "node/handover/ordered_publisher.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/handover_queue.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 #include "store/queue/reader.hpp"
 #include "targets/http/wire.hpp"
 

@@ -3,7 +3,7 @@
 #include "node/node_config.hpp"
 #include "node/resources/resource_plan.hpp"
 #include "store/catalog/access/audit.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <fmt/format.h>
 

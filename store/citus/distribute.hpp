@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <chrono>
 #include <string>

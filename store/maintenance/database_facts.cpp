@@ -2,8 +2,8 @@
 
 #include "store/citus/preconditions.hpp"
 #include "store/citus/sessions.hpp"
+#include "store/migrate/grants.hpp"
 #include "store/pg/session.hpp"
-#include "store/schema/grants.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/resealing.hpp"
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 #include "store/secrets/sealing.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 #include "tests/citus/cluster.hpp"
 
 #include <gtest/gtest.h>

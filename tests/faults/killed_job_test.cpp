@@ -4,7 +4,7 @@
 #include "tests/support/aged_rows.hpp"
 #include "tests/support/eventually.hpp"
 
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>

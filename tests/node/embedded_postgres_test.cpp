@@ -1,6 +1,6 @@
 #include "node/embedded/embedded_postgres.hpp"
 
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 #include "tests/support/program.hpp"
 
 #include <gtest/gtest.h>

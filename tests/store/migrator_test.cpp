@@ -1,6 +1,6 @@
 #include "store/error.hpp"
+#include "store/migrate/migrator.hpp"
 #include "store/migrations.hpp"
-#include "store/migrator.hpp"
 #include "tests/store/sql.hpp"
 #include "tests/support/postgres.hpp"
 

@@ -1,5 +1,5 @@
+#include "store/migrate/migrator.hpp"
 #include "store/migrations.hpp"
-#include "store/migrator.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/store/tenancy.hpp"
 #include "tests/support/postgres.hpp"

@@ -1,7 +1,7 @@
 #include "tests/support/postgres.hpp"
 
+#include "store/migrate/migrator.hpp"
 #include "store/migrations.hpp"
-#include "store/migrator.hpp"
 #include "tests/support/postgres_process.hpp"
 
 #include <atomic>

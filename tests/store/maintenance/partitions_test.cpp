@@ -1,4 +1,4 @@
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 #include "tests/store/sql.hpp"
 #include "tests/support/postgres.hpp"
 

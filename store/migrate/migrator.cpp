@@ -1,4 +1,4 @@
-#include "store/migrator.hpp"
+#include "store/migrate/migrator.hpp"
 
 #include "store/citus/dialect.hpp"
 #include "store/citus/functions.hpp"
@@ -7,12 +7,12 @@
 #include "store/citus/sessions.hpp"
 #include "store/citus/status_view.hpp"
 #include "store/error.hpp"
+#include "store/migrate/batch_overloads.hpp"
+#include "store/migrate/ddl_runner.hpp"
+#include "store/migrate/grants.hpp"
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
 #include "store/pg/sqlstate.hpp"
-#include "store/schema/batch_overloads.hpp"
-#include "store/schema/ddl_runner.hpp"
-#include "store/schema/grants.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "store/schema/ddl_runner.hpp"
+#include "store/migrate/ddl_runner.hpp"
 
 #include "store/error.hpp"
 #include "store/pg/session_description.hpp"

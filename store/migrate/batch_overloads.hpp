@@ -1,7 +1,7 @@
 #pragma once
 
+#include "store/migrate/batch_form.hpp"
 #include "store/pg/session.hpp"
-#include "store/schema/batch_form.hpp"
 
 #include <string_view>
 

@@ -1,4 +1,4 @@
-#include "store/schema/batch_overloads.hpp"
+#include "store/migrate/batch_overloads.hpp"
 
 #include "store/citus/sessions.hpp"
 #include "store/error.hpp"

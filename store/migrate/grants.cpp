@@ -1,4 +1,4 @@
-#include "store/schema/grants.hpp"
+#include "store/migrate/grants.hpp"
 
 #include "store/error.hpp"
 #include "store/pg/session.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "store/migrate/batch_form.hpp"
 #include "store/migrations.hpp"
-#include "store/schema/batch_form.hpp"
 
 #include <chrono>
 #include <functional>
