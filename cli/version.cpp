@@ -1,6 +1,6 @@
 #include "core/version.hpp"
 
-#include "bench/load/bench_report.hpp"
+#include "bench/load/report/bench_report.hpp"
 #include "cli/command.hpp"
 #include "node/process/exit_code.hpp"
 

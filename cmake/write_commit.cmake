@@ -10,7 +10,7 @@ if(failed OR NOT EXISTS "${ROOT}/.git")
   set(commit "unknown")
 endif()
 file(CONFIGURE OUTPUT "${OUTPUT}" CONTENT
-"#include \"bench/load/bench_report.hpp\"
+"#include \"bench/load/report/bench_report.hpp\"
 
 namespace postrider::app {
 

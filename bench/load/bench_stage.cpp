@@ -1,8 +1,8 @@
 #include "bench/load/bench_stage.hpp"
 
-#include "bench/load/payload.hpp"
 #include "bench/load/process_usage.hpp"
-#include "bench/load/progress.hpp"
+#include "bench/load/producer/payload.hpp"
+#include "bench/load/report/progress.hpp"
 #include "config/secret.hpp"
 #include "core/crypto/signature.hpp"
 #include "node/embedded/local_keys.hpp"

@@ -1,12 +1,12 @@
 #pragma once
 
-#include "bench/load/bench_report.hpp"
-#include "bench/load/https/nginx_receiver.hpp"
-#include "bench/load/load_tally.hpp"
-#include "bench/load/load_target.hpp"
 #include "bench/load/meter.hpp"
 #include "bench/load/node_handle.hpp"
-#include "bench/load/receiver_handle.hpp"
+#include "bench/load/producer/load_tally.hpp"
+#include "bench/load/producer/load_target.hpp"
+#include "bench/load/receiver/receiver_handle.hpp"
+#include "bench/load/report/bench_report.hpp"
+#include "bench/load/scenarios/https/nginx_receiver.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/endpoint_fields.hpp"
 #include "node/embedded/embedded_postgres.hpp"

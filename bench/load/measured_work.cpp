@@ -1,6 +1,6 @@
 #include "bench/load/measured_work.hpp"
 
-#include "bench/load/payload.hpp"
+#include "bench/load/producer/payload.hpp"
 
 namespace postrider::app {
 

@@ -1,8 +1,8 @@
 #include "bench/load/meter.hpp"
 
-#include "bench/load/machine.hpp"
-#include "bench/load/payload.hpp"
 #include "bench/load/process_usage.hpp"
+#include "bench/load/producer/payload.hpp"
+#include "bench/load/report/machine.hpp"
 
 #include <algorithm>
 #include <numeric>

@@ -1,6 +1,6 @@
 #include "bench/load/node_handle.hpp"
 
-#include "bench/load/receiver_handle.hpp"
+#include "bench/load/receiver/receiver_handle.hpp"
 #include "node/embedded/cluster_files.hpp"
 #include "node/process/exit_code.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "bench/load/bench_report.hpp"
+#include "bench/load/report/bench_report.hpp"
 
 #include <vector>
 

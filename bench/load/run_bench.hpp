@@ -1,8 +1,8 @@
 #pragma once
 
-#include "bench/load/assertion.hpp"
 #include "bench/load/bench_stage.hpp"
-#include "bench/load/comparison.hpp"
+#include "bench/load/report/assertion.hpp"
+#include "bench/load/report/comparison.hpp"
 
 #include <functional>
 #include <optional>

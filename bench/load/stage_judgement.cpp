@@ -1,6 +1,6 @@
 #include "bench/load/bench_stage.hpp"
-#include "bench/load/payload.hpp"
-#include "bench/load/progress.hpp"
+#include "bench/load/producer/payload.hpp"
+#include "bench/load/report/progress.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "bench/load/features/features.hpp"
+#include "bench/load/scenarios/features/features.hpp"
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 

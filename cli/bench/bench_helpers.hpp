@@ -1,7 +1,7 @@
 #pragma once
 
 #include "bench/load/run_bench.hpp"
-#include "bench/load/scenarios.hpp"
+#include "bench/load/scenarios/scenarios.hpp"
 #include "cli/bench/bench_options.hpp"
 #include "cli/options.hpp"
 

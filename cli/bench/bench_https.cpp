@@ -1,4 +1,4 @@
-#include "bench/load/https/tls.hpp"
+#include "bench/load/scenarios/https/tls.hpp"
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 

@@ -1,4 +1,4 @@
-#include "bench/load/https/origins.hpp"
+#include "bench/load/scenarios/https/origins.hpp"
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 

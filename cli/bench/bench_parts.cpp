@@ -1,5 +1,5 @@
-#include "bench/load/https/nginx_receiver.hpp"
-#include "bench/load/receiver_process.hpp"
+#include "bench/load/receiver/receiver_process.hpp"
+#include "bench/load/scenarios/https/nginx_receiver.hpp"
 #include "cli/bench/bench_options.hpp"
 #include "cli/bench/node_process.hpp"
 #include "cli/options.hpp"

@@ -1,4 +1,4 @@
-#include "bench/load/realistic.hpp"
+#include "bench/load/scenarios/realistic.hpp"
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 

@@ -1,4 +1,4 @@
-#include "bench/load/relay/relay.hpp"
+#include "bench/load/scenarios/relay/relay.hpp"
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 

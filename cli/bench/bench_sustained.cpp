@@ -1,4 +1,4 @@
-#include "bench/load/sustained/sustained.hpp"
+#include "bench/load/scenarios/sustained/sustained.hpp"
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "bench/load/log_histogram.hpp"
+#include "bench/load/report/log_histogram.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -1,4 +1,4 @@
-#include "bench/load/https/access_log.hpp"
+#include "bench/load/scenarios/https/access_log.hpp"
 
 #include <gtest/gtest.h>
 

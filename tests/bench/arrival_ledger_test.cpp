@@ -1,6 +1,6 @@
-#include "bench/load/arrival_ledger.hpp"
+#include "bench/load/receiver/arrival_ledger.hpp"
 
-#include "bench/load/arrival_fault.hpp"
+#include "bench/load/receiver/arrival_fault.hpp"
 
 #include <gtest/gtest.h>
 

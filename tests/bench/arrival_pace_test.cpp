@@ -1,4 +1,4 @@
-#include "bench/load/arrival_pace.hpp"
+#include "bench/load/receiver/arrival_pace.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "bench/load/assertion.hpp"
+#include "bench/load/report/assertion.hpp"
 
 #include <gtest/gtest.h>
 

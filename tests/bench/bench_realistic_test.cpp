@@ -1,4 +1,4 @@
-#include "bench/load/receiver_model.hpp"
+#include "bench/load/receiver/receiver_model.hpp"
 #include "node/process/exit_code.hpp"
 #include "tests/bench/bench_run.hpp"
 

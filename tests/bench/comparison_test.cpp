@@ -1,4 +1,4 @@
-#include "bench/load/comparison.hpp"
+#include "bench/load/report/comparison.hpp"
 
 #include <gtest/gtest.h>
 

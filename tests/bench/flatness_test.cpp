@@ -1,4 +1,4 @@
-#include "bench/load/sustained/flatness.hpp"
+#include "bench/load/scenarios/sustained/flatness.hpp"
 
 #include <gtest/gtest.h>
 

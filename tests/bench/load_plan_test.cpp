@@ -1,7 +1,7 @@
-#include "bench/load/load_plan.hpp"
+#include "bench/load/producer/load_plan.hpp"
 
-#include "bench/load/load_tally.hpp"
-#include "bench/load/payload.hpp"
+#include "bench/load/producer/load_tally.hpp"
+#include "bench/load/producer/payload.hpp"
 
 #include <gtest/gtest.h>
 

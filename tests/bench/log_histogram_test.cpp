@@ -1,4 +1,4 @@
-#include "bench/load/log_histogram.hpp"
+#include "bench/load/report/log_histogram.hpp"
 
 #include <gtest/gtest.h>
 

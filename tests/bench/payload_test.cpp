@@ -1,4 +1,4 @@
-#include "bench/load/payload.hpp"
+#include "bench/load/producer/payload.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

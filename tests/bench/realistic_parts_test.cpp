@@ -1,5 +1,5 @@
-#include "bench/load/realistic_plan.hpp"
-#include "bench/load/realistic_tally.hpp"
+#include "bench/load/scenarios/realistic_plan.hpp"
+#include "bench/load/scenarios/realistic_tally.hpp"
 
 #include <gtest/gtest.h>
 

@@ -18,10 +18,10 @@ set(sources
   api/events/event_body.cpp
   api/openapi/shape.cpp
   api/svix/openapi_import.cpp
-  bench/load/arrival_ledger.cpp
-  bench/load/arrival_pace.cpp
-  bench/load/https/access_log.cpp
-  bench/load/log_histogram.cpp
+  bench/load/receiver/arrival_ledger.cpp
+  bench/load/receiver/arrival_pace.cpp
+  bench/load/scenarios/https/access_log.cpp
+  bench/load/report/log_histogram.cpp
   config/nearest.cpp
   config/toml_limits.cpp
   config/tracing.cpp

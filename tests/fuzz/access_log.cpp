@@ -1,5 +1,5 @@
 // nginx's access log: each complete line counts once, wherever a read ends.
-#include "bench/load/https/access_log.hpp"
+#include "bench/load/scenarios/https/access_log.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 #include <algorithm>

@@ -1,0 +1,116 @@
+#include "bench/load/scenarios/https/certificate_authority.hpp"
+
+#include <fmt/format.h>
+#include <openssl/pem.h>
+#include <openssl/rsa.h>
+#include <openssl/x509v3.h>
+
+#include <stdexcept>
+#include <utility>
+
+namespace postrider::app {
+
+namespace {
+
+using key_pointer = std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)>;
+using x509_pointer = std::unique_ptr<X509, decltype(&X509_free)>;
+using x509_extensions = std::vector<std::pair<int, std::string>>;
+
+void require_openssl(bool done) {
+  if (!done)
+    throw std::runtime_error{"OpenSSL cannot create the test certificates"};
+}
+
+struct certified_key {
+  key_pointer key{EVP_RSA_gen(2048U), EVP_PKEY_free};
+  x509_pointer certificate{nullptr, X509_free};
+};
+
+/// Replaces the certificate of `subject`, which may be its own issuer.
+void certify(certified_key& subject, const certified_key& issuer,
+             const std::string& name, long serial, x509_extensions extensions) {
+  subject.certificate.reset(X509_new());
+  auto* made = subject.certificate.get();
+  require_openssl(made != nullptr && subject.key != nullptr);
+  X509_set_version(made, X509_VERSION_3);
+  ASN1_INTEGER_set(X509_get_serialNumber(made), serial);
+  X509_time_adj_ex(X509_getm_notBefore(made), -1, 0, nullptr);
+  X509_time_adj_ex(X509_getm_notAfter(made), 30, 0, nullptr);
+  X509_set_pubkey(made, subject.key.get());
+  X509_NAME_add_entry_by_txt(
+      X509_get_subject_name(made), "CN", MBSTRING_ASC,
+      reinterpret_cast<const unsigned char*>(name.c_str()), -1, -1, 0);
+  X509_set_issuer_name(made, X509_get_subject_name(issuer.certificate.get()));
+  X509V3_CTX context{};
+  X509V3_set_ctx(&context, issuer.certificate.get(), made, nullptr, nullptr, 0);
+  extensions.emplace_back(NID_subject_key_identifier, "hash");
+  extensions.emplace_back(NID_authority_key_identifier, "keyid");
+  for (const auto& [id, value] : extensions) {
+    auto* extension = X509V3_EXT_conf_nid(nullptr, &context, id, value.c_str());
+    require_openssl(extension != nullptr);
+    X509_add_ext(made, extension, -1);
+    X509_EXTENSION_free(extension);
+  }
+  require_openssl(X509_sign(made, issuer.key.get(), EVP_sha256()) > 0);
+}
+
+std::string write_pem(const auto& write) {
+  const std::unique_ptr<BIO, decltype(&BIO_free)> out{BIO_new(BIO_s_mem()),
+                                                      BIO_free};
+  require_openssl(out != nullptr && write(out.get()) == 1);
+  char* text = nullptr;
+  const auto size = BIO_get_mem_data(out.get(), &text);
+  return {text, static_cast<std::size_t>(size)};
+}
+
+std::string certificate_pem(const certified_key& of) {
+  return write_pem(
+      [&](BIO* out) { return PEM_write_bio_X509(out, of.certificate.get()); });
+}
+
+} // namespace
+
+struct certificate_authority::state {
+  certified_key root;
+  certified_key intermediate;
+  certified_key server;
+  long serial = 0;
+};
+
+certificate_authority::certificate_authority()
+    : state_{std::make_unique<state>()} {
+  const x509_extensions authority{{NID_basic_constraints, "critical,CA:TRUE"},
+                                  {NID_key_usage, "critical,keyCertSign"}};
+  certify(state_->root, state_->root, "Benchmark root", ++state_->serial,
+          authority);
+  certify(state_->intermediate, state_->root, "Benchmark intermediate",
+          ++state_->serial, authority);
+}
+
+certificate_authority::~certificate_authority() = default;
+
+std::string certificate_authority::root() const {
+  return certificate_pem(state_->root);
+}
+
+std::string certificate_authority::server_key() const {
+  return write_pem([&](BIO* out) {
+    return PEM_write_bio_PrivateKey(out, state_->server.key.get(), nullptr,
+                                    nullptr, 0, nullptr, nullptr);
+  });
+}
+
+std::string
+certificate_authority::issue(const std::vector<std::string>& addresses) {
+  certify(state_->server, state_->intermediate, "Benchmark receiver",
+          ++state_->serial,
+          {{NID_basic_constraints, "critical,CA:FALSE"},
+           {NID_key_usage, "critical,digitalSignature,keyEncipherment"},
+           {NID_ext_key_usage, "serverAuth"},
+           {NID_subject_alt_name,
+            fmt::format("IP:{}", fmt::join(addresses, ",IP:"))}});
+  return certificate_pem(state_->server)
+         + certificate_pem(state_->intermediate);
+}
+
+} // namespace postrider::app
