@@ -12,6 +12,6 @@ if(POSTRIDER_SANITIZE)
     $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 postrider_failpoints(postrider_net
-  client/connection.cpp client/dial.cpp client/pool.cpp client/resolver.cpp
+  client/http1/connection.cpp client/dial.cpp client/pool.cpp client/dns/resolver.cpp
   client/response_reader.cpp server/connection.cpp)
 postrider_unite(postrider_net)

@@ -1,8 +1,8 @@
 #include "net/http_client.hpp"
 
+#include "net/client/oauth/token_desk.hpp"
 #include "net/client/pool.hpp"
 #include "net/client/settings.hpp"
-#include "net/client/token_desk.hpp"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>

@@ -1,5 +1,5 @@
 #include "bench/microbench/samples.hpp"
-#include "net/client/request_head.hpp"
+#include "net/client/http1/request_head.hpp"
 #include "targets/http/wire.hpp"
 
 #include <benchmark/benchmark.h>

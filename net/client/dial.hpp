@@ -2,7 +2,7 @@
 
 #include "core/attempt.hpp"
 #include "core/http/address.hpp"
-#include "net/client/resolver.hpp"
+#include "net/client/dns/resolver.hpp"
 #include "net/client/transport.hpp"
 #include "net/client/tunnel.hpp"
 #include "net/client_meters.hpp"

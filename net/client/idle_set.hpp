@@ -1,6 +1,6 @@
 #pragma once
 
-#include "net/client/connection.hpp"
+#include "net/client/http1/connection.hpp"
 
 #include <unordered_map>
 #include <vector>

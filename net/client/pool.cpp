@@ -1,8 +1,8 @@
 #include "net/client/pool.hpp"
 
 #include "core/failpoint.hpp"
+#include "net/client/http1/request_head.hpp"
 #include "net/client/http2/limits.hpp"
-#include "net/client/request_head.hpp"
 #include "net/client/settings.hpp"
 
 #include <algorithm>

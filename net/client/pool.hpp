@@ -1,8 +1,8 @@
 #pragma once
 
-#include "net/client/connection.hpp"
 #include "net/client/dial.hpp"
 #include "net/client/exchange.hpp"
+#include "net/client/http1/connection.hpp"
 #include "net/client/http2/session.hpp"
 #include "net/client/idle_set.hpp"
 #include "net/client/readiness.hpp"

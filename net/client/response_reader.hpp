@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/attempt.hpp"
-#include "net/client/chunked_body.hpp"
-#include "net/client/response_framing.hpp"
+#include "net/client/http1/chunked_body.hpp"
+#include "net/client/http1/response_framing.hpp"
 #include "net/client/response_head.hpp"
 
 #include <cstddef>

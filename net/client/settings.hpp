@@ -1,7 +1,7 @@
 #pragma once
 
 #include "net/client/response_reader.hpp"
-#include "net/client/tls.hpp"
+#include "net/client/tls/tls.hpp"
 #include "net/http_client.hpp"
 #include "net/known_server.hpp"
 

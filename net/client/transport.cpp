@@ -1,6 +1,6 @@
 #include "net/client/transport.hpp"
 
-#include "net/client/tls_state.hpp"
+#include "net/client/tls/tls_state.hpp"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "net/client/tls.hpp"
+#include "net/client/tls/tls.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

@@ -66,13 +66,13 @@ set(sources
   core/retry/retry_after.cpp
   core/retry/retry_statuses.cpp
   core/retry/retry_text.cpp
-  net/client/chunked_body.cpp
+  net/client/http1/chunked_body.cpp
   net/client/http2/response.cpp
-  net/client/response_framing.cpp
+  net/client/http1/response_framing.cpp
   net/client/response_head.cpp
   net/client/response_reader.cpp
   net/client/response_text.cpp
-  net/client/token_answer.cpp
+  net/client/oauth/token_answer.cpp
   net/client/tunnel.cpp
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp

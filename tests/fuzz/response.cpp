@@ -1,9 +1,9 @@
 // A receiver's answer is judged the same wherever its bytes are split, keeps a
 // status once read, and leaves nothing unread on a connection that is used
 // again (M-02).
+#include "net/client/oauth/token_answer.hpp"
 #include "net/client/response_reader.hpp"
 #include "net/client/response_text.hpp"
-#include "net/client/token_answer.hpp"
 #include "net/client/tunnel.hpp"
 #include "tests/fuzz/pieces.hpp"
 

@@ -1,7 +1,7 @@
 #include "core/endpoint_extras.hpp"
-#include "net/client/tls.hpp"
-#include "net/client/tls_groups.hpp"
-#include "net/client/tls_session_cache.hpp"
+#include "net/client/tls/tls.hpp"
+#include "net/client/tls/tls_groups.hpp"
+#include "net/client/tls/tls_session_cache.hpp"
 #include "tests/net/http_client_fixture.hpp"
 #include "tests/net/resuming_server.hpp"
 

@@ -1,4 +1,4 @@
-#include "net/client/tls_session_cache.hpp"
+#include "net/client/tls/tls_session_cache.hpp"
 
 #include <utility>
 

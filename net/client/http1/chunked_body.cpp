@@ -1,4 +1,4 @@
-#include "net/client/chunked_body.hpp"
+#include "net/client/http1/chunked_body.hpp"
 
 #include "core/ascii.hpp"
 

@@ -1,4 +1,4 @@
-#include "net/client/token_answer.hpp"
+#include "net/client/oauth/token_answer.hpp"
 
 #include "core/crypto/base64.hpp"
 #include "core/http/header.hpp"

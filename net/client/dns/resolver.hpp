@@ -1,7 +1,7 @@
 #pragma once
 
-#include "net/client/dns_cache.hpp"
-#include "net/client/dns_lookup.hpp"
+#include "net/client/dns/dns_cache.hpp"
+#include "net/client/dns/dns_lookup.hpp"
 #include "net/client_meters.hpp"
 
 #include <chrono>

@@ -1,4 +1,4 @@
-#include "net/client/request_head.hpp"
+#include "net/client/http1/request_head.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "net/client/tls_resumption.hpp"
+#include "net/client/tls/tls_resumption.hpp"
 
 #include <openssl/asn1.h>
 #include <openssl/ssl.h>

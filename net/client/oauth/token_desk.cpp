@@ -1,7 +1,7 @@
-#include "net/client/token_desk.hpp"
+#include "net/client/oauth/token_desk.hpp"
 
 #include "core/crypto/redaction.hpp"
-#include "net/client/token_answer.hpp"
+#include "net/client/oauth/token_answer.hpp"
 
 #include <boost/asio/post.hpp>
 

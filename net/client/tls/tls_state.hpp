@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/crypto/client_identity.hpp"
-#include "net/client/tls_resumption.hpp"
+#include "net/client/tls/tls_resumption.hpp"
 
 #include <openssl/ssl.h>
 

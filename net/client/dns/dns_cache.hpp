@@ -1,6 +1,6 @@
 #pragma once
 
-#include "net/client/lookup_result.hpp"
+#include "net/client/dns/lookup_result.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "net/client/tls_session_cache.hpp"
+#include "net/client/tls/tls_session_cache.hpp"
 
 #include <chrono>
 #include <cstdint>

@@ -1,9 +1,9 @@
-#include "net/client/tls.hpp"
+#include "net/client/tls/tls.hpp"
 
 #include "core/http/address.hpp"
 #include "core/text/input_file.hpp"
-#include "net/client/tls_groups.hpp"
-#include "net/client/tls_state.hpp"
+#include "net/client/tls/tls_groups.hpp"
+#include "net/client/tls/tls_state.hpp"
 
 #include <openssl/bio.h>
 #include <openssl/err.h>

@@ -1,8 +1,8 @@
-#include "net/client/connection.hpp"
+#include "net/client/http1/connection.hpp"
 
 #include "core/failpoint.hpp"
+#include "net/client/http1/request_head.hpp"
 #include "net/client/pool.hpp"
-#include "net/client/request_head.hpp"
 #include "net/client/response_text.hpp"
 #include "net/client/settings.hpp"
 

@@ -1,4 +1,4 @@
-#include "net/client/dns_cache.hpp"
+#include "net/client/dns/dns_cache.hpp"
 
 #include <algorithm>
 

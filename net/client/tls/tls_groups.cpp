@@ -1,4 +1,4 @@
-#include "net/client/tls_groups.hpp"
+#include "net/client/tls/tls_groups.hpp"
 
 #include <openssl/err.h>
 #include <openssl/ssl.h>

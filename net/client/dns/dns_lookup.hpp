@@ -1,6 +1,6 @@
 #pragma once
 
-#include "net/client/lookup_result.hpp"
+#include "net/client/dns/lookup_result.hpp"
 #include "net/name_server.hpp"
 
 #include <boost/asio/io_context.hpp>

@@ -1,4 +1,4 @@
-#include "net/client/dns_lookup.hpp"
+#include "net/client/dns/dns_lookup.hpp"
 
 #include <boost/asio/posix/stream_descriptor.hpp>
 #include <boost/asio/post.hpp>

@@ -1,4 +1,4 @@
-#include "net/client/response_framing.hpp"
+#include "net/client/http1/response_framing.hpp"
 
 #include <charconv>
 

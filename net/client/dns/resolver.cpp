@@ -1,4 +1,4 @@
-#include "net/client/resolver.hpp"
+#include "net/client/dns/resolver.hpp"
 
 #include "core/failpoint.hpp"
 
