@@ -3,7 +3,7 @@
 #include "api/common/object_reader.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/schema/payload_rules.hpp"
-#include "ingest/schema_rules.hpp"
+#include "ingest/schema/schema_rules.hpp"
 
 #include <algorithm>
 

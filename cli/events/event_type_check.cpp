@@ -7,7 +7,7 @@
 #include "cli/client/whole_input.hpp"
 #include "core/json/json_text.hpp"
 #include "ingest/judged_ingest.hpp"
-#include "ingest/schema_rules.hpp"
+#include "ingest/schema/schema_rules.hpp"
 
 #include <filesystem>
 

@@ -1,4 +1,4 @@
-#include "ingest/schema_rules.hpp"
+#include "ingest/schema/schema_rules.hpp"
 #include "store/catalog/events/event_types.hpp"
 #include "tests/api/keyed_catalog.hpp"
 #include "tests/support/eventually.hpp"

@@ -1,5 +1,5 @@
 #include "ingest/judged_ingest.hpp"
-#include "ingest/schema_rules.hpp"
+#include "ingest/schema/schema_rules.hpp"
 #include "tests/api/random_schema.hpp"
 #include "tests/api/schema_cases.hpp"
 #include "tests/store/sql.hpp"

@@ -5,7 +5,7 @@
 #include "core/schema/payload_rules.hpp"
 #include "core/schema/portable_pattern.hpp"
 #include "core/utf8.hpp"
-#include "ingest/schema_rules.hpp"
+#include "ingest/schema/schema_rules.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 #include <re2/re2.h>

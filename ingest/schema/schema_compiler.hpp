@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/schema/pattern_tree.hpp"
-#include "ingest/schema_graph.hpp"
-#include "ingest/schema_index.hpp"
+#include "ingest/schema/schema_graph.hpp"
+#include "ingest/schema/schema_index.hpp"
 
 #include <map>
 #include <span>

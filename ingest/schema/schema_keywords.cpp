@@ -1,8 +1,8 @@
 #include "core/schema/automaton_builder.hpp"
 #include "core/schema/decimal.hpp"
 #include "core/schema/portable_pattern.hpp"
-#include "ingest/schema_compiler.hpp"
-#include "ingest/schema_formats.hpp"
+#include "ingest/schema/schema_compiler.hpp"
+#include "ingest/schema/schema_formats.hpp"
 
 #include <algorithm>
 #include <charconv>

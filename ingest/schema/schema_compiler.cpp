@@ -1,4 +1,4 @@
-#include "ingest/schema_compiler.hpp"
+#include "ingest/schema/schema_compiler.hpp"
 
 #include "config/nearest.hpp"
 #include "core/json/json_text.hpp"

@@ -1,5 +1,5 @@
 #include "core/json/json_writer.hpp"
-#include "ingest/schema_compiler.hpp"
+#include "ingest/schema/schema_compiler.hpp"
 
 // The keywords that hold schemas or speak of members.
 

@@ -1,4 +1,4 @@
-#include "ingest/schema_index.hpp"
+#include "ingest/schema/schema_index.hpp"
 
 #include <algorithm>
 #include <charconv>

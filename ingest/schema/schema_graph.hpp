@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ingest/schema_report.hpp"
+#include "ingest/schema/schema_report.hpp"
 
 #include <deque>
 #include <string>

@@ -1,4 +1,4 @@
-#include "ingest/schema_formats.hpp"
+#include "ingest/schema/schema_formats.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "ingest/schema_graph.hpp"
+#include "ingest/schema/schema_graph.hpp"
 
 #include "core/json/json_writer.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/json/json_tree.hpp"
-#include "ingest/schema_report.hpp"
+#include "ingest/schema/schema_report.hpp"
 
 #include <cstdint>
 #include <deque>

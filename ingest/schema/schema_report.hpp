@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ingest/schema_rules.hpp"
+#include "ingest/schema/schema_rules.hpp"
 
 #include <set>
 #include <string>
