@@ -94,7 +94,7 @@ set(sources
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)
 file(GLOB schema_sources CONFIGURE_DEPENDS
-  "${CMAKE_SOURCE_DIR}/core/schema/*.cpp" "${CMAKE_SOURCE_DIR}/ingest/schema_*.cpp")
+  "${CMAKE_SOURCE_DIR}/core/schema/*.cpp" "${CMAKE_SOURCE_DIR}/ingest/schema/*.cpp")
 add_library(fuzzed STATIC ${sources} ${schema_sources})
 target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
