@@ -86,8 +86,9 @@ bench_history::~bench_history() {
 }
 
 void bench_history::copy_today(int age) {
-  const auto plans = link_->run(
-      [&](pqxx::work& work) { return work.exec_params(plan_copies_sql, age); });
+  const auto plans = link_->run([&](transaction& work) {
+    return work.exec_params(plan_copies_sql, age);
+  });
   for (const auto& plan : plans) {
     link_->execute(plan[1].c_str());
     copies_.push_back({age, plan[0].c_str(), plan[2].c_str()});
@@ -107,7 +108,7 @@ void bench_history::attach_oldest() {
 }
 
 std::vector<std::string> bench_history::tables_left() {
-  return link_->run([&](pqxx::work& work) {
+  return link_->run([&](transaction& work) {
     std::vector<std::string> left;
     for (const auto& one : copies_)
       if (!work.exec_params1("select to_regclass($1)", one.table)[0].is_null())
@@ -119,14 +120,14 @@ std::vector<std::string> bench_history::tables_left() {
 void bench_history::add_keys(const std::string& tenant, std::uint64_t count,
                              std::chrono::milliseconds age,
                              std::chrono::milliseconds span) {
-  link_->run([&](pqxx::work& work) {
+  link_->run([&](transaction& work) {
     work.exec_params0(add_old_keys_sql, tenant, count, age.count(),
                       span.count());
   });
 }
 
 std::int64_t bench_history::keys_left(const std::string& tenant) {
-  return link_->run([&](pqxx::work& work) {
+  return link_->run([&](transaction& work) {
     return work
         .exec_params1(
             "select count(*) from postrider.event_key where tenant = $1",

@@ -61,7 +61,7 @@ template <class... Extra>
 void write_events(session& link, const char* statement,
                   const bench_outbox::events& rows, const Extra&... extra) {
   const auto& payload = rows.payload;
-  link.run([&](pqxx::work& work) {
+  link.run([&](transaction& work) {
     work.exec_params(std::string{generated_events_sql} + statement, rows.first,
                      rows.count, rows.streams, rows.type, payload.before_number,
                      payload.number_digits, payload.before_moment,
@@ -109,7 +109,7 @@ void bench_outbox::create_table() {
 }
 
 void bench_outbox::create_slot(const std::string& name) {
-  application_->run([&](pqxx::work& work) {
+  application_->run([&](transaction& work) {
     work.exec_params(
         "select pg_create_logical_replication_slot($1, 'pgoutput')", name);
   });
@@ -140,7 +140,7 @@ bool bench_outbox::any_pending(layout columns) {
 
 std::size_t bench_outbox::relay_batch(
     const std::function<void(const std::string&, std::string_view)>& send) {
-  return application_->run([&](pqxx::work& work) {
+  return application_->run([&](transaction& work) {
     std::vector<std::string> ids;
     for (const auto& row :
          work.exec("select id, routing_key, envelope from outbox.outbox "

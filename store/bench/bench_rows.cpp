@@ -137,14 +137,14 @@ void bench_rows::make_idle(const idle_endpoints& what) {
     ids.push_back(to_string(id));
     sealed.push_back(hex(box.seal(random_bytes(32), endpoint_public_id(id))));
   }
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params0(make_idle_sql, what.tenant, what.url, text_array(ids),
                       text_array(sealed));
   });
 }
 
 void bench_rows::remove_idle(const std::string& tenant) {
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params0("delete from postrider.endpoint where tenant = $1 "
                       "and uid like 'idle-%'",
                       tenant);
@@ -154,7 +154,7 @@ void bench_rows::remove_idle(const std::string& tenant) {
 void bench_rows::write_backlog(const backlog& what) {
   const auto& payload = what.payload;
   for (std::uint64_t done = 0; done < what.count; done += backlog_step)
-    impl_->link.run([&](pqxx::work& work) {
+    impl_->link.run([&](transaction& work) {
       work.exec("select postrider.make_partitions(1)");
       // As for every producer: first the transaction's id, then deliveries'.
       work.exec("select pg_current_xact_id()");
@@ -169,7 +169,7 @@ void bench_rows::write_backlog(const backlog& what) {
 
 void bench_rows::schedule_for_tomorrow(const std::string& tenant,
                                        const std::vector<std::string>& types) {
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params(R"(
 select count(*)
 from (select array_agg($1::text) as tenants, array_agg(type) as types,
@@ -183,7 +183,7 @@ from (select array_agg($1::text) as tenants, array_agg(type) as types,
 
 void bench_rows::set_ordering(endpoint_ids endpoints,
                               const std::string& ordering) {
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params0("update postrider.endpoint set ordering = $2, "
                       "gap_timeout_ms = 0 where id = any ($1::bigint[])",
                       number_array(endpoints), ordering);
@@ -191,13 +191,13 @@ void bench_rows::set_ordering(endpoint_ids endpoints,
 }
 
 void bench_rows::block_streams(endpoint_ids endpoints, std::uint64_t count) {
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params0(block_streams_sql, number_array(endpoints), count);
   });
 }
 
 std::uint64_t bench_rows::remove_blocked(endpoint_ids endpoints) {
-  return impl_->link.run([&](pqxx::work& work) {
+  return impl_->link.run([&](transaction& work) {
     return static_cast<std::uint64_t>(
         work.exec_params0(
                 "delete from postrider.delivery where stream <> 0 "
@@ -208,7 +208,7 @@ std::uint64_t bench_rows::remove_blocked(endpoint_ids endpoints) {
 }
 
 void bench_rows::pause(std::int64_t endpoint) {
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params1("select postrider.operate_health($1, 'ep_bench', "
                       "'pause', '')",
                       endpoint);
@@ -216,7 +216,7 @@ void bench_rows::pause(std::int64_t endpoint) {
 }
 
 std::int64_t bench_rows::make_due(endpoint_ids endpoints) {
-  return impl_->link.run([&](pqxx::work& work) {
+  return impl_->link.run([&](transaction& work) {
     return static_cast<std::int64_t>(
         work.exec_params0("update postrider.delivery set due_at = now() "
                           "where state = 'retrying' "

@@ -29,7 +29,7 @@ public:
 
   template <class Value, class... Params>
   Value ask(const char* sql, Params... given) {
-    return session_.run([&](pqxx::work& work) {
+    return session_.run([&](transaction& work) {
       return work.exec_params1(sql, given...)[0].template as<Value>();
     });
   }
@@ -84,7 +84,7 @@ bool workbench::anything_open(names tenants) {
 }
 
 std::vector<std::int64_t> workbench::endpoints(names tenants) {
-  return impl_->link().run([&](pqxx::work& work) {
+  return impl_->link().run([&](transaction& work) {
     std::vector<std::int64_t> all;
     for (const auto& row : work.exec_params(
              "select id from postrider.endpoint where deleted_at is null "
@@ -117,7 +117,7 @@ std::int64_t workbench::held(endpoint_ids endpoints) {
 }
 
 void workbench::forget(endpoint_ids endpoints) {
-  impl_->link().run([&](pqxx::work& work) {
+  impl_->link().run([&](transaction& work) {
     const auto ids = number_array(endpoints);
     work.exec_params0("delete from postrider.delivery "
                       "where endpoint = any ($1::bigint[])",
@@ -135,7 +135,7 @@ std::int64_t workbench::last_delivery() {
 
 workbench::stored workbench::since(endpoint_ids endpoints,
                                    std::int64_t delivery) {
-  return impl_->link().run([&](pqxx::work& work) {
+  return impl_->link().run([&](transaction& work) {
     const auto row = work.exec_params1(
         R"(select count(*) filter (where final and outcome = 'succeeded'),
                   count(*), count(*) filter (where sent)
@@ -149,7 +149,7 @@ workbench::stored workbench::since(endpoint_ids endpoints,
 
 std::vector<workbench::undelivered_event>
 workbench::undelivered(endpoint_ids endpoints) {
-  return impl_->link().run([&](pqxx::work& work) {
+  return impl_->link().run([&](transaction& work) {
     std::vector<undelivered_event> all;
     for (const auto& row : work.exec_params(
              R"(select (select encode(substring(payload for 64), 'escape')
@@ -168,7 +168,7 @@ workbench::undelivered(endpoint_ids endpoints) {
 }
 
 workbench::health_moves workbench::moves(const std::string& tenant) {
-  return impl_->link().run([&](pqxx::work& work) {
+  return impl_->link().run([&](transaction& work) {
     const auto row = work.exec_params1(
         R"(select count(*) filter (where now_is > was),
                   count(*) filter (where now_is < was)
@@ -201,7 +201,7 @@ bool workbench::in_use() {
 }
 
 void workbench::keep_leases() {
-  impl_->link().run([](pqxx::work& work) {
+  impl_->link().run([](transaction& work) {
     work.exec_params0("update postrider.partition set owner = $1::uuid, "
                       "epoch = epoch + 1, "
                       "expires_at = now() + interval '10 min'",
@@ -210,7 +210,7 @@ void workbench::keep_leases() {
 }
 
 void workbench::free_leases() {
-  impl_->link().run([](pqxx::work& work) {
+  impl_->link().run([](transaction& work) {
     work.exec0("update postrider.partition set owner = null, "
                "expires_at = '-infinity' where owner is not null");
   });
@@ -240,7 +240,7 @@ pid_t workbench::backend() {
 }
 
 std::map<std::string, std::string> workbench::settings() {
-  return impl_->link().run([](pqxx::work& work) {
+  return impl_->link().run([](transaction& work) {
     std::map<std::string, std::string> found;
     for (const auto& row : work.exec(
              R"(select name, current_setting(name) from pg_settings

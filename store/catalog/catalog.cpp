@@ -2,7 +2,6 @@
 
 #include "store/catalog/catalog_impl.hpp"
 #include "store/citus/dialect.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/history/history_watch.hpp"
 
@@ -70,15 +69,14 @@ int bounded_limit(int limit) {
 
 // Bitmaps and parallel workers read on past the limit; of a table that it takes
 // for empty the server would read the whole.
-void walk_only(pqxx::work& work) {
+void walk_only(transaction& work) {
   const std::string settings = "set local enable_hashjoin = off; "
                                "set local enable_mergejoin = off; "
                                "set local enable_bitmapscan = off; "
                                "set local max_parallel_workers_per_gather = 0; "
                                "set local enable_seqscan = off; "
                                "set local jit = off;";
-  work.exec0(citus::is_distributed(work) ? citus::on_all_shards(settings)
-                                         : settings);
+  work.exec0(work.distributed() ? citus::on_all_shards(settings) : settings);
 }
 
 catalog::catalog(database where)

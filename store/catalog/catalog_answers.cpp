@@ -68,7 +68,7 @@ call_state begin_call(catalog& db, const call_key& call) {
   const auto box = box_in_force(db.state().keys);
   if (++db.state().calls_begun % calls_between_trims == 0)
     trim_answers(db, kept_answer::most, 2 * calls_between_trims);
-  return db.state().link.run([&](pqxx::work& work) -> call_state {
+  return db.state().link.run([&](transaction& work) -> call_state {
     const std::chrono::seconds lifetime = kept_answer::lifetime;
     const std::chrono::seconds patience = kept_answer::patience;
     if (!work.exec_params(begin_sql, call.caller, call.key,
@@ -95,7 +95,7 @@ void keep_answer(catalog& db, const call_key& call, const kept_answer& answer) {
   const auto sealed =
       box_in_force(db.state().keys)
           ->seal(packed(answer), answer_context(call.caller, call.key));
-  db.state().link.run([&](pqxx::work& work) {
+  db.state().link.run([&](transaction& work) {
     work.exec_params0(keep_sql, call.caller, call.key,
                       pqxx::binarystring{call.fingerprint},
                       pqxx::binarystring{sealed});
@@ -103,7 +103,7 @@ void keep_answer(catalog& db, const call_key& call, const kept_answer& answer) {
 }
 
 void forget_call(catalog& db, const call_key& call) {
-  db.state().link.run([&](pqxx::work& work) {
+  db.state().link.run([&](transaction& work) {
     work.exec_params0(forget_sql, call.caller, call.key,
                       pqxx::binarystring{call.fingerprint});
   });
@@ -111,7 +111,7 @@ void forget_call(catalog& db, const call_key& call) {
 
 void trim_answers(catalog& db, int most, int chunk) {
   db.state().link.run(
-      [&](pqxx::work& work) { work.exec_params0(trim_sql, most, chunk); });
+      [&](transaction& work) { work.exec_params0(trim_sql, most, chunk); });
 }
 
 } // namespace postrider::store

@@ -41,6 +41,6 @@ int bounded_limit(int limit);
 
 /// For a statement whose plan has to be nested walks that end at the limit;
 /// one that hashes or sorts whole tables for a page of rows is never right.
-void walk_only(pqxx::work& work);
+void walk_only(transaction& work);
 
 } // namespace postrider::store

@@ -46,7 +46,7 @@ node_row row_of(const pqxx::row& row) {
 } // namespace
 
 std::vector<node_row> list_nodes(catalog& db) {
-  return db.state().link.run([](pqxx::work& work) {
+  return db.state().link.run([](transaction& work) {
     std::vector<node_row> out;
     for (const auto& row :
          work.exec_params(nodes_sql, std::optional<std::string>{}))
@@ -56,7 +56,7 @@ std::vector<node_row> list_nodes(catalog& db) {
 }
 
 std::optional<node_row> drain_node(catalog& db, uuid id, bool drain) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::optional<node_row> out;
     const auto which = to_string(id);
     work.exec_params0(

@@ -1,6 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/search.hpp"
-#include "store/citus/sessions.hpp"
 
 #include <algorithm>
 
@@ -45,15 +44,15 @@ keyed_events find_events_by_key(catalog& db,
                                 const std::optional<std::string>& tenant,
                                 const std::vector<std::string>& keys,
                                 const std::string& own_id) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     auto forms = keys;
     for (const auto& source : work.exec(outbox_names_sql))
       forms.push_back(std::string{outbox_key_prefix} + text_of(source[0]) + ':'
                       + own_id);
     walk_only(work);
-    return work.exec_params(
-        citus::sql_for(work, keyed_events_sql), tenant, text_array(forms),
-        own_id, keyed_events::most_probes / std::ssize(forms), most_matches);
+    return work.exec_params(keyed_events_sql, tenant, text_array(forms), own_id,
+                            keyed_events::most_probes / std::ssize(forms),
+                            most_matches);
   });
   std::vector<uuid> ids;
   for (const auto& row : rows)
@@ -69,7 +68,7 @@ keyed_events find_events_by_key(catalog& db,
 std::vector<named_endpoint>
 find_endpoints_by_name(catalog& db, const std::optional<std::string>& tenant,
                        const std::string& name) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(named_endpoints_sql, tenant, name, most_matches);
   });
   std::vector<named_endpoint> out;

@@ -9,7 +9,8 @@
 //   /*citus: TEXT */           TEXT is added on Citus
 //   /*plain*/ TEXT /*end*/     TEXT is removed on Citus
 //
-// Statements that have them must take users' text only as parameters.
+// store/pg expands every statement that it sends to a distributed database, so
+// pass users' text as a parameter or through `transaction::quote`.
 namespace postrider::store::citus {
 
 /// The statement as Citus runs it. Markers may nest. Throws a `defect` if one

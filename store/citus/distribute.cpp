@@ -5,7 +5,7 @@
 #include "store/citus/layout.hpp"
 #include "store/citus/preconditions.hpp"
 #include "store/citus/script.hpp"
-#include "store/citus/status_view.hpp"
+#include "store/citus/views.hpp"
 #include "store/error.hpp"
 
 #include <fmt/format.h>
@@ -44,11 +44,11 @@ constexpr const char* function_definitions_sql = R"(
 select pg_get_functiondef(oid) from pg_proc
 where pronamespace = 'postrider'::regnamespace and prokind = 'f' order by oid)";
 
-bool has_relation(pqxx::work& work, const std::string& name) {
+bool has_relation(transaction& work, const std::string& name) {
   return !work.exec_params1("select to_regclass($1)", name)[0].is_null();
 }
 
-void add_live_nodes(pqxx::work& work, std::vector<std::string>& problems) {
+void add_live_nodes(transaction& work, std::vector<std::string>& problems) {
   if (!has_relation(work, "postrider.node"))
     return;
   for (const auto& node : work.exec(live_nodes_sql))
@@ -63,7 +63,7 @@ void refuse_problems(const std::vector<std::string>& problems) {
                             fmt::join(problems, "\n- "))};
 }
 
-std::string describe_step(pqxx::work& work, const table_layout& table) {
+std::string describe_step(transaction& work, const table_layout& table) {
   const auto size = work.exec_params1(
       table_size_sql, fmt::format("postrider.{}", table.name))[0];
   return table.column == nullptr
@@ -86,12 +86,12 @@ std::string distribute_sql(const table_layout& table, int shards) {
                         table.colocated_with));
 }
 
-void run_script(pqxx::work& work, std::string_view script) {
+void run_script(transaction& work, std::string_view script) {
   for (const auto statement : split_statements(script))
     work.exec(std::string{statement});
 }
 
-void distribute_tables(pqxx::work& work, int shards,
+void distribute_tables(transaction& work, int shards,
                        const migrator::reporter& progress) {
   std::size_t step = 0;
   const auto announce = [&](const std::string& what) {
@@ -123,7 +123,8 @@ void distribute_tables(pqxx::work& work, int shards,
   for (const auto& function : work.exec(function_definitions_sql))
     work.exec(expand(function[0].c_str()));
   run_script(work, functions_sql);
-  run_script(work, status_view_sql);
+  for (const auto& view : marked_views(migrations()))
+    work.exec(view);
   run_script(work, finish_sql);
 }
 
@@ -135,12 +136,12 @@ void distribute(const std::string& url, const distribute_options& options,
   const database where{url};
   session link{where, "postrider migrate"};
   migrator schema{url};
-  if (link.run([](pqxx::work& work) { return has_shards(work); })) {
+  if (link.run([](transaction& work) { return has_shards(work); })) {
     schema.check();
     return progress("the database is already distributed");
   }
   auto cluster = check_cluster(link, where, options.shards);
-  link.run([&](pqxx::work& work) {
+  link.run([&](transaction& work) {
     add_live_nodes(work, options.dry_run ? cluster.warnings : cluster.problems);
   });
   for (const auto& warning : cluster.warnings)
@@ -155,7 +156,7 @@ void distribute(const std::string& url, const distribute_options& options,
     if (const auto pending = std::ranges::count(schema.status(), false,
                                                 &migration_status::applied))
       progress(fmt::format("would apply {} migrations", pending));
-    link.run([&](pqxx::work& work) {
+    link.run([&](transaction& work) {
       for (const auto& table : tables)
         progress("would " + describe_step(work, table));
     });
@@ -168,7 +169,7 @@ void distribute(const std::string& url, const distribute_options& options,
   patient.lock_timeout = options.wait;
   patient.statement_timeout = std::chrono::hours{24};
   session{patient, "postrider migrate"}.run(
-      [&](pqxx::work& work) { distribute_tables(work, shards, progress); });
+      [&](transaction& work) { distribute_tables(work, shards, progress); });
   progress(fmt::format(
       "distributed the database in {:.1f} s",
       std::chrono::duration<double>{steady_clock::now() - started}.count()));

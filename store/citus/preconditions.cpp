@@ -1,6 +1,5 @@
 #include "store/citus/preconditions.hpp"
 
-#include "store/citus/sessions.hpp"
 #include "store/citus/workers.hpp"
 #include "store/error.hpp"
 
@@ -126,7 +125,7 @@ void check_worker(session& coordinator, const database& where,
     out.problems.push_back(fmt::format(
         "{} has no metadata: run select start_metadata_sync_to_all_nodes()",
         name));
-  if (!coordinator.run([&](pqxx::work& work) {
+  if (!coordinator.run([&](transaction& work) {
         return work
             .exec_params1("select citus_check_connection_to_node($1, $2)", host,
                           port)[0]
@@ -162,15 +161,15 @@ std::vector<std::string> worker_problems(session& link, const database& where) {
   return out;
 }
 
-bool has_shards(pqxx::work& work) {
+bool has_shards(transaction& work) {
   return !work.exec(citus_extension_sql).empty()
          && !work.exec("select from pg_dist_partition "
                        "where logicalrelid = to_regclass('postrider.delivery')")
                  .empty();
 }
 
-void refuse_worker(pqxx::work& work) {
-  if (!is_distributed(work))
+void refuse_worker(transaction& work) {
+  if (!work.distributed())
     return;
   if (work.exec(citus_extension_sql).empty())
     throw error{error::kind::broken, restored_dump_message};

@@ -23,14 +23,14 @@ std::vector<std::string> worker_problems(session& link, const database& where);
 
 /// False also for a restored dump of a distributed database, which has the
 /// functions for Citus but ordinary tables.
-bool has_shards(pqxx::work& work);
+bool has_shards(transaction& work);
 inline constexpr const char* restored_dump_message =
     "the database was restored from a dump of a Citus cluster: restore it on a "
     "coordinator and run postrider migrate distribute";
 
 /// Throws `broken` on a worker of a distributed database, and on its restored
 /// dump without Citus.
-void refuse_worker(pqxx::work& work);
+void refuse_worker(transaction& work);
 
 /// Twelve shards divide evenly among 1, 2, 3, 4 or 6 workers.
 int shard_count(int wanted, int workers);

@@ -99,7 +99,7 @@ declare_restore(const database& where,
                                        backup_time->time_since_epoch().count())
                          : "(select max(decided_at) from postrider.history)";
   session link{where, "postrider history"};
-  return link.run([&](pqxx::work& work) {
+  return link.run([&](transaction& work) {
     work.exec1("select pg_advisory_xact_lock(7305452081)");
     if (backup_time && work.exec1("select " + since + " > now()")[0].as<bool>())
       throw error{error::kind::conflict, "the backup time is in the future"};

@@ -97,7 +97,7 @@ void history_watch::join(const database& where) {
                                       : predecessor_->earlier_;
   }
   session link{where, "postrider janitor"};
-  const auto joined = link.run([&](pqxx::work& work) {
+  const auto joined = link.run([&](transaction& work) {
     // The predecessor still has outcomes to record under its leases, which
     // others could take as soon as the history is decided.
     if (predecessor_)
@@ -143,7 +143,7 @@ void history_watch::confirm(session& link, const known_server& server,
     return;
   std::int64_t beats = 0;
   // Inside the job, since connecting can change the server.
-  const auto marked = link.run([&](pqxx::work& work) {
+  const auto marked = link.run([&](transaction& work) {
     std::unique_lock lock{mutex_};
     beats = beats_ + 1;
     if (!unconfirmed_.event && unconfirmed_.delivery == 0

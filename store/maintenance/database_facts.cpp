@@ -1,7 +1,6 @@
 #include "store/maintenance/database_facts.hpp"
 
 #include "store/citus/preconditions.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/migrate/grants.hpp"
 #include "store/pg/session.hpp"
 
@@ -88,16 +87,16 @@ std::vector<std::string> texts(const pqxx::result& rows) {
 }
 
 /// Each `name=off`, here and on the workers of a Citus cluster.
-std::vector<std::string> unsafe_texts(pqxx::work& work) {
+std::vector<std::string> unsafe_texts(transaction& work) {
   auto out = texts(work.exec(unsafe_sql));
-  if (citus::is_distributed(work) && citus::has_shards(work))
+  if (work.distributed() && citus::has_shards(work))
     for (auto& found : texts(work.exec_params(on_workers_sql, unsafe_sql)))
       out.push_back(std::move(found));
   return out;
 }
 
 // The shortest of a few round trips tells the clock best.
-milliseconds measure_clock(pqxx::work& work) {
+milliseconds measure_clock(transaction& work) {
   std::pair best{milliseconds::max(), milliseconds{0}};
   for (int round = 0; round < 3; ++round) {
     const auto before = now();
@@ -116,7 +115,7 @@ milliseconds measure_clock(pqxx::work& work) {
 
 unsigned unsafe_settings(const std::string& url) {
   session link{url, "postrider janitor"};
-  return link.run([](pqxx::work& work) {
+  return link.run([](transaction& work) {
     unsigned out = 0;
     for (const auto& found : unsafe_texts(work))
       for (std::size_t i = 0; i < durable_settings.size(); ++i)
@@ -141,9 +140,9 @@ database_facts facts_of(const std::string& url) {
   session link{where, "postrider doctor"};
   const auto repairs = pending_grant_repairs(link);
   std::optional<std::vector<std::string>> worker_problems;
-  if (link.run([](pqxx::work& work) { return citus::has_shards(work); }))
+  if (link.run([](transaction& work) { return citus::has_shards(work); }))
     worker_problems = citus::worker_problems(link, where);
-  return link.run([&](pqxx::work& work) {
+  return link.run([&](transaction& work) {
     database_facts out;
     out.worker_problems = worker_problems;
     out.grant_repairs = repairs;

@@ -63,7 +63,7 @@ due_work::due_work(database where)
 due_work::~due_work() = default;
 
 void due_work::begin_pass() {
-  link_->run([this](pqxx::work& work) {
+  link_->run([this](transaction& work) {
     const auto row = work.exec1(pass_start_sql);
     last_delivery_ = row[0].as<std::int64_t>();
     began_ = row[1].as<std::int64_t>();
@@ -71,7 +71,7 @@ void due_work::begin_pass() {
 }
 
 due_work::remainder due_work::remaining() {
-  return link_->run([this](pqxx::work& work) {
+  return link_->run([this](transaction& work) {
     work.exec0("set local jit = off");
     const auto count = [&](bool unblocked) {
       const auto row =

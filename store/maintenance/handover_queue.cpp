@@ -2,7 +2,6 @@
 
 #include "store/catalog/catalog_impl.hpp"
 #include "store/citus/dialect.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/pg/session.hpp"
 #include "store/queue/scheduler.hpp"
@@ -117,7 +116,7 @@ handover_queue::handover_queue(database where, std::string tenant)
   // No node may be running to queue what has fallen due.
   for (scheduler due{std::move(where)}; due.release() == scheduler::chunk;) {
   }
-  const auto start = link_->run([&](pqxx::work& work) {
+  const auto start = link_->run([&](transaction& work) {
     return work.exec_params(handover_start_sql, tenant_);
   });
   if (!start[0][1].as<bool>())
@@ -135,14 +134,14 @@ std::vector<std::string> handover_queue::blocking_nodes() {
 }
 
 std::int64_t handover_queue::count() {
-  return link_->run([&](pqxx::work& work) {
+  return link_->run([&](transaction& work) {
     return work.exec_params1(handover_count_sql, highest_, tenant_)[0]
         .as<std::int64_t>();
   });
 }
 
 std::int64_t handover_queue::count_scheduled() {
-  return link_->run([&](pqxx::work& work) {
+  return link_->run([&](transaction& work) {
     return work.exec_params1(handover_scheduled_sql, tenant_)[0]
         .as<std::int64_t>();
   });
@@ -151,15 +150,13 @@ std::int64_t handover_queue::count_scheduled() {
 std::vector<delivery> handover_queue::next_page() {
   std::vector<delivery> out;
   while (out.empty() && cursor_ < highest_)
-    cursor_ = link_->run([&](pqxx::work& work) {
+    cursor_ = link_->run([&](transaction& work) {
       walk_only(work);
       const auto upto = std::min(
-          highest_, work.exec_params1(citus::sql_for(work, handover_range_sql),
-                                      cursor_, highest_)[0]
+          highest_, work.exec_params1(handover_range_sql, cursor_, highest_)[0]
                         .as<std::int64_t>(highest_));
-      for (const auto& row :
-           work.exec_params(citus::sql_for(work, handover_page_sql), cursor_,
-                            upto, tenant_, handover_page_rows))
+      for (const auto& row : work.exec_params(handover_page_sql, cursor_, upto,
+                                              tenant_, handover_page_rows))
         out.push_back(handover_row(row));
       return out.size() == handover_page_rows ? out.back().id : upto;
     });
@@ -175,7 +172,7 @@ void handover_queue::end(std::span<const ending> ended) {
     ids.push_back(row.id);
     reasons.emplace_back(to_string(reason));
   }
-  link_->run([&](pqxx::work& work) {
+  link_->run([&](transaction& work) {
     walk_only(work);
     for (const auto& stream :
          work.exec_params(handover_end_sql, number_array(partitions),

@@ -41,7 +41,7 @@ partition_detacher::~partition_detacher() {
 
 void partition_detacher::start(session& catalog, const std::string& parent,
                                const std::string& table) {
-  if (catalog.run([&](pqxx::work& work) {
+  if (catalog.run([&](transaction& work) {
         return work.exec_params(can_finalize_sql, table).empty();
       }))
     return;

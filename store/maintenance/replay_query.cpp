@@ -1,7 +1,6 @@
 #include "store/maintenance/replay_query.hpp"
 
 #include "store/catalog/tenants/tenant_reuse.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -282,7 +281,7 @@ std::string replay_query::bind(time_ms when) {
                      bind(std::to_string(when.time_since_epoch().count())));
 }
 
-pqxx::row replay_query::run(pqxx::work& work, const std::string& rest) const {
+pqxx::row replay_query::run(transaction& work, const std::string& rest) const {
   // Tables that were empty a moment ago must not be read as a whole. One of
   // the two is nothing but probes, the other joins what it has gathered.
   work.exec0("set local enable_seqscan = off");
@@ -290,15 +289,15 @@ pqxx::row replay_query::run(pqxx::work& work, const std::string& rest) const {
     walk_only(work);
   else
     work.exec0("set local jit = off; set local search_path = postrider");
-  return work.exec_params1(citus::sql_for(work, parts_ + rest),
+  return work.exec_params1(parts_ + rest,
                            pqxx::prepare::make_dynamic_params(values_));
 }
 
-pqxx::row replay_query::make(pqxx::work& work) const {
+pqxx::row replay_query::make(transaction& work) const {
   return run(work, make_sql);
 }
 
-pqxx::row replay_query::count(pqxx::work& work) const {
+pqxx::row replay_query::count(transaction& work) const {
   return run(work, count_sql);
 }
 

@@ -31,16 +31,16 @@ public:
 
   /// Makes the deliveries and notes them; one row with `taken`, `made`,
   /// `after_event`, `after_delivery` and `more`.
-  pqxx::row make(pqxx::work& work) const;
+  pqxx::row make(transaction& work) const;
   /// `made` is how many `make` would make.
-  pqxx::row count(pqxx::work& work) const;
+  pqxx::row count(transaction& work) const;
 
 private:
   void by_delivery(const replay_order& order, int looks, int takes);
   void by_event(const replay_order& order, int looks, int takes);
   std::string bind(std::string value);
   std::string bind(time_ms when);
-  pqxx::row run(pqxx::work& work, const std::string& rest) const;
+  pqxx::row run(transaction& work, const std::string& rest) const;
 
   bool walks_deliveries_;
   std::string parts_; ///< ends with `chosen` and `place`

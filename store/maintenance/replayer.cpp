@@ -5,7 +5,6 @@
 #include "store/catalog/deliveries/dead_letter_chunk.hpp"
 #include "store/catalog/events/erase_event.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/maintenance/replay_query.hpp"
 #include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
@@ -121,7 +120,7 @@ int takes(double rate) {
                     most_at_once);
 }
 
-progress make_again(pqxx::work& work, const pqxx::row& of) {
+progress make_again(transaction& work, const pqxx::row& of) {
   const auto did =
       replay_query{read_order(of), looks, takes(of["rate"].as<double>())}.make(
           work);
@@ -131,7 +130,7 @@ progress make_again(pqxx::work& work, const pqxx::row& of) {
           did["more"].as<bool>()};
 }
 
-progress put_back(pqxx::work& work, const pqxx::row& of) {
+progress put_back(transaction& work, const pqxx::row& of) {
   dead_letter_filter filter;
   filter.endpoint = id_of(of["endpoint"]);
   filter.since = optional_time_of(of["since"]);
@@ -150,7 +149,7 @@ progress put_back(pqxx::work& work, const pqxx::row& of) {
   return out;
 }
 
-progress erase_payloads(pqxx::work& work, const pqxx::row& of) {
+progress erase_payloads(transaction& work, const pqxx::row& of) {
   // Few, because other changes to endpoints wait for this transaction.
   constexpr int per_step = 20;
   // The last event looked at is always returned, as the place to go on from.
@@ -185,7 +184,7 @@ public:
   explicit impl(database where)
       : link{std::move(where), "postrider replayer"} {}
 
-  std::optional<step> work(pqxx::work& work) {
+  std::optional<step> work(transaction& work) {
     doing.reset();
     // A node that is stopped in between must not keep the others from it.
     work.exec0("set local idle_in_transaction_session_timeout = '10s'");
@@ -216,7 +215,7 @@ replayer::~replayer() = default;
 
 std::optional<replayer::step> replayer::work() {
   auto out =
-      impl_->link.run([this](pqxx::work& work) { return impl_->work(work); });
+      impl_->link.run([this](transaction& work) { return impl_->work(work); });
   impl_->doing.reset();
   POSTRIDER_FAILPOINT("replayer.committed");
   return out;
@@ -224,7 +223,7 @@ std::optional<replayer::step> replayer::work() {
 
 std::optional<std::chrono::milliseconds> replayer::next() {
   return impl_->link.run(
-      [](pqxx::work& work) -> std::optional<std::chrono::milliseconds> {
+      [](transaction& work) -> std::optional<std::chrono::milliseconds> {
         const auto rows = work.exec(next_sql);
         if (rows.empty())
           return std::nullopt;
@@ -234,7 +233,7 @@ std::optional<std::chrono::milliseconds> replayer::next() {
 
 void replayer::fail() {
   if (const auto which = std::exchange(impl_->doing, std::nullopt))
-    impl_->link.run([&](pqxx::work& work) {
+    impl_->link.run([&](transaction& work) {
       work.exec_params0("update postrider.operation set state = 'failed', "
                         "ended_at = now() where id = $1 and state = 'running'",
                         *which);
@@ -242,12 +241,11 @@ void replayer::fail() {
 }
 
 bool replayer::forget() {
-  return impl_->link.run([](pqxx::work& work) {
+  return impl_->link.run([](transaction& work) {
     const auto gone =
         work.exec_params0(forget_operations_sql, forgotten_at_once)
             .affected_rows()
-        + work.exec_params0(citus::sql_for(work, forget_notes_sql),
-                            forgotten_at_once)
+        + work.exec_params0(forget_notes_sql, forgotten_at_once)
               .affected_rows();
     return gone > 0;
   });

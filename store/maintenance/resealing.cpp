@@ -67,7 +67,7 @@ order by id limit $3::int4
 for update skip locked)";
 
 /// These commands also run before a database is upgraded.
-bool has_webhook_sources(pqxx::work& work) {
+bool has_webhook_sources(transaction& work) {
   return !work.exec1("select to_regclass('postrider.webhook_source')")[0]
               .is_null();
 }
@@ -87,7 +87,7 @@ std::vector<sealing_key> sealing_keys(const std::string& url,
                    .at_hand = true,
                    .seals = out.empty()});
   session link{url, "postrider secrets"};
-  link.run([&](pqxx::work& work) {
+  link.run([&](transaction& work) {
     const auto count_secrets = [&](const char* statement) {
       for (const auto& row : work.exec_params(statement)) {
         const auto id = key_id(row[0].as<std::string>());
@@ -119,7 +119,7 @@ public:
         box{std::move(with)},
         label{encode_hex(box.label())} {}
 
-  outcome secrets(pqxx::work& work, int limit) {
+  outcome secrets(transaction& work, int limit) {
     outcome done;
     std::vector<std::int64_t> ids;
     std::vector<std::string> sealed;
@@ -144,7 +144,7 @@ public:
   }
 
   /// Adds to `done`, and returns whether these were the last ones.
-  bool sources(pqxx::work& work, std::int64_t limit, outcome& done) {
+  bool sources(transaction& work, std::int64_t limit, outcome& done) {
     work.exec(lock_webhook_sources_sql);
     const auto found =
         work.exec_params(find_sources_sql, now.source, label, limit);
@@ -161,7 +161,7 @@ public:
     return std::ssize(found) < limit;
   }
 
-  outcome answers(pqxx::work& work, int limit) {
+  outcome answers(transaction& work, int limit) {
     std::vector<std::string> callers;
     std::vector<std::string> keys;
     std::vector<std::string> sealed;
@@ -218,7 +218,7 @@ void resealer::begin_again() {
 resealer::outcome resealer::step(int limit) {
   const auto before = impl_->now;
   try {
-    return impl_->link.run([&](pqxx::work& work) {
+    return impl_->link.run([&](transaction& work) {
       return before.in_answers ? impl_->answers(work, limit)
                                : impl_->secrets(work, limit);
     });

@@ -2,7 +2,6 @@
 
 #include "core/failpoint.hpp"
 #include "store/catalog/kept_answer.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/partition_detacher.hpp"
 #include "store/maintenance/retention_lock.hpp"
@@ -138,7 +137,7 @@ std::string date_text(day which) {
 }
 
 /// False if it is gone, or if an operator has detached it to keep it.
-bool is_ours(pqxx::work& work, const std::string& table) {
+bool is_ours(transaction& work, const std::string& table) {
   return work
       .exec_params1("select exists (select from pg_inherits where inhrelid = "
                     "to_regclass($1) and not inhdetachpending) or "
@@ -147,7 +146,7 @@ bool is_ours(pqxx::work& work, const std::string& table) {
       .as<bool>();
 }
 
-bool is_attached(pqxx::work& work, const std::string& table) {
+bool is_attached(transaction& work, const std::string& table) {
   return !work.exec_params("select from pg_inherits where inhrelid = "
                            "to_regclass($1) and not inhdetachpending",
                            table)
@@ -155,7 +154,7 @@ bool is_attached(pqxx::work& work, const std::string& table) {
 }
 
 /// A table can have only one pending detach.
-bool is_detaching(pqxx::work& work, const std::string& parent) {
+bool is_detaching(transaction& work, const std::string& parent) {
   return !work.exec_params("select from pg_inherits where inhparent = "
                            "$1::regclass and inhdetachpending",
                            parent)
@@ -178,7 +177,7 @@ public:
         detacher_{where_} {}
 
   /// Whether an attached day must stay; called under the retention lock.
-  using need_check = std::function<bool(pqxx::work&)>;
+  using need_check = std::function<bool(transaction&)>;
 
   answer drop(const char* name, day which, const need_check& needed) {
     const auto parent = fmt::format("postrider.{}", name);
@@ -186,7 +185,7 @@ public:
     const bool detacher_busy = detacher_.running();
     blockers.clear();
     bool our_turn = false;
-    const auto result = alone([&](pqxx::work& work) {
+    const auto result = alone([&](transaction& work) {
       our_turn = true;
       if (!is_ours(work, table))
         return answer::gone;
@@ -202,7 +201,7 @@ public:
     });
     if (result != answer::busy || !our_turn)
       return result;
-    blockers = link_.run([&](pqxx::work& work) {
+    blockers = link_.run([&](transaction& work) {
       const auto sql =
           fmt::format(fmt::runtime(lock_holders_sql), session_description);
       return work.exec_params1(sql, parent, table)[0].as<std::string>();
@@ -219,7 +218,7 @@ public:
   template <class Job>
   answer alone(Job job) {
     try {
-      return link_.run([&](pqxx::work& work) {
+      return link_.run([&](transaction& work) {
         work.exec0("set local lock_timeout = '100ms'");
         return work.exec1(try_retention_lock)[0].as<bool>() ? job(work)
                                                             : answer::busy;
@@ -235,14 +234,14 @@ public:
   template <class Statement>
   std::optional<std::int64_t> remove(Statement statement) {
     std::int64_t removed = 0;
-    const auto how = alone([&](pqxx::work& work) {
+    const auto how = alone([&](transaction& work) {
       removed = statement(work).affected_rows();
       return answer::gone;
     });
     return how == answer::gone ? std::optional{removed} : std::nullopt;
   }
 
-  day_need need_of(pqxx::work& work, day which, std::optional<day> from) {
+  day_need need_of(transaction& work, day which, std::optional<day> from) {
     POSTRIDER_IF_FAILS("defect.cleaner_by_age", return day_need::none);
     const auto date = date_text(which);
     // In the order in which a delivery moves on, so that none is missed.
@@ -256,8 +255,7 @@ public:
     std::optional<std::string> since;
     if (from)
       since = date_text(*from);
-    if (work.exec_params1(citus::sql_for(work, letters_sql), date, since)[0]
-            .as<bool>())
+    if (work.exec_params1(letters_sql, date, since)[0].as<bool>())
       return day_need::dead_letters;
     return scheduled ? day_need::scheduled : day_need::none;
   }
@@ -267,13 +265,13 @@ public:
   /// which is released in between keeps its event.
   void shrink(day which, std::optional<day> letters_from) {
     const auto date = date_text(which);
-    const auto kept = link_.run([&](pqxx::work& work) {
+    const auto kept = link_.run([&](transaction& work) {
       work.exec0("set local jit = off");
       return work.exec_params(scheduled_events_sql, date);
     });
     if (kept.empty())
       return;
-    alone([&](pqxx::work& work) {
+    alone([&](transaction& work) {
       if (need_of(work, which, letters_from) != day_need::scheduled)
         return answer::needed;
       // As for a drop, the commit is in the same message.
@@ -299,9 +297,9 @@ private:
     // A failure closes this connection, which releases its lock.
     session own{std::move(impatient), "postrider retention"};
     try {
-      const bool marked = own.run([&](pqxx::work& work) {
+      const bool marked = own.run([&](transaction& work) {
         // Citus cannot detach concurrently; the drop is tried again later.
-        if (citus::is_distributed(work)
+        if (work.distributed()
             || !work.exec1(try_retention_session_lock)[0].as<bool>()
             || !is_attached(work, table) || is_detaching(work, parent)
             || needed(work))
@@ -338,7 +336,7 @@ const std::string& retention::blockers() const {
 }
 
 retention::stock retention::look() {
-  return impl_->link().run([](pqxx::work& work) {
+  return impl_->link().run([](transaction& work) {
     stock out;
     for (const auto& row :
          work.exec_params(clocked(look_sql), std::string{expired_comment})) {
@@ -358,7 +356,7 @@ retention::answer retention::drop_events(day which,
                                          std::optional<day> letters_from) {
   const auto table = table_of("event", which);
   // A look without any lock first: most days that are kept are kept for long.
-  impl_->need = impl_->link().run([&](pqxx::work& work) {
+  impl_->need = impl_->link().run([&](transaction& work) {
     return is_attached(work, table) ? impl_->need_of(work, which, letters_from)
                                     : day_need::none;
   });
@@ -366,7 +364,7 @@ retention::answer retention::drop_events(day which,
     impl_->shrink(which, letters_from);
   if (impl_->need != day_need::none)
     return answer::needed;
-  return impl_->drop("event", which, [&](pqxx::work& work) {
+  return impl_->drop("event", which, [&](transaction& work) {
     // Whoever has written an event of that day has committed, and with it its
     // deliveries. Nobody puts a dead letter back: that takes the lock that is
     // held here.
@@ -377,35 +375,34 @@ retention::answer retention::drop_events(day which,
 }
 
 retention::answer retention::drop_attempts(day which) {
-  const auto never = [](pqxx::work&) { return false; };
+  const auto never = [](transaction&) { return false; };
   // Packs first: unpacking one needs its day of attempts.
   const auto packs = impl_->drop("success", which, never);
   return packs == answer::gone ? impl_->drop("attempt", which, never) : packs;
 }
 
 std::optional<std::int64_t> retention::drop_keys(milliseconds age, int limit) {
-  return impl_->remove([&](pqxx::work& work) {
-    return work.exec_params0(citus::sql_for(work, clocked(keys_sql)),
-                             age.count(), limit);
+  return impl_->remove([&](transaction& work) {
+    return work.exec_params0(clocked(keys_sql), age.count(), limit);
   });
 }
 
 std::optional<std::int64_t> retention::drop_entries(milliseconds age,
                                                     int limit) {
-  return impl_->remove([&](pqxx::work& work) {
+  return impl_->remove([&](transaction& work) {
     return work.exec_params0(clocked(entries_sql), age.count(), limit);
   });
 }
 
 std::optional<std::int64_t> retention::drop_portal_links(int limit) {
-  return impl_->remove([&](pqxx::work& work) {
+  return impl_->remove([&](transaction& work) {
     return work.exec_params0(clocked(portal_links_sql), limit);
   });
 }
 
 std::optional<std::int64_t> retention::drop_answers(int limit) {
   const std::chrono::seconds age = kept_answer::lifetime;
-  return impl_->remove([&](pqxx::work& work) {
+  return impl_->remove([&](transaction& work) {
     return work.exec_params0(clocked(answers_sql), age.count(), limit);
   });
 }

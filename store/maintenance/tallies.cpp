@@ -1,6 +1,5 @@
 #include "store/maintenance/tallies.hpp"
 
-#include "store/citus/sessions.hpp"
 #include "store/pg/session.hpp"
 
 #include <fmt/core.h>
@@ -129,7 +128,7 @@ void tallies::add(const std::unordered_map<std::int64_t, tally>& fresh) {
       failures.push_back(failed);
     }
   }
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec(begin_adding_sql);
     work.exec_params0(add_sql, number_array(endpoints), text_array(counts));
     if (!failing.empty())
@@ -145,15 +144,15 @@ void tallies::add_fine(const std::map<std::chrono::sys_seconds, tally>& fresh) {
     times.push_back(at.time_since_epoch().count());
     counts.push_back(number_array(of.counts()));
   }
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params0(add_fine_sql, number_array(times), text_array(counts));
   });
 }
 
 std::vector<settlement> tallies::add_uncounted(int limit) {
-  const auto rows = impl_->link.run([&](pqxx::work& work) {
+  const auto rows = impl_->link.run([&](transaction& work) {
     work.exec(begin_adding_sql);
-    if (citus::is_distributed(work))
+    if (work.distributed())
       work.exec_params("select postrider.take_uncounted_outcomes($1::int4)",
                        limit);
     return work.exec_params(add_uncounted_sql, limit);
@@ -173,7 +172,7 @@ std::vector<settlement> tallies::add_uncounted(int limit) {
 }
 
 bool tallies::forget() {
-  return impl_->link.run([](pqxx::work& work) {
+  return impl_->link.run([](transaction& work) {
     bool any = false;
     for (const auto& [table, column, age] : expiries)
       any |=

@@ -1,6 +1,5 @@
 #include "store/migrate/batch_overloads.hpp"
 
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <fmt/format.h>
@@ -55,17 +54,17 @@ from overload join pg_depend as d
   on d.refclassid = 'pg_proc'::regclass and d.refobjid = overload.oid
 where payloads <> 'bytea[]'::regtype order by 1 limit 10)";
 
-pqxx::result query_overloads(pqxx::work& work, const char* query) {
+pqxx::result query_overloads(transaction& work, const char* query) {
   return work.exec(fmt::format("{} {}", batch_overloads_sql, query));
 }
 
-void run_generated(pqxx::work& work, const pqxx::result& statements) {
+void run_generated(transaction& work, const pqxx::result& statements) {
   for (const auto& row : statements)
     for (const auto& statement : row)
       work.exec(statement.c_str());
 }
 
-void refuse_dependents(pqxx::work& work) {
+void refuse_dependents(transaction& work) {
   std::vector<std::string> dependents;
   for (const auto& row : query_overloads(work, overload_dependents_sql))
     dependents.emplace_back(row[0].c_str());
@@ -79,7 +78,7 @@ void refuse_dependents(pqxx::work& work) {
 
 } // namespace
 
-void record_starting_schema(pqxx::work& work, int version) {
+void record_starting_schema(transaction& work, int version) {
   work.exec("create table if not exists postrider.starting_schema "
             "(version int primary key)");
   work.exec_params("insert into postrider.starting_schema select $1::int "
@@ -87,7 +86,7 @@ void record_starting_schema(pqxx::work& work, int version) {
                    version);
 }
 
-bool keeps_single_form(pqxx::work& work, int next) {
+bool keeps_single_form(transaction& work, int next) {
   if (next < first_overloading_migration)
     return false;
   if (next > first_overloading_migration)
@@ -97,16 +96,16 @@ bool keeps_single_form(pqxx::work& work, int next) {
          == schema_of_first_release;
 }
 
-batch_form current_batch_form(pqxx::work& work) {
+batch_form current_batch_form(transaction& work) {
   return query_overloads(work, "select from overload").size() == 1
              ? batch_form::single
              : batch_form::overloaded;
 }
 
-void set_batch_form(pqxx::work& work, batch_form wanted) {
+void set_batch_form(transaction& work, batch_form wanted) {
   if (current_batch_form(work) == wanted)
     return;
-  if (citus::is_distributed(work))
+  if (work.distributed())
     work.exec("set local citus.multi_shard_modify_mode = sequential");
   if (wanted == batch_form::overloaded)
     run_generated(work, work.exec(forwarders_sql));

@@ -11,11 +11,11 @@ namespace postrider::store {
 
 /// Records the schema version that the pending migrations start from, unless an
 /// earlier run has recorded one.
-void record_starting_schema(pqxx::work& work, int version);
+void record_starting_schema(transaction& work, int version);
 
 /// Whether migration `next` must be followed by `single_form_sql`. That belongs
 /// in the migration's transaction, so that no producer sees its overloads.
-bool keeps_single_form(pqxx::work& work, int next);
+bool keeps_single_form(transaction& work, int next);
 
 /// One statement that drops every overload but the one that 0.1.0 had.
 inline constexpr std::string_view single_form_sql = R"(
@@ -32,11 +32,11 @@ begin
   end loop;
 end $drop$)";
 
-batch_form current_batch_form(pqxx::work& work);
+batch_form current_batch_form(transaction& work);
 
 /// Needs an up-to-date schema. A role that could execute one overload can
 /// execute all afterwards. Throws `broken` if an object depends on an overload
 /// that would be dropped.
-void set_batch_form(pqxx::work& work, batch_form wanted);
+void set_batch_form(transaction& work, batch_form wanted);
 
 } // namespace postrider::store

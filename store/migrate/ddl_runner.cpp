@@ -135,7 +135,7 @@ bool ddl_runner::blockers_remain() {
   transactions.reserve(blockers_.size());
   for (const auto& [transaction, description] : blockers_)
     transactions.push_back(transaction);
-  return connection_.run([&](pqxx::work& work) {
+  return connection_.run([&](transaction& work) {
     return !work.exec_params("select from pg_locks where virtualtransaction = "
                              "any ($1::text[]) limit 1",
                              text_array(transactions))

@@ -4,8 +4,6 @@
 #include "store/citus/functions.hpp"
 #include "store/citus/preconditions.hpp"
 #include "store/citus/script.hpp"
-#include "store/citus/sessions.hpp"
-#include "store/citus/status_view.hpp"
 #include "store/error.hpp"
 #include "store/migrate/batch_overloads.hpp"
 #include "store/migrate/ddl_runner.hpp"
@@ -60,7 +58,7 @@ void exclude_other_migrators(session& link, std::chrono::seconds timeout,
 }
 
 // Not by to_regclass: it may remember the answer from before the lock.
-bool has_table(pqxx::work& tx) {
+bool has_table(transaction& tx) {
   return tx
       .exec1("select exists (select from pg_class as c "
              "join pg_namespace as n on n.oid = c.relnamespace "
@@ -69,7 +67,7 @@ bool has_table(pqxx::work& tx) {
       .as<bool>();
 }
 
-void make_table(pqxx::work& tx) {
+void make_table(transaction& tx) {
   if (has_table(tx))
     return;
   tx.exec0("create schema if not exists postrider");
@@ -80,7 +78,7 @@ void make_table(pqxx::work& tx) {
     applied_at timestamptz not null default now()))");
 }
 
-std::map<int, applied> read(pqxx::work& tx) {
+std::map<int, applied> read(transaction& tx) {
   std::map<int, applied> out;
   if (!has_table(tx))
     return out;
@@ -97,7 +95,7 @@ std::map<int, applied> read(pqxx::work& tx) {
   return out;
 }
 
-void refuse_other_encoding(pqxx::work& tx) {
+void refuse_other_encoding(transaction& tx) {
   const auto encoding = tx.exec1("show server_encoding")[0].as<std::string>();
   if (encoding != "UTF8")
     throw error{error::kind::broken,
@@ -189,10 +187,10 @@ std::string execute_sql(std::string_view sql) {
 }
 
 std::string execute_on_citus_sql(std::string_view sql) {
-  const auto script = fmt::format(
-      "set local citus.multi_shard_modify_mode = sequential; "
-      "set local check_function_bodies = off; {}\n; {} {}",
-      citus::expand(sql), citus::functions_sql, citus::status_view_sql);
+  const auto script =
+      fmt::format("set local citus.multi_shard_modify_mode = sequential; "
+                  "set local check_function_bodies = off; {}\n; {}",
+                  citus::expand(sql), citus::functions_sql);
   std::string out;
   for (const auto statement : citus::split_statements(script))
     out += execute_sql(statement);
@@ -200,8 +198,8 @@ std::string execute_on_citus_sql(std::string_view sql) {
 }
 
 void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
-  const bool distributed = ddl.connection().run(
-      [](pqxx::work& tx) { return citus::is_distributed(tx); });
+  const bool distributed =
+      ddl.connection().run([](transaction& tx) { return tx.distributed(); });
   const auto what = fmt::format("migration {}", next.name);
   auto bound = ddl_runner::limit::total_time;
   if (offline)
@@ -217,7 +215,7 @@ void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
   auto body = distributed && !built ? execute_on_citus_sql(next.sql)
                                     : execute_sql(built ? "select" : next.sql);
   if (ddl.connection().run(
-          [&](pqxx::work& tx) { return keeps_single_form(tx, next.number); }))
+          [&](transaction& tx) { return keeps_single_form(tx, next.number); }))
     body += execute_sql(single_form_sql);
   ddl.run(what,
           fmt::format(fmt::runtime(apply_sql), next.number, next.name,
@@ -276,7 +274,7 @@ std::vector<std::string> migrator::up(const migration_options& options,
   ddl_runner ddl{url_, options.wait, report_};
   auto& link = ddl.connection();
   exclude_other_migrators(link, options.wait, report_);
-  const auto done = link.run([](pqxx::work& tx) {
+  const auto done = link.run([](transaction& tx) {
     refuse_other_encoding(tx);
     citus::refuse_worker(tx);
     make_table(tx);
@@ -285,7 +283,7 @@ std::vector<std::string> migrator::up(const migration_options& options,
   refuse_strangers(done);
   if (!std::ranges::all_of(
           wanted, [&](const auto& one) { return done.contains(one.number); }))
-    link.run([&](pqxx::work& tx) {
+    link.run([&](transaction& tx) {
       record_starting_schema(tx, static_cast<int>(done.size()));
     });
   // Migrations refer to postrider_producer, which a restore does not create.
@@ -306,7 +304,7 @@ std::vector<std::string> migrator::up(const migration_options& options,
 }
 
 std::vector<migration_status> migrator::status() {
-  return connect(url_).run([](pqxx::work& tx) {
+  return connect(url_).run([](transaction& tx) {
     auto done = read(tx);
     std::vector<migration_status> out;
     for (const auto& mine : migrations()) {
@@ -321,9 +319,9 @@ std::vector<migration_status> migrator::status() {
 }
 
 void migrator::check() {
-  connect(url_).run([](pqxx::work& tx) {
+  connect(url_).run([](transaction& tx) {
     citus::refuse_worker(tx);
-    if (citus::is_distributed(tx) && !citus::has_shards(tx))
+    if (tx.distributed() && !citus::has_shards(tx))
       throw error{error::kind::broken, citus::restored_dump_message};
     const auto done = read(tx);
     refuse_strangers(done);
@@ -347,7 +345,7 @@ batch_form migrator::publish_batch_form() {
 void migrator::set_publish_batch_form(batch_form wanted) {
   auto link = connect(url_);
   exclude_other_migrators(link, 10s, report_);
-  link.run([&](pqxx::work& tx) {
+  link.run([&](transaction& tx) {
     // Grant repairs change the same catalog rows under this lock.
     tx.exec("select pg_advisory_xact_lock(7305452002)");
     set_batch_form(tx, wanted);

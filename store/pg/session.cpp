@@ -1,6 +1,6 @@
 #include "store/pg/session.hpp"
 
-#include "store/citus/sessions.hpp"
+#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
 #include "store/pg/adopted.hpp"
 #include "store/pg/link.hpp"
@@ -45,6 +45,9 @@ public:
     return *link_;
   }
 
+  /// Valid after `begin`.
+  bool distributed() const { return raw_.distributed; }
+
   bool end() { return guard_.end(); }
 
   /// Whether what was told as committed may be not.
@@ -55,8 +58,6 @@ public:
 
   void close() {
     guard_.watch(-1);
-    if (link_)
-      citus::set_distributed(*link_, false);
     link_.reset();
     raw_ = {};
   }
@@ -69,7 +70,6 @@ private:
     // libpqxx closes it from here on.
     link_ = std::make_unique<adopted>(raw_.handle.get());
     raw_.handle.release();
-    citus::set_distributed(*link_, raw_.distributed);
     guard_.watch(link_->sock());
   }
 
@@ -86,13 +86,16 @@ session::session(database where, std::string application_name)
 
 session::~session() = default;
 
-pqxx::connection_base& session::begin() {
-  return impl_->begin();
+transaction session::begin() {
+  auto& opened = impl_->begin();
+  return {opened, impl_->distributed()};
 }
 
 pqxx::result session::execute(const std::string& sql) {
   try {
-    auto out = pqxx::nontransaction{begin()}.exec(sql);
+    auto& opened = impl_->begin();
+    auto out = pqxx::nontransaction{opened}.exec(
+        impl_->distributed() ? citus::expand(sql) : sql);
     end();
     return out;
   } catch (...) {

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "store/database.hpp"
+#include "store/pg/transaction.hpp"
 
 #include <memory>
-#include <pqxx/pqxx>
 #include <span>
 #include <string>
 #include <vector>
@@ -21,13 +21,13 @@ public:
   session(const session&) = delete;
   session& operator=(const session&) = delete;
 
-  /// Runs `job(pqxx::work&)` in a transaction and commits it. A throw rolls
+  /// Runs `job(transaction&)` in a transaction and commits it. A throw rolls
   /// it back. One whose commit did not reach the synchronous standby throws
   /// too, as one whose answer was lost.
   template <class Job>
   auto run(Job job) {
     try {
-      pqxx::work work{begin()};
+      auto work = begin();
       if constexpr (std::is_void_v<decltype(job(work))>) {
         job(work);
         work.commit();
@@ -50,7 +50,7 @@ public:
 private:
   class impl;
 
-  pqxx::connection_base& begin();
+  transaction begin();
   void end();
   [[noreturn]] void rethrow();
 

@@ -194,7 +194,7 @@ public:
         role{std::move(part)} {}
 
   /// What a heartbeat means in the history that the node has joined.
-  void apply_history(pqxx::work& work, heartbeat& got) {
+  void apply_history(transaction& work, heartbeat& got) {
     if (!history->is_decided())
       got.free = 0;
     if (history->is_drained() && !has_beaten) {
@@ -230,7 +230,7 @@ leases::~leases() = default;
 heartbeat leases::beat(standing how, connection_need missing) {
   if (impl_->history)
     impl_->history->confirm(impl_->link, *impl_->server);
-  return impl_->link.run([this, how, missing](pqxx::work& work) {
+  return impl_->link.run([this, how, missing](transaction& work) {
     const auto asked = std::chrono::steady_clock::now();
     const auto rows = work.exec_params(
         as_claimed(beat_sql), impl_->node, impl_->name, impl_->lease_time,
@@ -265,7 +265,7 @@ heartbeat leases::beat(standing how, connection_need missing) {
 }
 
 std::vector<lease> leases::acquire(int count) {
-  return impl_->link.run([&](pqxx::work& work) {
+  return impl_->link.run([&](transaction& work) {
     std::vector<lease> out;
     for (const auto& row :
          work.exec_params(as_claimed(acquire_sql), impl_->node,
@@ -284,14 +284,14 @@ void leases::release(std::span<const lease> given) {
     partitions.push_back(one.partition);
     epochs.push_back(one.epoch);
   }
-  impl_->link.run([&](pqxx::work& work) {
+  impl_->link.run([&](transaction& work) {
     work.exec_params0(release_sql, impl_->node, number_array(partitions),
                       number_array(epochs));
   });
 }
 
 bool leases::mark(const lease& under, std::int64_t delivery) {
-  return impl_->link.run([&](pqxx::work& work) {
+  return impl_->link.run([&](transaction& work) {
     return work.exec_params0(mark_sql, impl_->node,
                              static_cast<int>(under.partition), under.epoch,
                              delivery)
@@ -301,7 +301,7 @@ bool leases::mark(const lease& under, std::int64_t delivery) {
 }
 
 void leases::leave() {
-  impl_->link.run([this](pqxx::work& work) {
+  impl_->link.run([this](transaction& work) {
     work.exec_params0("update postrider.partition set owner = null, "
                       "expires_at = '-infinity', handling = null "
                       "where owner = $1::uuid",
@@ -314,7 +314,7 @@ void leases::leave() {
 }
 
 int leases::sweep() {
-  return impl_->link.run([this](pqxx::work& work) {
+  return impl_->link.run([this](transaction& work) {
     work.exec_params0("delete from postrider.node where id <> $1::uuid and "
                       "heartbeat_at < now() - 10 * $2::int8 * interval '1 ms'",
                       impl_->node, impl_->lease_time);

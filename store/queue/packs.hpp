@@ -30,7 +30,7 @@ std::string attempts_of_event(std::string_view event, std::string_view first,
 /// A query for packed attempts that meet `condition`, with the alias `alias`.
 /// They include the first `rows` by `order`, which must be `at` or `block` and
 /// a direction, and then by delivery in that direction. There may be more, so
-/// the caller has to sort and cut them. Needs `citus::sql_for`.
+/// the caller has to sort and cut them.
 std::string leading(std::string_view columns, std::string_view alias,
                     std::string_view condition, std::string_view order,
                     std::string_view rows);

@@ -3,10 +3,9 @@
 #include "core/http/header.hpp"
 #include "core/uuid.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
+#include "store/pg/transaction.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 #include "store/secrets/sealing.hpp"
-
-#include <pqxx/pqxx>
 
 #include <cstdint>
 #include <vector>
@@ -15,7 +14,7 @@ namespace postrider::store {
 
 /// The endpoint that a transaction writes sealed rows for.
 struct sealing_place {
-  pqxx::work& work;
+  transaction& work;
   const secret_keys_ptr& keys;
   std::int64_t endpoint = 0;
   uuid id;

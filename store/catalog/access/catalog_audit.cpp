@@ -47,7 +47,7 @@ audit_row read_entry(const pqxx::row& row) {
 
 } // namespace
 
-void note_all(pqxx::work& work, const author& by, std::string_view action,
+void note_all(transaction& work, const author& by, std::string_view action,
               std::span<const std::string> objects, const std::string& tenant,
               const difference& what) {
   refuse_foreign(by, tenant);
@@ -59,7 +59,7 @@ void note_all(pqxx::work& work, const author& by, std::string_view action,
                     text_array(objects), tenant, what.before, what.after);
 }
 
-void note(pqxx::work& work, const author& by, std::string_view action,
+void note(transaction& work, const author& by, std::string_view action,
           const std::string& object, const std::string& tenant,
           const difference& what) {
   note_all(work, by, action, std::span{&object, 1}, tenant, what);
@@ -71,7 +71,7 @@ void catalog::act_as(author by) {
 
 void record_audit(catalog& db, std::string_view action,
                   const std::string& object, const std::string& after) {
-  db.state().link.run([&](pqxx::work& work) {
+  db.state().link.run([&](transaction& work) {
     note(work, db.state().by, action, object, "", {"", after});
   });
 }
@@ -111,7 +111,7 @@ audit_page list_audit_log(catalog& db, const audit_filter& filter,
   // By the column, which has an index: `at` alone is what is shown of it.
   sql += fmt::format(" order by l.at desc, l.id desc limit ${}::int4",
                      bind(std::to_string(most + 1)));
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     audit_page out;
     walk_only(work);
     for (const auto& row :

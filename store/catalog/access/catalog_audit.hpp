@@ -12,11 +12,11 @@ namespace postrider::store {
 /// Writes into the audit log, in the transaction of the change. `action` is
 /// what was done, such as `endpoint.changed`, `object` the public id. Throws
 /// `foreign_change` where the author may not do that to `tenant`.
-void note(pqxx::work& work, const author& by, std::string_view action,
+void note(transaction& work, const author& by, std::string_view action,
           const std::string& object, const std::string& tenant,
           const difference& what);
 /// One entry for each of `objects`.
-void note_all(pqxx::work& work, const author& by, std::string_view action,
+void note_all(transaction& work, const author& by, std::string_view action,
               std::span<const std::string> objects, const std::string& tenant,
               const difference& what);
 

@@ -52,7 +52,7 @@ api_key_row read_key(const pqxx::row& row) {
           time_of(row["created_at"]), optional_time_of(row["expires_at"])};
 }
 
-std::optional<api_key_row> find_key(pqxx::work& work, const uuid& id) {
+std::optional<api_key_row> find_key(transaction& work, const uuid& id) {
   const auto rows = work.exec_params(
       std::string{select_key} + "where k.public_id = $1::uuid", to_string(id));
   if (rows.empty())
@@ -61,12 +61,12 @@ std::optional<api_key_row> find_key(pqxx::work& work, const uuid& id) {
 }
 
 /// How many there are, and no other change until this one has ended.
-int count_locked(pqxx::work& work) {
+int count_locked(transaction& work) {
   work.exec1(lock_keys_sql);
   return work.exec1("select count(*) from postrider.api_key")[0].as<int>();
 }
 
-uuid add_key(pqxx::work& work, const new_api_key& wanted) {
+uuid add_key(transaction& work, const new_api_key& wanted) {
   const auto id = fresh_id();
   std::optional<std::int64_t> expires_at;
   if (wanted.expires_at)
@@ -78,7 +78,7 @@ uuid add_key(pqxx::work& work, const new_api_key& wanted) {
   return id;
 }
 
-void note_key(pqxx::work& work, const author& by, std::string_view action,
+void note_key(transaction& work, const author& by, std::string_view action,
               const std::optional<api_key_row>& before,
               const std::optional<api_key_row>& after) {
   const auto& row = before ? *before : after.value();
@@ -90,7 +90,7 @@ void note_key(pqxx::work& work, const author& by, std::string_view action,
 
 std::optional<api_key_row> create_api_key(catalog& db,
                                           const new_api_key& wanted) {
-  return db.state().link.run([&](pqxx::work& work)
+  return db.state().link.run([&](transaction& work)
                                  -> std::optional<api_key_row> {
     if (count_locked(work) >= api_key_row::most)
       throw error{error::kind::conflict,
@@ -117,7 +117,7 @@ std::optional<api_key_row> create_api_key(catalog& db,
 }
 
 bool create_first_api_key(catalog& db, const new_api_key& wanted) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     if (count_locked(work) > 0)
       return false;
     const auto made = find_key(work, add_key(work, wanted));
@@ -128,7 +128,7 @@ bool create_first_api_key(catalog& db, const new_api_key& wanted) {
 
 std::optional<api_key_row> find_api_key(catalog& db, const uuid& id) {
   return db.state().link.run(
-      [&](pqxx::work& work) { return find_key(work, id); });
+      [&](transaction& work) { return find_key(work, id); });
 }
 
 api_key_page list_api_keys(catalog& db, const page& where,
@@ -137,7 +137,7 @@ api_key_page list_api_keys(catalog& db, const page& where,
   const auto before = where.before > 0
                           ? where.before
                           : std::numeric_limits<std::int64_t>::max();
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     api_key_page out;
     for (const auto& row :
          work.exec_params(std::string{select_key}
@@ -156,7 +156,7 @@ api_key_page list_api_keys(catalog& db, const page& where,
 }
 
 bool delete_api_key(catalog& db, const uuid& id) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     const auto was = find_key(work, id);
     if (!was)
       return false;
@@ -173,7 +173,7 @@ bool delete_api_key(catalog& db, const uuid& id) {
 std::optional<known_api_keys> known_keys(catalog& db,
                                          std::int64_t known_generation) {
   return db.state().link.run(
-      [&](pqxx::work& work) -> std::optional<known_api_keys> {
+      [&](transaction& work) -> std::optional<known_api_keys> {
         known_api_keys out;
         // First the generation: what changes behind it is read again next time.
         out.generation =

@@ -58,7 +58,7 @@ std::optional<portal_link_row> first_link(const pqxx::result& rows) {
 }
 
 /// Serializes changes of a tenant's links. False if there is no such tenant.
-bool lock_links_of(pqxx::work& work, const std::string& tenant) {
+bool lock_links_of(transaction& work, const std::string& tenant) {
   return !work.exec_params("select from postrider.tenant where id = $1 "
                            "for no key update",
                            tenant)
@@ -70,7 +70,7 @@ bool lock_links_of(pqxx::work& work, const std::string& tenant) {
 std::optional<portal_link_row> create_portal_link(catalog& db,
                                                   const new_portal_link& link) {
   return db.state().link.run(
-      [&](pqxx::work& work) -> std::optional<portal_link_row> {
+      [&](transaction& work) -> std::optional<portal_link_row> {
         if (!lock_links_of(work, link.tenant))
           return std::nullopt;
         if (const auto older = work.exec(node_without_portal_sql);
@@ -91,7 +91,7 @@ std::optional<portal_link_row> create_portal_link(catalog& db,
 }
 
 std::optional<portal_link_row> find_portal_link(catalog& db, const uuid& id) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return first_link(work.exec_params(select_link_sql + "public_id = $1::uuid",
                                        to_string(id)));
   });
@@ -99,7 +99,7 @@ std::optional<portal_link_row> find_portal_link(catalog& db, const uuid& id) {
 
 std::optional<portal_link_row> find_portal_token(catalog& db,
                                                  const std::string& digest) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return first_link(work.exec_params(select_link_sql + "digest = $1",
                                        pqxx::binarystring{digest}));
   });
@@ -112,7 +112,7 @@ revoke_portal_links(catalog& db, const portal_revocation& which) {
   if (which.link)
     link = to_string(*which.link);
   return db.state().link.run(
-      [&](pqxx::work& work) -> std::optional<std::int64_t> {
+      [&](transaction& work) -> std::optional<std::int64_t> {
         if (!lock_links_of(work, which.tenant))
           return std::nullopt;
         const std::int64_t count =

@@ -30,7 +30,7 @@ struct apply_transaction {
   std::vector<deleted_endpoint> deleted = {};
   std::optional<std::size_t> position = {}; ///< of the one being written
 
-  void run(pqxx::work& work) {
+  void run(transaction& work) {
     work.exec(declarations_lock_sql);
     definition_history history{work, options.source, declared};
     // Pruning first frees quotas and order groups.
@@ -55,7 +55,7 @@ struct apply_transaction {
     }
   }
 
-  void write(pqxx::work& work, definition_history& history,
+  void write(transaction& work, definition_history& history,
              const declaration& one) {
     if (!options.force && history.is_outdated(one)) {
       changes.push_back({resource_action::outdated, one.label(), {}, position});
@@ -77,7 +77,7 @@ void release_tenant_ids(catalog& db, const std::vector<declaration>& declared) {
   for (const auto& one : declared)
     if (const auto* tenant = std::get_if<declared_tenant>(&one.content))
       ids.push_back(tenant->id);
-  const auto missing = db.state().link.run([&](pqxx::work& work) {
+  const auto missing = db.state().link.run([&](transaction& work) {
     return work.exec_params("select unnest($1::text[]) collate \"C\" "
                             "except select id from postrider.tenant",
                             text_array(ids));
@@ -119,20 +119,20 @@ apply_result apply_declarations(catalog& db,
   if (!options.dry_run)
     release_tenant_ids(db, declared);
   for (int attempt = 1;; ++attempt) {
-    apply_transaction transaction{db, declared, options};
+    apply_transaction applying{db, declared, options};
     try {
-      db.state().link.run([&](pqxx::work& work) { transaction.run(work); });
+      db.state().link.run([&](transaction& work) { applying.run(work); });
     } catch (const error& cause) {
       if (cause.what_kind() == error::kind::conflict)
-        return {{}, rejection_of(cause, transaction.position)};
+        return {{}, rejection_of(cause, applying.position)};
       // Writing several endpoints can deadlock with a circuit breaker.
       if (cause.what_remedy() != remedy::again || attempt == max_apply_attempts)
         throw;
       continue;
     }
-    if (!transaction.deleted.empty())
-      cancel_open(db.state().link, transaction.deleted);
-    return {std::move(transaction.changes), {}};
+    if (!applying.deleted.empty())
+      cancel_open(db.state().link, applying.deleted);
+    return {std::move(applying.changes), {}};
   }
 }
 

@@ -42,7 +42,7 @@ bool shares_any(const std::set<std::int64_t>& all, const auto& some) {
 
 } // namespace
 
-definition_history::definition_history(pqxx::work& work, std::string source,
+definition_history::definition_history(transaction& work, std::string source,
                                        const std::vector<declaration>& declared)
     : work_{work}, source_{std::move(source)} {
   std::vector<std::string> labels;

@@ -18,7 +18,7 @@ namespace postrider::store {
 /// `apply_declarations`.
 class definition_history {
 public:
-  definition_history(pqxx::work& work, std::string source,
+  definition_history(transaction& work, std::string source,
                      const std::vector<declaration>& declared);
 
   /// Whether this definition has been replaced or pruned, by a change that the
@@ -36,7 +36,7 @@ private:
     fingerprints known;
   };
 
-  pqxx::work& work_;
+  transaction& work_;
   std::string source_;
   std::optional<fingerprints> last_declared_;
   std::map<std::string, resource_history> resources_;

@@ -29,7 +29,7 @@ select (select count(*) from postrider.delivery where endpoint = (table e))
        + (select count(*) from postrider.scheduled_delivery
           where endpoint = (table e)))";
 
-void prune_endpoint(catalog& db, pqxx::work& work, const uuid& id,
+void prune_endpoint(catalog& db, transaction& work, const uuid& id,
                     std::vector<deleted_endpoint>& deleted) {
   const auto row = find_endpoint(work, id);
   const auto keys = work.exec_params(
@@ -44,7 +44,7 @@ void prune_endpoint(catalog& db, pqxx::work& work, const uuid& id,
 } // namespace
 
 std::vector<undeclared_resource>
-find_undeclared(pqxx::work& work, const std::vector<declaration>& declared) {
+find_undeclared(transaction& work, const std::vector<declaration>& declared) {
   std::set<std::string> labels;
   for (const auto& one : declared)
     labels.insert(one.label());
@@ -57,7 +57,7 @@ find_undeclared(pqxx::work& work, const std::vector<declaration>& declared) {
   return out;
 }
 
-std::vector<field_change> lost_by_pruning(pqxx::work& work,
+std::vector<field_change> lost_by_pruning(transaction& work,
                                           const undeclared_resource& one) {
   if (one.kind != "endpoint")
     return {};
@@ -67,7 +67,7 @@ std::vector<field_change> lost_by_pruning(pqxx::work& work,
   return {{"open_deliveries", open, "0"}};
 }
 
-void prune(catalog& db, pqxx::work& work, const undeclared_resource& one,
+void prune(catalog& db, transaction& work, const undeclared_resource& one,
            std::vector<deleted_endpoint>& deleted) {
   if (one.kind == "endpoint")
     prune_endpoint(db, work, parse_uuid(one.id).value_or(uuid{}), deleted);

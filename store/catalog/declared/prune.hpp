@@ -16,15 +16,15 @@ struct undeclared_resource {
 };
 
 std::vector<undeclared_resource>
-find_undeclared(pqxx::work& work, const std::vector<declaration>& declared);
+find_undeclared(transaction& work, const std::vector<declaration>& declared);
 
 /// The number of deliveries that deleting it would cancel, if there are any.
-std::vector<field_change> lost_by_pruning(pqxx::work& work,
+std::vector<field_change> lost_by_pruning(transaction& work,
                                           const undeclared_resource& one);
 
 /// Deletes it. Adds an endpoint to `deleted`, for `cancel_open` after the
 /// commit. A tenant that still has endpoints is a `conflict`.
-void prune(catalog& db, pqxx::work& work, const undeclared_resource& one,
+void prune(catalog& db, transaction& work, const undeclared_resource& one,
            std::vector<deleted_endpoint>& deleted);
 
 } // namespace postrider::store

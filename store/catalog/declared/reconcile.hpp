@@ -14,14 +14,14 @@ namespace postrider::store {
 
 /// Each creates or updates a resource and marks it as managed. Returns the
 /// action and fields, or nothing if it already matched.
-std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+std::optional<resource_change> reconcile(catalog& db, transaction& work,
                                          const declared_tenant& wanted);
-std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+std::optional<resource_change> reconcile(catalog& db, transaction& work,
                                          const declared_event_type& wanted);
-std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+std::optional<resource_change> reconcile(catalog& db, transaction& work,
                                          const declared_endpoint& wanted);
 std::optional<resource_change>
-reconcile(catalog& db, pqxx::work& work,
+reconcile(catalog& db, transaction& work,
           const webhook_source_definition& wanted);
 
 /// Adds the field if the two JSON texts differ.

@@ -27,7 +27,7 @@ void compare_health_rules(std::vector<field_change>& changes,
                   rule.value().dump());
 }
 
-uuid create_declared(catalog& db, pqxx::work& work,
+uuid create_declared(catalog& db, transaction& work,
                      const declared_endpoint& wanted) {
   const auto secret =
       wanted.secret
@@ -44,7 +44,7 @@ uuid create_declared(catalog& db, pqxx::work& work,
 
 } // namespace
 
-std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+std::optional<resource_change> reconcile(catalog& db, transaction& work,
                                          const declared_endpoint& wanted) {
   const auto row = find_endpoint_by_uid(work, wanted.tenant, wanted.uid);
   const auto stored = row.value_or(endpoint_row{});

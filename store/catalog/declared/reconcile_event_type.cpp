@@ -27,7 +27,7 @@ std::vector<field_change> compare_event_types(const event_type_fields& before,
 
 } // namespace
 
-std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+std::optional<resource_change> reconcile(catalog& db, transaction& work,
                                          const declared_event_type& wanted) {
   const auto row = find_event_type(work, wanted.name);
   auto change =

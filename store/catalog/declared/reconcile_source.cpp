@@ -6,7 +6,7 @@
 namespace postrider::store {
 
 std::optional<resource_change>
-reconcile(catalog& db, pqxx::work& work,
+reconcile(catalog& db, transaction& work,
           const webhook_source_definition& wanted) {
   using nlohmann::json;
   const auto [before, after, has_new_secret] =

@@ -5,7 +5,7 @@
 
 namespace postrider::store {
 
-std::optional<resource_change> reconcile(catalog& db, pqxx::work& work,
+std::optional<resource_change> reconcile(catalog& db, transaction& work,
                                          const declared_tenant& wanted) {
   const auto row = find_tenant(work, wanted.id);
   const auto stored = row.value_or(tenant_row{});

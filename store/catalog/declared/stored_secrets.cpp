@@ -25,7 +25,7 @@ delete from postrider.endpoint_secret where id in (
 
 } // namespace
 
-stored_secrets read_stored_secrets(catalog& db, pqxx::work& work,
+stored_secrets read_stored_secrets(catalog& db, transaction& work,
                                    const endpoint_row& of) {
   const auto box = box_in_force(db.state().keys);
   stored_secrets out;
@@ -59,7 +59,7 @@ stored_secrets read_stored_secrets(catalog& db, pqxx::work& work,
   return out;
 }
 
-void rotate_declared_secret(catalog& db, pqxx::work& work, const uuid& id,
+void rotate_declared_secret(catalog& db, transaction& work, const uuid& id,
                             const signing_key& fresh) {
   work.exec_params0(drop_oldest_secrets_sql, to_string(id),
                     secret_rotation::most - 1);

@@ -19,12 +19,12 @@ struct stored_secrets {
 
 /// A `conflict` if one needs a missing master key: overwriting it would hide
 /// the endpoint's secrets from the nodes that have the right key.
-stored_secrets read_stored_secrets(catalog& db, pqxx::work& work,
+stored_secrets read_stored_secrets(catalog& db, transaction& work,
                                    const endpoint_row& of);
 
 /// Rotates with the API's default grace period. At the limit of live secrets,
 /// the oldest ends at once.
-void rotate_declared_secret(catalog& db, pqxx::work& work, const uuid& id,
+void rotate_declared_secret(catalog& db, transaction& work, const uuid& id,
                             const signing_key& fresh);
 
 } // namespace postrider::store

@@ -24,7 +24,7 @@ order by a.at limit 1)";
 std::optional<attempt_inputs> find_attempt_inputs(catalog& db,
                                                   const attempt_row& attempt) {
   std::int64_t sequence_offset = 0;
-  const auto found = db.state().link.run([&](pqxx::work& work) {
+  const auto found = db.state().link.run([&](transaction& work) {
     auto rows = work.exec_params(attempt_inputs_sql, attempt.delivery.id,
                                  attempt.number, to_string(attempt.event));
     if (!rows.empty())

@@ -3,7 +3,6 @@
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -135,15 +134,14 @@ public:
                        columns, all, loosely(filter), rows);
   }
 
-  pqxx::result run(pqxx::work& work) const {
+  pqxx::result run(transaction& work) const {
     walk_only(work);
-    return work.exec_params(citus::sql_for(work, sql_),
-                            pqxx::prepare::make_dynamic_params(values_));
+    return work.exec_params(sql_, pqxx::prepare::make_dynamic_params(values_));
   }
 
   /// Where the next look begins after one that found too little; nothing when
   /// there is no more to look at.
-  std::optional<attempt_key> last_looked_at(pqxx::work& work) const {
+  std::optional<attempt_key> last_looked_at(transaction& work) const {
     if (last_sql_.empty())
       return std::nullopt;
     const auto rows = work.exec_params(
@@ -211,7 +209,7 @@ private:
 } // namespace
 
 std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     const auto key = current_ref(work, id);
     return work.exec_params(
         fmt::format("select {} from {} x "
@@ -231,7 +229,7 @@ std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
 
 std::vector<attempt_row>
 last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     walk_only(work);
     return work.exec_params(
         fmt::format("select {} from (select a.*, row_number() over ("
@@ -253,7 +251,7 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
                            int limit) {
   const auto most = bounded_limit(limit);
   const auto until = std::chrono::steady_clock::now() + attempts_patience;
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     attempt_page out;
     std::optional<std::int64_t> endpoint;
     if (filter.endpoint) {
@@ -284,7 +282,7 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
 }
 
 std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(
         fmt::format("select {} from {} x "
                     "join postrider.endpoint e on e.id = x.endpoint "

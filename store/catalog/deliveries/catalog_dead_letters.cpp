@@ -25,8 +25,9 @@ dead_letter_cause read_cause(const pqxx::row& row) {
           time_of(row["newest"])};
 }
 
-void note_treated(pqxx::work& work, const author& by, dead_letter_action action,
-                  const dead_letter_filter& filter, std::int64_t count) {
+void note_treated(transaction& work, const author& by,
+                  dead_letter_action action, const dead_letter_filter& filter,
+                  std::int64_t count) {
   note(work, by,
        action != dead_letter_action::purge ? "dead_letters.retried"
                                            : "dead_letters.purged",
@@ -42,7 +43,7 @@ void note_treated(pqxx::work& work, const author& by, dead_letter_action action,
 dead_letter_summary summarize_dead_letters(catalog& db,
                                            const dead_letter_filter& filter) {
   const dead_letter_query those{filter};
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     work.exec0("set local jit = off");
     return those.run(
         work,
@@ -80,7 +81,7 @@ std::optional<dead_letter_place>
 count_dead_letters(catalog& db, const dead_letter_filter& filter,
                    std::int64_t expected, std::int64_t& found) {
   const dead_letter_query those{filter};
-  const auto row = db.state().link.run([&](pqxx::work& work) {
+  const auto row = db.state().link.run([&](transaction& work) {
     work.exec0("set local jit = off");
     return those.run(
         work, fmt::format("select count(*) as n, "
@@ -95,7 +96,7 @@ count_dead_letters(catalog& db, const dead_letter_filter& filter,
 }
 
 dead_letter_place all_dead_letters(catalog& db) {
-  return db.state().link.run([](pqxx::work& work) {
+  return db.state().link.run([](transaction& work) {
     return dead_letter_place{
         work.exec1("select (extract(epoch from now()) * 1000000)::int8")[0]
             .as<std::int64_t>(),
@@ -109,7 +110,7 @@ dead_letter_progress treat_dead_letters(catalog& db, dead_letter_action action,
   dead_letter_progress out;
   out.next = from;
   for (int round = 0; round < chunks_at_once && out.next; ++round)
-    db.state().link.run([&](pqxx::work& work) {
+    db.state().link.run([&](transaction& work) {
       const auto chunk = treat_chunk(work, action, filter, *out.next);
       out.done += chunk.done;
       out.skipped += chunk.looked - chunk.done;

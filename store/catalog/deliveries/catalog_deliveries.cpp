@@ -13,7 +13,7 @@ namespace {
 constexpr int most_endpoints_read = 250;
 
 bool has_many_endpoints(catalog& db, const std::string& tenant) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return !work.exec_params("select from postrider.endpoint where tenant = $1 "
                              "offset $2::int4 limit 1",
                              tenant, most_endpoints_read)
@@ -24,7 +24,7 @@ bool has_many_endpoints(catalog& db, const std::string& tenant) {
 } // namespace
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     const auto found = delivery_query{id}.run(work);
     const auto key = found.empty() ? current_ref(work, id) : id;
     return key == id ? found : delivery_query{key}.run(work);
@@ -44,12 +44,13 @@ delivery_page list_deliveries(catalog& db, const delivery_filter& wanted,
   filter.large_tenant = filter.tenant && !filter.endpoint && !filter.event
                         && has_many_endpoints(db, *filter.tenant);
   if (needs_walk(filter)) {
-    auto found = db.state().link.run(
-        [&](pqxx::work& work) { return walk_deliveries(work, filter, where); });
+    auto found = db.state().link.run([&](transaction& work) {
+      return walk_deliveries(work, filter, where);
+    });
     complete_deliveries(db, found.rows, filter);
     return found;
   }
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return delivery_query{filter, where}.run(work);
   });
   delivery_page out;

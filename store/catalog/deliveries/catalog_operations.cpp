@@ -2,7 +2,6 @@
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/fresh_id.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/replay_query.hpp"
 
@@ -109,7 +108,7 @@ operation_row read_operation(const pqxx::row& row) {
   return out;
 }
 
-std::optional<operation_row> find_operation(pqxx::work& work, const uuid& id) {
+std::optional<operation_row> find_operation(transaction& work, const uuid& id) {
   const auto rows = work.exec_params(
       std::string{select_sql} + "where o.public_id = $1::uuid", to_string(id));
   if (rows.empty())
@@ -118,7 +117,7 @@ std::optional<operation_row> find_operation(pqxx::work& work, const uuid& id) {
 }
 
 /// The keys of the endpoints, if each is there and of that tenant.
-std::optional<std::string> keys_of(pqxx::work& work,
+std::optional<std::string> keys_of(transaction& work,
                                    const replay_filter& filter) {
   std::vector<std::string> ids;
   for (const auto& id : filter.endpoints)
@@ -134,7 +133,7 @@ std::optional<std::string> keys_of(pqxx::work& work,
 }
 
 /// As it stands now; nothing when an endpoint is not there.
-std::optional<replay_order> order_of(pqxx::work& work,
+std::optional<replay_order> order_of(transaction& work,
                                      const replay_filter& filter) {
   replay_order out;
   out.of = filter;
@@ -149,16 +148,15 @@ std::optional<replay_order> order_of(pqxx::work& work,
   return out;
 }
 
-replay_count count_of(pqxx::work& work, replay_order order) {
+replay_count count_of(transaction& work, replay_order order) {
   order.at_once = true;
-  const int most =
-      citus::is_distributed(work) ? counted_on_citus : counted_at_most;
+  const int most = work.distributed() ? counted_on_citus : counted_at_most;
   const auto row = replay_query{order, most, most}.count(work);
   return {row["made"].as<std::int64_t>(), !row["more"].as<bool>()};
 }
 
 /// Keeps others from beginning one, until the transaction ends.
-void refuse_crowd(pqxx::work& work, const std::optional<std::string>& tenant) {
+void refuse_crowd(transaction& work, const std::optional<std::string>& tenant) {
   work.exec(replay_turn_sql);
   const auto running = work.exec_params1(running_sql, tenant);
   if (running["n"].as<int>() >= operation_row::most
@@ -171,7 +169,7 @@ void refuse_crowd(pqxx::work& work, const std::optional<std::string>& tenant) {
 std::optional<replay_count> count_replay(catalog& db,
                                          const replay_filter& filter) {
   return db.state().link.run(
-      [&](pqxx::work& work) -> std::optional<replay_count> {
+      [&](transaction& work) -> std::optional<replay_count> {
         const auto order = order_of(work, filter);
         if (!order)
           return std::nullopt;
@@ -181,7 +179,7 @@ std::optional<replay_count> count_replay(catalog& db,
 
 std::optional<operation_row>
 start_replay(catalog& db, const replay_filter& filter, double rate) {
-  return db.state().link.run([&](pqxx::work& work)
+  return db.state().link.run([&](transaction& work)
                                  -> std::optional<operation_row> {
     const auto order = order_of(work, filter);
     if (!order)
@@ -214,7 +212,7 @@ std::optional<operation_row> start_recovery(catalog& db,
   const auto begun = all_dead_letters(db);
   const auto first =
       treat_dead_letters(db, dead_letter_action::retry, filter, begun);
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     if (first.next)
       refuse_crowd(work, to->tenant);
     const auto id = fresh_id();
@@ -229,7 +227,7 @@ std::optional<operation_row> start_recovery(catalog& db,
 
 std::optional<operation_row> start_erasure(catalog& db,
                                            const std::string& tenant) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     refuse_crowd(work, tenant);
     const auto id = fresh_id();
     work.exec_params0(erasure_sql, to_string(id), tenant);
@@ -241,7 +239,7 @@ std::optional<operation_row> start_erasure(catalog& db,
 
 std::optional<operation_row> find_operation(catalog& db, const uuid& id) {
   return db.state().link.run(
-      [&](pqxx::work& work) { return find_operation(work, id); });
+      [&](transaction& work) { return find_operation(work, id); });
 }
 
 operation_page list_operations(catalog& db,
@@ -250,7 +248,7 @@ operation_page list_operations(catalog& db,
                                const std::optional<std::string>& state,
                                bool oldest_first) {
   const auto most = bounded_limit(where);
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(
         std::string{select_sql}
             + "where ($1::text is null or o.tenant = $1::text) "
@@ -273,7 +271,7 @@ operation_page list_operations(catalog& db,
 }
 
 cancel_operation_answer cancel_operation(catalog& db, const uuid& id) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     // A step that is under way is waited for.
     const auto rows =
         work.exec_params("select state, tenant from postrider.operation where "

@@ -48,7 +48,7 @@ constexpr const char* last_attempt_sql =
     R"(where a.delivery = $2::int8 and a.partition = $1::int2 and a.final
 order by a.number desc limit 1)";
 
-bool disabled(pqxx::work& work, const pqxx::row& of) {
+bool disabled(transaction& work, const pqxx::row& of) {
   return work.exec_params1(disabled_sql, of["endpoint"].as<std::int64_t>())[0]
       .as<bool>();
 }
@@ -57,7 +57,7 @@ bool fits(const pqxx::row& row, const delivery_ref& id) {
   return salt_of(id_of(row["event"])) == id.salt;
 }
 
-void note_retry(pqxx::work& work, const author& by, const delivery_ref& id,
+void note_retry(transaction& work, const author& by, const delivery_ref& id,
                 const pqxx::row& of, bool reset) {
   const auto tenant =
       work.exec_params1("select tenant from postrider.endpoint where id = $1",
@@ -68,7 +68,7 @@ void note_retry(pqxx::work& work, const author& by, const delivery_ref& id,
 
 retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
                      bool reset) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     if (reset)
       require_reset_support(work);
     if (is_scheduled(work, name))

@@ -69,7 +69,7 @@ set withdrawn = case when 0 > any(withdrawn) then withdrawn
 where id = $1::int8)";
 
 /// Cancels the delivery with the public id `id`, whose row has the key `key`.
-withdrawal_answer cancel_row(pqxx::work& work, const author& by,
+withdrawal_answer cancel_row(transaction& work, const author& by,
                              const delivery_ref& id, const delivery_ref& key) {
   const auto found =
       work.exec_params(find_delivery_sql, int{key.partition}, key.id);
@@ -93,7 +93,7 @@ withdrawal_answer cancel_row(pqxx::work& work, const author& by,
 } // namespace
 
 withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     const auto answer = cancel_row(work, db.state().by, id, id);
     if (answer == withdrawal_answer::done || answer == withdrawal_answer::told)
       return answer;
@@ -103,7 +103,7 @@ withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
   });
 }
 
-std::optional<std::string> erase_event(pqxx::work& work,
+std::optional<std::string> erase_event(transaction& work,
                                        const std::string& id) {
   work.exec0("set local enable_seqscan = off");
   const auto erased = work.exec_params(erase_sql, id);
@@ -132,7 +132,7 @@ std::optional<std::string> erase_event(pqxx::work& work,
 
 bool erase_payload(catalog& db, const uuid& event) {
   const auto id = to_string(event);
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     const auto tenant = erase_event(work, id);
     if (!tenant)
       return !work.exec_params("select from postrider.event "
@@ -146,7 +146,7 @@ bool erase_payload(catalog& db, const uuid& event) {
 }
 
 void erase_response(catalog& db, const attempt_row& attempt) {
-  db.state().link.run([&](pqxx::work& work) {
+  db.state().link.run([&](transaction& work) {
     work.exec_params0("update postrider.attempt set response = null "
                       "where delivery = $1::int8 and number = $2::int2",
                       attempt.delivery.id, attempt.number);

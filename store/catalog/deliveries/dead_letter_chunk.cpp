@@ -39,7 +39,7 @@ select (select count(*) from gone) as done, (select count(*) from removed))";
 
 } // namespace
 
-dead_letter_chunk treat_chunk(pqxx::work& work, dead_letter_action action,
+dead_letter_chunk treat_chunk(transaction& work, dead_letter_action action,
                               const dead_letter_filter& filter,
                               const dead_letter_place& from, int most) {
   const bool reset = action == dead_letter_action::reset;

@@ -20,7 +20,7 @@ struct dead_letter_chunk {
 
 /// Puts at most so many of them back that stand behind `from`, or purges them,
 /// in the caller's transaction.
-dead_letter_chunk treat_chunk(pqxx::work& work, dead_letter_action action,
+dead_letter_chunk treat_chunk(transaction& work, dead_letter_action action,
                               const dead_letter_filter& filter,
                               const dead_letter_place& from,
                               int most = dead_letter_chunk::most);

@@ -1,7 +1,6 @@
 #include "store/catalog/deliveries/dead_letter_query.hpp"
 
 #include "store/catalog/endpoints/type_pattern.hpp"
-#include "store/citus/sessions.hpp"
 
 #include <fmt/core.h>
 
@@ -82,10 +81,9 @@ std::string dead_letter_query::bind(std::string value) {
   return fmt::format("${}", values_.size());
 }
 
-pqxx::result dead_letter_query::run(pqxx::work& work,
+pqxx::result dead_letter_query::run(transaction& work,
                                     const std::string& sql) const {
-  return work.exec_params(citus::sql_for(work, sql),
-                          pqxx::prepare::make_dynamic_params(values_));
+  return work.exec_params(sql, pqxx::prepare::make_dynamic_params(values_));
 }
 
 } // namespace postrider::store

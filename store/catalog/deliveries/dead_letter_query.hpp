@@ -25,7 +25,7 @@ public:
   const std::string& condition() const { return condition_; }
   /// One more parameter, as it stands in the statement.
   std::string bind(std::string value);
-  pqxx::result run(pqxx::work& work, const std::string& sql) const;
+  pqxx::result run(transaction& work, const std::string& sql) const;
 
 private:
   std::string condition_;

@@ -3,7 +3,6 @@
 #include "core/retry/outcome.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/citus/dialect.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 #include "store/queue/packs.hpp"
 
@@ -307,15 +306,14 @@ delivery_query::delivery_query(const delivery_ref& ref) {
          "", "1");
 }
 
-pqxx::result delivery_query::run(pqxx::work& work) const {
+pqxx::result delivery_query::run(transaction& work) const {
   walk_only(work);
-  return work.exec_params(citus::sql_for(work, sql_),
-                          pqxx::prepare::make_dynamic_params(values_));
+  return work.exec_params(sql_, pqxx::prepare::make_dynamic_params(values_));
 }
 
-pqxx::result delivery_query::explain(pqxx::work& work) const {
+pqxx::result delivery_query::explain(transaction& work) const {
   walk_only(work);
-  return work.exec_params("explain " + citus::sql_for(work, sql_),
+  return work.exec_params("explain " + sql_,
                           pqxx::prepare::make_dynamic_params(values_));
 }
 

@@ -30,9 +30,9 @@ public:
   /// Of one delivery.
   explicit delivery_query(const delivery_ref& ref);
 
-  pqxx::result run(pqxx::work& work) const;
+  pqxx::result run(transaction& work) const;
   /// The plan that `run` would go by.
-  pqxx::result explain(pqxx::work& work) const;
+  pqxx::result explain(transaction& work) const;
 
 private:
   std::string bind(std::string value);

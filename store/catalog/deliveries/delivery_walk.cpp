@@ -1,7 +1,6 @@
 #include "store/catalog/deliveries/delivery_walk.hpp"
 
 #include "store/catalog/deliveries/delivery_query.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/queue/packs.hpp"
 
 #include <algorithm>
@@ -36,7 +35,7 @@ delivery_filter indexed(const delivery_filter& filter) {
 
 class walk {
 public:
-  walk(pqxx::work& work, const delivery_filter& filter, const page& where)
+  walk(transaction& work, const delivery_filter& filter, const page& where)
       : work_{work},
         filter_{filter},
         indexed_{indexed(filter)},
@@ -51,7 +50,7 @@ public:
     const auto end = clock::now() + patience;
     // On Citus, the skip's lookups would each be a round trip.
     bool may_skip =
-        filter_.large_tenant && !filter_.state && !citus::is_distributed(work_);
+        filter_.large_tenant && !filter_.state && !work_.distributed();
     for (auto range = first_range;; range *= 2) {
       if (before_ > too_new)
         before_ = std::max(too_new, newest_replay_in_span() + 1);
@@ -174,7 +173,7 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
     return false;
   }
 
-  pqxx::work& work_;
+  transaction& work_;
   const delivery_filter& filter_;
   delivery_filter indexed_;
   int most_;
@@ -193,7 +192,7 @@ bool needs_walk(const delivery_filter& filter) {
          || filter.state == delivery_state::retrying;
 }
 
-delivery_page walk_deliveries(pqxx::work& work, const delivery_filter& filter,
+delivery_page walk_deliveries(transaction& work, const delivery_filter& filter,
                               const page& where) {
   return walk{work, filter, where}.run();
 }

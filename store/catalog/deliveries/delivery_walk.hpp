@@ -12,7 +12,7 @@ bool needs_walk(const delivery_filter& filter);
 /// A page of such a filter. Looks through ranges of ids, from the newest down,
 /// for a bounded time: so a page may hold few rows, or none, and still have a
 /// next one.
-delivery_page walk_deliveries(pqxx::work& work, const delivery_filter& filter,
+delivery_page walk_deliveries(transaction& work, const delivery_filter& filter,
                               const page& where);
 
 } // namespace postrider::store

@@ -35,7 +35,7 @@ select count(*), coalesce(max(id), 0) from ended)",
 
 } // namespace
 
-delivery_ref current_ref(pqxx::work& work, const delivery_ref& id) {
+delivery_ref current_ref(transaction& work, const delivery_ref& id) {
   for (const auto& row :
        work.exec_params(released_row_sql, id.id, int{id.partition}))
     if (salt_of(id_of(row["event"])) == id.salt)
@@ -51,13 +51,13 @@ std::string scheduled_as_of(std::string_view alias, std::string_view id) {
                      alias, id);
 }
 
-bool is_scheduled(pqxx::work& work, const delivery_ref& id) {
+bool is_scheduled(transaction& work, const delivery_ref& id) {
   const auto rows =
       work.exec_params(scheduled_row_sql, id.id, int{id.partition});
   return !rows.empty() && salt_of(id_of(rows[0][0])) == id.salt;
 }
 
-int cancel_scheduled(pqxx::work& work, const std::string& event,
+int cancel_scheduled(transaction& work, const std::string& event,
                      std::int64_t first, std::int64_t last, end_reason why) {
   return work
       .exec_params1(
@@ -67,7 +67,7 @@ int cancel_scheduled(pqxx::work& work, const std::string& event,
       .as<int>();
 }
 
-std::int64_t cancel_scheduled_of(pqxx::work& work, std::int64_t endpoint,
+std::int64_t cancel_scheduled_of(transaction& work, std::int64_t endpoint,
                                  std::int64_t after, int limit) {
   // A locked row is being released, which cancels it too.
   constexpr const char* chunk_of_endpoint = R"(id = any(array(

@@ -2,9 +2,9 @@
 
 #include "core/public_id.hpp"
 #include "core/retry/outcome.hpp"
+#include "store/pg/transaction.hpp"
 
 #include <cstdint>
-#include <pqxx/pqxx>
 #include <string>
 #include <string_view>
 
@@ -16,22 +16,22 @@ namespace postrider::store {
 
 /// The key of a delivery's row and attempts. It differs from what the public id
 /// says once a scheduled delivery has joined the queue.
-delivery_ref current_ref(pqxx::work& work, const delivery_ref& id);
+delivery_ref current_ref(transaction& work, const delivery_ref& id);
 
 /// SQL for `scheduled_as` of the row `alias`, whose delivery id is `id`.
 std::string scheduled_as_of(std::string_view alias, std::string_view id);
 
 /// Whether this delivery is in the schedule.
-bool is_scheduled(pqxx::work& work, const delivery_ref& id);
+bool is_scheduled(transaction& work, const delivery_ref& id);
 
 /// Cancels an event's scheduled deliveries with ids from `first` to `last`, and
 /// returns how many. Waits for a release that has taken one, which then wins.
-int cancel_scheduled(pqxx::work& work, const std::string& event,
+int cancel_scheduled(transaction& work, const std::string& event,
                      std::int64_t first, std::int64_t last, end_reason why);
 
 /// Cancels up to `limit` scheduled deliveries of a deleted endpoint with ids
 /// above `after`. Returns the highest of them, or 0.
-std::int64_t cancel_scheduled_of(pqxx::work& work, std::int64_t endpoint,
+std::int64_t cancel_scheduled_of(transaction& work, std::int64_t endpoint,
                                  std::int64_t after, int limit);
 
 } // namespace postrider::store

@@ -1,6 +1,5 @@
 #include "store/catalog/deliveries/withdrawal.hpp"
 
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <map>
@@ -74,7 +73,7 @@ constexpr int most_told = 1'000;
 
 } // namespace
 
-withdrawn withdraw(pqxx::work& work,
+withdrawn withdraw(transaction& work,
                    const std::vector<std::int64_t>& partitions,
                    const std::vector<std::int64_t>& deliveries,
                    end_reason why) {
@@ -82,10 +81,9 @@ withdrawn withdraw(pqxx::work& work,
   const auto where = number_array(partitions);
   const auto which = number_array(deliveries);
   const auto streams = work.exec_params(strict_streams_sql, where, which);
-  out.ended =
-      static_cast<int>(work.exec_params0(citus::sql_for(work, end_sql), where,
-                                         which, std::string{to_string(why)})
-                           .affected_rows());
+  out.ended = static_cast<int>(
+      work.exec_params0(end_sql, where, which, std::string{to_string(why)})
+          .affected_rows());
   for (const auto& row : streams)
     work.exec_params("select postrider.wake_streams($1::int8, $2::int8)",
                      row[0].c_str(), row[1].c_str());

@@ -15,7 +15,7 @@ struct withdrawn {
   int told = 0; ///< left to a node
 };
 /// `conflict` when an endpoint has too many of those already.
-withdrawn withdraw(pqxx::work& work,
+withdrawn withdraw(transaction& work,
                    const std::vector<std::int64_t>& partitions,
                    const std::vector<std::int64_t>& deliveries, end_reason why);
 

@@ -122,7 +122,7 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
 } // namespace
 
 std::optional<endpoint_row>
-create_endpoint(catalog& db, pqxx::work& work, const std::string& tenant,
+create_endpoint(catalog& db, transaction& work, const std::string& tenant,
                 const std::string& uid, const endpoint_fields& fields,
                 const std::vector<signing_key>& keys, first_state state) {
   // Held until the endpoint is there: a removal of the tenant sees it.
@@ -167,13 +167,13 @@ std::optional<endpoint_row>
 create_endpoint(catalog& db, const std::string& tenant, const std::string& uid,
                 const endpoint_fields& fields,
                 const std::vector<signing_key>& keys, first_state state) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return create_endpoint(db, work, tenant, uid, fields, keys, state);
   });
 }
 
 std::optional<endpoint_row>
-change_endpoint(catalog& db, pqxx::work& work, const uuid& id,
+change_endpoint(catalog& db, transaction& work, const uuid& id,
                 const endpoint_fields& fields,
                 std::optional<std::int64_t> expected) {
   // Locked, so that of two changes with one If-Match the second fails.
@@ -203,7 +203,7 @@ change_endpoint(catalog& db, pqxx::work& work, const uuid& id,
 std::optional<endpoint_row>
 change_endpoint(catalog& db, const uuid& id, const endpoint_fields& fields,
                 std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return change_endpoint(db, work, id, fields, expected);
   });
 }

@@ -2,7 +2,6 @@
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <chrono>
@@ -83,15 +82,13 @@ void cancel_all(session& link, const deleted_endpoint& of) {
   // Each chunk commits, so that a long backlog holds no locks for long.
   std::int64_t last = 0;
   do {
-    last = link.run([&](pqxx::work& work) {
+    last = link.run([&](transaction& work) {
       return cancel_scheduled_of(work, of.key, last, chunk);
     });
   } while (last > 0);
   do {
-    last = link.run([&](pqxx::work& work) {
-      return work
-          .exec_params1(citus::sql_for(work, cancel_sql), of.partition, of.key,
-                        last, chunk)[0]
+    last = link.run([&](transaction& work) {
+      return work.exec_params1(cancel_sql, of.partition, of.key, last, chunk)[0]
           .as<std::int64_t>();
     });
   } while (last > 0);
@@ -99,7 +96,7 @@ void cancel_all(session& link, const deleted_endpoint& of) {
 
 } // namespace
 
-std::vector<deleted_endpoint> mark_deleted(pqxx::work& work,
+std::vector<deleted_endpoint> mark_deleted(transaction& work,
                                            const pqxx::result& keys) {
   std::vector<std::int64_t> wanted;
   for (const auto& row : keys)
@@ -119,13 +116,13 @@ std::vector<deleted_endpoint> mark_deleted(pqxx::work& work,
 }
 
 void cancel_open(session& link, std::span<const deleted_endpoint> of) {
-  const auto marked = link.run([](pqxx::work& work) {
+  const auto marked = link.run([](transaction& work) {
     return work.exec1(marked_sql)[0].as<std::string>();
   });
   for (const auto& one : of)
     cancel_all(link, one);
   const auto until = std::chrono::steady_clock::now() + patience;
-  while (!link.run([&](pqxx::work& work) {
+  while (!link.run([&](transaction& work) {
     return work.exec_params1(passed_sql, marked)[0].as<bool>();
   }) && std::chrono::steady_clock::now() < until)
     std::this_thread::sleep_for(between_looks);
@@ -135,7 +132,7 @@ void cancel_open(session& link, std::span<const deleted_endpoint> of) {
 
 bool delete_endpoint(catalog& db, const uuid& id,
                      std::optional<std::int64_t> expected) {
-  const auto marked = db.state().link.run([&](pqxx::work& work) {
+  const auto marked = db.state().link.run([&](transaction& work) {
     work.exec_params("select from postrider.endpoint "
                      "where public_id = $1::uuid for no key update",
                      to_string(id));

@@ -165,7 +165,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   return out;
 }
 
-std::optional<endpoint_row> find_endpoint(pqxx::work& work, const uuid& id) {
+std::optional<endpoint_row> find_endpoint(transaction& work, const uuid& id) {
   const auto rows = work.exec_params(
       select_endpoint + "and e.public_id = $1::uuid", to_string(id));
   if (rows.empty())
@@ -173,7 +173,7 @@ std::optional<endpoint_row> find_endpoint(pqxx::work& work, const uuid& id) {
   return read_endpoint_row(rows[0]);
 }
 
-void note_endpoint(pqxx::work& work, const author& by, std::string_view action,
+void note_endpoint(transaction& work, const author& by, std::string_view action,
                    const std::optional<endpoint_row>& before,
                    const std::optional<endpoint_row>& after) {
   const auto what = difference_of(before, after);
@@ -188,10 +188,10 @@ void note_endpoint(pqxx::work& work, const author& by, std::string_view action,
 
 std::optional<endpoint_row> find_endpoint(catalog& db, const uuid& id) {
   return db.state().link.run(
-      [&](pqxx::work& work) { return find_endpoint(work, id); });
+      [&](transaction& work) { return find_endpoint(work, id); });
 }
 
-std::optional<endpoint_row> find_endpoint_by_uid(pqxx::work& work,
+std::optional<endpoint_row> find_endpoint_by_uid(transaction& work,
                                                  const std::string& tenant,
                                                  const std::string& uid) {
   const auto rows = work.exec_params(
@@ -204,7 +204,7 @@ std::optional<endpoint_row> find_endpoint_by_uid(pqxx::work& work,
 std::optional<endpoint_row> find_endpoint_by_uid(catalog& db,
                                                  const std::string& tenant,
                                                  const std::string& uid) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return find_endpoint_by_uid(work, tenant, uid);
   });
 }
@@ -223,7 +223,7 @@ endpoint_page list_matching_endpoints(catalog& db, const endpoint_filter& by,
   const auto before = where.before > 0
                           ? where.before
                           : std::numeric_limits<std::int64_t>::max();
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     // One more than the page holds: whether there is a next one.
     std::vector<std::string> values{std::to_string(before),
                                     std::to_string(limit + 1)};
@@ -269,7 +269,7 @@ endpoint_page list_matching_endpoints(catalog& db, const endpoint_filter& by,
 endpoint_page list_oldest_endpoints(catalog& db, const std::string& tenant,
                                     std::int64_t after, int limit) {
   const auto most = bounded_limit(limit);
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     walk_only(work);
     return work.exec_params(
         select_endpoint

@@ -13,29 +13,29 @@ namespace postrider::store {
 endpoint_row read_endpoint_row(const pqxx::row& row);
 
 /// The endpoint with this key; nothing when there is none or it is deleted.
-std::optional<endpoint_row> find_endpoint(pqxx::work& work, const uuid& id);
+std::optional<endpoint_row> find_endpoint(transaction& work, const uuid& id);
 
 // The queries of endpoints.hpp inside a caller's transaction.
-std::optional<endpoint_row> find_endpoint_by_uid(pqxx::work& work,
+std::optional<endpoint_row> find_endpoint_by_uid(transaction& work,
                                                  const std::string& tenant,
                                                  const std::string& uid);
 std::optional<endpoint_row>
-create_endpoint(catalog& db, pqxx::work& work, const std::string& tenant,
+create_endpoint(catalog& db, transaction& work, const std::string& tenant,
                 const std::string& uid, const endpoint_fields& fields,
                 const std::vector<signing_key>& keys,
                 first_state state = first_state::enabled);
 std::optional<endpoint_row>
-change_endpoint(catalog& db, pqxx::work& work, const uuid& id,
+change_endpoint(catalog& db, transaction& work, const uuid& id,
                 const endpoint_fields& fields,
                 std::optional<std::int64_t> expected);
 
 /// What an operator does to the endpoint whose row has `key`; false when it is
 /// deleted.
-bool operate_endpoint(pqxx::work& work, std::int64_t key, const uuid& id,
+bool operate_endpoint(transaction& work, std::int64_t key, const uuid& id,
                       health_action what, const std::string& note);
 
 /// Into the audit log, where anything differs.
-void note_endpoint(pqxx::work& work, const author& by, std::string_view action,
+void note_endpoint(transaction& work, const author& by, std::string_view action,
                    const std::optional<endpoint_row>& before,
                    const std::optional<endpoint_row>& after);
 
@@ -46,7 +46,7 @@ struct deleted_endpoint {
 };
 /// Marks those with these keys deleted, so that they get nothing new, and
 /// gives those that were not.
-std::vector<deleted_endpoint> mark_deleted(pqxx::work& work,
+std::vector<deleted_endpoint> mark_deleted(transaction& work,
                                            const pqxx::result& keys);
 /// Cancels their open deliveries on record once that has committed; what a node
 /// may have in flight is left to that node.

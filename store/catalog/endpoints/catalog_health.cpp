@@ -1,7 +1,6 @@
 #include "core/public_id.hpp"
 #include "store/catalog/access/portal_refusal.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/error.hpp"
 
 #include <fmt/core.h>
@@ -108,7 +107,7 @@ constexpr const char* name_of(health_action what) {
 
 } // namespace
 
-bool operate_endpoint(pqxx::work& work, std::int64_t key, const uuid& id,
+bool operate_endpoint(transaction& work, std::int64_t key, const uuid& id,
                       health_action what, const std::string& note) {
   return work
       .exec_params1(operate_sql, key, endpoint_public_id(id), name_of(what),
@@ -120,7 +119,7 @@ std::optional<endpoint_row>
 operate_endpoint(catalog& db, const uuid& id, health_action what,
                  const std::string& note,
                  std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work)
+  return db.state().link.run([&](transaction& work)
                                  -> std::optional<endpoint_row> {
     const auto found = work.exec_params(lock_sql, to_string(id));
     if (found.empty())
@@ -151,11 +150,11 @@ operate_endpoint(catalog& db, const uuid& id, health_action what,
 }
 
 std::optional<open_row> count_open(catalog& db, const uuid& id) {
-  return db.state().link.run([&](pqxx::work& work) -> std::optional<open_row> {
+  return db.state().link.run([&](transaction& work) -> std::optional<open_row> {
     walk_only(work);
     work.exec0("set local enable_seqscan = off");
-    const auto rows = work.exec_params(citus::sql_for(work, count_sql),
-                                       to_string(id), open_row::most + 1);
+    const auto rows =
+        work.exec_params(count_sql, to_string(id), open_row::most + 1);
     if (rows.empty())
       return std::nullopt;
     open_row out;

@@ -21,7 +21,7 @@ std::optional<health_history>
 list_health_changes(catalog& db, const uuid& endpoint, const page& where) {
   const auto limit = bounded_limit(where);
   using result = std::optional<health_history>;
-  return db.state().link.run([&](pqxx::work& work) -> result {
+  return db.state().link.run([&](transaction& work) -> result {
     const auto owner = work.exec_params(history_owner_sql, to_string(endpoint));
     if (owner.empty())
       return std::nullopt;

@@ -72,7 +72,7 @@ std::optional<std::vector<live_secret>>
 list_secrets(catalog& db, const uuid& id, bool asymmetric) {
   const auto box = box_in_force(db.state().keys);
   return db.state().link.run(
-      [&](pqxx::work& work) -> std::optional<std::vector<live_secret>> {
+      [&](transaction& work) -> std::optional<std::vector<live_secret>> {
         const auto found = work.exec_params(
             "select id, tenant from postrider.endpoint "
             "where public_id = $1::uuid and deleted_at is null",
@@ -91,7 +91,7 @@ list_secrets(catalog& db, const uuid& id, bool asymmetric) {
       });
 }
 
-secret_rotation rotate_secret(catalog& db, pqxx::work& work, const uuid& id,
+secret_rotation rotate_secret(catalog& db, transaction& work, const uuid& id,
                               const any_signing_key& fresh,
                               std::chrono::seconds grace,
                               std::optional<std::int64_t> expected) {
@@ -135,7 +135,7 @@ secret_rotation rotate_secret(catalog& db, const uuid& id,
                               const any_signing_key& fresh,
                               std::chrono::seconds grace,
                               std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return rotate_secret(db, work, id, fresh, grace, expected);
   });
 }

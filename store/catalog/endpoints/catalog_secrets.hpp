@@ -8,7 +8,7 @@
 namespace postrider::store {
 
 /// `rotate_secret` inside a caller's transaction.
-secret_rotation rotate_secret(catalog& db, pqxx::work& work, const uuid& id,
+secret_rotation rotate_secret(catalog& db, transaction& work, const uuid& id,
                               const any_signing_key& fresh,
                               std::chrono::seconds grace,
                               std::optional<std::int64_t> expected);

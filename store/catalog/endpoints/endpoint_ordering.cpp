@@ -3,7 +3,6 @@
 #include "core/destination.hpp"
 #include "store/catalog/endpoints/order_group_conflict.hpp"
 #include "store/catalog/older_node.hpp"
-#include "store/citus/sessions.hpp"
 
 #include <fmt/core.h>
 
@@ -111,7 +110,7 @@ std::pair<std::string, int> newest_feature(const endpoint_fields& to) {
   return {newer_field(to), 56};
 }
 
-void join_order_group(pqxx::work& work, std::int64_t endpoint,
+void join_order_group(transaction& work, std::int64_t endpoint,
                       const std::string& name) {
   work.exec(group_lock_sql);
   const auto group = work.exec_params1(group_sql, endpoint, name);
@@ -119,8 +118,7 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
     throw order_group_conflict{
         fmt::format("`{}` already has {} endpoints", name, max_group_members)};
   if (group["moves"].as<bool>(false)
-      && work.exec_params1(citus::sql_for(work, hand_over_sql), endpoint,
-                           max_handed_over + 1)[0]
+      && work.exec_params1(hand_over_sql, endpoint, max_handed_over + 1)[0]
                  .as<int>()
              > max_handed_over)
     throw order_group_conflict{
@@ -135,7 +133,7 @@ void join_order_group(pqxx::work& work, std::int64_t endpoint,
 
 } // namespace
 
-void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields) {
+void require_capable_nodes(transaction& work, const endpoint_fields& fields) {
   const auto [feature, needed_migrations] = newest_feature(fields);
   if (feature.empty())
     return;
@@ -144,7 +142,7 @@ void require_capable_nodes(pqxx::work& work, const endpoint_fields& fields) {
     throw older_node_running{feature, older[0][0].c_str()};
 }
 
-void change_ordering(pqxx::work& work, std::int64_t endpoint,
+void change_ordering(transaction& work, std::int64_t endpoint,
                      const endpoint_fields& fields) {
   if (!fields.ordering && !fields.gap_timeout && !fields.order_group)
     return;

@@ -18,7 +18,7 @@ filter_result try_filter(catalog& db, const filter::compiled& pattern,
                          const uuid& event) {
   if (pattern.predicate.empty())
     return filter_result::matches;
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(try_filter_sql, pattern.predicate, pattern.cost,
                             to_string(event));
   });

@@ -78,7 +78,7 @@ event_type_row read_type(const pqxx::row& row) {
 
 /// As it stands, until this transaction ends; `conflict` when it is not the
 /// version that the caller knows.
-std::optional<event_type_row> hold_type(pqxx::work& work,
+std::optional<event_type_row> hold_type(transaction& work,
                                         const std::string& name,
                                         std::optional<std::int64_t> expected) {
   work.exec1(lock_types_sql);
@@ -90,7 +90,7 @@ std::optional<event_type_row> hold_type(pqxx::work& work,
 
 /// Nodes that record no `migrations` read only the nested form of rules. The
 /// table form starts with its format number (core/schema/payload_checks.hpp).
-std::optional<std::string> node_unable_to_read(pqxx::work& work,
+std::optional<std::string> node_unable_to_read(transaction& work,
                                                std::string_view rules) {
   if (!rules.starts_with("[2,"))
     return std::nullopt;
@@ -108,7 +108,7 @@ std::string_view to_string(validation what) {
   return validations[static_cast<std::size_t>(what)];
 }
 
-std::optional<event_type_row> find_event_type(pqxx::work& work,
+std::optional<event_type_row> find_event_type(transaction& work,
                                               const std::string& name) {
   const auto rows = work.exec_params(select_type, name);
   if (rows.empty())
@@ -116,7 +116,7 @@ std::optional<event_type_row> find_event_type(pqxx::work& work,
   return read_type(rows[0]);
 }
 
-event_type_change put_event_type(catalog& db, pqxx::work& work,
+event_type_change put_event_type(catalog& db, transaction& work,
                                  const std::string& name,
                                  const event_type_fields& fields,
                                  std::optional<std::int64_t> expected) {
@@ -149,7 +149,7 @@ event_type_change put_event_type(catalog& db, pqxx::work& work,
 event_type_change put_event_type(catalog& db, const std::string& name,
                                  const event_type_fields& fields,
                                  std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return put_event_type(db, work, name, fields, expected);
   });
 }
@@ -157,14 +157,14 @@ event_type_change put_event_type(catalog& db, const std::string& name,
 std::optional<event_type_row>
 find_event_type(catalog& db, const std::string& name, bool with_archived) {
   auto row = db.state().link.run(
-      [&](pqxx::work& work) { return find_event_type(work, name); });
+      [&](transaction& work) { return find_event_type(work, name); });
   if (row && row->fields.archived && !with_archived)
     return std::nullopt;
   return row;
 }
 
 std::vector<std::string> event_type_names(catalog& db, bool with_archived) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::vector<std::string> out;
     for (const auto& row :
          work.exec_params("select name from postrider.event_type "
@@ -177,7 +177,7 @@ std::vector<std::string> event_type_names(catalog& db, bool with_archived) {
 
 std::vector<event_type_row>
 list_event_types(catalog& db, const std::string& after, int limit) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::vector<event_type_row> out;
     for (const auto& row :
          work.exec_params(list_types, after, bounded_limit(limit) + 1))
@@ -186,7 +186,7 @@ list_event_types(catalog& db, const std::string& after, int limit) {
   });
 }
 
-bool delete_event_type(catalog& db, pqxx::work& work, const std::string& name,
+bool delete_event_type(catalog& db, transaction& work, const std::string& name,
                        std::optional<std::int64_t> expected) {
   if (!hold_type(work, name, expected))
     return false;
@@ -197,14 +197,14 @@ bool delete_event_type(catalog& db, pqxx::work& work, const std::string& name,
 
 bool delete_event_type(catalog& db, const std::string& name,
                        std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return delete_event_type(db, work, name, expected);
   });
 }
 
 std::optional<judged_types> judged_event_types(catalog& db,
                                                std::int64_t known_generation) {
-  return db.state().link.run([&](pqxx::work& work)
+  return db.state().link.run([&](transaction& work)
                                  -> std::optional<judged_types> {
     judged_types out;
     // First the generation: what changes behind it is read again next time.

@@ -3,7 +3,6 @@
 #include "store/catalog/endpoints/type_pattern.hpp"
 #include "store/catalog/events/events.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
-#include "store/citus/sessions.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/queue/packs.hpp"
 
@@ -105,7 +104,7 @@ event_row read_event(const pqxx::row& row) {
   return out;
 }
 
-std::optional<event_row> find_event(pqxx::work& work, const std::string& id) {
+std::optional<event_row> find_event(transaction& work, const std::string& id) {
   const auto rows = work.exec_params(select_event + "where id = $1::uuid", id);
   if (rows.empty())
     return std::nullopt;
@@ -116,13 +115,14 @@ std::optional<event_row> find_event(pqxx::work& work, const std::string& id) {
 
 std::optional<event_row> find_event(catalog& db, const uuid& id) {
   return db.state().link.run(
-      [&](pqxx::work& work) { return find_event(work, to_string(id)); });
+      [&](transaction& work) { return find_event(work, to_string(id)); });
 }
 
 std::optional<event_row> find_event_by_key(catalog& db,
                                            const std::string& tenant,
                                            const std::string& key) {
-  return db.state().link.run([&](pqxx::work& work) -> std::optional<event_row> {
+  return db.state().link.run([&](transaction& work)
+                                 -> std::optional<event_row> {
     const auto rows = work.exec_params(
         "select event from postrider.event_key where tenant = $1 and key = $2",
         tenant, key);
@@ -134,7 +134,7 @@ std::optional<event_row> find_event_by_key(catalog& db,
 }
 
 std::optional<payload_row> find_payload(catalog& db, const uuid& id) {
-  return db.state().link.run([&](pqxx::work& work)
+  return db.state().link.run([&](transaction& work)
                                  -> std::optional<payload_row> {
     const auto rows =
         work.exec_params("select payload, content_type from postrider.event "
@@ -151,7 +151,7 @@ event_page list_events(catalog& db, const event_filter& filter,
                        const std::optional<uuid>& before, int limit) {
   const auto most = bounded_limit(limit);
   const auto look = filter.tenant || filter.type ? looked_at : most + 1;
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     event_page out;
     out.next = before;
     for (int looks = 0; looks < most_looks; ++looks) {
@@ -181,7 +181,7 @@ std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids) {
   std::vector<std::string> wanted;
   for (const auto& id : ids)
     wanted.push_back(to_string(id));
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(select_event + "where id = any($1::uuid[])",
                             text_array(wanted));
   });
@@ -195,10 +195,10 @@ std::vector<uuid> ended_events(catalog& db, const std::vector<uuid>& of) {
   std::vector<std::string> ids;
   for (const auto& id : of)
     ids.push_back(to_string(id));
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     work.exec0("set local enable_seqscan = off");
     walk_only(work);
-    return work.exec_params(citus::sql_for(work, ended_sql), text_array(ids));
+    return work.exec_params(ended_sql, text_array(ids));
   });
   std::vector<uuid> out;
   for (const auto& row : rows)

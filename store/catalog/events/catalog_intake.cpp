@@ -35,7 +35,7 @@ select ceil(extract(epoch from date_trunc('day', now() at time zone 'UTC')
 } // namespace
 
 own_limits read_intake_limits(catalog& db) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     own_limits out;
     for (const auto& row : work.exec(own_sql)) {
       if (!row[1].is_null())
@@ -57,7 +57,7 @@ daily_intake::totals add_daily_bytes(catalog& db,
     tenants.push_back(tenant);
     bytes.push_back(count);
   }
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     daily_intake::totals out;
     for (const auto& row : work.exec_params(add_bytes_sql, text_array(tenants),
                                             number_array(bytes)))

@@ -8,7 +8,7 @@ namespace postrider::store {
 
 // As the holder of its partition reads it, on a connection for the moment.
 std::optional<sample_target> find_sample_target(catalog& db, const uuid& id) {
-  const auto found = db.state().link.run([&](pqxx::work& work) {
+  const auto found = db.state().link.run([&](transaction& work) {
     return work.exec_params(
         "select id, nextval('postrider.delivery_id') as number, "
         "(select max(sequence_offset) from postrider.history) as skipped "

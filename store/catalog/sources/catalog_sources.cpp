@@ -37,7 +37,7 @@ std::vector<source_row> select_sources(catalog& db,
                                        const std::optional<std::string>& name,
                                        const std::optional<std::string>& after,
                                        int limit) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::vector<source_row> out;
     for (const auto& row : work.exec_params(sources_sql, name, after, limit)) {
       auto& one = out.emplace_back();
@@ -89,7 +89,7 @@ std::optional<source_row> find_source(catalog& db, const std::string& name) {
 }
 
 bool delete_source(catalog& db, const std::string& name) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     const auto deleted = work.exec_params(
         "delete from postrider.source where name = $1 "
         "and (owner is null or expires_at <= now()) returning true",
@@ -104,7 +104,7 @@ std::vector<source_failure_row> list_source_failures(catalog& db,
                                                      const std::string& source,
                                                      std::int64_t after,
                                                      int limit) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::vector<source_failure_row> out;
     for (const auto& row :
          work.exec_params(source_failures_sql, source, after, limit))
@@ -123,7 +123,7 @@ request_for_failures(catalog& db, const std::string& source,
   std::optional<std::string> selection;
   if (row_ids)
     selection = bytea_array(*row_ids);
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     const auto rows = work.exec_params(request_failures_sql, source,
                                        std::string{action}, selection);
     if (!rows.empty())

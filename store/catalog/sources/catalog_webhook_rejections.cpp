@@ -51,7 +51,7 @@ void record_webhook_rejections(catalog& db,
     out.key("request_id").string(row.request_id);
     out.end_object();
   }
-  db.state().link.run([json = out.end_array().take()](pqxx::work& work) {
+  db.state().link.run([json = out.end_array().take()](transaction& work) {
     work.exec_params0(record_rejections_sql, json);
   });
 }
@@ -59,7 +59,7 @@ void record_webhook_rejections(catalog& db,
 std::vector<webhook_rejection>
 list_webhook_rejections(catalog& db, const std::string& source,
                         std::int64_t before, int limit) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::vector<webhook_rejection> out;
     for (const auto& row :
          work.exec_params(list_rejections_sql, source, before, limit))

@@ -57,7 +57,7 @@ where migrations < 71 and -postrider.ms_until(heartbeat_at) < lease_ms
 limit 1)";
 
 std::vector<webhook_source_row>
-select_webhook_sources(pqxx::work& work, const std::optional<std::string>& id,
+select_webhook_sources(transaction& work, const std::optional<std::string>& id,
                        const std::optional<std::string>& after,
                        const std::optional<std::string>& tenant, int limit) {
   std::vector<webhook_source_row> out;
@@ -71,7 +71,7 @@ select_webhook_sources(pqxx::work& work, const std::optional<std::string>& id,
 }
 
 std::optional<webhook_source_row>
-select_webhook_source(pqxx::work& work, const std::string& id,
+select_webhook_source(transaction& work, const std::string& id,
                       const std::optional<std::string>& tenant = {}) {
   auto rows = select_webhook_sources(work, id, {}, tenant, 1);
   if (rows.empty())
@@ -82,7 +82,7 @@ select_webhook_source(pqxx::work& work, const std::string& id,
 /// Returns the source's encrypted secrets, or an empty string if it is new. A
 /// provider may still post to a deleted source's URL, so only an operator can
 /// give that id to another tenant.
-std::string claim_webhook_id(pqxx::work& work, const author& by,
+std::string claim_webhook_id(transaction& work, const author& by,
                              const webhook_source_definition& wanted) {
   const auto rows = work.exec_params(
       "select tenant, secrets from postrider.webhook_source where id = $1",
@@ -109,7 +109,7 @@ std::string claim_webhook_id(pqxx::work& work, const author& by,
   return {};
 }
 
-void note_webhook_source(pqxx::work& work, const author& by,
+void note_webhook_source(transaction& work, const author& by,
                          const webhook_source_write& change) {
   const auto& [before, after, has_new_secret] = change;
   if (!before)
@@ -125,7 +125,7 @@ void note_webhook_source(pqxx::work& work, const author& by,
 } // namespace
 
 webhook_source_write
-put_webhook_source(catalog& db, pqxx::work& work,
+put_webhook_source(catalog& db, transaction& work,
                    const webhook_source_definition& wanted) {
   if (work.exec_params(
               "select from postrider.tenant where id = $1 for key share",
@@ -179,7 +179,7 @@ put_webhook_source(catalog& db, pqxx::work& work,
 
 stored_webhook_source
 put_webhook_source(catalog& db, const webhook_source_definition& wanted) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     auto written = put_webhook_source(db, work, wanted);
     return stored_webhook_source{std::move(written.after), !written.before};
   });
@@ -188,7 +188,7 @@ put_webhook_source(catalog& db, const webhook_source_definition& wanted) {
 std::optional<webhook_source_row>
 find_webhook_source(catalog& db, const std::string& id,
                     const std::optional<std::string>& tenant) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return select_webhook_source(work, id, tenant);
   });
 }
@@ -196,12 +196,12 @@ find_webhook_source(catalog& db, const std::string& id,
 std::vector<webhook_source_row>
 list_webhook_sources(catalog& db, const std::optional<std::string>& tenant,
                      const std::string& after, int limit) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return select_webhook_sources(work, {}, after, tenant, limit);
   });
 }
 
-bool delete_webhook_sources(catalog& db, pqxx::work& work,
+bool delete_webhook_sources(catalog& db, transaction& work,
                             const std::optional<std::string>& id,
                             const std::optional<std::string>& tenant) {
   work.exec(lock_webhook_sources_sql);
@@ -214,13 +214,13 @@ bool delete_webhook_sources(catalog& db, pqxx::work& work,
 
 bool delete_webhook_source(catalog& db, const std::string& id,
                            const std::optional<std::string>& tenant) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return delete_webhook_sources(db, work, id, tenant);
   });
 }
 
 webhook_source_changes read_webhook_sources(catalog& db, std::int64_t version) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(webhook_changes_sql, version);
   });
   const auto box = db.state().keys ? db.state().keys->now() : nullptr;

@@ -21,11 +21,11 @@ struct webhook_source_write {
 
 /// Writes only if something differs.
 webhook_source_write
-put_webhook_source(catalog& db, pqxx::work& work,
+put_webhook_source(catalog& db, transaction& work,
                    const webhook_source_definition& wanted);
 
 /// Deletes the sources with this id, of this tenant, or both.
-bool delete_webhook_sources(catalog& db, pqxx::work& work,
+bool delete_webhook_sources(catalog& db, transaction& work,
                             const std::optional<std::string>& id,
                             const std::optional<std::string>& tenant);
 

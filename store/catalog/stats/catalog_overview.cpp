@@ -93,7 +93,7 @@ void keep_worst(std::vector<overview_candidate>& all, int most) {
   all = std::move(kept);
 }
 
-void count_attempts(pqxx::work& work, const std::optional<std::string>& tenant,
+void count_attempts(transaction& work, const std::optional<std::string>& tenant,
                     std::vector<overview_candidate>& all) {
   std::vector<std::int64_t> keys;
   keys.reserve(all.size());
@@ -115,7 +115,7 @@ void count_attempts(pqxx::work& work, const std::optional<std::string>& tenant,
 
 /// Fills in the counts and the longest wait among those examined.
 std::vector<overview_candidate>
-find_worst(pqxx::work& work, const std::optional<std::string>& tenant,
+find_worst(transaction& work, const std::optional<std::string>& tenant,
            overview& into) {
   // Unlike `walk_only`, allows hash joins: thousands may be failing at once.
   work.exec0("set local jit = off; set local enable_seqscan = off; "
@@ -145,7 +145,7 @@ find_worst(pqxx::work& work, const std::optional<std::string>& tenant,
 /// Measures it here while no node is sampling, such as after one has died.
 std::chrono::milliseconds oldest_due_of_all(catalog& db) {
   const auto stored = db.state().link.run(
-      [](pqxx::work& work) { return work.exec(statements::overview_sample); });
+      [](transaction& work) { return work.exec(statements::overview_sample); });
   if (!stored.empty())
     return std::chrono::milliseconds{stored[0][0].as<std::int64_t>()};
   const auto sample = backlog{db.state().where}.take();
@@ -160,7 +160,7 @@ overview read_overview(catalog& db, const std::optional<std::string>& tenant) {
   if (!tenant)
     out.oldest_due = oldest_due_of_all(db);
   auto worst = db.state().link.run(
-      [&](pqxx::work& work) { return find_worst(work, tenant, out); });
+      [&](transaction& work) { return find_worst(work, tenant, out); });
   for (auto& one : worst) {
     auto row = find_endpoint(db, one.id);
     if (!row)

@@ -97,7 +97,7 @@ std::vector<tally_row> read_tallies(const pqxx::result& rows) {
   return out;
 }
 
-std::vector<tally_row> rows_of(pqxx::work& work, const std::string& tenant,
+std::vector<tally_row> rows_of(transaction& work, const std::string& tenant,
                                std::int64_t endpoint, const tally_filter& of) {
   return read_tallies(work.exec_params(rows_sql, tenant, endpoint,
                                        number_of(of.since), number_of(of.until),
@@ -108,7 +108,7 @@ std::vector<tally_row> rows_of(pqxx::work& work, const std::string& tenant,
 
 std::vector<tally_row> list_fine_tallies(catalog& db, time_ms since,
                                          time_ms until) {
-  return read_tallies(db.state().link.run([&](pqxx::work& work) {
+  return read_tallies(db.state().link.run([&](transaction& work) {
     return work.exec_params(fine_rows_sql, number_of(since), number_of(until));
   }));
 }
@@ -116,7 +116,7 @@ std::vector<tally_row> list_fine_tallies(catalog& db, time_ms since,
 std::vector<std::optional<std::chrono::milliseconds>>
 list_backlog_ages(catalog& db, time_ms since, time_ms until,
                   std::chrono::milliseconds step) {
-  const auto rows = db.state().link.run([&](pqxx::work& work) {
+  const auto rows = db.state().link.run([&](transaction& work) {
     walk_only(work);
     return work.exec_params(backlog_ages_sql, number_of(since),
                             number_of(until), step.count());
@@ -133,7 +133,7 @@ list_backlog_ages(catalog& db, time_ms since, time_ms until,
 std::optional<std::vector<tally_row>> list_tallies(catalog& db,
                                                    const tally_filter& of) {
   using rows = std::optional<std::vector<tally_row>>;
-  return db.state().link.run([&](pqxx::work& work) -> rows {
+  return db.state().link.run([&](transaction& work) -> rows {
     auto tenant = of.tenant.value_or("");
     std::int64_t endpoint = 0;
     if (of.endpoint) {
@@ -153,7 +153,7 @@ list_tallies(catalog& db, const tally_filter& of, tally_groups by) {
   using groups = std::optional<std::vector<tally_group>>;
   constexpr auto behind_all = std::numeric_limits<std::int64_t>::max();
   const bool tenants = by == tally_groups::tenants;
-  return db.state().link.run([&](pqxx::work& work) -> groups {
+  return db.state().link.run([&](transaction& work) -> groups {
     walk_only(work);
     std::vector<tally_group> out;
     // The rows without a tenant, which are of all, come first.
@@ -178,7 +178,7 @@ list_tallies(catalog& db, const tally_filter& of, tally_groups by) {
 }
 
 std::optional<time_ms> oldest_open(catalog& db, const uuid& endpoint) {
-  return db.state().link.run([&](pqxx::work& work) -> std::optional<time_ms> {
+  return db.state().link.run([&](transaction& work) -> std::optional<time_ms> {
     walk_only(work);
     const auto found = work.exec_params(oldest_sql, to_string(endpoint));
     if (found.empty())

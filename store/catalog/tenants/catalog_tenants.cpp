@@ -29,7 +29,7 @@ where id = $1
        or exists (select from postrider.daily_bytes where tenant = t.id))
 on conflict (tenant) do update set cached_until = excluded.cached_until)";
 
-std::string conditions_of(pqxx::work& work, const tenant_listing& how) {
+std::string conditions_of(transaction& work, const tenant_listing& how) {
   const std::string endpoints =
       "from postrider.endpoint e "
       "left join postrider.endpoint_health h on h.endpoint = e.id "
@@ -65,7 +65,7 @@ tenant_row read_tenant(const pqxx::row& row) {
 }
 
 /// Holds the tenant until the end; nothing when there is none.
-std::optional<tenant_row> hold(pqxx::work& work, const std::string& id,
+std::optional<tenant_row> hold(transaction& work, const std::string& id,
                                std::optional<std::int64_t> expected) {
   auto row = find_tenant(work, id, " for update");
   if (row && expected && *expected != row->version)
@@ -73,7 +73,7 @@ std::optional<tenant_row> hold(pqxx::work& work, const std::string& id,
   return row;
 }
 
-void note_tenant(pqxx::work& work, const author& by,
+void note_tenant(transaction& work, const author& by,
                  const std::optional<tenant_row>& before,
                  const std::optional<tenant_row>& after) {
   const auto what = difference_of(before, after);
@@ -86,7 +86,8 @@ void note_tenant(pqxx::work& work, const author& by,
          id, id, what);
 }
 
-void note_deleted(pqxx::work& work, const author& by, const std::string& tenant,
+void note_deleted(transaction& work, const author& by,
+                  const std::string& tenant,
                   const std::vector<deleted_endpoint>& endpoints) {
   std::vector<std::string> ids;
   for (const auto& one : endpoints)
@@ -96,7 +97,7 @@ void note_deleted(pqxx::work& work, const author& by, const std::string& tenant,
 }
 
 /// With `gone`, also deletes its endpoints and lists them there.
-removal remove_tenant(catalog& db, pqxx::work& work, const std::string& id,
+removal remove_tenant(catalog& db, transaction& work, const std::string& id,
                       std::vector<deleted_endpoint>* gone,
                       std::optional<std::int64_t> expected) {
   // A new endpoint that holds the tenant is waited for, and then seen.
@@ -122,7 +123,7 @@ removal remove_tenant(catalog& db, pqxx::work& work, const std::string& id,
 
 } // namespace
 
-std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
+std::optional<tenant_row> find_tenant(transaction& work, const std::string& id,
                                       const char* lock) {
   const auto rows =
       work.exec_params(std::string{select_tenant} + "where id = $1" + lock, id);
@@ -131,7 +132,7 @@ std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
   return read_tenant(rows[0]);
 }
 
-bool put_tenant(catalog& db, pqxx::work& work, const std::string& id,
+bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
                 std::optional<std::int64_t> expected) {
   const auto was = hold(work, id, expected);
@@ -160,14 +161,14 @@ bool put_tenant(catalog& db, pqxx::work& work, const std::string& id,
 bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits,
                 std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     return put_tenant(db, work, id, name, limits, expected);
   });
 }
 
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits, const std::string& metadata) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     if (work.exec_params("insert into postrider.tenant "
                          "(id, name, max_in_flight, rate, ingest_rate, "
                          "daily_bytes, metadata) values ($1, $2, $3::int4, "
@@ -185,13 +186,13 @@ bool add_tenant(catalog& db, const std::string& id, const std::string& name,
 
 std::optional<tenant_row> find_tenant(catalog& db, const std::string& id) {
   return db.state().link.run(
-      [&](pqxx::work& work) { return find_tenant(work, id); });
+      [&](transaction& work) { return find_tenant(work, id); });
 }
 
 std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
                                         const tenant_change& to,
                                         std::optional<std::int64_t> expected) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     const auto was = hold(work, id, expected);
     if (!was)
       return was;
@@ -214,7 +215,7 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
 
 std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
                                      int limit, const tenant_listing& how) {
-  return db.state().link.run([&](pqxx::work& work) {
+  return db.state().link.run([&](transaction& work) {
     std::vector<tenant_row> out;
     for (const auto& row : work.exec_params(
              fmt::format("{}where {}{} order by id {} limit $2", select_tenant,
@@ -227,7 +228,7 @@ std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
   });
 }
 
-removal delete_tenant(catalog& db, pqxx::work& work, const std::string& id) {
+removal delete_tenant(catalog& db, transaction& work, const std::string& id) {
   return remove_tenant(db, work, id, nullptr, {});
 }
 
@@ -236,7 +237,7 @@ removal delete_tenant(catalog& db, const std::string& id, bool with_endpoints,
   if (id == operators_tenant)
     return removal::reserved;
   std::vector<deleted_endpoint> gone;
-  const auto out = db.state().link.run([&](pqxx::work& work) {
+  const auto out = db.state().link.run([&](transaction& work) {
     return remove_tenant(db, work, id, with_endpoints ? &gone : nullptr,
                          expected);
   });

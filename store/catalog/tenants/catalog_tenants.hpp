@@ -9,12 +9,12 @@
 // The queries of tenants.hpp inside a caller's transaction.
 namespace postrider::store {
 
-std::optional<tenant_row> find_tenant(pqxx::work& work, const std::string& id,
+std::optional<tenant_row> find_tenant(transaction& work, const std::string& id,
                                       const char* lock = "");
-bool put_tenant(catalog& db, pqxx::work& work, const std::string& id,
+bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
                 std::optional<std::int64_t> expected = {});
 /// Never deletes endpoints.
-removal delete_tenant(catalog& db, pqxx::work& work, const std::string& id);
+removal delete_tenant(catalog& db, transaction& work, const std::string& id);
 
 } // namespace postrider::store

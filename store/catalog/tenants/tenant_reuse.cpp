@@ -1,7 +1,6 @@
 #include "store/catalog/tenants/tenant_reuse.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
-#include "store/citus/sessions.hpp"
 
 #include <fmt/core.h>
 
@@ -37,12 +36,12 @@ where tenant = $1 and cached_until > now()
        and -postrider.ms_until(heartbeat_at) < lease_ms) > 1)";
 
 /// True if more may be left.
-bool delete_leftovers(pqxx::work& work, const std::string& id) {
+bool delete_leftovers(transaction& work, const std::string& id) {
   const auto full = [&](const std::string& sql) {
     return work.exec_params0(sql, id, leftovers_per_chunk).affected_rows()
            == leftovers_per_chunk;
   };
-  return full(citus::is_distributed(work)
+  return full(work.distributed()
                   ? distributed_keys_sql
                   : fmt::format(leftovers_sql, "event_key", "tenant"))
          || full(fmt::format(leftovers_sql, "kept_answer", "caller"))
@@ -54,11 +53,12 @@ bool delete_leftovers(pqxx::work& work, const std::string& id) {
 bool release_tenant_id(catalog& db, const std::string& id) {
   auto& link = db.state().link;
   const auto deadline = std::chrono::steady_clock::now() + cleanup_time;
-  while (link.run([&](pqxx::work& work) { return delete_leftovers(work, id); }))
+  while (
+      link.run([&](transaction& work) { return delete_leftovers(work, id); }))
     if (std::chrono::steady_clock::now() >= deadline)
       return false;
   const auto cached = link.run(
-      [&](pqxx::work& work) { return work.exec_params(cached_for_sql, id); });
+      [&](transaction& work) { return work.exec_params(cached_for_sql, id); });
   if (!cached.empty())
     std::this_thread::sleep_for(
         std::chrono::milliseconds{cached[0][0].as<int>()});

@@ -143,7 +143,7 @@ TEST_F(CatalogFilters, ScanNoTable) {
   pqxx::connection link{url};
   for (const auto& filter : all)
     for (const std::int64_t from : {0, 50'000}) {
-      pqxx::work work{link};
+      store::transaction work{link, false};
       std::string plan;
       for (const auto& row :
            store::delivery_query{filter, {60'000, 50}, from}.explain(work))

@@ -61,7 +61,7 @@ TEST_F(Hang, EndsEachCallInTime) {
   pg::connection hot{where(), {.application_name = "hot"}};
   session calm{where(), "calm"};
   const pg::statement one{"one", "select 1"};
-  const auto ask = [](pqxx::work& work) { work.exec1("select 1"); };
+  const auto ask = [](store::transaction& work) { work.exec1("select 1"); };
   hot.run(one, {});
   calm.run(ask);
   server->freeze();
@@ -93,7 +93,7 @@ TEST_F(Hang, OfTheConnectionAloneLeavesNoBackendBehind) {
   }));
   session calm{late, "calm"};
   EXPECT_TRUE(failure([&] {
-    calm.run([](pqxx::work& work) {
+    calm.run([](store::transaction& work) {
       work.exec0("set local statement_timeout = 0");
       work.exec1("select 1 from pg_sleep(600)");
     });

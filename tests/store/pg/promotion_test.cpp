@@ -44,7 +44,7 @@ TEST_F(Promotion, LeavesNoConnectionToAStandby) {
   pg::connection link{alone, {}};
   EXPECT_NE(fault_of(link).find("standby"), std::string::npos);
   session calm{alone, "calm"};
-  const auto ask = [](pqxx::work& work) { work.exec1("select 1"); };
+  const auto ask = [](store::transaction& work) { work.exec1("select 1"); };
   EXPECT_THROW(calm.run(ask), error);
   EXPECT_TRUE(facts_of(alone).read_only); // the doctor has to see one
   pg::connection either{
@@ -65,7 +65,7 @@ TEST_F(Promotion, MakesTheOldPrimaryNobodysServer) {
   pg::connection other{where, {}};
   session calm{where, "calm"};
   const auto calmly = [&] {
-    return calm.run([](pqxx::work& work) {
+    return calm.run([](store::transaction& work) {
       return work.exec1("select current_setting('data_directory')")[0]
           .as<std::string>();
     });

@@ -119,7 +119,7 @@ TEST_F(Synchronous, CommitWhoseWaitIsCancelledIsUnknown) {
   session calm{within(60s), "calm"};
   auto changed = std::async(std::launch::async, [&] {
     try {
-      calm.run([](pqxx::work& work) {
+      calm.run([](store::transaction& work) {
         work.exec0("update postrider.tenant set name = 'x'");
       });
       return false;
@@ -134,7 +134,7 @@ TEST_F(Synchronous, CommitWhoseWaitIsCancelledIsUnknown) {
   // Both connections are sound, and the doubt is over with its statement.
   configure("");
   EXPECT_EQ(send(patient), status::duplicate);
-  calm.run([](pqxx::work& work) { work.exec1("select 1"); });
+  calm.run([](store::transaction& work) { work.exec1("select 1"); });
 }
 
 } // namespace
