@@ -2,9 +2,12 @@
 
 #include "store/error.hpp"
 
+#include <optional>
 #include <string>
 
 namespace postrider::store {
+
+class transaction;
 
 /// A feature was refused because a node of an earlier release is running.
 class older_node_running : public error {
@@ -15,5 +18,15 @@ public:
                   + "` has been upgraded or stopped",
               error_class::other, remedy::refuse, "55000"} {}
 };
+
+/// The name of a running node whose release predates `feature`, which is a row
+/// of `postrider.feature`. An unknown feature fails the transaction.
+std::optional<std::string> older_node(transaction& work,
+                                      const std::string& feature);
+
+/// Throws `older_node_running` if there is such a node. `label` is what the
+/// message calls the feature.
+void require_feature(transaction& work, const std::string& feature,
+                     const std::string& label);
 
 } // namespace postrider::store

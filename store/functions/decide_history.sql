@@ -33,10 +33,8 @@ begin
     when latest.confirmed and not latest.lost and absent_until is null
     then 'intact'
     -- It would not add the offset. It may still be reconnecting.
-    when exists (select from node
-                 where migrations < 85
-                   and lease_ms > -ms_until(heartbeat_at)
-                       / case latest.cause when 'declared' then 1 else 10 end)
+    when older_nodes('sequence_offsets',
+                     case latest.cause when 'declared' then 1 else 10 end) <> '{}'
     then 'older_nodes'
     else 'jumped' end;
   last_id := coalesce(pg_sequence_last_value('postrider.delivery_id'), 0);

@@ -2,7 +2,5 @@
 -- would send another webhook-id, and drop payloads that are not due yet.
 create or replace function postrider.node_without_scheduling() returns text
 language sql stable as $$
-  select name from postrider.node
-  where migrations < 67 and -postrider.ms_until(heartbeat_at) < lease_ms
-  limit 1
+  select postrider.older_node('scheduling')
 $$;

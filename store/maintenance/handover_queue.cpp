@@ -26,8 +26,7 @@ union
 select owner_name from postrider.source
 where owner is not null and expires_at > now()
 union
-select name from postrider.node
-where migrations < 63 and -postrider.ms_until(heartbeat_at) < lease_ms
+select unnest(postrider.older_nodes('drain_to'))
 order by 1)";
 
 constexpr const char* handover_count_sql = R"(

@@ -88,9 +88,7 @@ inline const std::string record_packs = R"(
 
 /// A node from before packs would miss them, so nothing is hit while one runs.
 inline const std::string no_older_node = R"(
-    and not exists (select from postrider.node
-                    where migrations < 79
-                      and -postrider.ms_until(heartbeat_at) < lease_ms))";
+    and (select postrider.older_node('packed_successes')) is null)";
 
 inline const std::string match_key =
     "d.partition = any(array[g.partition]) and d.id = g.delivery";

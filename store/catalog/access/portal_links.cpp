@@ -17,12 +17,6 @@ select public_id, tenant, read_only,
        postrider.epoch_ms(expires_at) as expires_at
 from postrider.portal_link where expires_at > now() and )";
 
-// Such a node would reject the token as an invalid API key.
-constexpr const char* node_without_portal_sql = R"(
-select name from postrider.node
-where migrations < 73 and role <> 'worker'
-  and -postrider.ms_until(heartbeat_at) < lease_ms limit 1)";
-
 // Keeps the newest $2 unexpired links. Retention deletes the expired links of
 // tenants that create no more.
 constexpr const char* trim_links_sql = R"(
@@ -73,9 +67,7 @@ std::optional<portal_link_row> create_portal_link(catalog& db,
       [&](transaction& work) -> std::optional<portal_link_row> {
         if (!lock_links_of(work, link.tenant))
           return std::nullopt;
-        if (const auto older = work.exec(node_without_portal_sql);
-            !older.empty())
-          throw older_node_running{"the portal", text_of(older[0][0])};
+        require_feature(work, "portal", "the portal");
         work.exec_params0(trim_links_sql, link.tenant,
                           portal_link_row::max_per_tenant - 1);
         const auto id = fresh_id();

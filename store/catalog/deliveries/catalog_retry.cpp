@@ -2,7 +2,7 @@
 #include "store/catalog/deliveries/deliveries.hpp"
 #include "store/catalog/deliveries/put_back.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
-#include "store/catalog/reset.hpp"
+#include "store/catalog/older_node.hpp"
 #include "store/maintenance/retention_lock.hpp"
 #include "store/queue/packs.hpp"
 
@@ -70,7 +70,7 @@ retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
                      bool reset) {
   return db.state().link.run([&](transaction& work) {
     if (reset)
-      require_reset_support(work);
+      require_feature(work, "reset", "reset");
     if (is_scheduled(work, name))
       return retry_answer::not_due;
     const auto id = current_ref(work, name);

@@ -2,7 +2,7 @@
 
 #include "store/catalog/deliveries/dead_letter_query.hpp"
 #include "store/catalog/deliveries/put_back.hpp"
-#include "store/catalog/reset.hpp"
+#include "store/catalog/older_node.hpp"
 #include "store/maintenance/retention_lock.hpp"
 
 #include <fmt/core.h>
@@ -44,7 +44,7 @@ dead_letter_chunk treat_chunk(transaction& work, dead_letter_action action,
                               const dead_letter_place& from, int most) {
   const bool reset = action == dead_letter_action::reset;
   if (reset)
-    require_reset_support(work);
+    require_feature(work, "reset", "reset");
   work.exec(share_retention_lock);
   dead_letter_query chosen{filter};
   const auto after = chosen.bind(std::to_string(from.delivery));

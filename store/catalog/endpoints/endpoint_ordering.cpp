@@ -12,11 +12,6 @@ namespace postrider::store {
 
 namespace {
 
-constexpr const char* older_node_sql = R"(
-select name from postrider.node
-where migrations < $1::int4 and -postrider.ms_until(heartbeat_at) < lease_ms
-limit 1)";
-
 // Two endpoints that create the same group take turns. The lock is the one that
 // every endpoint change takes anyway.
 constexpr const char* group_lock_sql =
@@ -99,15 +94,15 @@ std::string newer_field(const endpoint_fields& to) {
   return to.profile.value_or("").empty() ? "" : "profile";
 }
 
-/// The most recent feature in use, and the migration that came with it.
-std::pair<std::string, int> newest_feature(const endpoint_fields& to) {
+/// The most recent feature in use: its label in errors, and its name.
+std::pair<std::string, const char*> newest_feature(const endpoint_fields& to) {
   if (!to.filter.value_or("").empty())
-    return {"filter", 66};
+    return {"filter", "filters"};
   if (!to.batch.value_or("").empty())
-    return {"batch", 66};
+    return {"batch", "batches"};
   if (kind_of_url(to.url.value_or("")) != target_kind::http)
-    return {"a broker URL", 63};
-  return {newer_field(to), 56};
+    return {"a broker URL", "broker_targets"};
+  return {newer_field(to), "ordering_and_formats"};
 }
 
 void join_order_group(transaction& work, std::int64_t endpoint,
@@ -134,12 +129,9 @@ void join_order_group(transaction& work, std::int64_t endpoint,
 } // namespace
 
 void require_capable_nodes(transaction& work, const endpoint_fields& fields) {
-  const auto [feature, needed_migrations] = newest_feature(fields);
-  if (feature.empty())
-    return;
-  if (const auto older = work.exec_params(older_node_sql, needed_migrations);
-      !older.empty())
-    throw older_node_running{feature, older[0][0].c_str()};
+  const auto [label, feature] = newest_feature(fields);
+  if (!label.empty())
+    require_feature(work, feature, label);
 }
 
 void change_ordering(transaction& work, std::int64_t endpoint,

@@ -1,6 +1,7 @@
 #include "store/catalog/events/catalog_event_types.hpp"
 
 #include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 
 #include <fmt/format.h>
@@ -94,12 +95,7 @@ std::optional<std::string> node_unable_to_read(transaction& work,
                                                std::string_view rules) {
   if (!rules.starts_with("[2,"))
     return std::nullopt;
-  const auto rows =
-      work.exec("select name from postrider.node where migrations = 0 "
-                "and -postrider.ms_until(heartbeat_at) < lease_ms limit 1");
-  if (rows.empty())
-    return std::nullopt;
-  return text_of(rows[0]["name"]);
+  return older_node(work, "schema_tables");
 }
 
 } // namespace

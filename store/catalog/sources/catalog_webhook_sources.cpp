@@ -50,12 +50,6 @@ where secrets is not null and ($1::text is null or id = $1::text)
   and ($2::text is null or tenant = $2::text)
 returning id, tenant)";
 
-// Such a node would answer the provider with 401.
-constexpr const char* node_without_webhooks_sql = R"(
-select name from postrider.node
-where migrations < 71 and -postrider.ms_until(heartbeat_at) < lease_ms
-limit 1)";
-
 std::vector<webhook_source_row>
 select_webhook_sources(transaction& work, const std::optional<std::string>& id,
                        const std::optional<std::string>& after,
@@ -97,8 +91,7 @@ std::string claim_webhook_id(transaction& work, const author& by,
               .empty())
     throw webhook_source_conflict{conflict_cause::id_taken,
                                   "name: " + wanted.id + " is already in use"};
-  if (const auto older = work.exec(node_without_webhooks_sql); !older.empty())
-    throw older_node_running{"a webhook source", text_of(older[0][0])};
+  require_feature(work, "webhook_sources", "a webhook source");
   if (by.tenant && rows.empty()
       && work.exec_params1("select count(*) from postrider.webhook_source "
                            "where tenant = $1",

@@ -1,0 +1,22 @@
+#include "store/catalog/older_node.hpp"
+
+#include "store/pg/transaction.hpp"
+
+namespace postrider::store {
+
+std::optional<std::string> older_node(transaction& work,
+                                      const std::string& feature) {
+  const auto row =
+      work.exec_params1("select postrider.older_node($1)", feature);
+  if (row[0].is_null())
+    return std::nullopt;
+  return row[0].c_str();
+}
+
+void require_feature(transaction& work, const std::string& feature,
+                     const std::string& label) {
+  if (const auto node = older_node(work, feature))
+    throw older_node_running{label, *node};
+}
+
+} // namespace postrider::store
