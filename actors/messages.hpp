@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/asker.hpp"
+#include "core/health/health_report.hpp"
 #include "core/ingest.hpp"
 #include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
@@ -144,19 +145,7 @@ struct permit {
   friend bool operator==(const permit&, const permit&) = default;
 };
 
-/// An attempt that has ended, as its breaker hears of it.
-struct health_report {
-  health_sign sign;
-  /// Successes before it that were not told.
-  int successes = 0;
-  /// The receiver asked to be left alone for so long.
-  std::chrono::milliseconds pause{0};
-  /// Successes per second as of the last one, and its time.
-  double recent_rate = 0;
-  time_point last_success{};
-  /// Its strict stream sends nothing else for so long.
-  std::optional<std::chrono::milliseconds> blocks_for = {};
-};
+using postrider::health_report;
 
 /// A long change of what is open for an endpoint.
 struct chunk_query {

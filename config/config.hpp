@@ -78,6 +78,7 @@ struct delivery_config {
 
 /// The policy called `default`, by which endpoints are judged.
 struct health_config {
+  std::string mode = "auto"; ///< auto | adaptive | fixed
   std::size_t degraded_after = 5;
   std::size_t auth_after = 3;
   milliseconds min_outage{10'000};

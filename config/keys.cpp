@@ -236,6 +236,11 @@ std::vector<key> keys_of(config& c) {
        "Replaces X-Postrider- in the names of request headers.",
        text_field{&c.delivery.header_prefix, refuse_prefix}, live},
 
+      {"health", "mode",
+       "How the circuit breaker spaces probes: adaptive by the length of the\n"
+       "outage, fixed by cooldowns. auto is fixed if cooldowns or\n"
+       "failure_ratio differs from its default, and otherwise adaptive.",
+       choice_field{&c.health.mode, {"auto", "adaptive", "fixed"}}, live},
       {"health", "degraded_after",
        "Consecutive transient failures of first attempts that open an\n"
        "endpoint's circuit breaker.",
@@ -248,8 +253,8 @@ std::vector<key> keys_of(config& c) {
        "suspended. Shorter outages are not stored and need no ramp.",
        duration_field{&c.health.min_outage, 1s, 10min}, live},
       {"health", "failure_ratio",
-       "Changing this selects the fixed probe schedule, where this share of\n"
-       "failed attempts also degrades an endpoint. Above 1: never.",
+       "Fixed schedule only: this share of failed attempts also degrades an\n"
+       "endpoint. Above 1: never. See mode.",
        number_field{&c.health.failure_ratio, 0.01, 2}, live},
       {"health", "failure_ratio_min",
        "Fixed schedule only: attempts needed before failure_ratio applies.",
@@ -258,9 +263,9 @@ std::vector<key> keys_of(config& c) {
        "Fixed schedule only: the period over which failure_ratio is measured.",
        duration_field{&c.health.failure_ratio_window, 1s, 1h}, live},
       {"health", "cooldowns",
-       "An endpoint that fails for the sum of these is suspended. Changing\n"
-       "them selects the fixed probe schedule: one probe per cooldown, the\n"
-       "last repeating, and no min_outage.",
+       "An endpoint that fails for the sum of these is suspended. The fixed\n"
+       "schedule sends one probe per cooldown, repeats the last, and has no\n"
+       "min_outage. See mode.",
        durations_field{&c.health.cooldowns, 1s, 30 * 24h, 20}, live},
       {"health", "max_suspended",
        "An endpoint that stays suspended for this long is disabled.",

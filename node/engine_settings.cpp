@@ -13,12 +13,18 @@ namespace postrider::app {
 
 namespace {
 
-health_policy make_policy(const config::health_config& from) {
-  health_policy out;
+bool selects_adaptive(const config::health_config& from) {
+  if (from.mode != "auto")
+    return from.mode == "adaptive";
   // Compared by value: `config example` writes the defaults into every file.
   const config::health_config defaults;
-  out.adaptive = from.cooldowns == defaults.cooldowns
-                 && from.failure_ratio == defaults.failure_ratio;
+  return from.cooldowns == defaults.cooldowns
+         && from.failure_ratio == defaults.failure_ratio;
+}
+
+health_policy make_policy(const config::health_config& from) {
+  health_policy out;
+  out.adaptive = selects_adaptive(from);
   out.min_outage = from.min_outage;
   out.degraded_after = static_cast<int>(from.degraded_after);
   out.auth_after = static_cast<int>(from.auth_after);

@@ -27,13 +27,7 @@ void breaker_state::adopt(const endpoint_ptr& fresh) {
               || (!first && fresh->deleted && !to->deleted
                   && (paused || of.state != health_state::healthy));
   to = fresh;
-  const bool was_adaptive = policy.adaptive;
-  policy = effective_policy(to->health_policy, options.policy,
-                            to->custom_health.get());
-  if (policy.adaptive != was_adaptive) {
-    of.transient_streak = of.auth_streak = 0;
-    reset_circuit();
-  }
+  choose_rules();
   pace.limit(to->rate, now());
   // While a move is under way its own answer tells what is on record: news of
   // it that came before would undo what has changed since.
@@ -45,15 +39,25 @@ void breaker_state::adopt(const endpoint_ptr& fresh) {
   begin_flip();
 }
 
+void breaker_state::choose_rules() {
+  policy = effective_policy(to->health_policy, options.policy,
+                            to->custom_health.get());
+  if (mode == &mode_of(policy))
+    return;
+  mode = &mode_of(policy);
+  rules = mode->make_rules({of, policy, pace, [this] { meters().trials.add(); },
+                            std::hash<uuid>{}(to->public_id)});
+  reset_circuit();
+}
+
 void breaker_state::reset_circuit() {
-  outage = policy.adaptive ? circuit{of, policy} : circuit{};
-  overload = {};
+  of.transient_streak = of.auth_streak = 0;
+  rules->restart();
 }
 
 /// What is on record counts, whatever was believed.
 void breaker_state::take_record(const health_record& record) {
   if (record.of.state != of.state) {
-    failures.clear();
     trial_out = false;
     of = record.of;
     reset_circuit();
@@ -87,9 +91,9 @@ permit breaker_state::word() const {
   if (looking_up)
     return out;
   out.metered = pace.limited();
-  out.listen = of.transient_streak > 0 || of.auth_streak > 0
-               || outage.has_failures() || overload.active() || pace.ramping();
-  out.max_in_flight = overload.limit();
+  const auto limits = rules->limits();
+  out.listen = limits.report_successes || pace.ramping();
+  out.max_in_flight = limits.max_in_flight;
   out.keep = out.listen || out.metered || saving || flip || reopening
              || trial_out || pause_left() > 0ms;
   if (to->deleted) {
@@ -107,7 +111,7 @@ permit breaker_state::word() const {
     out.what = pause_left() > 0ms ? permit::mode::wait : permit::mode::open;
   }
   if (!to->deleted)
-    permit_probe(out);
+    permit_probe(out, limits);
   if (pause_left() > 0ms)
     out.limited_by = bottleneck::retry_after;
   else if (out.circuit_open)
@@ -125,7 +129,7 @@ void breaker_state::decide() {
     // Out of a gate the rows are read anew.
     if (!reopening && (releasing || told.what == permit::mode::park)) {
       if (releasing && !to->deleted)
-        pace.rise(policy.ramp_start, recent_rate, now());
+        rules->start_ramp(now());
       reopening = true;
       next = word();
       next.reopen = true;
@@ -175,7 +179,7 @@ void breaker_state::wake_in(nanoseconds after) {
 void breaker_state::tick() {
   if (timer && *timer <= now() + 1ms)
     timer.reset();
-  if (may_search())
+  if (next_search())
     begin_trial();
   if (wanted > 0)
     want(wanted);
@@ -214,6 +218,23 @@ void breaker_state::want(int many) {
 
 // -- attempts ----------------------------------------------------------------
 
+void breaker_state::report(const health_report& what) {
+  const auto& sign = what.sign;
+  if (sign.trial)
+    trial_out = letting_in = false;
+  if (what.pause.count() > 0)
+    pause(what.pause);
+  const auto permits = spoken;
+  turn_to(rules->record(what, to->max_in_flight, not_before, now()),
+          sign.asked);
+  // A probe that says nothing about the endpoint is followed by another.
+  if (sign.trial && holding() && sign.effect == health_effect::none)
+    begin_trial();
+  // After a failure the partition waits for a permit.
+  if (spoken == permits && sign.effect != health_effect::clears)
+    tell(word());
+}
+
 /// Only later, never sooner: whoever asked last and longest is heeded.
 void breaker_state::pause(milliseconds by) {
   const auto until = now() + by;
@@ -235,9 +256,7 @@ void breaker_state::turn_to(const health& next, bool by_receiver) {
   if (moved) {
     meters().entered[static_cast<std::size_t>(of.state)].add();
     log_move(was.state);
-    failures.clear();
-    overload = {};
-    nothing_found = false;
+    rules->state_changed();
     from_receiver = by_receiver;
     releasing =
         of.state == health_state::healthy || of.state == health_state::disabled;
@@ -281,7 +300,6 @@ breaker_actor::behavior_type breaker(breaker_ptr self, breaker_options options,
   st.options = std::move(options);
   st.driver = std::move(driver);
   st.store = std::move(store);
-  st.jitter.seed(std::hash<uuid>{}(of->public_id));
   // Nothing of it is saved or held before it was looked up.
   st.looking_up = st.saving = st.options.successor;
   st.adopt(of);

@@ -56,10 +56,8 @@ store::health_move breaker_state::as_move() const {
   out.by_receiver = from_receiver;
   out.rung = of.rung;
   if (holding())
-    out.trial_in = std::max(0ms, ceil<milliseconds>(of.trial_at - now()));
-  // The database adds up to a tenth, and this time has its jitter already.
-  if (holding() && policy.adaptive)
-    out.trial_in = *out.trial_in * 10 / 11;
+    out.trial_in = rules->delay_to_store(
+        std::max(0ms, ceil<milliseconds>(of.trial_at - now())));
   out.in_incident = of.suspended_since.has_value();
   out.retire_after = policy.max_suspended;
   if (const auto left = pause_left(); left > 0ms)

@@ -2,22 +2,21 @@
 
 #include "actors/breaker/breaker.hpp"
 #include "actors/supervision/metered.hpp"
-#include "core/health/circuit.hpp"
-#include "core/health/concurrency_limit.hpp"
+#include "core/health/health_mode.hpp"
 #include "core/limits/pacing.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
+#include <memory>
 #include <optional>
-#include <random>
 
 namespace postrider::actors {
 
 struct breaker_state;
 using breaker_ptr = metered_pointer<breaker_actor, breaker_state>;
 
-/// What a breaker knows of its endpoint. The rules are core/health/health.hpp's; here
+/// What a breaker knows of its endpoint. The rules are in `rules`; here
 /// is when they are asked, who is told, and how it comes on record.
 struct breaker_state {
   static constexpr const char* name = "breaker";
@@ -32,6 +31,7 @@ struct breaker_state {
   // -- what others say -------------------------------------------------------
   void adopt(const endpoint_ptr& fresh);
   void take_record(const health_record& record);
+  void choose_rules();
   void reset_circuit();
   void report(const health_report& what);
   void pause(std::chrono::milliseconds by);
@@ -51,21 +51,13 @@ struct breaker_state {
   std::chrono::milliseconds pause_left() const;
   void wake_in(std::chrono::nanoseconds after);
 
-  // -- results (breaker/results.cpp) -----------------------------------------
-  health judge_adaptive(const health_report& what);
-  health judge_scheduled(const health_report& what);
-
   // -- probes (breaker/probes.cpp) -------------------------------------------
-  bool open_in_memory() const {
-    return outage.is_open() && of.state == health_state::healthy;
-  }
-  bool probe_due() const;
-  bool may_search() const;
-  void permit_probe(permit& out) const;
+  std::optional<time_point> next_search() const;
+  void permit_probe(permit& out,
+                    const breaker_rules::restrictions& limits) const;
   void schedule_probe(const permit& sent);
   void begin_trial();
   void no_probe_found();
-  void become_idle();
 
   // -- on record -------------------------------------------------------------
   void look_up();
@@ -90,12 +82,9 @@ struct breaker_state {
   endpoint_ptr to;
   health_policy policy;
   health of;
-  failure_window failures;
-  circuit outage;             ///< adaptive policies only
-  concurrency_limit overload; ///< likewise
-  double recent_rate = 0;     ///< successes per second before the last failure
-  std::minstd_rand jitter;
   pacing pace;
+  const health_mode* mode = nullptr;
+  std::unique_ptr<breaker_rules> rules;
   std::int64_t revision = 0;
   bool paused = false;
   bool releasing = false; ///< on record too
@@ -111,8 +100,6 @@ struct breaker_state {
   time_point remind_at{};   ///< the driver of that
   bool delayed = false;     ///< the tokens were not there at once
   bool trial_out = false;
-  bool retry_probe = false;   ///< the search for a probe includes retries
-  bool nothing_found = false; ///< search again at the next health clock
   time_point trial_since{};
   std::optional<time_point> timer;
 

@@ -41,8 +41,7 @@ std::optional<health_cause> parse_health_cause(std::string_view text);
 struct health_policy {
   using span = std::chrono::milliseconds;
 
-  /// Probes follow the length of the outage (core/health/circuit.hpp). If
-  /// false, they follow `cooldowns`, by the rules in this file.
+  /// Selects the rules; see `mode_of` in core/health/health_mode.hpp.
   bool adaptive = false;
   /// Adaptive: shorter outages are not stored and need no ramp.
   span min_outage{10'000};
@@ -118,6 +117,7 @@ struct health_sign {
   /// The endpoint's requests in flight when it began, itself included.
   int concurrency = 1;
   health::time_point started{};
+  bool responded = false; ///< it got an HTTP status
 };
 
 /// The attempts of the last while, in slices of a tenth of the window.

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "core/health/health.hpp"
+
+#include <chrono>
+#include <optional>
+
+namespace postrider {
+
+/// The result of an attempt, as reported to its endpoint's circuit breaker.
+struct health_report {
+  health_sign sign;
+  /// Earlier successes that were not reported.
+  int successes = 0;
+  /// The response's Retry-After.
+  std::chrono::milliseconds pause{0};
+  /// Successes per second as of the last one, and its time.
+  double recent_rate = 0;
+  health::time_point last_success{};
+  /// Its strict stream sends nothing else for so long.
+  std::optional<std::chrono::milliseconds> blocks_for = {};
+};
+
+} // namespace postrider
