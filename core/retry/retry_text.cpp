@@ -228,7 +228,7 @@ retry_policy assemble(parts from) {
 }
 
 retry_fault too_slow(const retry_policy& policy) {
-  const auto worst = slowest(policy);
+  const auto worst = postrider::slowest(policy);
   return fault("max_age", "the delays total " + shown(worst)
                               + " in the worst case but max_age is "
                               + shown(policy.max_age)
@@ -287,7 +287,7 @@ read_retry_policy(std::string_view text) {
     return fault("waits", "no delays specified: list them, such as 5s 30s 5m, "
                           "or use attempts=1 to disable retries");
   auto policy = assemble(std::move(given));
-  if (slowest(policy) > policy.max_age)
+  if (postrider::slowest(policy) > policy.max_age)
     return too_slow(policy);
   return policy;
 }
