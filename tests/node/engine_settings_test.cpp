@@ -50,6 +50,15 @@ TEST(EngineSettings, KeepTheFixedScheduleOnlyIfItsKeysWereChanged) {
   EXPECT_FALSE(adaptive([](auto& health) { health.failure_ratio = 0.4; }));
 }
 
+TEST(EngineSettings, ANamedHealthModeOverridesTheOtherKeys) {
+  config::config from;
+  from.health.mode = "fixed";
+  EXPECT_FALSE(app::live_options(from).health.adaptive);
+  from.health.mode = "adaptive";
+  from.health.cooldowns = {5s};
+  EXPECT_TRUE(app::live_options(from).health.adaptive);
+}
+
 // J-12: the guard knows what this node is made of.
 TEST(EngineSettings, HaveTheGuardRefuseTheNodeItself) {
   config::config from;
