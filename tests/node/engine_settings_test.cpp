@@ -16,7 +16,7 @@ TEST(EngineSettings, MakeTheDefaultPolicyOutOfTheUntouchedConfiguration) {
 
 TEST(EngineSettings, TakeEveryKeyOfHealthAndLimits) {
   config::config from;
-  from.health = {2, 4, 7s, 0.25, 9, 30s, {1s, 2s}, 1h, "shed", 77, 3};
+  from.health = {"auto", 2, 4, 7s, 0.25, 9, 30s, {1s, 2s}, 1h, "shed", 77, 3};
   from.limits = {8, 1.5};
   const auto made = app::live_options(from);
   health_policy wanted;
