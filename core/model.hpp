@@ -151,6 +151,9 @@ struct delivery {
   std::int64_t location = 0;
   /// Skipped after failovers and restores, up to its first attempt.
   std::int64_t sequence_offset = 0;
+  /// The highest version of any endpoint when it was read or committed. It is
+  /// sent only under settings that are at least as recent.
+  std::int64_t endpoints_version = 0;
 
   /// The number that receivers see, which rises across failovers.
   std::int64_t global_sequence() const { return id + sequence_offset; }
