@@ -1,0 +1,18 @@
+"""Applies every rule to a tenant's observations.
+
+A rule must hold on a machine of any speed, so it compares the order of
+observations, not their distance. Each exception names its source in docs/.
+"""
+import delivery_rules
+import history_rules
+import limit_rules
+import order_rules
+from facts import Facts
+
+RULES = (delivery_rules.RULES + history_rules.RULES + limit_rules.RULES
+         + order_rules.RULES)
+
+
+def check(seen):
+    facts = Facts(seen)
+    return [violation for rule in RULES for violation in rule(facts)]

@@ -1,0 +1,372 @@
+"""Each rule fires on a small history, and allows the documented exception."""
+import base64
+import unittest
+
+from checker import check
+from delivery_rules import traits_of
+from observations import (Attempt, Call, Delivery, Event, Item, Observations,
+                          Request, Version)
+
+SETTINGS = {
+    "url": "http://127.0.0.1/a.0", "target": None, "types": ["*"],
+    "filter": None, "ordering": "fifo", "ordering_key": "endpoint",
+    "gap_timeout_seconds": 0, "order_group": None, "commit_order": False,
+    "stream_sequence": False, "format": "raw", "batch": None, "headers": {},
+    "retry": "100ms attempts=3", "retry_statuses": None, "signature": "v1",
+    "http2": True, "auth": None, "client_certificate": None,
+    "health_policy": "default", "max_in_flight": 32}
+
+
+class HistoryCase(unittest.TestCase):
+    def setUp(self):
+        self.seen = Observations("t", transitions={"a": []})
+        self.endpoint()
+
+    def endpoint(self, name="a", **fields):
+        self.seen.versions[name] = [Version(0, 0, SETTINGS | fields)]
+
+    def patch(self, at, **fields):
+        versions = self.seen.versions["a"]
+        versions.append(Version(at, at + 0.1, versions[-1].settings | fields))
+
+    def call(self, at, action, subject="", **more):
+        self.seen.calls.append(
+            Call(action, at, at + 0.1, endpoint="a", subject=subject, **more))
+
+    def publish(self, at, endpoint="a", takes=0.1, **fields):
+        number = len(self.seen.events)
+        name = f"e{number}"
+        self.seen.events[name] = Event(name, b"{}", id=name, began=at,
+                                       ended=at + takes, **fields)
+        delivery = Delivery(str(number), name, endpoint, "queued", 0)
+        self.seen.deliveries.append(delivery)
+        return delivery
+
+    def arrive(self, at, *deliveries, status=200, number=None):
+        endpoint = deliveries[0].endpoint
+        traits = traits_of(self.seen.versions[endpoint][0].settings)
+        request = Request(
+            endpoint,
+            [Item(one.id, int(one.id), number, b"{}") for one in deliveries],
+            int(at), at, at + 0.1, status, traits | {"http2": False})
+        self.seen.requests.append(request)
+        return request
+
+    def record(self, at, delivery, status=200, **more):
+        delivery.state = "succeeded" if status == 200 else "failed"
+        delivery.attempt_count += 1
+        delivery.attempts.append(Attempt(
+            at, delivery.state, status, final=status == 200 or "reason" in more,
+            **more))
+
+    def send(self, at, delivery, status=200, number=None, **more):
+        self.record(at + 0.2, delivery, status, **more)
+        return self.arrive(at, delivery, status=status, number=number)
+
+    def end(self, at, delivery, reason):
+        delivery.state = "cancelled"
+        delivery.attempts.append(
+            Attempt(at, "cancelled", None, sent=False, reason=reason))
+
+    def expect(self, *rules):
+        self.assertEqual({found.rule for found in check(self.seen)}, set(rules))
+
+
+class DeliveryRules(HistoryCase):
+    def test_lost_unless_filtered_out(self):
+        self.publish(1)
+        self.seen.deliveries.clear()
+        self.expect("lost")
+        self.endpoint(filter={"payload": {"key": ["b"]}})
+        self.expect()
+
+    def test_stuck(self):
+        self.publish(1)
+        self.expect("stuck")
+
+    def test_unsubscribed_delivery_needs_a_replay(self):
+        self.endpoint(types=["user.*"])
+        self.send(2, self.publish(1))
+        self.expect("unexpected")
+        self.seen.operations.append({"state": "done", "done": 1})
+        self.expect()
+
+    def test_rolled_back_event(self):
+        self.send(2, self.publish(1))
+        self.seen.events.clear()
+        self.expect("unexpected")
+
+    def test_changed_payload(self):
+        self.send(2, self.publish(1)).items[0].payload = b"{ }"
+        self.expect("corrupt")
+
+    def test_wrong_signature(self):
+        self.send(2, self.publish(1)).is_authentic = False
+        self.expect("corrupt")
+
+    def test_early(self):
+        self.send(2, self.publish(1, deliver_at=3))
+        self.expect("early")
+
+    def test_expired_unless_retried(self):
+        delivery = self.publish(1, expires_at=2)
+        self.send(5, delivery)
+        self.expect("expired")
+        self.call(3, "retry", delivery.id)
+        self.expect()
+
+    def test_slow_request_is_not_expired(self):
+        self.send(9, self.publish(1, expires_at=2)).signed = 1
+        self.expect()
+
+    def test_erased_payload_in_another_attempt(self):
+        encoded = base64.b64encode(b"\0<e0>\n").decode()
+        for excerpt in "<e0>", f'"data_base64":"{encoded}"':
+            self.setUp()
+            self.send(2, self.publish(1))
+            self.send(4, self.publish(3), excerpt=excerpt)
+            self.expect()
+            self.call(5, "erase", "e0", status=204)
+            self.expect("erased")
+
+    def test_erased_payload_is_served(self):
+        self.call(1, "read_erased", "e0")
+        self.expect("erased")
+
+    def test_change_binds_later_events(self):
+        self.patch(2, url="http://127.0.0.1/a.1")
+        self.send(3, self.publish(1))
+        self.expect()
+        self.send(4, self.publish(3))
+        self.expect("stale-settings")
+
+    def test_change_binds_later_retries(self):
+        delivery = self.publish(1)
+        self.send(2, delivery, 400, reason="rejected")
+        self.patch(3, format="envelope")
+        self.call(4, "retry", delivery.id, detail="failed")
+        self.send(5, delivery)
+        self.expect("stale-settings")
+
+    def test_sent_while_paused(self):
+        self.call(1, "pause")
+        self.send(4, self.publish(2))
+        self.expect("sent-while-stopped")
+        self.call(3, "resume")
+        self.expect()
+
+    def test_api_error(self):
+        self.call(1, "cancel", "0", status=409)
+        self.expect()
+        self.call(2, "cancel", "0", status=500)
+        self.expect("api-error")
+
+
+class HistoryRules(HistoryCase):
+    def test_invented_success(self):
+        self.record(2, self.publish(1))
+        self.expect("invented")
+
+    def test_delivered_but_recorded_as_cancelled(self):
+        delivery = self.publish(1)
+        self.arrive(2, delivery)
+        self.call(2, "disable")
+        self.end(3, delivery, "endpoint_disabled")
+        self.expect("unrecorded")
+
+    def test_duplicate_unless_a_node_crashed_then(self):
+        delivery = self.publish(1)
+        self.arrive(2, delivery)
+        self.send(9, delivery)
+        self.seen.crashes = [60]
+        self.expect("duplicate")
+        self.seen.crashes = [3]
+        self.expect()
+
+    def test_recorded_timeout_explains_one_duplicate(self):
+        delivery = self.publish(1)
+        self.arrive(2, delivery)
+        self.record(4, delivery, None, error="timeout_response")
+        self.send(5, delivery)
+        self.expect()
+        self.arrive(6, delivery)
+        self.expect("duplicate")
+
+    def test_a_broken_body_does_not_explain_a_duplicate(self):
+        delivery = self.publish(1)
+        self.arrive(2, delivery)
+        self.record(4, delivery, None, error="connection_reset")
+        self.send(5, delivery)
+        self.expect()
+        for request in self.seen.requests:
+            request.is_direct = True
+        self.expect("duplicate")
+
+    def test_only_a_failed_batch_is_split(self):
+        self.endpoint(batch={"max_events": 2})
+        first, second = self.publish(1), self.publish(2)
+        batch = self.arrive(3, first, second, status=500)
+        self.send(6, first)
+        self.send(7, second)
+        self.expect("unrecorded")
+        self.seen.splits = [("a", 3.2)]
+        self.expect()
+        batch.status = 200
+        self.expect("duplicate")
+        self.seen.splits = [("a", 5.5)]
+        self.expect()
+
+    def test_wrong_attempt_count(self):
+        delivery = self.publish(1)
+        self.send(2, delivery)
+        delivery.attempt_count = 0
+        self.expect("inconsistent")
+
+    def test_reopened_without_a_retry(self):
+        delivery = self.publish(1)
+        self.send(2, delivery, 400, reason="rejected")
+        self.send(4, delivery)
+        self.expect("reopened")
+
+    def test_every_reason_needs_its_cause(self):
+        for reason in ("withdrawn", "payload_erased", "endpoint_deleted",
+                       "endpoint_disabled", "shed", "expired", "exhausted",
+                       "rejected", "redirected", "gone", "crashed"):
+            with self.subTest(reason):
+                self.setUp()
+                self.end(2, self.publish(1), reason)
+                self.expect("false-reason")
+
+    def test_cancelled_although_published_after_enable(self):
+        self.call(1, "disable")
+        self.call(3, "enable")
+        self.end(5, self.publish(2), "endpoint_disabled")
+        self.expect()
+        self.end(5, self.publish(4), "endpoint_disabled")
+        self.expect("false-reason")
+
+    def test_sent_after_cancel(self):
+        for status, at, rules in ((200, 3, ["sent-after-cancel"]), (202, 3, []),
+                                  (202, 30, ["sent-after-cancel"])):
+            self.setUp()
+            self.send(at, self.publish(1))
+            self.call(2, "cancel", "0", status=status)
+            self.expect(*rules)
+
+    def test_ignored_retry(self):
+        self.send(2, self.publish(1), 400, reason="rejected")
+        self.call(3, "retry", "0", detail="failed")
+        self.expect("retry-ignored")
+
+
+class LimitRules(HistoryCase):
+    def test_attempts_are_bounded(self):
+        delivery = self.publish(1)
+        for at in 2, 3, 4:
+            self.send(at, delivery, 500)
+        self.send(5, delivery)
+        self.expect("extra-attempt")
+        self.call(4.5, "retry", delivery.id)
+        self.expect()
+
+    def test_only_a_fixed_probe_skips_the_backoff(self):
+        delivery = self.publish(1)
+        self.send(2, delivery, 500)
+        self.send(6, delivery)
+        self.endpoint(retry="5s 1h jitter=20% max_age=7200s")
+        self.expect()
+        self.endpoint(retry="5s")
+        self.expect("early-retry")
+        self.endpoint(retry="5s", health_policy="fixed")
+        self.expect()
+
+    def test_concurrency(self):
+        self.send(3, self.publish(1)).answered = 5
+        self.send(4, self.publish(2))
+        for limit, rules in (2, []), (1, ["concurrency"]):
+            self.endpoint(ordering="none", max_in_flight=limit)
+            self.expect(*rules)
+
+
+class OrderRules(HistoryCase):
+    def swap(self, first, second):
+        self.send(5, second)
+        self.send(6, first)
+
+    def test_order_within_a_stream(self):
+        self.swap(self.publish(1), self.publish(2, key="b"))
+        self.expect("order")
+        for fields in {"ordering": "none"}, {"ordering_key": "event"}:
+            self.endpoint(**fields)
+            self.expect()
+
+    def test_concurrent_transactions_need_commit_order(self):
+        self.swap(self.publish(1, takes=3), self.publish(2))
+        self.expect()
+        self.endpoint(commit_order=True)
+        self.expect("order")
+
+    def test_scheduled_delivery_blocks_nothing(self):
+        self.swap(self.publish(1, deliver_at=3), self.publish(2))
+        self.seen.requests[-1].items[0].sequence = 2
+        self.expect()
+
+    def test_order_within_a_batch(self):
+        self.endpoint(batch={"max_events": 2})
+        first, second = self.publish(1), self.publish(2)
+        self.arrive(3, second, first)
+        self.record(4, first)
+        self.record(4, second)
+        self.expect("order")
+
+    def test_only_a_fifo_group_passes_a_paused_member(self):
+        self.endpoint("b")
+        self.swap(self.publish(1, type="a"), self.publish(2, "b", type="b"))
+        self.call(0.5, "pause")
+        self.call(5.5, "resume")
+        for ordering, rules in ("fifo", []), ("strict", ["order"]):
+            for name in "ab":
+                self.endpoint(name, types=[name], order_group="g",
+                              ordering=ordering)
+            self.expect(*rules)
+
+    def test_two_requests_in_flight(self):
+        self.send(3, self.publish(1)).answered = 5
+        self.send(4, self.publish(2))
+        self.expect("overlap")
+
+    def test_strict_waits_until_the_gap_timeout(self):
+        first, second = self.publish(1), self.publish(2)
+        self.send(3, first, 500)
+        self.swap(first, second)
+        self.expect()
+        for gap, rules in (0, ["strict-order"]), (2, []), (9, ["strict-order"]):
+            self.endpoint(ordering="strict", gap_timeout_seconds=gap)
+            self.expect(*rules)
+
+    def test_falling_sequence(self):
+        self.send(3, self.publish(1)).items[0].sequence = 9
+        self.send(4, self.publish(2))
+        self.expect("sequence")
+
+    def test_stream_sequences(self):
+        for numbers, *rules in (([1, 2],), ([2, 1], "stream-sequence"),
+                                ([1, 1], "stream-sequence", "number-reused"),
+                                ([1, 3], "number-skipped"),
+                                ([1, None], "unnumbered")):
+            self.setUp()
+            self.endpoint(stream_sequence=True)
+            for at, number in enumerate(numbers, 1):
+                self.send(at + 1, self.publish(at), number=number)
+            self.expect(*rules)
+
+    def test_retry_keeps_its_number(self):
+        self.endpoint(stream_sequence=True)
+        delivery = self.publish(1)
+        self.send(2, delivery, 500, number=1)
+        self.send(3, delivery, number=2)
+        self.expect("renumbered")
+
+
+if __name__ == "__main__":
+    unittest.main()

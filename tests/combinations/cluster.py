@@ -1,0 +1,151 @@
+"""Up to three nodes that join, leave, reload and are killed."""
+import http.client
+import json
+import re
+import time
+from contextlib import ExitStack, suppress
+from datetime import datetime
+
+import harness
+from observations import LEASE, Call
+from settings import MIN_TIMEOUT
+
+MAX_NODES = 3
+CONFIG = {
+    "api.listen": "127.0.0.1:0", "admin.listen": "127.0.0.1:0",
+    "api.key_file": str(harness.API_KEY), "api.max_batch": 5000,
+    "storage.secret_key_file": str(harness.MASTER_KEY),
+    "guard.allow": ["127.0.0.1/32"], "guard.brokers": ["127.0.0.1/32"],
+    "http.ca_file": str(harness.TLS_CERT), "http.timeout": f"{MIN_TIMEOUT}s",
+    "http.connect_timeout": f"{MIN_TIMEOUT}s",
+    "delivery.lease": f"{LEASE}s", "delivery.heartbeat": "1s",
+    "retention.events": "1d", "retention.keys": "1d", "retention.every": "3s"}
+FIXED_PROBE_SCHEDULE = """
+[[health_policy]]
+name = "fixed"
+degraded_after = 3
+cooldowns = ["1s", "1s", "2s"]
+ramp_start = 50
+"""
+LEASE_LOSS = "lost partition|releasing all leases|heartbeat failed"
+
+
+def unix_time(text):
+    return datetime.fromisoformat(text).timestamp()
+
+
+class Node:
+    def __init__(self, name, role, config, db, folder):
+        self.name, self.role = name, role
+        self.file = folder / f"{name}.toml"
+        self.log = folder / f"{name}.log"
+        self.config = CONFIG | {"node.name": name, "node.role": role}
+        self.configure(config)
+        self.stack = ExitStack()
+        self.api, _ = self.stack.enter_context(harness.serving(
+            [harness.BINARY, "serve", "--config", self.file],
+            harness.environment(db)))
+
+    def configure(self, config):
+        self.config |= config
+        self.file.write_text("".join(
+            f"{key} = {json.dumps(value)}\n"
+            for key, value in self.config.items()) + FIXED_PROBE_SCHEDULE)
+
+    def stop(self, gracefully):
+        process = self.api.process
+        try:
+            assert process.poll() is None, f"{self.name} exited by itself"
+            if gracefully:
+                process.terminate()
+                assert process.wait(harness.TIMEOUT) == 0, \
+                    f"{self.name} exited uncleanly"
+        finally:
+            self.api.kill()
+            self.log.write_bytes(self.api.log.read_bytes())
+            self.stack.close()
+
+
+class Cluster:
+    """One thread changes the membership; any thread may send requests."""
+
+    def __init__(self, db, config, folder):
+        self.db, self.config, self.folder = db, config, folder
+        self.started = []
+        self.live = []
+        self.calls = []
+        self.kills = []
+
+    def join(self, role):
+        node = Node(f"n{len(self.started)}-{role}", role, self.config, self.db,
+                    self.folder)
+        self.started.append(node)
+        self.live = [*self.live, node]
+        return node
+
+    def remove(self, node, gracefully):
+        self.live = [other for other in self.live if other is not node]
+        node.stop(gracefully)
+        if not gracefully and node.role != "api":
+            self.kills.append(time.time())
+
+    def perform(self, step):
+        began = time.time()
+        node = self.node(step["node"])
+        if step["do"] == "reload":
+            node.configure(step["config"])
+            node.api.call("POST", "/v1/config/reload")
+        elif step["do"] != "join":
+            self.remove(node, gracefully=step["do"] == "leave")
+        elif len(self.live) < MAX_NODES:
+            node = self.join(step["role"])
+        else:
+            return
+        self.calls.append(Call(step["do"], began, time.time(), node=node.name))
+        if all(node.role == "api" for node in self.live):
+            self.perform({"do": "join", "role": "all", "node": 0})
+
+    def node(self, number):
+        live = self.live
+        return live[number % len(live)] if live else None
+
+    def request(self, number, method, path, body=None):
+        """Repeats a request until a node answers; returns Call and Response."""
+        began = time.time()
+        repeated = False
+        while time.time() < began + harness.TIMEOUT:
+            if node := self.node(number):
+                with suppress(OSError, http.client.HTTPException):
+                    response = node.api.request(method, path, body)
+                    if response.status != 503:
+                        return Call("", began, time.time(), response.status,
+                                    node=node.name, repeated=repeated), response
+                repeated = True
+            time.sleep(0.2)
+        raise TimeoutError(f"no node answered {method} {path}")
+
+    def get(self, path):
+        _, response = self.request(0, "GET", path)
+        assert response.status == 200, f"GET {path}: {response.body!r}"
+        return response.json()
+
+    def rows(self, path):
+        """Every row of a list whose `path` already has a query."""
+        page = self.get(f"{path}&limit=250")
+        yield from page["data"]
+        while page["has_more"]:
+            page = self.get(f"{path}&limit=250&cursor={page['next_cursor']}")
+            yield from page["data"]
+
+    def close(self):
+        with ExitStack() as stack:
+            for node in self.live:
+                stack.callback(node.stop, gracefully=True)
+
+    def logged(self, pattern):
+        """After `close`: the time and fields of each matching log message."""
+        entries = [json.loads(line) for node in self.started
+                   for line in node.log.read_text().splitlines()
+                   if line.startswith("{") and line.endswith("}")
+                   and re.search(pattern, line)]
+        return [(unix_time(entry["ts"]), entry) for entry in entries]

@@ -1,0 +1,156 @@
+"""Turns a seed into a script, which is plain JSON data.
+
+Each tenant has its own endpoints and steps, and so does the cluster. A list of
+steps runs in order, no step before its time `at`; the lists run concurrently.
+A script stays valid when steps, endpoints or tenants are removed.
+"""
+import math
+import random
+
+from settings import (AT_START, ENDPOINT_FIELDS, GROUP_FIELDS, RELOADABLE,
+                      draw)
+
+SECONDS = 14
+TENANTS = 10
+FAULTS = ["503", "503", "500", "404", "400", "401", "410", "302", "429",
+          "retry_after", "long_retry_after", "flaky", "poison", "poison",
+          "rejects_poison", "slow", "slow", "slow", "hang", "reset",
+          "truncated"]
+TOGGLES = [("pause", "resume"), ("disable", "enable")]
+
+
+def duration(rng, shortest, longest):
+    """Log-uniform, so that both races and long waits are common."""
+    return round(math.exp(
+        rng.uniform(math.log(shortest), math.log(longest))), 3)
+
+
+def publish(rng, at, count=None):
+    step = {"at": at, "do": "publish", "seed": rng.randrange(10**6),
+            "via": rng.choice(["api", "batch", "sql"]),
+            "count": count or rng.choice([1, 1, 2, 3, 8])}
+    if step["via"] == "api" and step["count"] > 3:
+        step["via"] = "batch"
+    if rng.random() < 0.1:
+        step["deliver_in"] = duration(rng, 0.1, 4)
+    if rng.random() < 0.15:
+        step["expire_in"] = step.get("deliver_in", 0) + duration(rng, 0.2, 5)
+    if step["via"] == "sql" and rng.random() < 0.1:
+        step |= {"open_for": duration(rng, 0.05, 3),
+                 "rollback": rng.random() < 0.25}
+    return step
+
+
+def toggle(rng, at, endpoint):
+    off, on = rng.choice(TOGGLES)
+    return [{"at": at, "do": off, "endpoint": endpoint},
+            {"at": at + duration(rng, 0.02, 4), "do": on, "endpoint": endpoint}]
+
+
+def flap(rng, at, endpoint):
+    """Toggles quickly under traffic, so that the nodes' caches lag behind."""
+    off, on = rng.choice(TOGGLES)
+    steps = []
+    for _ in range(rng.randint(2, 5)):
+        steps += [publish(rng, at, 8),
+                  {"at": at, "do": off, "endpoint": endpoint}]
+        at += duration(rng, 0.002, 0.2)
+        steps += [{"at": at, "do": on, "endpoint": endpoint}, publish(rng, at)]
+        at += duration(rng, 0.05, 0.5)
+    return steps
+
+
+def patch(rng, at, endpoint):
+    names = rng.sample([*ENDPOINT_FIELDS, *["url", "ordering"] * 3],
+                       rng.randint(1, 3))
+    fields = {name: rng.choice(ENDPOINT_FIELDS[name]) for name in names}
+    return [{"at": at, "do": "patch", "endpoint": endpoint, "fields": fields}]
+
+
+def on_delivery(rng, at, endpoint):
+    """`pick` is a delivery state, or `latest` for the receiver's last one."""
+    pending = ["latest", "latest", "queued", "retrying", "held", "scheduled"]
+    ended = ["failed", "cancelled"]
+    action, picks = rng.choice([
+        ("cancel", pending), ("cancel", pending), ("erase", pending + ended),
+        ("retry", ended + ["retrying"]), ("reset", ended),
+        ("replay_event", ended + ["latest"])])
+    return [{"at": at, "do": action, "endpoint": endpoint,
+             "pick": rng.sample(picks, len(picks))[:3],
+             "index": rng.randrange(20)}]
+
+
+def on_endpoint(rng, at, endpoint):
+    step = rng.choice([
+        {"do": "enable"}, {"do": "rotate_secret"},
+        {"do": "replay", "status": rng.choice(["failed", "cancelled"])},
+        {"do": "retry_all"},
+        {"do": "delete" if at > SECONDS * 0.7 else "retry_all"}])
+    return [{"at": at, **step, "endpoint": endpoint}]
+
+
+def fault(rng, at, endpoint):
+    step = {"at": at, "do": "respond", "endpoint": endpoint}
+    return [step | {"mode": rng.choice(FAULTS)},
+            step | {"at": at + rng.uniform(0.2, 6), "mode": "healthy"}]
+
+
+def incident(rng, endpoint, backlog):
+    """A fault, a backlog and operator actions, close together."""
+    at = rng.uniform(0, SECONDS - 2)
+    steps = fault(rng, at, endpoint) if rng.random() < 0.6 else []
+    steps.append(publish(rng, at, backlog))
+    for _ in range(rng.randint(1, 4)):
+        at += duration(rng, 0.005, 2)
+        action = rng.choice([toggle, toggle, flap, patch, patch, on_delivery,
+                             on_delivery, on_delivery, on_endpoint])
+        for step in action(rng, at, endpoint):
+            steps.append(step)
+            if action is not flap and rng.random() < 0.6:
+                steps.append(publish(rng, step["at"]))
+    return steps
+
+
+def in_order(rng, steps):
+    """Sorts the steps and chooses the node that each one goes to."""
+    return [step | {"at": round(min(step["at"], SECONDS), 3),
+                    "node": rng.randrange(6)}
+            for step in sorted(steps, key=lambda step: step["at"])]
+
+
+def tenant(rng, name, flooded):
+    endpoints = {name + letter: draw(rng, ENDPOINT_FIELDS)
+                 for letter in "abc"[:1 if flooded else rng.randint(1, 3)]}
+    shared = {field: rng.choice(ENDPOINT_FIELDS[field])
+              for field in GROUP_FIELDS}
+    steps = [publish(rng, rng.uniform(0, SECONDS)) for _ in range(10)]
+    for endpoint, fields in endpoints.items():
+        if fields["order_group"]:
+            fields |= shared
+        for _ in range(rng.randint(2, 3)):
+            steps += incident(rng, endpoint, rng.choice([None, None, 25]))
+        if flooded:  # more than the engine changes in one statement
+            steps += incident(rng, endpoint, rng.choice([300, 1200, 2200]))
+    return {"endpoints": endpoints, "steps": in_order(rng, steps),
+            "old_events": rng.choice([None] * 6 + [
+                {"days": 2, "count": 4}, {"days": 3, "count": 4}])}
+
+
+def cluster_step(rng):
+    step = rng.choice([
+        {"do": "join", "role": "all"}, {"do": "leave"}, {"do": "kill"},
+        {"do": "join", "role": rng.choice(["all", "api"])},
+        {"do": "reload", "config": draw(rng, RELOADABLE)}])
+    return {"at": rng.uniform(1, SECONDS), **step}
+
+
+def generate(seed):
+    rng = random.Random(seed)
+    return {
+        "config": draw(rng, RELOADABLE | AT_START),
+        "nodes": ["all", *rng.choices(["all", "api"],
+                                      k=rng.choice([0, 1, 1, 2]))],
+        "steps": in_order(rng, [cluster_step(rng)
+                                for _ in range(rng.randint(0, 5))]),
+        "tenants": {f"t{number}": tenant(rng, f"t{number}", number == 0)
+                    for number in range(TENANTS)}}

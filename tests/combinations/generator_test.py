@@ -1,0 +1,41 @@
+"""Scripts cover every endpoint field, can be saved, and shrink."""
+import json
+import unittest
+
+from generator import generate
+from harness import migrated_database, node
+from report import script_text
+from settings import unknown_fields
+from shrinker import shrink
+
+
+class Generator(unittest.TestCase):
+    def test_knows_every_writable_endpoint_field(self):
+        with migrated_database() as db, node(db) as (api, _):
+            openapi = api.call("GET", "/openapi.json")
+        self.assertFalse(unknown_fields(openapi),
+                         "add these to tests/combinations/settings.py")
+        change = openapi["components"]["schemas"]["EndpointChange"]
+        change["properties"]["novel"] = {}
+        self.assertEqual(unknown_fields(openapi), {"novel"})
+
+    def test_a_seed_gives_one_script_that_survives_saving(self):
+        self.assertEqual(json.loads(script_text(generate(1))), generate(1))
+        self.assertNotEqual(generate(1), generate(2))
+
+    def test_shrinking_keeps_only_the_cause(self):
+        def failing_tenants(script):
+            return [name for name, tenant in script["tenants"].items()
+                    if any(step["do"] == "pause" for step in tenant["steps"])]
+
+        script = generate(1)
+        name = failing_tenants(script)[-1]
+        small = shrink(script, name, failing_tenants, 20)
+        [tenant] = small["tenants"].values()
+        self.assertEqual((small["nodes"], small["steps"]), (["all"], []))
+        self.assertEqual([step["do"] for step in tenant["steps"]], ["pause"])
+        self.assertEqual(list(tenant["endpoints"].values()), [{}])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,122 @@
+"""What a run observed from outside the nodes: the checker's only input.
+
+All times are Unix times of the one machine that runs everything.
+"""
+import math
+from dataclasses import dataclass, field
+
+LEASE = 6
+OPEN_STATES = ("scheduled", "queued", "retrying", "held")
+
+
+@dataclass
+class Call:
+    """An API call, which took effect between `began` and `ended`."""
+    action: str
+    began: float
+    ended: float
+    status: int = 200
+    endpoint: str = ""
+    subject: str = ""  # a delivery or event id
+    node: str = ""
+    repeated: bool = False  # an earlier try got no response, or 503
+    detail: object = ""
+
+    @property
+    def may_have_applied(self):
+        return self.status < 300 or self.repeated
+
+
+@dataclass
+class Event:
+    name: str  # its idempotency key, which the payload has in angle brackets
+    payload: bytes
+    type: str = "order.paid"
+    key: str = "a"  # its ordering key, and `key` in a JSON payload
+    account: str = "x"  # its header X-Account
+    is_json: bool = True
+    deliver_at: float | None = None
+    expires_at: float | None = None
+    id: str = ""
+    began: float = 0
+    written: float = 0  # before `ended` if its transaction stayed open
+    ended: float = 0
+    position: int = 0  # among the events of one call
+    is_old: bool = False  # backdated, so that retention may drop it
+
+
+@dataclass
+class Item:
+    """One delivery in a request."""
+    delivery: str
+    sequence: int = 0
+    stream_sequence: int | None = None
+    payload: bytes = b""
+
+
+@dataclass(eq=False)
+class Request:
+    """A webhook or broker message, sent between `signed` and `arrived`."""
+    endpoint: str
+    items: list[Item]
+    signed: int
+    arrived: float
+    answered: float = math.inf  # taken before the response is written
+    status: int | str = 200  # or "hang", "reset", "broker"
+    traits: dict = field(default_factory=dict)  # what it shows of the settings
+    is_authentic: bool = True
+    is_direct: bool = False  # it came through neither nginx nor a broker
+
+    def item(self, delivery):
+        return next((item for item in self.items
+                     if item.delivery == delivery.id), None)
+
+
+@dataclass
+class Attempt:
+    ended: float
+    outcome: str = "succeeded"
+    status: int | None = 200
+    sent: bool = True
+    final: bool = True
+    reason: str = ""
+    error: str = ""
+    excerpt: str = ""
+    node: str = ""
+
+
+@dataclass(eq=False)
+class Delivery:
+    id: str
+    event: str
+    endpoint: str
+    state: str = "succeeded"
+    attempt_count: int = 1
+    attempts: list[Attempt] = field(default_factory=list)
+
+
+@dataclass
+class Version:
+    """An endpoint's settings, and the call that set them."""
+    began: float
+    ended: float
+    settings: dict
+
+
+@dataclass
+class Observations:
+    """Everything about one tenant. Endpoints go by their script names."""
+    tenant: str
+    versions: dict[str, list[Version]] = field(default_factory=dict)
+    events: dict[str, Event] = field(default_factory=dict)
+    calls: list[Call] = field(default_factory=list)
+    requests: list[Request] = field(default_factory=list)
+    deliveries: list[Delivery] = field(default_factory=list)
+    health: dict[str, dict] = field(default_factory=dict)
+    # Per endpoint: the time and new state of each health transition.
+    transitions: dict[str, list] = field(default_factory=dict)
+    operations: list[dict] = field(default_factory=list)
+    # When a delivering node was killed, or logged that it lost its leases.
+    crashes: list[float] = field(default_factory=list)
+    # The endpoint and time of each batch split, or of a gap in the log.
+    splits: list[tuple[str, float]] = field(default_factory=list)

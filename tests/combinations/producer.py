@@ -1,0 +1,161 @@
+"""Publishes one tenant's events through the API or SQL."""
+import base64
+import json
+import random
+import time
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from datetime import datetime, timezone
+
+import psycopg2
+from observations import Event
+from settings import TYPES
+
+# Unlike publish_many, this name also exists in release 0.2.0.
+PUBLISH = """
+select event::text from postrider.publish_batch(
+  %(tenant)s::text[], %(type)s::text[], %(payload)s::bytea[],
+  keys => %(id)s::text[], ordering_keys => %(ordering_key)s::text[],
+  content_types => %(content_type)s::text[], headers => %(headers)s::jsonb[],
+  deliver_ats => %(deliver_at)s::timestamptz[],
+  expires_ats => %(expires_at)s::timestamptz[]) order by ordinal"""
+# An event's age is in its id, so no public interface can publish an old one.
+BACKDATE = """
+select postrider.make_partition(
+  'event', (to_timestamp(%(at)s) at time zone 'UTC')::date);
+update postrider.event set id = %(new)s where id = %(old)s;
+update postrider.delivery set event = %(new)s where event = %(old)s"""
+
+
+def timestamp(at):
+    return at and datetime.fromtimestamp(at, timezone.utc).isoformat()
+
+
+def public_id(event_uuid):
+    bits = uuid.UUID(event_uuid).int
+    return "evt_" + "".join("0123456789abcdefghjkmnpqrstvwxyz"[bits >> at & 31]
+                            for at in range(125, -1, -5))
+
+
+def random_event(rng, name):
+    key = rng.choice("abcdef")
+    note = "poison" if rng.random() < 0.15 else "x" * rng.choice([0, 9, 600])
+    is_json = rng.random() < 0.9
+    # Parsing and serializing this JSON would change it.
+    text = (f'{{ "name":"<{name}>",  "key": "{key}", "total":1.50,\n'
+            f'"note":"\\u00e9é{note}"}}' if is_json else f"\0<{name}>{note}\n")
+    return Event(name, text.encode(), rng.choice(TYPES), key, rng.choice("xxy"),
+                 is_json)
+
+
+class Producer:
+    def __init__(self, cluster, seen):
+        self.cluster, self.seen = cluster, seen
+        self.count = 0
+        self.connection = psycopg2.connect(cluster.db)
+        self.background = ThreadPoolExecutor(8)
+        self.open_transactions = []
+
+    def new_events(self, step):
+        rng = random.Random(step.get("seed", 0))
+        events = [random_event(rng, f"e{self.count + position}")
+                  for position in range(step["count"])]
+        self.count += len(events)
+        now = time.time()
+        for position, event in enumerate(events):
+            event.position = position
+            if "deliver_in" in step:
+                event.deliver_at = round(now + step["deliver_in"], 3)
+            if "expire_in" in step:
+                event.expires_at = round(now + step["expire_in"], 3)
+        return events
+
+    def fields(self, event):
+        return {"tenant": self.seen.tenant, "id": event.name,
+                "type": event.type, "ordering_key": event.key,
+                "headers": {"X-Account": event.account},
+                "content_type": "application/json" if event.is_json
+                else "application/octet-stream",
+                "deliver_at": timestamp(event.deliver_at),
+                "expires_at": timestamp(event.expires_at)}
+
+    def publish(self, step):
+        events = self.new_events(step)
+        if step["via"] == "api":
+            for event in events:
+                self.post(step, [event])
+        elif step["via"] == "batch":
+            self.post(step, events)
+        elif "open_for" in step:
+            connection = psycopg2.connect(self.cluster.db)
+            self.insert(connection, events)
+            self.open_transactions.append(self.background.submit(
+                self.end_later, connection, events, step))
+        else:
+            self.insert(self.connection, events)
+            self.connection.commit()
+            self.accept(events)
+
+    def post(self, step, events):
+        bodies = [{name: value for name, value in self.fields(event).items()
+                   if value}
+                  | {"payload_base64": base64.b64encode(event.payload).decode()}
+                  for event in events]
+        path, body = (("/v1/events", bodies[0]) if step["via"] == "api"
+                      else ("/v1/events/batch", bodies))
+        call, response = self.cluster.request(step["node"], "POST", path, body)
+        assert call.status < 300, response.body
+        results = response.json().get("results") or [response.json()]
+        for event, result in zip(events, results, strict=True):
+            assert "id" in result, result
+            event.id = result["id"]
+            event.began, event.written = call.began, call.ended
+        self.accept(events)
+
+    def insert(self, connection, events):
+        """Returns the events' UUIDs."""
+        rows = [self.fields(event) | {"payload": event.payload}
+                for event in events]
+        columns = {name: [row[name] for row in rows] for name in rows[0]}
+        columns["headers"] = list(map(json.dumps, columns["headers"]))
+        began = time.time()
+        cursor = connection.cursor()
+        cursor.execute(PUBLISH, columns)
+        written = time.time()
+        uuids = [row[0] for row in cursor]
+        for event, event_uuid in zip(events, uuids, strict=True):
+            event.id = public_id(event_uuid)
+            event.began, event.written = began, written
+        return uuids
+
+    def end_later(self, connection, events, step):
+        with closing(connection):
+            time.sleep(step["open_for"])
+            if not step["rollback"]:
+                connection.commit()
+                self.accept(events)
+
+    def publish_old(self, days, count):
+        """Publishes events that only their deliveries keep from retention."""
+        events = self.new_events({"count": count})
+        at = time.time() - days * 86400
+        for event, old in zip(events, self.insert(self.connection, events)):
+            new = f"{int(at * 1000):012x}{uuid.UUID(old).hex[12:]}"
+            self.connection.cursor().execute(
+                BACKDATE, {"at": at, "old": old, "new": new})
+            event.id, event.is_old = public_id(new), True
+        self.connection.commit()
+        self.accept(events)
+
+    def accept(self, events):
+        ended = time.time()
+        for event in events:
+            event.ended = ended
+            self.seen.events[event.id] = event
+
+    def close(self):
+        for transaction in self.open_transactions:
+            transaction.result()
+        self.background.shutdown()
+        self.connection.close()

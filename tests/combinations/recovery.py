@@ -1,0 +1,83 @@
+"""Ends a tenant's faults and waits for its deliveries to finish.
+
+It intervenes only where the API announces a long wait, since a needless
+`enable` or PATCH could release a delivery that is stuck.
+"""
+import time
+from collections import Counter
+
+from cluster import unix_time
+
+# Seconds without progress, after which what is still open counts as stuck.
+STUCK_AFTER = 40
+# endpoints.md, "Order groups": members "may wait a further minute".
+GROUP_STUCK_AFTER = STUCK_AFTER + 60
+LONG_WAIT = 30
+MAX_ENABLES = 6  # per endpoint; a wait that survives them is stuck
+
+
+def is_far_ahead(text):
+    return bool(text) and unix_time(text) > time.time() + LONG_WAIT
+
+
+def skip_long_waits(tenant, endpoint, health, enables):
+    def perform(action, **more):
+        tenant.perform({"do": action, "endpoint": endpoint, **more})
+
+    if health["paused"]:
+        perform("resume")
+    if (is_far_ahead(health.get("next_trial_at"))
+            or is_far_ahead(health.get("not_before"))):
+        enables[endpoint] += 1
+        perform("enable")
+    rate = tenant.fields[endpoint].get("rate")
+    if rate and health["open"] > 5 * rate:
+        perform("patch", fields={"rate": None})
+    if any("1h" in version.settings["retry"].split()
+           for version in tenant.seen.versions[endpoint]):
+        for delivery in tenant.cluster.rows(
+                f"/v1/deliveries?endpoint={tenant.ids[endpoint]}"
+                "&state=retrying"):
+            if delivery["attempts"] and is_far_ahead(delivery.get("due_at")):
+                tenant.act_on_delivery({"do": "retry", "endpoint": endpoint},
+                                       delivery)
+
+
+def remaining_work(tenant, enables):
+    """Counts in the direction that work moves, so that none is missed."""
+    def count(path):
+        return len(list(tenant.cluster.rows(f"{path}&tenant={tenant.name}")))
+
+    work = [count("/v1/operations?state=running"),
+            count("/v1/deliveries?state=scheduled")]
+    for endpoint, public_id in tenant.ids.items():
+        if endpoint not in tenant.fields:
+            work += [count(f"/v1/deliveries?endpoint={public_id}&state={state}")
+                     for state in ("queued", "retrying", "held")]
+            continue
+        health = tenant.cluster.get(f"/v1/endpoints/{public_id}/health")
+        tenant.seen.health[endpoint] = health
+        work.append(health["open"])
+        if health["open"]:
+            skip_long_waits(tenant, endpoint, health, enables)
+    return tuple(work)
+
+
+def recover(tenant):
+    for endpoint in tenant.ids:
+        if tenant.receiver.modes.get(endpoint, "healthy") != "healthy":
+            tenant.perform({"do": "respond", "endpoint": endpoint,
+                            "mode": "healthy"})
+    strict_members = sum(
+        any(version.settings["order_group"]
+            and version.settings["ordering"] == "strict"
+            for version in versions)
+        for versions in tenant.seen.versions.values())
+    limit = GROUP_STUCK_AFTER if strict_members > 1 else STUCK_AFTER
+    enables, waited = Counter(), Counter()
+    # Counting only the sleeps gives a loaded machine more time.
+    while (any(work := remaining_work(tenant, enables)) and waited[work] < limit
+           and max(enables.values(), default=0) <= MAX_ENABLES):
+        pause = 1 + waited[work] // 10
+        time.sleep(pause)
+        waited[work] += pause

@@ -1,0 +1,108 @@
+"""Runs a script on real nodes and returns what could be observed."""
+import time
+from collections import defaultdict
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+
+from broker_receiver import BrokerReceiver
+from cluster import LEASE_LOSS, Cluster, unix_time
+from harness import migrated_database
+from http_receiver import http_receiver
+from observations import Attempt, Delivery
+from recovery import recover
+from tenant import Tenant
+
+LOG_LIMIT = 50  # lines per second and component (operating.md)
+
+
+def play(performer, steps, start):
+    for step in steps:
+        time.sleep(max(0, start + step["at"] - time.time()))
+        began = time.time()
+        performer.perform(step)
+        # A slow step delays the rest, so that short gaps survive under load.
+        start = max(start, began - step["at"], time.time() - step["at"] - 0.02)
+
+
+def play_tenant(tenant, steps, start):
+    with closing(tenant.producer):
+        play(tenant, steps, start)
+    recover(tenant)
+
+
+def read_history(tenant):
+    cluster, seen = tenant.cluster, tenant.seen
+    scope = f"?tenant={tenant.name}"
+    names = {public_id: name for name, public_id in tenant.ids.items()}
+    deliveries = list(cluster.rows("/v1/deliveries" + scope))
+    attempts = defaultdict(list)
+    for row in sorted(cluster.rows("/v1/attempts" + scope),
+                      key=lambda row: row["number"]):
+        attempts[row["delivery"]].append(Attempt(
+            unix_time(row["ended_at"]), row["outcome"], row["status_code"],
+            row["sent"], row["final"], row.get("reason", ""),
+            row.get("error", ""), row["response"]["body_excerpt"],
+            row.get("node", "")))
+    seen.deliveries = [
+        Delivery(row["id"], row["event"], names[row["endpoint"]], row["state"],
+                 row["attempts"], attempts[row["id"]]) for row in deliveries]
+    seen.operations = list(cluster.rows("/v1/operations" + scope))
+    for name in tenant.fields:
+        page = cluster.get(f"/v1/endpoints/{tenant.ids[name]}/health/history")
+        seen.transitions[name] = [(unix_time(row["at"]), row["to"])
+                                  for row in page["data"]]
+
+
+def splits_of(tenant):
+    """A split is logged, unless its component has reached the log's limit."""
+    logged = tenant.cluster.logged('"level":"info".*"component":"partition"')
+    times = sorted(at for at, _ in logged)
+    unlogged = [last + 1 for first, last in zip(times, times[LOG_LIMIT - 1:])
+                if last - first < 1.1]
+    return [(name, at) for name, public_id in tenant.ids.items()
+            for at in unlogged + [
+                at for at, entry in logged if entry.get("endpoint") == public_id
+                and entry["msg"].startswith("splitting a batch")]]
+
+
+def set_up(script, cluster, receiver, broker):
+    for role in script["nodes"]:
+        cluster.join(role)
+    tenants = []
+    for name, part in script["tenants"].items():
+        tenant = Tenant(name, cluster, receiver, broker)
+        for endpoint, fields in part["endpoints"].items():
+            tenant.create(endpoint, fields)
+        tenants.append(tenant)
+    for tenant, part in zip(tenants, script["tenants"].values()):
+        if part.get("old_events"):
+            tenant.producer.publish_old(**part["old_events"])
+    return tenants
+
+
+def run(script, broker_port, folder):
+    """Returns each tenant's observations, and leaves node logs in `folder`."""
+    requests = []
+    with migrated_database() as db, http_receiver(requests) as receiver, \
+            closing(BrokerReceiver(broker_port, requests)) as broker, \
+            closing(Cluster(db, script["config"], folder)) as cluster:
+        tenants = set_up(script, cluster, receiver, broker)
+        start = time.time()
+        with ThreadPoolExecutor(len(tenants)) as pool:
+            plays = [pool.submit(play_tenant, tenant,
+                                 script["tenants"][tenant.name]["steps"], start)
+                     for tenant in tenants]
+            play(cluster, script["steps"], start)
+        for tenant, played in zip(tenants, plays):
+            played.result()
+            read_history(tenant)
+    requests.sort(key=lambda request: request.arrived)
+    crashes = cluster.kills + [at for at, _ in cluster.logged(LEASE_LOSS)]
+    for tenant in tenants:
+        seen = tenant.seen
+        seen.requests = [request for request in requests
+                         if request.endpoint in tenant.ids]
+        seen.calls += cluster.calls
+        seen.crashes = crashes
+        seen.splits = splits_of(tenant)
+    return [tenant.seen for tenant in tenants]

@@ -1,0 +1,77 @@
+"""The values that the generator gives to endpoint fields and node settings."""
+
+TYPES = ["order.placed", "order.paid", "user.created"]
+MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
+
+# A repeated value is more likely. The runner replaces `url` with a receiver's
+# URL of that scheme, and `target` and `client_certificate` with real values.
+ENDPOINT_FIELDS = {
+    "url": ["http"] * 4 + ["https"] * 3 + ["amqp"],
+    "target": [{"message_id": "delivery"}, {"message_id": "event_key"}],
+    "types": [["*"], ["*"], ["order.*"], ["order.paid", "user.created"]],
+    "filter": [None] * 4 + [{"payload": {"key": ["a", "b"]}},
+                            {"headers": {"X-Account": ["x"]}}],
+    "description": ["", "described"],
+    "ordering": ["none", "fifo", "fifo", "strict", "strict"],
+    "ordering_key": ["endpoint", "endpoint", "event", "header:X-Account",
+                     "json:/key"],
+    "gap_timeout_seconds": [0, 0, 0, 2, 60],
+    "order_group": [None, "g"],
+    "commit_order": [False, False, True],
+    "stream_sequence": [False, True],
+    "format": ["raw", "raw", "envelope", "standard", "cloudevents",
+               "cloudevents-binary"],
+    "batch": [None] * 5 + [
+        {"max_events": 4, "max_bytes": 65536, "max_wait_ms": 0},
+        {"max_events": 50, "max_bytes": 65536, "max_wait_ms": 200},
+        {"max_events": 20, "max_bytes": 1024, "max_wait_ms": 20}],
+    "profile": [None] * 15 + ["shop", "relay", "railhook-out", "railhook-in",
+                              "messages"],
+    "retry": ["500ms attempts=100", "200ms 1s attempts=50 jitter=20%",
+              "1s attempts=30", "100ms attempts=3", "1s attempts=1",
+              "300ms 1h attempts=4", "500ms attempts=6 max_age=5s"],
+    "headers": [{"X-Label": label} for label in ("one", "two", "three")],
+    "max_in_flight": [1, 4, 32],
+    "rate": [None, None, None, 10, 100],
+    "retry_statuses": [None, None, None, "4xx,5xx", "!500"],
+    "health_policy": ["default"] * 4 + ["fixed", "fixed", "shop"],
+    "signature": ["v1", "v1 v1a", "v1 header=X-Hmac base64"],
+    "timeout_seconds": [None, MIN_TIMEOUT, MAX_TIMEOUT],
+    "connect_timeout_seconds": [None, MIN_TIMEOUT],
+    "http2": [True, True, False],
+    "auth": [None, None, {"type": "bearer", "token": "test-token"},
+             {"type": "basic", "username": "user", "password": "test"}],
+    "client_certificate": [None, None, True],
+}
+SET_BY_RUNNER = {"tenant", "uid", "secret"}
+# PATCH accepts these only so that a fetched endpoint can be sent back.
+READ_ONLY = {"id", "health", "managed", "version", "created_at", "updated_at"}
+# The members of a group should agree on these (endpoints.md, "Order groups").
+GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]
+
+RELOADABLE = {
+    "delivery.per_endpoint": [8, 128, 128],
+    "delivery.settle_delay": ["3ms", "3ms", "30ms"],
+    "health.degraded_after": [2, 5],
+    "health.min_outage": ["1s", "2s"],
+    "health.on_suspended": ["hold", "hold", "shed"],
+    "health.ramp_start": [20, 100],
+    "http.idle_timeout": ["1s", "30s"],
+    "limits.tenant_max_in_flight": [8, 1000, 1000],
+}
+AT_START = {
+    "delivery.notify": ["on", "on", "off"],
+    "node.threads": [1, 2],
+}
+
+
+def draw(rng, table):
+    return {name: rng.choice(values) for name, values in table.items()}
+
+
+def unknown_fields(openapi):
+    """The writable endpoint fields that the generator does not know."""
+    schemas = openapi["components"]["schemas"]
+    writable = {*schemas["NewEndpoint"]["properties"],
+                *schemas["EndpointChange"]["properties"]}
+    return writable - set(ENDPOINT_FIELDS) - SET_BY_RUNNER - READ_ONLY

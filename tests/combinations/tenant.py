@@ -1,0 +1,151 @@
+"""Performs one tenant's steps, one at a time, and records each call."""
+import time
+
+from harness import TLS_CERT, TLS_KEY
+from observations import Call, Observations, Version
+from producer import Producer
+from rabbitmq import AUTH
+from wire import SECRET
+
+# For the fields that a shrunk script leaves out.
+DEFAULTS = {"url": "http", "types": ["*"], "retry": "500ms attempts=100",
+            "signature": "v1", "timeout_seconds": None, "format": "raw"}
+
+
+class Tenant:
+    def __init__(self, name, cluster, receiver, broker):
+        self.name, self.cluster = name, cluster
+        self.receiver, self.broker = receiver, broker
+        self.seen = Observations(name)
+        self.producer = Producer(cluster, self.seen)
+        self.ids = {}
+        self.fields = {}  # as in the script; without deleted endpoints
+        self.revisions = {}
+        cluster.request(0, "PUT", f"/v1/tenants/{name}", {})
+
+    def call(self, step, method, path, body=None, subject="", detail=""):
+        call, response = self.cluster.request(step.get("node", 0), method,
+                                              path, body)
+        call.action, call.endpoint = step["do"], step["endpoint"]
+        call.subject = subject
+        call.detail = detail if call.status < 300 else response.body[:600]
+        self.seen.calls.append(call)
+        return call, response
+
+    def body_of(self, endpoint):
+        """The endpoint's fields for the API, in a valid combination."""
+        fields = self.fields[endpoint]
+        scheme = fields["url"]
+        address = f"{endpoint}.{self.revisions[endpoint]}"
+        body = {"auth": None, "batch": None} | fields | {
+            "target": None, "client_certificate": None}
+        if fields["format"] == "cloudevents-binary":
+            body["batch"] = None
+        if scheme == "amqp":
+            return body | {
+                "url": self.broker.url, "auth": AUTH, "batch": None,
+                "target": fields.get("target", {}) | {
+                    "exchange": self.broker.exchange, "routing_key": address}}
+        if scheme == "https" and fields.get("client_certificate"):
+            body["client_certificate"] = {"certificate": TLS_CERT.read_text(),
+                                          "key": TLS_KEY.read_text()}
+        port = self.receiver.ports[scheme]
+        return body | {"url": f"{scheme}://127.0.0.1:{port}/{address}"}
+
+    def create(self, endpoint, fields):
+        self.fields[endpoint] = DEFAULTS | fields
+        self.revisions[endpoint] = 0
+        self.broker.respond(endpoint, "healthy")
+        call, response = self.cluster.request(
+            0, "POST", "/v1/endpoints", self.body_of(endpoint) | {
+                "tenant": self.name, "uid": endpoint, "secret": SECRET})
+        assert call.status < 300, response.body
+        self.ids[endpoint] = response.json()["id"]
+        self.seen.versions[endpoint] = [
+            Version(call.began, call.ended, response.json())]
+
+    def patch(self, step, path):
+        endpoint, fields = step["endpoint"], step["fields"]
+        before = self.body_of(endpoint)
+        self.fields[endpoint] |= fields
+        self.revisions[endpoint] += "url" in fields
+        # A new profile would fill in omitted fields, with waits of hours.
+        body = {name: value for name, value in self.body_of(endpoint).items()
+                if name in fields or "profile" in fields
+                or value != before.get(name)}
+        call, response = self.call(step, "PATCH", path, body, detail=fields)
+        if call.status == 200:
+            self.seen.versions[endpoint].append(
+                Version(call.began, call.ended, response.json()))
+
+    def perform(self, step):
+        if step["do"] == "publish":
+            self.producer.publish(step)
+        elif step["endpoint"] not in self.fields:
+            return
+        elif "pick" not in step:
+            self.act_on_endpoint(step)
+        elif delivery := self.pick(step):
+            self.act_on_delivery(step, delivery)
+
+    def act_on_endpoint(self, step):
+        endpoint = step["endpoint"]
+        scope = {"endpoint": self.ids[endpoint]}
+        path = f"/v1/endpoints/{self.ids[endpoint]}"
+        match step["do"]:
+            case "respond":
+                self.receiver.modes[endpoint] = step["mode"]
+                self.broker.respond(endpoint, step["mode"])
+                self.seen.calls.append(Call(
+                    "respond", time.time(), time.time(), endpoint=endpoint,
+                    detail=step["mode"]))
+            case "patch":
+                self.patch(step, path)
+            case "delete":
+                self.call(step, "DELETE", path)
+                del self.fields[endpoint]
+            case "rotate_secret":
+                self.call(step, "POST", f"{path}/secret/rotate", {})
+            case "replay":
+                self.call(step, "POST", "/v1/replays", {"filter": scope | {
+                    "tenant": self.name, "status": step["status"]}})
+            case "retry_all":
+                summary = self.cluster.get(
+                    f"/v1/dead-letters/summary?endpoint={self.ids[endpoint]}")
+                if summary["count"]:
+                    self.call(step, "POST", "/v1/dead-letters/retry",
+                              scope | {"expect_count": summary["count"]})
+            case action:
+                self.call(step, "POST", f"{path}/{action}", {})
+
+    def pick(self, step):
+        """A delivery of the first kind in `pick` that the endpoint has."""
+        endpoint = step["endpoint"]
+        for kind in step["pick"]:
+            if kind == "latest":
+                for request in reversed(self.receiver.requests):
+                    if request.endpoint == endpoint and request.items:
+                        item = request.items[step["index"] % len(request.items)]
+                        return self.cluster.get(
+                            f"/v1/deliveries/{item.delivery}")
+            elif rows := self.cluster.get(
+                    f"/v1/deliveries?endpoint={self.ids[endpoint]}"
+                    f"&state={kind}&limit=20")["data"]:
+                return rows[step["index"] % len(rows)]
+        return None
+
+    def act_on_delivery(self, step, delivery):
+        event = delivery["event"]
+        match step["do"]:
+            case "erase":
+                path = f"/v1/events/{event}/payload"
+                self.call(step, "DELETE", path, subject=event)
+                self.call(step | {"do": "read_erased",
+                                  "node": step["node"] + 1},
+                          "GET", path, subject=event)
+            case "replay_event":
+                self.call(step, "POST", f"/v1/events/{event}/replay", {}, event)
+            case action:
+                self.call(step, "POST",
+                          f"/v1/deliveries/{delivery['id']}/{action}", {},
+                          delivery["id"], delivery["state"])
