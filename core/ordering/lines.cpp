@@ -218,6 +218,40 @@ void lines::finish(std::int64_t endpoint, std::int64_t stream) {
   forget_if_idle(endpoint);
 }
 
+std::vector<delivery>
+lines::take_if(std::int64_t endpoint,
+               const std::function<bool(const delivery&)>& matches) {
+  std::vector<delivery> out;
+  const auto found = lanes_.find(endpoint);
+  if (found == lanes_.end())
+    return out;
+  auto& of = found->second;
+  for (auto place = of.streams.begin(); place != of.streams.end();) {
+    auto& [stream, in] = *place;
+    const auto removed = std::erase_if(in.waiting, [&](const delivery& row) {
+      if (!matches(row))
+        return false;
+      out.push_back(row);
+      return true;
+    });
+    if (removed > 0) {
+      in.ready = in.ready && !in.waiting.empty();
+      offer(endpoint, of, stream, in);
+      offer_group(of.group, stream);
+    }
+    place = in.out > 0 || !in.waiting.empty() ? std::next(place)
+                                              : of.streams.erase(place);
+  }
+  std::erase_if(of.ready, [&](auto stream) {
+    const auto in = of.streams.find(stream);
+    return in == of.streams.end() || !in->second.ready;
+  });
+  waiting_ -= out.size();
+  queue(endpoint, of); // a probe may have passed over a stream
+  forget_if_idle(endpoint);
+  return out;
+}
+
 std::vector<delivery> lines::clear(std::int64_t endpoint) {
   std::vector<delivery> out;
   const auto found = lanes_.find(endpoint);

@@ -107,6 +107,12 @@ public:
   /// Removes and returns what waits behind the row in its strict stream.
   std::vector<delivery> take_followers(const delivery& row, std::int64_t group);
 
+  /// Removes and returns the waiting deliveries of an endpoint that match. The
+  /// others keep their places, and the endpoint its allowance.
+  std::vector<delivery>
+  take_if(std::int64_t endpoint,
+          const std::function<bool(const delivery&)>& matches);
+
   /// Removes and returns everything that waits, of one endpoint or of all.
   std::vector<delivery> clear(std::int64_t endpoint);
   std::vector<delivery> clear();

@@ -15,6 +15,10 @@ std::optional<end_reason> withdrawal_of(const endpoint& to,
   return *place < 0 ? end_reason::payload_erased : end_reason::withdrawn;
 }
 
+bool is_erased(const endpoint& to, std::int64_t delivery) {
+  return std::ranges::find(to.withdrawn, -delivery) != to.withdrawn.end();
+}
+
 bool has_erased(const endpoint& to) {
   return std::any_of(to.withdrawn.begin(), to.withdrawn.end(),
                      [](std::int64_t one) { return one < 0; });

@@ -24,6 +24,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     ordering/late_watch_test.cpp
     ordering/lines_property_test.cpp
     ordering/lines_test.cpp
+    ordering/stream_rules_test.cpp
     metering_test.cpp
     health/our_side_test.cpp
     health/outage_test.cpp
@@ -38,6 +39,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     crypto/redaction_test.cpp
     supervision/restarts_test.cpp
     retention_test.cpp
+    retry/delivery_rules_test.cpp
     retry/retry_after_test.cpp
     retry/retry_test.cpp
     retry/retry_text_test.cpp
@@ -52,6 +54,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     http/url_test.cpp
     tracing/tracing_test.cpp
     uuid_test.cpp
+    endpoint_versions_test.cpp
     ordering/withdrawal_test.cpp tally_test.cpp
     limits/daily_intake_test.cpp limits/intake_limits_test.cpp limits/turns_test.cpp
     health/circuit_test.cpp health/concurrency_limit_test.cpp

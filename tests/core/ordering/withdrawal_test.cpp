@@ -16,6 +16,9 @@ TEST(Withdrawal, SaysWhyADeliveryIsNotToBeSent) {
   to.withdrawn = {7, -8};
   EXPECT_EQ(withdrawal_of(to, 8), end_reason::payload_erased);
   EXPECT_TRUE(has_erased(to));
+  EXPECT_FALSE(is_erased(to, 7));
+  to.withdrawn = {7, -7};
+  EXPECT_TRUE(is_erased(to, 7));
 }
 
 } // namespace

@@ -1,0 +1,83 @@
+#include "core/retry/delivery_rules.hpp"
+
+#include "core/ordering/withdrawal.hpp"
+#include "core/retry/reset.hpp"
+
+namespace postrider {
+
+std::optional<end_reason> cancellation_of(const endpoint* to,
+                                          const delivery& row,
+                                          const event_content* event) {
+  if (!to || to->deleted)
+    return end_reason::endpoint_deleted;
+  if (!to->withdrawn.empty())
+    if (const auto why = withdrawal_of(*to, row.id))
+      return why;
+  // The payload can be read before the notice of its erasure arrives.
+  if (event && event->erased)
+    return end_reason::payload_erased;
+  return std::nullopt;
+}
+
+std::optional<settlement_plan>
+refusal_of(const endpoint* to, const delivery& row, const event_content* event,
+           bool usable, std::chrono::milliseconds left) {
+  if (const auto why = cancellation_of(to, row, event))
+    return settlement_plan{delivery_state::cancelled, *why};
+  if (!event || !usable)
+    return settlement_plan{delivery_state::failed, end_reason::unusable};
+  if (attempts_since_reset(row) >= attempt_limit(*to, row))
+    return settlement_plan{delivery_state::failed, end_reason::exhausted};
+  if (left.count() <= 0)
+    return settlement_plan{delivery_state::failed, end_reason::expired};
+  return std::nullopt;
+}
+
+bool has_adaptive_health(const endpoint& to, const health_policy& configured) {
+  return effective_policy(to.health_policy, configured, to.custom_health.get())
+      .adaptive;
+}
+
+settlement_plan plan_attempt(const endpoint& to, const delivery& row,
+                             const classification& verdict,
+                             std::chrono::milliseconds left, double random,
+                             const retry_settings& settings) {
+  // A copy allocates, so only a row with a limit of its own gets one.
+  std::optional<retry_policy> own;
+  if (const int limit = attempt_limit(to, row); limit != to.retry.max_attempts)
+    own.emplace(to.retry).max_attempts = limit;
+  const auto& policy = own ? *own : to.retry;
+  const int made = attempts_since_reset(row) + 1;
+  auto plan = plan_settlement(verdict, policy, made, left, random,
+                              settings.retry_after_max);
+  if (!verdict.recoverable || !has_adaptive_health(to, settings.health))
+    return plan;
+  if (const auto wait = next_wait(policy, made, random);
+      wait && *wait <= left) {
+    plan.state = delivery_state::retrying;
+    plan.reason = end_reason::none;
+    plan.wait = *wait;
+  }
+  return plan;
+}
+
+void hold_retry(settlement_plan& plan, const endpoint& to,
+                const health_policy& configured) {
+  // Holding discards the due time, so adaptive policies hold a retry only once
+  // it is due.
+  if (plan.state == delivery_state::retrying
+      && !has_adaptive_health(to, configured))
+    plan.state = delivery_state::held;
+}
+
+void cancel_withdrawn_retry(settlement_plan& plan, const endpoint& to,
+                            const delivery& row) {
+  if (!stays_open(plan))
+    return;
+  if (const auto why = withdrawal_of(to, row.id)) {
+    plan.state = delivery_state::cancelled;
+    plan.reason = *why;
+  }
+}
+
+} // namespace postrider

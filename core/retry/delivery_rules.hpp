@@ -1,0 +1,71 @@
+#pragma once
+
+#include "core/model.hpp"
+
+#include <chrono>
+#include <optional>
+
+// Whether a delivery may be attempted, and what follows an attempt.
+
+namespace postrider {
+
+/// Attempts in all: the row's own limit, or that of the endpoint's policy.
+inline int attempt_limit(const endpoint& to, const delivery& row) {
+  return row.max_attempts > 0 ? row.max_attempts : to.retry.max_attempts;
+}
+
+/// Until the deadline; negative once it has passed.
+inline std::chrono::milliseconds
+time_left(const delivery& row, std::chrono::nanoseconds since_read) {
+  return row.remaining
+         - std::chrono::duration_cast<std::chrono::milliseconds>(since_read);
+}
+
+/// Whether the outcome leaves the delivery to be attempted later.
+inline bool stays_open(const settlement_plan& plan) {
+  return plan.state == delivery_state::retrying
+         || plan.state == delivery_state::held;
+}
+
+/// Whether the receiver asked for fewer requests.
+inline bool is_throttled(const settlement_plan& plan) {
+  return plan.effect == health_effect::rate_limited || plan.pause.count() > 0;
+}
+
+/// Whether an operator has ruled out sending the delivery, and how. `to` and
+/// `event` are null if they no longer exist.
+std::optional<end_reason> cancellation_of(const endpoint* to,
+                                          const delivery& row,
+                                          const event_content* event);
+
+/// How a delivery ends without a request; nothing if it may be sent. `usable`
+/// is false if the endpoint's address or secrets rule out any attempt.
+std::optional<settlement_plan>
+refusal_of(const endpoint* to, const delivery& row, const event_content* event,
+           bool usable, std::chrono::milliseconds left);
+
+/// The node's settings that bear on a retry.
+struct retry_settings {
+  const health_policy& health; ///< for endpoints that name no other
+  std::chrono::milliseconds retry_after_max;
+};
+
+bool has_adaptive_health(const endpoint& to, const health_policy& configured);
+
+/// As `plan_settlement`, under the limits of this row and the endpoint's health
+/// policy.
+settlement_plan plan_attempt(const endpoint& to, const delivery& row,
+                             const classification& verdict,
+                             std::chrono::milliseconds left, double random,
+                             const retry_settings& settings);
+
+/// Adjusts the plan for an endpoint whose deliveries are being held.
+void hold_retry(settlement_plan& plan, const endpoint& to,
+                const health_policy& configured);
+
+/// Adjusts the plan if the delivery was cancelled or erased while in flight: a
+/// final outcome stands, but there is no retry.
+void cancel_withdrawn_retry(settlement_plan& plan, const endpoint& to,
+                            const delivery& row);
+
+} // namespace postrider
