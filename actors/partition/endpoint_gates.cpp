@@ -26,11 +26,20 @@ admission endpoint_gate::admit(const delivery& row) {
   return admission::line;
 }
 
+endpoint_gate& endpoint_gates::add(const endpoint_ptr& to) {
+  auto& of = gates_[to->id];
+  of.to = to;
+  // A predecessor may have held rows.
+  of.held_upto = restart_.entered_at();
+  return of;
+}
+
 void endpoint_gates::erase(std::int64_t endpoint) {
   gates_.erase(endpoint);
   metered_.erase(endpoint);
   crowded_.erase(endpoint);
   paced_.erase(endpoint);
+  locked_.erase(endpoint);
 }
 
 permit endpoint_gates::exchange_permit(endpoint_gate& of, const permit& next) {
@@ -54,7 +63,7 @@ void endpoint_gates::set_lane(const endpoint_gate& of, int tokens) {
     allowed = word.metered ? tokens : lines::unlimited;
   if (word.circuit_open && allowed != 0)
     allowed = 1;
-  waiting_.allow(endpoint, allowed);
+  waiting_.allow(endpoint, of.unconfirmed ? 0 : allowed);
   waiting_.prefer(endpoint, !word.circuit_open ? lines::pick::by_id
                             : word.unattempted
                                 ? lines::pick::unattempted_only
@@ -66,6 +75,21 @@ void endpoint_gates::set_lane(const endpoint_gate& of, int tokens) {
     waiting_.block(endpoint, true);
   if (of.to->group != 0)
     waiting_.link(endpoint, of.linked_group());
+}
+
+void endpoint_gates::open_lane(const endpoint_gate& of) {
+  const auto& to = *of.to;
+  if (waiting_.knows(to.id))
+    return;
+  waiting_.configure(to.id, to.order, to.max_in_flight);
+  set_lane(of);
+}
+
+void endpoint_gates::reconfigure(const endpoint& to) {
+  if (!to.locked && locked_.erase(to.id) > 0)
+    waiting_.block(to.id, is_throttled(to.id));
+  if (waiting_.knows(to.id))
+    waiting_.configure(to.id, to.order, to.max_in_flight);
 }
 
 void endpoint_gates::block(std::set<std::int64_t>& reason,
@@ -94,11 +118,6 @@ bool endpoint_gates::release_all_tenants() {
   for (const auto endpoint : released)
     waiting_.block(endpoint, false);
   return !released.empty();
-}
-
-void endpoint_gates::unlock(std::int64_t endpoint) {
-  if (locked_.erase(endpoint) > 0)
-    waiting_.block(endpoint, is_throttled(endpoint));
 }
 
 } // namespace postrider::actors

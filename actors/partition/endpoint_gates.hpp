@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/partition/restart_recovery.hpp"
 #include "actors/protocol.hpp"
 #include "core/health/success_rate.hpp"
 #include "core/limits/tenant_limits.hpp"
@@ -21,6 +22,10 @@ enum class admission { line, back, hold, cancel };
 /// An endpoint with traffic, and the latest permit of its circuit breaker.
 struct endpoint_gate {
   admission admit(const delivery& row);
+  /// Whether the permit keeps rows out of the queue.
+  bool is_closed() const {
+    return word.what != permit::mode::open && word.what != permit::mode::wait;
+  }
   bool circuit_allows() const {
     return !word.circuit_open || (word.probe != 0 && word.probe != probed);
   }
@@ -31,8 +36,10 @@ struct endpoint_gate {
   }
 
   breaker_actor breaker;
-  endpoint_ptr to;
+  endpoint_ptr to; ///< the latest version
   permit word;
+  /// The circuit breaker has yet to confirm an update that voids the permit.
+  bool unconfirmed = false;
   int at_gate = 0;    ///< gate changes that the reader has not confirmed
   id_list given_back; ///< returned to the reader with the next change
   /// Outcomes up to this position must be recorded before the gate opens.
@@ -64,22 +71,32 @@ struct endpoint_gate {
 /// applies to the partition's queues.
 class endpoint_gates {
 public:
-  explicit endpoint_gates(lines& waiting) : waiting_{waiting} {}
+  endpoint_gates(lines& waiting, const restart_recovery& restart)
+      : waiting_{waiting}, restart_{restart} {}
 
   endpoint_gate* find(std::int64_t endpoint) {
     const auto found = gates_.find(endpoint);
     return found == gates_.end() ? nullptr : &found->second;
   }
-  endpoint_gate& add(std::int64_t endpoint) { return gates_[endpoint]; }
+  endpoint_gate& add(const endpoint_ptr& to);
   void erase(std::int64_t endpoint);
   auto begin() { return gates_.begin(); }
   auto end() { return gates_.end(); }
-  std::size_t size() const { return gates_.size(); }
 
   /// Stores a new permit and returns the previous one.
   permit exchange_permit(endpoint_gate& of, const permit& next);
   /// Lets the endpoint's queue start as many attempts as its permit allows.
   void set_lane(const endpoint_gate& of, int tokens = 0);
+  /// Configures the endpoint's queue, unless it has one.
+  void open_lane(const endpoint_gate& of);
+  /// Applies new settings to its queue, if it has one.
+  void reconfigure(const endpoint& to);
+  /// Call when a request's place is free. A held probe waits for what is in
+  /// flight, and a delivery that was not sent has not used up the probe.
+  void offer_probe(const endpoint_gate& of) {
+    if (of.word.circuit_open || (of.trying != 0 && of.running == 0))
+      set_lane(of);
+  }
   /// Endpoints that need a token for each attempt.
   const std::set<std::int64_t>& metered() const { return metered_; }
 
@@ -93,33 +110,24 @@ public:
   /// False if none was waiting.
   bool release_all_tenants();
 
-  /// Blocks while the master key of its secrets is missing.
+  /// Blocks while the master key of its secrets is missing, until
+  /// `reconfigure`.
   void wait_for_key(std::int64_t endpoint) { block(locked_, endpoint); }
-  void unlock(std::int64_t endpoint);
 
   bool is_throttled(std::int64_t endpoint) const {
     return crowded_.contains(endpoint) || paced_.contains(endpoint);
-  }
-
-  /// Gate changes that wait for outcomes to be recorded.
-  void postpone_change(std::int64_t endpoint) { postponed_.insert(endpoint); }
-  bool cancel_postponed(std::int64_t endpoint) {
-    return postponed_.erase(endpoint) > 0;
-  }
-  std::set<std::int64_t> take_postponed() {
-    return std::exchange(postponed_, {});
   }
 
 private:
   void block(std::set<std::int64_t>& reason, std::int64_t endpoint);
 
   lines& waiting_;
+  const restart_recovery& restart_;
   std::unordered_map<std::int64_t, endpoint_gate> gates_;
   std::set<std::int64_t> metered_;
   std::set<std::int64_t> crowded_;
   std::set<std::int64_t> paced_;
   std::set<std::int64_t> locked_;
-  std::set<std::int64_t> postponed_;
 };
 
 } // namespace postrider::actors

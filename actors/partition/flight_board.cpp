@@ -36,6 +36,19 @@ void flight_board::leave(const store::lease& under, flights left,
   suspicious_ = true;
 }
 
+void flight_board::note_recovered(std::uint16_t partition,
+                                  caf::actor_id actor) {
+  const std::lock_guard lock{mutex_};
+  places_[partition].recovered = actor;
+}
+
+bool flight_board::is_recovered(std::uint16_t partition,
+                                caf::actor_id actor) const {
+  const std::lock_guard lock{mutex_};
+  const auto found = places_.find(partition);
+  return found != places_.end() && found->second.recovered == actor;
+}
+
 std::shared_ptr<const std::atomic<std::int64_t>>
 flight_board::extend(const store::lease& under, time_point until) {
   const std::lock_guard lock{mutex_};

@@ -21,6 +21,7 @@ struct flights {
   std::vector<open_attempt> open;
   std::shared_ptr<attempt_inbox> inbox;
   std::int64_t tickets = 0; ///< the last one that was given out
+  endpoint_list endpoints = {}; ///< the latest versions of those in `open`
 };
 
 /// Where the drivers of a node leave what is in flight when they end, for their
@@ -40,6 +41,12 @@ public:
   /// A driver that had entered ends. It was handling that delivery when it
   /// failed; 0: none.
   void leave(const store::lease& under, flights left, std::int64_t handled);
+
+  /// From now on, every delivery that this partition actor has, or whose
+  /// outcome is unrecorded, is in the reader's prefetch buffer.
+  void note_recovered(std::uint16_t partition, caf::actor_id actor);
+  /// True only for the actor that was noted last.
+  bool is_recovered(std::uint16_t partition, caf::actor_id actor) const;
 
   /// Lets requests under this lease begin until `until`, and returns their
   /// shared `attempt_job::begin_before`. It is kept here so that renewals
@@ -86,6 +93,7 @@ private:
     std::int64_t abandoned = 0;
     std::optional<std::int64_t> released; ///< an epoch
     std::optional<flights> left;
+    std::optional<caf::actor_id> recovered;
     std::shared_ptr<std::atomic<std::int64_t>> begin_before;
     std::int64_t extended = 0; ///< the epoch of `begin_before`
   };

@@ -13,11 +13,16 @@ namespace postrider::actors {
 struct batch_place {
   std::string item;      ///< encoded, until its request starts
   std::int64_t part = 0; ///< see `batch_splitter`
-  /// In flight under the ticket of another delivery, the leader.
-  bool is_companion = false;
   /// Of a leader: all deliveries of its request in order, and the body's size.
   std::vector<std::int64_t> members;
   std::size_t bytes = 0;
+};
+
+/// A delivery's part in a request, from when it is taken from its queue.
+enum class request_role : std::uint8_t {
+  none,      ///< it waits
+  leader,    ///< has the ticket, the rate token and the concurrency slot
+  companion, ///< shares the leader's batch
 };
 
 /// A delivery that the driver of a partition has, waiting or in flight.
@@ -25,6 +30,7 @@ struct open_attempt {
   work what;
   time_point started{};     ///< not yet: the epoch
   std::int64_t version = 0; ///< of the endpoint, when it was encoded
+  request_role role = request_role::none;
   bool running = false;
   std::int64_t ticket = 0; ///< of the attempt that runs
   bool overdue = false;    ///< had no answer at the last look either

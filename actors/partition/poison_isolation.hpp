@@ -1,51 +1,51 @@
 #pragma once
 
-#include "actors/messages.hpp"
-#include "core/supervision/caution.hpp"
+#include "actors/partition/delivery_intake.hpp"
 
-#include <cstdint>
+#include <functional>
 #include <utility>
 
 namespace postrider::actors {
 
 /// After several owners of a partition have crashed, deliveries are sent one at
 /// a time for a while. Each is first marked in the lease row, so that another
-/// crash identifies the poison message.
+/// crash identifies the poison message. See core/supervision/caution.hpp.
 class poison_isolation {
 public:
-  void start(const store::lease& lease, time_point now) {
-    enabled_ = lease.crashes >= careful_after;
-    until_ = now + calm_after;
-  }
+  /// `resume` is called when `take` has a delivery.
+  poison_isolation(partition_context& context, const lines& queues,
+                   delivery_table& deliveries, delivery_intake& intake,
+                   const partition_lease& lease, std::function<void()> resume)
+      : context_{context},
+        queues_{queues},
+        deliveries_{deliveries},
+        intake_{intake},
+        lease_{lease},
+        resume_{std::move(resume)} {}
 
-  /// Reads the clock only for a partition that has had crashes.
-  template <class Clock>
-  bool is_active(const Clock& clock) const {
-    return enabled_ && clock.now() < until_;
-  }
-
-  void begin_marking() { marking_ = has_mark_ = true; }
-  void end_marking() { marking_ = false; }
-  bool is_marking() const { return marking_; }
-
-  /// Whether the lease row may still name a delivery.
-  bool has_mark() const { return has_mark_; }
-  bool take_mark() { return std::exchange(has_mark_, false); }
-
-  void watch(std::int64_t id, time_point now) {
-    suspect_ = id;
-    suspect_until_ = now + longest_mark;
-  }
-  void clear_suspect() { suspect_ = 0; }
-  /// The marked delivery; 0 if none. Others wait for it until `suspect_until`.
-  std::int64_t suspect() const { return suspect_; }
-  time_point suspect_until() const { return suspect_until_; }
+  void begin_if_needed();
+  bool is_active() const { return active_; }
+  /// Takes the place of `delivery_table::take` while active.
+  open_attempt* take();
 
 private:
-  bool enabled_ = false;
-  time_point until_;
+  void mark_next();
+  void mark(open_attempt& open);
+  void end_turn();
+  void clear_mark();
+
+  partition_context& context_;
+  const lines& queues_;
+  delivery_table& deliveries_;
+  delivery_intake& intake_;
+  const partition_lease& lease_;
+  std::function<void()> resume_;
+  bool active_ = false;
+  time_point active_until_;
   bool marking_ = false;
-  bool has_mark_ = false;
+  bool has_mark_ = false;          ///< the lease row may name a delivery
+  open_attempt* marked_ = nullptr; ///< and not started yet
+  /// While it is in flight, others wait for it until `suspect_until_`.
   std::int64_t suspect_ = 0;
   time_point suspect_until_;
 };

@@ -47,6 +47,12 @@ public:
   }
   void wait_for(std::uint64_t position) { unrecorded_upto_ = position; }
 
+  /// Whether all that was inherited has ended, and the outcomes up to then are
+  /// recorded.
+  bool has_recovered(std::uint64_t recorded_upto) const {
+    return !has_inherited() && recorded_upto >= unrecorded_upto_;
+  }
+
   /// Whether the row was read before its latest outcome was recorded.
   bool is_outdated(const delivery& row) const {
     const auto found = recent_.find(row.id);
@@ -58,7 +64,7 @@ public:
   void expire(std::uint64_t recorded_upto, time_point now) {
     // Covers the timeouts of the reader's consecutive queries.
     constexpr std::chrono::seconds longest_read{60};
-    if (has_inherited() || recorded_upto < unrecorded_upto_)
+    if (!has_recovered(recorded_upto))
       quiet_since_ = now;
     else if (now >= quiet_since_ + longest_read)
       recent_.clear();

@@ -46,6 +46,44 @@ TEST_F(PartitionHeir, GoesOnWithWhatIsInFlight) {
   EXPECT_EQ(sent(), (id_list{1, 2}));
 }
 
+TEST_F(PartitionHeir, IsRecoveredAtOnceWithoutAPredecessor) {
+  const auto first = partition_.id();
+  EXPECT_TRUE(flights_->is_recovered(7, first));
+  EXPECT_FALSE(flights_->is_recovered(8, first));
+  fail();
+  succeed({7, 4});
+  EXPECT_TRUE(flights_->is_recovered(7, partition_.id()));
+  EXPECT_FALSE(flights_->is_recovered(7, first));
+}
+
+TEST_F(PartitionHeir, IsRecoveredOnceWhatItInheritedIsRecorded) {
+  claim({sample_row(1)});
+  fail();
+  succeed();
+  pass(2s);
+  EXPECT_FALSE(flights_->is_recovered(7, partition_.id()));
+  record_.away = true;
+  answer(0, answered(200));
+  pass(2s);
+  EXPECT_FALSE(flights_->is_recovered(7, partition_.id()));
+  tell(settler_, atom::free_v);
+  pass(1s);
+  EXPECT_TRUE(flights_->is_recovered(7, partition_.id()));
+}
+
+TEST_F(PartitionHeir, IsRecoveredOnceItsPredecessorsOutcomesAreRecorded) {
+  record_.away = true;
+  claim({sample_row(1)});
+  answer(0, answered(200));
+  fail();
+  succeed();
+  pass(2s);
+  EXPECT_FALSE(flights_->is_recovered(7, partition_.id()));
+  tell(settler_, atom::free_v);
+  pass(1s);
+  EXPECT_TRUE(flights_->is_recovered(7, partition_.id()));
+}
+
 TEST_F(PartitionHeir, FindsTheResultThatCameWhenNobodyWasThere) {
   claim({sample_row(1), sample_row(2, 1, 9)});
   fail();

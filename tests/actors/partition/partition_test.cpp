@@ -201,8 +201,8 @@ TEST_F(Partition, CancelsWhatWaitsWhenItsEndpointIsDeleted) {
        actors::endpoint_list{std::make_shared<const endpoint>(gone)});
   answer(0, answered(200));
   EXPECT_EQ(sent(), (id_list{1}));
-  ASSERT_EQ(settled(), (id_list{1, 2}));
-  EXPECT_EQ(record_.settled[1].state, delivery_state::cancelled);
+  ASSERT_EQ(settled(), (id_list{2, 1}));
+  EXPECT_EQ(record_.settled[0].state, delivery_state::cancelled);
 }
 
 TEST_F(Partition, EndsWhatWasTakenBackWithoutWaitingForItsTurn) {

@@ -1,0 +1,67 @@
+#include "actors/partition/strict_streams.hpp"
+
+#include "actors/partition/refusal.hpp"
+
+namespace postrider::actors {
+
+bool strict_streams::block_if_behind(const work& what) {
+  if (!applies_to(what))
+    return false;
+  const auto& row = what.row;
+  const auto scope = what.to->scope();
+  recent_.forget(scope, row);
+  if (!lacks_sequence(*what.to, row) && !recent_.has_open_before(scope, row)
+      && (row.after == 0 || recent_.predecessor_ended(scope, row)
+          || queues_.has_predecessor(row, what.to->group)))
+    return false;
+  block(what);
+  return true;
+}
+
+void strict_streams::note_ended(const work& what) {
+  if (applies_to(what))
+    recent_.note(what.to->scope(), what.row, true, outcomes_.position());
+}
+
+void strict_streams::note_open(const work& what) {
+  if (!applies_to(what))
+    return;
+  recent_.note(what.to->scope(), what.row, false, outcomes_.position());
+  for (const auto& row : queues_.take_followers(what.row, what.to->group)) {
+    auto& follower = deliveries_.at(row.id);
+    block(follower.what);
+    deliveries_.release(follower);
+  }
+}
+
+void strict_streams::expire(time_point read_at) {
+  if (recent_.empty())
+    return;
+  // Until the reader confirms that a member of a group has returned its rows,
+  // it may send later ones of other members.
+  const bool returning = outages_.any_of([this](auto endpoint) {
+    const auto* of = gates_.find(endpoint);
+    return of && of->to->group != 0 && of->at_gate > 0
+           && of->gate != read_gate::trial;
+  });
+  recent_.expire(returning ? 0 : context_.options.outcomes->ended(),
+                 context_.now(), read_at);
+}
+
+void strict_streams::block(const work& what) {
+  using step = store::settlement::step;
+  const auto& row = what.row;
+  if (const auto end = refuse(context_, what)) {
+    outcomes_.unsent(what, *end);
+  } else {
+    outcomes_.deferred(what, row.trial ? step::block_held : step::block);
+    recent_.note(what.to->scope(), row, false, outcomes_.position());
+    context_.meters().deferred_ordering.add();
+  }
+  // The search for the next probe must not find this delivery again.
+  if (row.trial)
+    breakers_.gate_of(what.to).held_upto = outcomes_.position();
+  breakers_.cancel_probe(row);
+}
+
+} // namespace postrider::actors
