@@ -45,6 +45,8 @@ public:
       circuit_.close(now);
       return in_.current;
     }
+    if (result.pause.count() > 0)
+      circuit_.spend_probe_budget(now);
     auto next =
         circuit_.record(in_.current, in_.policy, sign, now,
                         std::uniform_real_distribution<double>{}(jitter_));

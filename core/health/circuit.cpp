@@ -12,6 +12,8 @@ constexpr std::chrono::milliseconds min_probe_interval{100};
 constexpr std::chrono::minutes max_probe_interval{5};
 constexpr std::chrono::minutes max_suspended_interval{60};
 constexpr int max_round_size = 64;
+// Most restarts are over by then, and each failed probe costs a retry.
+constexpr std::chrono::seconds extend_rounds_after{2};
 // Failures separated by more idle time than this are separate outages.
 constexpr std::chrono::seconds max_idle_gap{3};
 constexpr double error_share_weight = 1.0 / 200;
@@ -57,6 +59,8 @@ health circuit::record(const health& current, const health_policy& policy,
   jitter_ = 1 - random / 10;
   if (current.state == health_state::disabled)
     return current;
+  if (result.effect != health_effect::clears && (open_ || result.first))
+    budget_.spend(now);
   if (result.effect == health_effect::gone
       && current.state != health_state::suspended) {
     open(now);
@@ -107,10 +111,11 @@ health circuit::record_healthy(const health& current,
   if (const auto stored_at = *since_ + policy.min_outage;
       now < stored_at && !auth_outage(policy, now)) {
     schedule(result,
-             std::min(next, std::max(stored_at, now + min_probe_interval)));
+             std::min(next, std::max(stored_at, now + min_probe_interval)),
+             now);
     return current;
   }
-  schedule(result, next);
+  schedule(result, next, now);
   if (auth_outage(policy, now))
     return enter(current, health_state::suspended, health_cause::auth_streak,
                  now);
@@ -124,13 +129,14 @@ health circuit::record_held(health current, const health_policy& policy,
     return current;
   if (result.effect == health_effect::clears) {
     close(now);
+    budget_ = {};
     if (degraded)
       return enter({}, health_state::healthy, health_cause::trial, now);
     open(now);
     return enter(current, health_state::degraded, health_cause::trial, now);
   }
   count_failure(result, now);
-  schedule(result, next_round(current.state, result, now));
+  schedule(result, next_round(current.state, result, now), now);
   current.trial_at = first_.at;
   if (degraded && auth_outage(policy, now))
     return enter(current, health_state::suspended, health_cause::auth_streak,
@@ -172,6 +178,8 @@ void circuit::note_successes(int count, time_point at) {
   last_success_ = std::max(last_success_, at);
   if (open_)
     return;
+  if (count > 0)
+    budget_ = {};
   transient_ = auth_ = 0;
   since_.reset();
   auth_since_.reset();
@@ -220,15 +228,26 @@ void circuit::end_round() {
 }
 
 /// A failed retry postpones only other retries: its payload may be the cause.
-void circuit::schedule(const health_sign& failure, time_point next) {
+void circuit::schedule(const health_sign& failure, time_point next,
+                       time_point now) {
   observed_until_ = std::max(observed_until_, next);
   auto& current = failure.first ? first_ : retry_;
   if (failure.first)
     retry_.at = next;
-  if (!failure.payload_suspect)
-    current = {next};
-  else if (++current.failed >= current.size)
+  ++current.failed;
+  if (!failure.payload_suspect) {
+    if (!extends_round(failure, now))
+      current = {next};
+  } else if (current.failed >= current.size) {
     current = {next, std::min(current.size * 2, max_round_size)};
+  }
+}
+
+bool circuit::extends_round(const health_sign& failure, time_point now) const {
+  // The budget alone would not end a round of slow responses.
+  return failure.first && failure.effect == health_effect::transient
+         && !failure.timed_out && now - *since_ >= extend_rounds_after
+         && budget_.available(now) && first_.failed < probe_budget::capacity;
 }
 
 /// Counted from the start of the request, so a timeout is not waited twice.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/health/health.hpp"
+#include "core/health/probe_budget.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -14,6 +15,10 @@ namespace postrider {
 /// quarter of the outage's length, so the delay that the breaker adds is
 /// proportional to the outage. The stored health changes only once the outage
 /// has lasted `min_outage`.
+///
+/// A run of payloads that the receiver rejects looks like an outage, so probes
+/// come in rounds of different deliveries. After status 500 the rounds double;
+/// after other transient failures `probe_budget` limits them.
 class circuit {
 public:
   using time_point = health::time_point;
@@ -31,6 +36,9 @@ public:
   /// The receiver asked for no requests until then, so that gap is part of
   /// the outage.
   void note_retry_after(time_point until);
+  /// The next result is about the whole endpoint, whatever its payload, and so
+  /// ends its round.
+  void spend_probe_budget(time_point now) { budget_.spend_all(now); }
   /// A strict stream has nothing to send before its head's retry at `due`. That
   /// is not a lack of traffic, and does not end the outage.
   void note_blocking_retry(time_point due);
@@ -66,7 +74,8 @@ private:
   void count_failure(const health_sign& result, time_point now);
   int streak_to_open(const health_policy& policy) const;
   void open(time_point now);
-  void schedule(const health_sign& failure, time_point next);
+  void schedule(const health_sign& failure, time_point next, time_point now);
+  bool extends_round(const health_sign& failure, time_point now) const;
   time_point next_round(health_state state, const health_sign& failure,
                         time_point now) const;
   bool auth_outage(const health_policy& policy, time_point now) const;
@@ -90,6 +99,7 @@ private:
   time_point blocking_retry_ = time_point::min();
   probe_round first_;
   probe_round retry_;
+  probe_budget budget_;
   std::uint64_t probe_number_ = 0;
   double jitter_ = 1;
 };

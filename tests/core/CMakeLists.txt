@@ -27,6 +27,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     ordering/stream_rules_test.cpp
     metering_test.cpp
     health/our_side_test.cpp
+    health/probe_rounds_test.cpp
     health/outage_test.cpp
     schema/portable_pattern_test.cpp
     public_id_test.cpp

@@ -34,9 +34,9 @@ model_receiver with_errors(model_receiver rest, double share,
   };
 }
 
-model_receiver bad_payloads(int count) {
+model_receiver bad_payloads(int count, int status = 500) {
   return [=](const seen_request& seen) {
-    return quickly(seen.event > 5 && seen.event <= 5 + count ? 500 : 204);
+    return quickly(seen.event > 5 && seen.event <= 5 + count ? status : 204);
   };
 }
 
@@ -94,6 +94,28 @@ TEST_P(Receivers, SparseEventsAreHeldWhileCredentialsAreRefused) {
 
 TEST_P(Receivers, BadPayloadsDoNotStall) {
   expect_no_stall(bad_payloads(6));
+}
+
+TEST_P(Receivers, ARunOfBadPayloadsIsNoOutageWhateverItsStatus) {
+  for (const int status : {404, 503}) {
+    for (const double rate : {5, 200}) {
+      const auto got =
+          run_traffic({rate, 12, 3, GetParam()}, bad_payloads(30, status));
+      EXPECT_EQ(got.share_within(3), 1) << status << " at " << rate;
+      EXPECT_FALSE(got.reached.contains("health: degraded"));
+    }
+  }
+}
+
+TEST_P(Receivers, BadPayloadsDoNotProlongAnOutage) {
+  const auto got = run_traffic(
+      {5, 60, 60, GetParam()}, [left = 30](const seen_request& seen) mutable {
+        if (seen.at < 60)
+          return quickly(503);
+        return quickly(seen.attempt > 0 || left-- > 0 ? 404 : 204);
+      });
+  EXPECT_TRUE(got.reached.contains("health: degraded"));
+  EXPECT_LE(got.first_success_after(60), 60 + 40);
 }
 
 TEST_P(Receivers, AShortAuthFailureDoesNotStall) {

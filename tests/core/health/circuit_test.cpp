@@ -35,9 +35,14 @@ protected:
     now_ = std::max(now_, circuit_.first_probe_at());
     send(result);
   }
+  void fail_round() {
+    probe();
+    for (int i = 0; i < 100 && circuit_.first_probe_at() <= now_; ++i)
+      probe();
+  }
   void fail_for(std::chrono::seconds outage) {
     for (int i = 0; i < 1'000 && now_ < testing::start + outage; ++i)
-      probe();
+      fail_round();
   }
   auto wait() const { return circuit_.first_probe_at() - now_; }
 
@@ -78,7 +83,7 @@ TEST_F(Circuit, BacksOffByAQuarterOfTheOutageUpToItsCaps) {
   fail_for(60s);
   EXPECT_NEAR(as_ms(wait()), as_ms(now_ - testing::start) / 4, 2);
   random_ = 0.999;
-  probe();
+  fail_round();
   EXPECT_NEAR(as_ms(wait()), 0.9 * as_ms(now_ - testing::start) / 4, 5);
   random_ = 0;
   fail_for(5h);
@@ -99,7 +104,7 @@ TEST_F(Circuit, DegradesAtMinOutageAndContinuesOnAnotherNode) {
   const auto before = wait();
   circuit_ = circuit{health_, policy_};
   EXPECT_EQ(wait(), before);
-  probe();
+  fail_round();
   EXPECT_GT(wait(), before);
 }
 
