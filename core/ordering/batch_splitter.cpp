@@ -26,12 +26,48 @@ bool may_have_arrived(const attempt_result& result) {
   }
 }
 
+/// Whether the request took too long for this node, the receiver or its proxy.
+bool took_too_long(const attempt_result& result) {
+  if (!result.status)
+    return result.error == attempt_error::timeout_response
+           || result.error == attempt_error::write_timeout;
+  return (result.status == 408 || result.status == 504)
+         && result.timings.total >= std::chrono::seconds{1};
+}
+
 } // namespace
+
+void timeout_limit::note_timeout(std::size_t events) {
+  if (events == 1) { // the size was not the cause
+    ceiling_ = unlimited;
+    succeeded_since_timeout_ = false;
+    return;
+  }
+  if (succeeded_since_timeout_)
+    ceiling_ = std::min(ceiling_, static_cast<int>(events / 2));
+  max_events_ = 1;
+  until_raise_ = raise_after;
+}
+
+void timeout_limit::note_success() {
+  if (until_raise_ == 0)
+    return;
+  succeeded_since_timeout_ = true;
+  if (--until_raise_ == 0) {
+    until_raise_ = raise_after;
+    ceiling_ *= 2;
+    if (ceiling_ >= unlimited)
+      *this = {};
+  }
+  max_events_ = std::min(2 * max_events_, ceiling_);
+}
 
 bool batch_splitter::splits(const failed_batch& batch,
                             const attempt_result& result, time_point now) {
   if (!may_have_arrived(result))
     return false;
+  if (took_too_long(result))
+    timeouts_.note_timeout(batch.events);
   if (batch.events == 1) {
     if (!batch.is_final)
       note_single_failure(now);
@@ -46,7 +82,8 @@ bool batch_splitter::splits(const failed_batch& batch,
   }
   if (!should_split(batch, result, now))
     return false;
-  last_half_ = static_cast<int>((batch.events + 1) / 2);
+  if (!took_too_long(result))
+    last_half_ = static_cast<int>((batch.events + 1) / 2);
   return true;
 }
 
@@ -57,8 +94,8 @@ bool batch_splitter::should_split(const failed_batch& batch,
     return true;
   // A 500 points to the payload more often than other failures do.
   const int keeps_failing = result.status == 500 ? 2 : 3;
-  return batch.failures >= keeps_failing && !batch.throttled
-         && now >= paused_until_;
+  return (batch.failures >= keeps_failing || took_too_long(result))
+         && !batch.throttled && now >= paused_until_;
 }
 
 void batch_splitter::note_single_failure(time_point now) {
@@ -70,6 +107,7 @@ void batch_splitter::note_single_failure(time_point now) {
 }
 
 void batch_splitter::note_success() {
+  timeouts_.note_success();
   last_half_ = 0;
   single_failures_ = 0;
   paused_until_ = time_point::min();
@@ -79,6 +117,8 @@ batch_limits batch_splitter::limits(batch_limits configured, std::int64_t part,
                                     time_point now) const {
   if (now < max_bytes_until_ && std::cmp_less(max_bytes_, configured.max_bytes))
     configured.max_bytes = static_cast<int>(max_bytes_);
+  configured.max_events =
+      std::min(configured.max_events, timeouts_.max_events());
   if (is_narrowing(part))
     configured.max_events = std::min(configured.max_events, last_half_);
   return configured;

@@ -18,6 +18,30 @@ struct failed_batch {
   bool throttled = false; ///< 429, or the receiver asked for a pause
 };
 
+/// Finds how many events a receiver can take within its timeout.
+///
+/// After a batch times out, requests carry one event and double with each
+/// success. A receiver that hangs therefore gets only single deliveries, which
+/// count for the circuit breaker. One timeout may be chance; a second after a
+/// success stops the doubling at half the size that failed.
+class timeout_limit {
+public:
+  /// Successes without a timeout after which that ceiling doubles.
+  static constexpr int raise_after = 200;
+
+  void note_timeout(std::size_t events);
+  void note_success();
+  int max_events() const { return max_events_; }
+
+private:
+  static constexpr int unlimited = batch_limits::max_events_limit;
+
+  int max_events_ = unlimited;
+  int ceiling_ = unlimited;
+  int until_raise_ = 0; ///< successes; 0: no recent timeout
+  bool succeeded_since_timeout_ = false;
+};
+
 /// Decides when one endpoint's failed batches are halved and sent again instead
 /// of being recorded; see docs/batches.md. A delivery that the receiver may
 /// have seen is dead-lettered only for a request that it had to itself.
@@ -39,12 +63,14 @@ public:
               time_point now);
   void note_success();
 
-  /// The limits for a request of this part. A recent 413 lowers `max_bytes`.
+  /// The limits for a request of this part. A recent 413 lowers `max_bytes`,
+  /// and a recent timeout `max_events`.
   batch_limits limits(batch_limits configured, std::int64_t part,
                       time_point now) const;
   /// Whether nothing has succeeded since the last split. Parts then go one at a
   /// time, each no larger than the last half, so that a receiver that is down
-  /// gets a few requests and not the whole tree.
+  /// gets a few requests and not the whole tree. After a timeout,
+  /// `timeout_limit` does that instead.
   bool is_narrowing(std::int64_t part) const {
     return last_half_ > 0 && current(part) != 0;
   }
@@ -62,6 +88,7 @@ private:
 
   std::size_t max_bytes_ = 0;
   time_point max_bytes_until_ = time_point::min();
+  timeout_limit timeouts_;
   int last_half_ = 0;
   int single_failures_ = 0;
   time_point paused_until_ = time_point::min();

@@ -41,6 +41,23 @@ class Failures(BatchCase):
         self.assertEqual(self.attempts(), {(0, 204): 1000})
         self.assertLess(sum(b.status == 413 for b in self.batches), 6)
 
+    def test_a_batch_that_times_out_is_split_at_once(self):
+        release = threading.Event()
+        self.addCleanup(release.set)
+
+        def answer(batch):
+            if len(batch.items) <= 20:
+                return 204
+            release.wait(60)
+            return 500
+
+        self.answer = answer
+        self.create(100, NEVER_MS, timeout_seconds=2, retry="50ms attempts=9")
+        self.publish(100)
+        self.finish()
+        self.assertEqual(self.sizes()[:2], [100, 1])
+        self.assertEqual(set(self.accepted()), set(ALL))
+
     def test_only_bad_events_are_dead_lettered(self):
         for ordering, status, attempts in (
                 ("fifo", 400, 3), ("strict", 422, 3), ("none", 500, 1),
