@@ -1,6 +1,7 @@
 // Keeps the node delivering as fast as it can.
 import { setTimeout as sleep } from "node:timers/promises";
 
+import { checkDuplicates } from "./duplicates.mjs";
 import { waitFor } from "./node.mjs";
 
 const tenant = "load";
@@ -10,7 +11,8 @@ const backlog = 10_000;
 
 /**
  * Publishes events that go to every endpoint of a tenant whenever the backlog
- * is too small, for as long as `work` runs. Fails if too few arrive.
+ * is too small, for as long as `work` runs. Fails unless each arrives, and
+ * every duplicate has a recorded cause.
  * @template T
  * @param {import("./node.mjs").Node} node
  * @param {import("./node.mjs").Receiver} receiver
@@ -54,7 +56,8 @@ export async function underLoad(node, receiver, work) {
     publish(),
   ]);
   await drain();
-  if (receiver.received() < expected)
+  if (receiver.received() !== expected)
     throw new Error(`received ${receiver.received()} of ${expected} webhooks`);
+  await checkDuplicates(node, receiver.duplicates);
   return result;
 }

@@ -30,9 +30,19 @@ export async function waitFor(what, condition, seconds = 120) {
 /** @param {number} port 0 picks a free one. */
 export async function startReceiver(port) {
   let received = 0;
+  /** @type {Map<string | undefined, Set<string>>} One set would be too large. */
+  const idsByPath = new Map();
+  /** @type {Map<string, number>} */
+  const duplicates = new Map();
   const server = createServer((request, response) => {
     request.resume().on("end", () => {
-      received += 1;
+      const id = String(request.headers["webhook-id"]);
+      const ids = idsByPath.get(request.url) ?? new Set();
+      if (ids.has(id)) duplicates.set(id, (duplicates.get(id) ?? 0) + 1);
+      else {
+        idsByPath.set(request.url, ids.add(id));
+        received += 1;
+      }
       response.writeHead(204).end();
     });
   });
@@ -44,7 +54,10 @@ export async function startReceiver(port) {
   return {
     port: address.port,
     origin: `http://127.0.0.1:${address.port}`,
+    /** Deliveries, each counted once. */
     received: () => received,
+    /** Requests beyond the first, by `webhook-id`. */
+    duplicates,
     stop() {
       server.close();
       server.closeAllConnections();
@@ -101,6 +114,10 @@ export async function startNode(binary, dir) {
 
     /** CPU seconds that the node and PostgreSQL have used. */
     cpu: () => processCpu([Number(child.pid), postmaster]),
+
+    async metrics() {
+      return (await fetch(`http://127.0.0.1:${adminPort}/metrics`)).text();
+    },
 
     /**
      * @param {string} method

@@ -7,6 +7,9 @@ import path from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
+import { checkDuplicates } from "../../bench/dashboard/duplicates.mjs";
+import { startReceiver } from "../../bench/dashboard/node.mjs";
+
 const script = fileURLToPath(
   new URL("../../bench/dashboard/run.mjs", import.meta.url),
 );
@@ -58,4 +61,39 @@ test("leaves a folder with other files alone", (t) => {
   assert.equal(status, 1);
   assert.match(stderr, /neither empty nor completely seeded/);
   assert.deepEqual(fs.readdirSync(dir), ["notes"]);
+});
+
+test("the receiver counts a delivery once, and its duplicates", async (t) => {
+  const receiver = await startReceiver(0);
+  t.after(receiver.stop);
+  for (const id of ["a", "b", "a", "a"])
+    await fetch(receiver.origin, { headers: { "webhook-id": id } });
+  assert.equal(receiver.received(), 2);
+  assert.deepEqual([...receiver.duplicates], [["a", 2]]);
+});
+
+test("a duplicate needs a recorded cause", async () => {
+  const timedOut = { sent: true, error: "timeout_response" };
+  const refused = { sent: true, error: "connect_refused" };
+  const succeeded = { sent: true, status: 204 };
+  const fenced = 'postrider_possible_duplicates_total{cause="lease_expired"}';
+  const aborted = 'postrider_deferrals_total{reason="stopping"}';
+  const throttled = 'postrider_deferrals_total{reason="endpoint_rate"}';
+  for (const [attempts, metrics, unexplained] of [
+    [[succeeded], `${fenced} 0\n${throttled} 9`, 2],
+    [[succeeded, succeeded, succeeded], "", 2],
+    [[refused, timedOut, succeeded], "", 1],
+    [[succeeded], `${fenced} 1`, 1],
+    [[timedOut, timedOut, succeeded], "", 0],
+    [[timedOut, succeeded], `${fenced} 1`, 0],
+    [[succeeded], `${fenced} 1\n${aborted} 1`, 0],
+  ]) {
+    const node = {
+      call: async () => ({ data: attempts }),
+      metrics: async () => metrics,
+    };
+    const check = checkDuplicates(node, new Map([["dlv_1", 2]]));
+    if (unexplained === 0) await check;
+    else await assert.rejects(check, { message: RegExp(`^${unexplained} dup`) });
+  }
 });
