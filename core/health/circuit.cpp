@@ -234,10 +234,11 @@ void circuit::schedule(const health_sign& failure, time_point next,
   auto& current = failure.first ? first_ : retry_;
   if (failure.first)
     retry_.at = next;
-  ++current.failed;
+  if (++current.failed == 1)
+    current.following = next;
   if (!failure.payload_suspect) {
     if (!extends_round(failure, now))
-      current = {next};
+      current = {std::max(current.following, now + min_probe_interval)};
   } else if (current.failed >= current.size) {
     current = {next, std::min(current.size * 2, max_round_size)};
   }

@@ -65,6 +65,8 @@ private:
     time_point at{};
     int size = 1;
     int failed = 0;
+    /// The next round as of the first probe, so that more do not postpone it.
+    time_point following{};
   };
 
   health record_healthy(const health& current, const health_policy& policy,

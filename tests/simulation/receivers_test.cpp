@@ -107,7 +107,7 @@ TEST_P(Receivers, ARunOfBadPayloadsIsNoOutageWhateverItsStatus) {
   }
 }
 
-TEST_P(Receivers, BadPayloadsDoNotProlongAnOutage) {
+TEST_P(Receivers, BadPayloadsAfterAnOutageArePassedInRounds) {
   const auto got = run_traffic(
       {5, 60, 60, GetParam()}, [left = 30](const seen_request& seen) mutable {
         if (seen.at < 60)
@@ -115,7 +115,8 @@ TEST_P(Receivers, BadPayloadsDoNotProlongAnOutage) {
         return quickly(seen.attempt > 0 || left-- > 0 ? 404 : 204);
       });
   EXPECT_TRUE(got.reached.contains("health: degraded"));
-  EXPECT_LE(got.first_success_after(60), 60 + 40);
+  // A second of the budget for each, and then at most one backoff.
+  EXPECT_LE(got.first_success_after(60), (60 + 30) * 1.25);
 }
 
 TEST_P(Receivers, AShortAuthFailureDoesNotStall) {

@@ -36,6 +36,7 @@ protected:
     send(result);
   }
   void fail_round() {
+    round_began_ = std::max(now_, circuit_.first_probe_at());
     probe();
     for (int i = 0; i < 100 && circuit_.first_probe_at() <= now_; ++i)
       probe();
@@ -45,11 +46,13 @@ protected:
       fail_round();
   }
   auto wait() const { return circuit_.first_probe_at() - now_; }
+  auto backoff() const { return circuit_.first_probe_at() - round_began_; }
 
   health_policy policy_ = *find_health_policy("default");
   health health_;
   circuit circuit_;
   circuit::time_point now_ = testing::start;
+  circuit::time_point round_began_;
   double random_ = 0;
 };
 
@@ -81,17 +84,18 @@ TEST_F(Circuit, NeedsALongerStreakAmidSteadyErrors) {
 TEST_F(Circuit, BacksOffByAQuarterOfTheOutageUpToItsCaps) {
   open();
   fail_for(60s);
-  EXPECT_NEAR(as_ms(wait()), as_ms(now_ - testing::start) / 4, 2);
+  EXPECT_NEAR(as_ms(backoff()), as_ms(round_began_ - testing::start) / 4, 2);
   random_ = 0.999;
   fail_round();
-  EXPECT_NEAR(as_ms(wait()), 0.9 * as_ms(now_ - testing::start) / 4, 5);
+  EXPECT_NEAR(as_ms(backoff()), 0.9 * as_ms(round_began_ - testing::start) / 4,
+              5);
   random_ = 0;
   fail_for(5h);
   EXPECT_EQ(health_.state, health_state::degraded);
-  EXPECT_EQ(wait(), 5min - 1ms);
+  EXPECT_EQ(backoff(), 5min);
   fail_for(6h);
   EXPECT_EQ(health_.cause, health_cause::schedule_exhausted);
-  EXPECT_EQ(wait(), 1h - 1ms);
+  EXPECT_EQ(backoff(), 1h);
 }
 
 TEST_F(Circuit, DegradesAtMinOutageAndContinuesOnAnotherNode) {
