@@ -116,7 +116,7 @@ struct permit {
     hold,  ///< what comes is held
     trial, ///< as `hold`, but its oldest delivery may be attempted
     park,  ///< nothing is read for a while
-    stop,  ///< what comes is cancelled
+    stop,  ///< as `hold`, for a disabled endpoint
   } what = mode::wait;
   /// Each attempt needs a token, to be asked for.
   bool metered = false;
@@ -153,7 +153,6 @@ struct chunk_query {
   std::uint16_t partition = 0;
   std::int64_t epoch = 0;
   std::int64_t after = 0;
-  std::vector<std::int64_t> in_flight;
 };
 
 /// What became of a move: the new revision, or nothing and what is on record.
@@ -166,6 +165,7 @@ struct moved {
 struct endpoint_changes {
   std::vector<endpoint_ptr> changed;
   std::int64_t version = 0;
+  bool more = false; ///< the answer was cut off
 };
 
 /// What became of a batch of settlements.

@@ -102,6 +102,8 @@ using read_store_actor = caf::typed_actor<
     caf::replies_to<atom::clock, partition_list>::with<notice_list>,
     // Events and endpoints by id.
     caf::replies_to<atom::content, content_query>::with<contents>,
+    // Ends deliveries without a request; returns how many.
+    caf::replies_to<atom::cancel, store::owner_endings>::with<int>,
     // Endpoints above a version; below 0 asks only for the present version.
     caf::replies_to<atom::changed, std::int64_t>::with<endpoint_changes>>;
 
@@ -109,13 +111,14 @@ using read_store_actor = caf::typed_actor<
 using settle_store_actor = caf::typed_actor<
     caf::replies_to<atom::settle, settlement_list>::with<settle_report>>;
 
-/// Moves the health of endpoints and holds or cancels what is open for them, on
-/// a connection and a thread of its own; sees to what is held.
+/// Moves the health of endpoints, holds their deliveries and finds those that
+/// are to end, on a connection and a thread of its own.
 using health_store_actor = caf::typed_actor<
     caf::replies_to<atom::move, store::health_move>::with<moved>,
     // A chunk, from an id on.
     caf::replies_to<atom::hold, chunk_query>::with<store::chunk_done>,
-    caf::replies_to<atom::cancel, chunk_query>::with<store::chunk_done>,
+    caf::replies_to<atom::sweep,
+                    store::ending_search>::with<store::found_endings>,
     // Internal: the upkeep; the limits of tenants.
     caf::reacts_to<atom::tick>, caf::reacts_to<atom::again>>;
 
@@ -132,8 +135,6 @@ using breaker_actor = caf::typed_actor<
     caf::reacts_to<atom::changed, endpoint_ptr>,
     // The reader has read what the last permit asked for.
     caf::reacts_to<atom::gate>,
-    // Nothing begins any more; these are in flight.
-    caf::reacts_to<atom::stop, id_list>,
     // New options.
     caf::reacts_to<atom::apply, live_options_ptr>,
     // Internal: what waits for a moment; another try to keep what changed.
@@ -315,6 +316,9 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::endpoint_ptr)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::due_rows)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::swept_rows)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::chunk_done)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::ending_search)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::found_endings)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::owner_endings)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::health_move)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::heartbeat)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::lease)

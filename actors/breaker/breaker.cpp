@@ -71,17 +71,17 @@ void breaker_state::take_record(const health_record& record) {
       reset_circuit();
   }
   revision = record.revision;
+  // `enable` ends the receiver's Retry-After; `resume` does not.
+  const bool enabled = record.resuming && paused == record.paused;
+  not_before =
+      enabled ? record.not_before : std::max(not_before, record.not_before);
   paused = record.paused;
-  not_before = std::max(not_before, record.not_before);
   // What is new is held until it is on record that this has been heard.
   unsaved_return = record.resuming && !to->deleted;
   letting_in =
       policy.shed && of.state == health_state::suspended && !record.shedding;
   // What is held for a deleted endpoint is read too, and ends as cancelled.
   releasing = record.releasing || (to->deleted && record.holds());
-  // Something was found that has to be cancelled too.
-  if (releasing && of.state == health_state::disabled)
-    flipped = flipping::none;
 }
 
 // -- the word ----------------------------------------------------------------
@@ -311,7 +311,6 @@ breaker_actor::behavior_type breaker(breaker_ptr self, breaker_options options,
       [&st](atom::clock, bool held) { st.clock(held); },
       [&st](atom::changed, const endpoint_ptr& fresh) { st.adopt(fresh); },
       [&st](atom::gate) { st.read_all(); },
-      [&st](atom::stop, const id_list& running) { st.stopped(running); },
       [&st](atom::apply, const live_options_ptr& fresh) {
         st.options.policy = fresh->health;
         st.adopt(st.to);

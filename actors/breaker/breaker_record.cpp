@@ -102,39 +102,27 @@ void breaker_state::again() {
 
 // -- what is open for it -----------------------------------------------------
 
-breaker_state::flipping breaker_state::flip_wanted() const {
-  if (to->deleted)
-    return flipping::none;
-  if (of.state == health_state::disabled)
-    return in_flight ? flipping::cancel : flipping::none;
-  return holding() || paused ? flipping::hold : flipping::none;
+bool breaker_state::flip_wanted() const {
+  return !to->deleted && of.state != health_state::disabled
+         && (holding() || paused);
 }
 
-/// What is queued is held, or ends as cancelled, chunk by chunk.
+/// What is queued is held, chunk by chunk.
 void breaker_state::begin_flip() {
-  const auto next = flip_wanted();
-  if (next == flipping::none)
-    flipped = flipping::none;
-  if (of.state != health_state::disabled)
-    in_flight.reset();
+  flipped = flipped && flip_wanted();
   // First it has to be on record, so that nothing new is queued meanwhile.
-  if (flip || saving || next == flipping::none || next == flipped)
+  if (flip || saving || flipped || !flip_wanted())
     return;
-  flips = next;
-  flip = chunk_query{to->id, to->partition, options.lease.epoch, 0,
-                     in_flight.value_or(id_list{})};
+  flip = chunk_query{to->id, to->partition, options.lease.epoch, 0};
   next_chunk();
   decide();
 }
 
 void breaker_state::next_chunk() {
-  const auto done = [this](const store::chunk_done& got) { chunk(got); };
-  // What is left is held, or cancelled, as it is read.
-  const auto failed = [this](const caf::error&) { end_flip(); };
-  if (flips == flipping::cancel)
-    self->request(store, seconds{60}, atom::cancel_v, *flip).then(done, failed);
-  else
-    self->request(store, seconds{60}, atom::hold_v, *flip).then(done, failed);
+  self->request(store, seconds{60}, atom::hold_v, *flip)
+      .then([this](const store::chunk_done& got) { chunk(got); },
+            // What is left is held as it is read.
+            [this](const caf::error&) { end_flip(); });
 }
 
 void breaker_state::chunk(const store::chunk_done& done) {
@@ -142,24 +130,15 @@ void breaker_state::chunk(const store::chunk_done& done) {
     return;
   meters().flipped.add(static_cast<std::uint64_t>(done.rows));
   flip->after = done.upto;
-  if (flip_wanted() == flips && !done.whole)
+  if (flip_wanted() && !done.whole)
     return next_chunk();
   end_flip();
 }
 
 void breaker_state::end_flip() {
   flip.reset();
-  if (flip_wanted() == flips)
-    flipped = flips;
-  if (flipped == flipping::cancel && std::exchange(releasing, false))
-    save();
+  flipped = flip_wanted();
   decide();
-  begin_flip();
-}
-
-void breaker_state::stopped(const id_list& running) {
-  in_flight = running;
-  begin_flip();
 }
 
 } // namespace postrider::actors

@@ -38,7 +38,6 @@ struct breaker_state {
   void want(int many);
   void clock(bool held);
   void read_all();
-  void stopped(const id_list& running);
   void tick();
 
   // -- what follows ----------------------------------------------------------
@@ -67,8 +66,7 @@ struct breaker_state {
   void again();
 
   // -- what is open for it ---------------------------------------------------
-  enum class flipping : std::uint8_t { none, hold, cancel };
-  flipping flip_wanted() const;
+  bool flip_wanted() const;
   void begin_flip();
   void next_chunk();
   void chunk(const store::chunk_done& done);
@@ -110,9 +108,7 @@ struct breaker_state {
   bool from_receiver = false;
 
   std::optional<chunk_query> flip; ///< under way
-  flipping flips = flipping::none;
-  flipping flipped = flipping::none;
-  std::optional<id_list> in_flight; ///< when the driver had stopped
+  bool flipped = false;
 };
 
 } // namespace postrider::actors

@@ -36,9 +36,8 @@ struct health_store_state {
     if (counters->meters.backlog.wanted)
       // A failure is on record; the next round tries again.
       static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
-        const auto [ended, freed] = health->upkeep();
-        counters->meters.health.trimmed.add(static_cast<unsigned>(ended));
-        counters->meters.health.rescued.add(static_cast<unsigned>(freed));
+        counters->meters.health.rescued.add(
+            static_cast<unsigned>(health->rescue_held()));
         return true;
       }));
     self->delayed_send(self, upkeep_every, atom::tick_v);
@@ -102,10 +101,9 @@ health_store(health_store_state::pointer self, store_options options,
           return st.health->hold(q.endpoint, q.partition, q.epoch, q.after);
         });
       },
-      [&st](atom::cancel, const chunk_query& q) {
-        return st.watch.run<store::chunk_done>(store_query::health, [&] {
-          return st.health->cancel(q.endpoint, q.partition, q.epoch, q.after,
-                                   q.in_flight);
+      [&st](atom::sweep, const store::ending_search& search) {
+        return st.watch.run<store::found_endings>(store_query::upkeep, [&] {
+          return st.health->find_endings(search);
         });
       },
       [&st](atom::tick) { st.upkeep(); },

@@ -50,10 +50,8 @@ void breaker_state::clock(bool held) {
   if (!held)
     rules->note_empty_queue(now());
   turn_to(after_time(of, policy, now()), false);
-  // The partition has not listed its requests in flight, or missed the permit.
-  if ((told.what == permit::mode::stop && !in_flight)
-      || (told.what == permit::mode::trial
-          && now() >= trial_since + reminded_after))
+  // The partition may have missed the permit.
+  if (told.what == permit::mode::trial && now() >= trial_since + reminded_after)
     tell(word());
   if (paused || !rules->probe_due(now()) || saving)
     return;

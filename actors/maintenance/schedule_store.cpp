@@ -38,18 +38,13 @@ struct schedule_store_state {
 
   /// Returns the time until the next step.
   std::chrono::milliseconds step() {
-    const auto outlook = scheduler->look();
-    int most = 0;
-    if (outlook.next_due == std::chrono::milliseconds{0})
-      most = scheduler->release();
-    if (most > 0)
+    const auto next_due = scheduler->next_due().value_or(longest_pause);
+    const int count = next_due.count() == 0 ? scheduler->release() : 0;
+    if (count > 0)
       released();
-    if (outlook.has_expired)
-      most = std::max(most, scheduler->expire());
-    if (most == store::scheduler::chunk)
+    if (count == store::scheduler::chunk)
       return {};
-    return std::clamp(outlook.next_due.value_or(longest_pause), shortest_pause,
-                      longest_pause);
+    return std::clamp(next_due, shortest_pause, longest_pause);
   }
 
   schedule_store_ptr self;

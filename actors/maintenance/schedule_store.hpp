@@ -9,8 +9,8 @@
 
 namespace postrider::actors {
 
-/// Releases scheduled deliveries and ends expired ones, on a connection and a
-/// thread of its own. It checks twice a second, and at the next due time.
+/// Releases scheduled deliveries, on a connection and a thread of its own. It
+/// checks twice a second, and at the next due time.
 using schedule_store_actor = caf::typed_actor<
     // Internal: the next round.
     caf::reacts_to<atom::tick>>;

@@ -99,9 +99,6 @@ bool delivery_intake::divert(const work& what) {
 
 void delivery_intake::turn_away(endpoint_gate& of, const work& what,
                                 admission how) {
-  if (how == admission::cancel)
-    return end_unsent(
-        what, {delivery_state::cancelled, end_reason::endpoint_disabled});
   if (how == admission::back) {
     returned_.push_back(what.row.id);
   } else {

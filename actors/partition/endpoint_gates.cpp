@@ -17,11 +17,10 @@ admission endpoint_gate::admit(const delivery& row) {
     }
     [[fallthrough]];
   case permit::mode::hold:
+  case permit::mode::stop:
     return row.held ? admission::back : admission::hold;
   case permit::mode::park:
     return admission::back;
-  case permit::mode::stop:
-    return admission::cancel;
   }
   return admission::line;
 }

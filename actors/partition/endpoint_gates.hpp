@@ -15,9 +15,9 @@
 
 namespace postrider::actors {
 
-/// What happens to a row that was read: it is queued, returned to the reader,
-/// held or cancelled.
-enum class admission { line, back, hold, cancel };
+/// What happens to a row that was read: it is queued, returned to the reader or
+/// held.
+enum class admission { line, back, hold };
 
 /// An endpoint with traffic, and the latest permit of its circuit breaker.
 struct endpoint_gate {

@@ -26,13 +26,6 @@ void permit_follower::follow(std::int64_t endpoint, const permit& next) {
   if (next.tokens == 0
       && (was != next.what || reopen || next.what == permit::mode::trial))
     change_mode(*of, was);
-  if (next.what == permit::mode::stop) {
-    id_list running;
-    for (const auto& [id, open] : deliveries_)
-      if (open.running && open.what.row.endpoint == endpoint)
-        running.push_back(id);
-    context_.self->send(of->breaker, atom::stop_v, std::move(running));
-  }
   gates_.set_lane(*of, next.tokens);
 }
 

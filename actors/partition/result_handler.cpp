@@ -208,8 +208,6 @@ void result_handler::record(endpoint_gate& of, open_attempt& leader,
       of.word.what == permit::mode::hold || of.word.what == permit::mode::trial;
   const auto size = members_.size();
   for (std::size_t i = 0; i < size; ++i) {
-    if (of.word.what == permit::mode::stop && stays_open(plans_[i]))
-      plans_[i] = {delivery_state::cancelled, end_reason::endpoint_disabled};
     if (holding)
       hold_retry(plans_[i], latest, context_.options.health);
     cancel_withdrawn_retry(plans_[i], latest, members_[i]->what.row);

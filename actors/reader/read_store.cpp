@@ -51,7 +51,9 @@ struct read_store_state {
   endpoint_changes changes(std::int64_t version) {
     if (version < 0)
       return {{}, reader->endpoint_version()};
-    endpoint_changes out{reader->endpoints_since(version, 1'000), version};
+    endpoint_changes out{reader->endpoints_since(version, most_notices),
+                         version};
+    out.more = std::ssize(out.changed) == most_notices;
     for (const auto& one : out.changed)
       out.version = std::max(out.version, one->version);
     // Their versions say nothing of what else has changed.
@@ -59,6 +61,13 @@ struct read_store_state {
       out.changed.push_back(std::move(one));
     tell_locked();
     return out;
+  }
+
+  int end(const store::owner_endings& asked) {
+    const auto ended = reader->end(node, asked);
+    counters->meters.health.trimmed.add(static_cast<std::uint64_t>(
+        std::ranges::count_if(ended, &store::ending::is_surplus)));
+    return static_cast<int>(ended.size());
   }
 
   /// Said when there are some, and when there are none any more.
@@ -74,6 +83,7 @@ struct read_store_state {
   }
 
   store_watch watch;
+  uuid node;
   log_sink log;
   counters_ptr counters;
   std::unique_ptr<store::reader> reader;
@@ -86,6 +96,7 @@ read_store(metered_pointer<read_store_actor, read_store_state> self,
   st.reader = std::make_unique<store::reader>(options.database);
   st.reader->use_secret_keys(options.keys);
   st.watch = {read_store_state::name, options.log, options.counters};
+  st.node = options.node;
   st.log = options.log;
   st.counters = options.counters;
   return {
@@ -130,6 +141,9 @@ read_store(metered_pointer<read_store_actor, read_store_state> self,
       [&st](atom::content, const content_query& q) {
         return st.run<contents>(store_query::content,
                                 [&] { return st.content(q); });
+      },
+      [&st](atom::cancel, const store::owner_endings& asked) {
+        return st.run<int>(store_query::upkeep, [&] { return st.end(asked); });
       },
       [&st](atom::changed, std::int64_t version) {
         return st.run<endpoint_changes>(store_query::content,

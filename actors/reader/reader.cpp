@@ -53,6 +53,7 @@ void reader_state::fresh(const fresh_ptr& what) {
   if (what->made.empty())
     return wake();
   handed.add(what->made);
+  handed.skip_to(ended_upto);
   recent.add(what->events);
   gauge();
   go_on();
@@ -64,14 +65,16 @@ void reader_state::endpoints_changed() {
 }
 
 void reader_state::gate(const gate_change& what) {
+  const auto of = cache.find(what.endpoint);
+  // Otherwise a later row would be numbered before those that are still queued.
+  const bool reread = what.reread || (of && of->stream_sequence);
   // The partition that an endpoint has left no longer decides how it is read.
-  if (const auto to = cache.find(what.endpoint);
-      to && to->group != 0 && to->partition != what.partition)
+  if (of && of->group != 0 && of->partition != what.partition)
     for (const auto id : what.given_back)
       window.leave(id);
   else
     window.set_gate(what.partition, what.endpoint, what.how, what.given_back,
-                    what.unattempted, what.reread);
+                    what.unattempted, reread);
   if (gained.contains(what.partition))
     early.insert_or_assign(what.endpoint, what);
   if (busy)

@@ -12,6 +12,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 namespace postrider::actors {
 
@@ -33,6 +34,8 @@ struct reader_options {
   std::shared_ptr<store::history_watch> history =
       std::make_shared<store::history_watch>(store::history_watch::options{});
   std::shared_ptr<flight_board> flights = std::make_shared<flight_board>();
+  /// Finds the deliveries that are to end without a request.
+  std::optional<health_store_actor> health;
   log_sink log;
   counters_ptr counters;
 };
@@ -43,8 +46,8 @@ void apply_live(const live_options& from, reader_options& to);
 /// Starts the actor that reads ahead for all partitions of the node. One
 /// question to the store is open at a time; which one comes next is decided
 /// by what is known: late rows, new rows, shares with room, due retries,
-/// changed endpoints, the health clock, the slow sweep, and else a cheap look
-/// whether anything was committed at all.
+/// changed endpoints, the health clock, deliveries to end, the slow sweep, and
+/// else a cheap look whether anything was committed at all.
 reader_actor spawn_reader(caf::actor_system& system, reader_options options,
                           read_store_actor store);
 

@@ -70,6 +70,8 @@ void reader_state::saw(const store::new_rows& got) {
   window.saw({got.seen.xmax, got.seen.running, got.seen.next}, got.allocated);
   options.counters->late = window.late_found();
   distributed = got.distributed;
+  if (got.endpoints_version > cache.version())
+    refresh_at = {};
 }
 
 void reader_state::hand_out(delivery_list rows, bool were_read) {
@@ -86,6 +88,13 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
     regated.clear();
     return go_on();
   }
+  if (std::ranges::any_of(rows, [this](const delivery& row) {
+        return row.endpoints_version > cache.version();
+      }))
+    return refresh_and_hand_out(std::move(rows), were_read);
+  const auto moment = now();
+  for (auto& row : rows)
+    age(row, round_began, moment);
   options.counters->meters.read.claimed(rows, options.counters->database_now());
   // Where something was found there will be more.
   if (were_read)
@@ -104,7 +113,7 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
     }
     if (!has_stream_rules(*to))
       return false;
-    postpone(row);
+    postponed.add(row, moment);
     return true;
   });
   const auto screened = rows.size();
@@ -112,6 +121,24 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
   if (unknown.empty())
     std::ranges::copy(take_passable(), std::back_inserter(rows));
   fetch(std::move(rows), screened, std::move(query));
+}
+
+/// The notice of a change can arrive after a delivery that followed the change.
+void reader_state::refresh_and_hand_out(delivery_list rows, bool were_read) {
+  ask(atom::changed_v, cache.version())
+      .then(
+          [this, rows, were_read](const endpoint_changes& got) mutable {
+            answered();
+            take_changes(got);
+            if (!got.more)
+              for (auto& row : rows)
+                row.endpoints_version = 0;
+            hand_out(std::move(rows), were_read);
+          },
+          [this, rows, later = or_later()](const caf::error& fault) {
+            give_back(rows);
+            later(fault);
+          });
 }
 
 void reader_state::fetch(delivery_list rows, std::size_t screened,
@@ -182,6 +209,7 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
     auto to = cache.find(row.endpoint);
     if (to) {
       size_share(window, *to);
+      endings.note_read(*to);
       const auto keep =
           window.assign(row.endpoint, std::hash<std::string>{}(to->tenant));
       auto& left = may.try_emplace(row.endpoint, keep).first->second;
@@ -193,11 +221,20 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
       --left;
     }
     if (i < screened && to && has_stream_rules(*to)) {
-      postpone(row);
+      postponed.add(row, read_at);
       continue;
     }
-    if (i >= screened && !place_in_stream(row, to, got, screen))
-      continue;
+    if (i >= screened) {
+      const auto found = got.places.find(row.id);
+      const auto how = postponed.place(
+          row, *to,
+          found == got.places.end() ? store::stream_place{} : found->second,
+          screen, options.counters->unavailable, read_at);
+      if (how == postponed_rows::placed::awaits_due)
+        due_at = now();
+      if (how != postponed_rows::placed::ready)
+        continue;
+    }
     const auto mark = to ? window.prefetch_mark(row) : 0;
     shares[row.partition].push_back(
         {row, event == got.events.end() ? nullptr : event->second,
@@ -228,8 +265,8 @@ void reader_state::gauge() {
 void reader_state::sleep() {
   auto until = now() + spread(poll, dice);
   // What is overdue waits for room or for the database, not for a moment.
-  for (const auto at :
-       {rows_at, shares_at, due_at, sweep_at, refresh_at, clock_at})
+  for (const auto at : {rows_at, shares_at, due_at, sweep_at, refresh_at,
+                        clock_at, endings.due_at()})
     if (at > now())
       until = std::min(until, at);
   if (armed && armed_for <= until)

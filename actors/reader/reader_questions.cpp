@@ -10,6 +10,7 @@ using namespace std::chrono;
 void reader_state::go_on() {
   if (busy || partitions.empty())
     return;
+  round_began = now();
   if (now() >= doubt_at)
     doubt();
   if (now() >= refresh_at)
@@ -17,6 +18,7 @@ void reader_state::go_on() {
   if (anew || !gained.empty())
     return ask_start();
   tell_gates();
+  search_endings();
   if (take_handed())
     return;
   if (auto range = window.next_late())
@@ -26,14 +28,15 @@ void reader_state::go_on() {
       return fetch(std::move(rows), 0, {});
   // By turns: in a steady flow there is always something new, and what is due
   // or was left out must not wait for its end.
-  for (int tried = 0; tried < 6; ++tried) {
-    turn = (turn + 1) % 6;
+  for (int tried = 0; tried < 7; ++tried) {
+    turn = (turn + 1) % 7;
     if (turn == 0   ? ask_rows()
         : turn == 1 ? ask_shares()
         : turn == 2 ? ask_due()
         : turn == 3 ? ask_due_shares()
         : turn == 4 ? ask_clock()
-                    : ask_sweep())
+        : turn == 5 ? ask_sweep()
+                    : ask_endings())
       return;
   }
   if (woken)
@@ -328,20 +331,81 @@ void reader_state::ask_changes() {
       .then(
           [this](const endpoint_changes& got) {
             answered();
-            refresh_at = now() + options.endpoints_every;
-            for (const auto& one : got.changed)
-              tell_changed(*one);
-            // Of its payload nothing may stay in memory.
-            if (std::any_of(got.changed.begin(), got.changed.end(),
-                            [](const auto& one) { return has_erased(*one); }))
-              recent = {};
-            note_moves(got.changed);
-            for (auto& [partition, changed] : cache.refresh(got))
-              if (const auto to = drivers.find(partition); to != drivers.end())
-                self->send(to->second, atom::endpoints_v, std::move(changed));
+            take_changes(got);
             go_on();
           },
           or_later());
+}
+
+void reader_state::take_changes(const endpoint_changes& got) {
+  refresh_at = got.more ? now() : now() + options.endpoints_every;
+  for (const auto& one : got.changed) {
+    tell_changed(*one);
+    // Of its payload nothing may stay in memory.
+    if (has_erased(*one))
+      recent = {};
+    endings.search_soon();
+  }
+  note_moves(got.changed);
+  for (auto& [partition, changed] : cache.refresh(got))
+    if (const auto to = drivers.find(partition); to != drivers.end())
+      self->send(to->second, atom::endpoints_v, std::move(changed));
+}
+
+/// Endpoints that have joined an order group are in another partition now.
+void reader_state::note_moves(const std::vector<endpoint_ptr>& loaded) {
+  for (const auto& to : loaded) {
+    const auto was = cache.find(to->id);
+    if (!was || to->group == 0 || was->partition == to->partition)
+      continue;
+    window.set_gate(was->partition, to->id, read_gate::hold, {});
+    if (const auto old = drivers.find(was->partition); old != drivers.end())
+      self->send(old->second, atom::endpoints_v, endpoint_list{to});
+  }
+}
+
+void reader_state::search_endings() {
+  if (!options.health)
+    return;
+  auto search = endings.begin_search(partitions, cache.version(), now());
+  if (!search)
+    return;
+  self->request(*options.health, patience, atom::sweep_v, *std::move(search))
+      .then(
+          [this](const store::found_endings& got) {
+            endings.finish_search(got, now());
+            go_on();
+          },
+          // The store actor has logged it.
+          [this](const caf::error&) { endings.finish_search({}, now()); });
+}
+
+// Whatever a driver has, or has not recorded yet, is in the window, and nothing
+// enters the window while this query is open.
+bool reader_state::ask_endings() {
+  store::owner_endings query{endings.take(), {}};
+  for (const auto& row : query.rows)
+    postponed.give_back(row.delivery);
+  std::erase_if(query.rows, [this](const store::ending& row) {
+    return window.contains(row.delivery);
+  });
+  if (query.rows.empty())
+    return false;
+  for (const auto& [partition, driver] : drivers)
+    if (options.flights->is_recovered(partition, driver->id()))
+      query.screened.push_back(partition);
+  ended_upto = std::max(ended_upto, query.rows.back().delivery);
+  handed.skip_to(ended_upto);
+  ask(atom::cancel_v, std::move(query))
+      .then(
+          [this](int ended) {
+            answered();
+            if (ended > 0)
+              endings.search_soon();
+            go_on();
+          },
+          or_later());
+  return true;
 }
 
 void reader_state::tell_changed(const endpoint& what) {

@@ -2,6 +2,8 @@
 
 #include "actors/keeper.hpp"
 #include "actors/reader/endpoint_cache.hpp"
+#include "actors/reader/pending_endings.hpp"
+#include "actors/reader/postponed_rows.hpp"
 #include "actors/reader/reader.hpp"
 #include "actors/reader/recent_events.hpp"
 #include "actors/supervision/metered.hpp"
@@ -20,22 +22,6 @@ namespace postrider::actors {
 
 struct reader_state;
 using reader_ptr = metered_pointer<reader_actor, reader_state>;
-
-/// A row in the prefetch buffer that must wait for an earlier one.
-struct postponed_row {
-  delivery row;
-  time_point since;
-  std::int64_t predecessor = 0; ///< the id of a due row that it waits for
-};
-
-/// What one pass over rows in id order has found so far.
-struct stream_screen {
-  std::map<std::int64_t, std::int64_t> upto; ///< `safe_upto` by endpoint
-  std::set<std::pair<std::int64_t, std::int64_t>> stopped; ///< scope and stream
-};
-
-/// Whether the endpoint's rows go through reader_streams.cpp.
-bool has_stream_rules(const endpoint& to);
 
 /// What the reader knows. reader_questions.cpp decides what to ask the store
 /// next, reader_order.cpp in which order the answers go out.
@@ -111,7 +97,11 @@ struct reader_state {
   std::chrono::milliseconds shortest_poll() const;
   void ask_peek();
   void ask_changes();
+  void take_changes(const endpoint_changes& got);
   void tell_changed(const endpoint& what);
+  void search_endings();
+  /// Ends what was found, except the deliveries that a driver may be sending.
+  bool ask_endings();
 
   // -- the order of what was found -------------------------------------------
   /// For rows of a statement that told nothing of transactions.
@@ -124,6 +114,10 @@ struct reader_state {
   void saw(const store::new_rows& got);
   /// Fetches what the rows need to be sent, then gives them to their drivers.
   void hand_out(delivery_list rows, bool were_read = true);
+  void refresh_and_hand_out(delivery_list rows, bool were_read);
+  delivery_list take_passable() {
+    return postponed.take_passable(options.counters->unavailable, now());
+  }
   /// The rows from `screened` on come from `take_passable`.
   void fetch(delivery_list rows, std::size_t screened, content_query query);
   void distribute(const delivery_list& rows, std::size_t screened,
@@ -133,18 +127,6 @@ struct reader_state {
   void doubt();
   void gauge();
   void sleep();
-
-  // -- order groups and strict streams (reader_streams.cpp) ------------------
-  void postpone(const delivery& row, std::int64_t predecessor = 0);
-  std::int64_t safe_upto(const endpoint& to) const;
-  bool may_pass(const delivery& row, const endpoint& to,
-                stream_screen& screen) const;
-  /// Its endpoint is being read again from an earlier id.
-  bool is_rewound(const delivery& row) const;
-  /// Removes and returns the postponed rows that need not wait any longer.
-  delivery_list take_passable();
-  bool place_in_stream(delivery& row, const endpoint_ptr& to,
-                       const contents& got, stream_screen& screen);
   void note_moves(const std::vector<endpoint_ptr>& loaded);
 
   reader_ptr self;
@@ -163,7 +145,10 @@ struct reader_state {
   handover handed; ///< by the ingester, and not stepped over yet
   recent_events recent;
   endpoint_cache cache;
-  std::map<std::int64_t, postponed_row> postponed; ///< by id
+  postponed_rows postponed{window, cache};
+  pending_endings endings;
+  std::int64_t ended_upto = 0; ///< the highest id that it has ended
+  time_point round_began{};    ///< no row in hand was read before
   sweep_query swept;
   bool distributed = false; ///< the database is on Citus
   time_point rows_at{};
@@ -178,7 +163,7 @@ struct reader_state {
   std::minstd_rand dice{1};
   time_point armed_for{};
   std::uint64_t ticks = 0;
-  int turn = 5; ///< whose turn it was
+  int turn = 6; ///< whose turn it was
   bool armed = false;
   bool busy = false;
   bool woken = false;

@@ -102,7 +102,10 @@ struct root_state {
     pause = milliseconds{100};
     auto& system = self->system();
     const auto& store = options.store;
+    const auto health = watch(
+        spawn_health_store(system, store, options.node.partition.tenants));
     auto reading = options.reader;
+    reading.health = health;
     reading.flights = options.node.partition.flights;
     if (store.database.history)
       reading.history = store.database.history;
@@ -113,11 +116,9 @@ struct root_state {
     std::vector<http_worker_actor> workers;
     for (const auto& senders : options.senders)
       workers.push_back(watch(spawn_http_worker(system, senders)));
-    node = watch(spawn_node_supervisor(
-        system, options.node, watch(spawn_lease_store(system, store)), *reader,
-        watch(
-            spawn_health_store(system, store, options.node.partition.tenants)),
-        std::move(workers)));
+    node = watch(spawn_node_supervisor(system, options.node,
+                                       watch(spawn_lease_store(system, store)),
+                                       *reader, health, std::move(workers)));
     spawn_services();
     // Last, so that the node is not ready before it can accept requests.
     options.store.counters->migrated = true;

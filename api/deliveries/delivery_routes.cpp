@@ -1,6 +1,7 @@
 #include "api/common/views.hpp"
 #include "api/deliveries/delivery_list.hpp"
 #include "api/deliveries/delivery_schemas.hpp"
+#include "api/deliveries/owner_wait.hpp"
 #include "api/deliveries/retry_answers.hpp"
 #include "api/deliveries/status_filter.hpp"
 #include "api/routes.hpp"
@@ -141,21 +142,31 @@ void reset_delivery(call_ptr request) {
                   });
 }
 
+void answer_cancelled(call& of, store::catalog& db, const delivery_ref& id,
+                      bool told) {
+  const auto row = store::find_delivery(db, id);
+  if (!row)
+    return answer(of, no_delivery());
+  answer_json(of, told && row->state != delivery_state::cancelled ? 202 : 200,
+              render(write_delivery, *row));
+}
+
 void cancel_delivery(call_ptr request) {
-  ask_store_by_id(std::move(request), parse_delivery_id, no_delivery,
-                  [](call& of, store::catalog& db, const delivery_ref& id) {
-                    const auto done = cancel(db, id);
-                    if (auto* refused = std::get_if<problem>(&done))
-                      return answer(of, *refused);
-                    const bool told = std::get<bool>(done);
-                    if (told)
-                      of.on->engine.changed();
-                    const auto row = store::find_delivery(db, id);
-                    if (!row)
-                      return answer(of, no_delivery());
-                    answer_json(of, told ? 202 : 200,
-                                render(write_delivery, *row));
-                  });
+  ask_store_by_id(
+      std::move(request), parse_delivery_id, no_delivery,
+      [](call& of, store::catalog& db, const delivery_ref& id) {
+        const auto done = cancel(db, id);
+        if (auto* refused = std::get_if<problem>(&done))
+          return answer(of, *refused);
+        if (!std::get<bool>(done))
+          return answer_cancelled(of, db, id, false);
+        await_owner(
+            of, db,
+            [id](store::catalog& in) { return !store::is_open(in, id); },
+            [id](call& to, store::catalog& in) {
+              answer_cancelled(to, in, id, true);
+            });
+      });
 }
 
 const shape delivery_shown{"Delivery", "", delivery_members()};
@@ -239,9 +250,9 @@ std::vector<route> delivery_routes() {
            .id = "cancel_delivery",
            .summary = "Cancel a delivery",
            .about =
-               "Returns 202 if a node may already have loaded the delivery; "
-               "that node cancels it within about a second. An in-flight "
-               "request is not aborted.",
+               "Waits up to a second for the node that sends the delivery. "
+               "Returns 202 if it is not cancelled by then, usually because "
+               "its request is in flight. That request is not aborted.",
            .statuses = {200, 202},
            .answer = &delivery_shown,
            .refusals = {{409, "wrong_state"}, {409, "too_many_cancelled"}}}},

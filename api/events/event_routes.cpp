@@ -1,5 +1,6 @@
 #include "api/common/list.hpp"
 #include "api/common/views.hpp"
+#include "api/deliveries/owner_wait.hpp"
 #include "api/events/event_name.hpp"
 #include "api/routes.hpp"
 
@@ -79,8 +80,9 @@ void erase_payload(call_ptr request) {
               const auto row = find_event(db, name);
               if (!row || !store::erase_payload(db, row->id))
                 return answer(of, no_event());
-              of.on->engine.changed();
-              answer(of, net::server_response{204, {}, {}});
+              await_erasure(of, db, {row->id}, [](call& to) {
+                answer(to, net::server_response{204, {}, {}});
+              });
             });
 }
 

@@ -1,3 +1,4 @@
+#include "api/deliveries/owner_wait.hpp"
 #include "api/routes.hpp"
 #include "api/svix/body_fields.hpp"
 #include "api/svix/parts.hpp"
@@ -51,8 +52,7 @@ void get_message(call_ptr request) {
 void expunge_message(call_ptr request) {
   with_message(std::move(request), [](call& of, auto& db, const auto& row) {
     store::erase_payload(db, row.id);
-    of.on->engine.changed();
-    answer_no_content(of);
+    await_erasure(of, db, {row.id}, answer_no_content);
   });
 }
 
@@ -66,14 +66,18 @@ void expunge_messages(call_ptr request) {
   with_app(std::move(request), [=](call& of, store::catalog& db, const auto&) {
     json_writer out;
     out.begin_object().key("results").begin_object();
+    std::vector<uuid> events;
     for (const auto& id : std::set(ids->begin(), ids->end())) {
       const auto row = message_named(of, db, id);
       const bool erased = row && store::erase_payload(db, row->id);
+      if (erased)
+        events.push_back(row->id);
       out.key(id).string(erased ? "expunged" : "not-found");
     }
     out.end_object().end_object();
-    of.on->engine.changed();
-    answer_json(of, 200, std::move(out));
+    await_erasure(of, db, events, [out](call& to) mutable {
+      answer_json(to, 200, std::move(out));
+    });
   });
 }
 

@@ -166,12 +166,12 @@ private:
     for (const auto& row : rows)
       ids.push_back(row.event);
     auto events = reader_.events(ids);
-    std::vector<store::handover_queue::ending> ended;
+    std::vector<store::ending> ended;
     std::vector<const delivery*> sent;
     std::vector<ordered_publisher::item> items;
     for (const auto& row : rows)
       if (const auto why = unsendable(row, events[row.event])) {
-        ended.push_back({row, *why});
+        ended.push_back({row.home(), row.id, *why});
         ++report_.dropped;
       } else {
         sent.push_back(&row);
@@ -180,7 +180,9 @@ private:
     publisher_.publish(std::move(items),
                        [&](std::size_t index, const attempt_result& result) {
                          if (result.confirmed) {
-                           ended.push_back({*sent[index]});
+                           ended.push_back({sent[index]->home(),
+                                            sent[index]->id,
+                                            end_reason::drained});
                            ++report_.handed_over;
                          } else {
                            note_failure(*sent[index], result);

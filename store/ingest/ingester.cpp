@@ -14,8 +14,12 @@ namespace postrider::store {
 
 namespace {
 
-constexpr pg::statement ingest_batch{"ingest",
-                                     R"(select status, event, deliveries, made
+// The last column is `delivery::endpoints_version`.
+#define POSTRIDER_INGESTED                                                     \
+  "select status, event, deliveries, made /*plain*/, "                         \
+  "(select coalesce(max(version), 0) from postrider.endpoint) /*end*/"
+
+constexpr pg::statement ingest_batch{"ingest", POSTRIDER_INGESTED R"(
        from postrider.ingest(
          $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
@@ -24,8 +28,7 @@ constexpr pg::statement ingest_batch{"ingest",
        order by ordinal)"};
 
 // The same parameters, and the lighter function for a lone event.
-constexpr pg::statement ingest_one{"ingest_one",
-                                   R"(select status, event, deliveries, made
+constexpr pg::statement ingest_one{"ingest_one", POSTRIDER_INGESTED R"(
        from postrider.ingest_one(
          ($1::text[])[1], ($2::text[])[1], ($3::text[])[1], ($4::bytea[])[1],
          ($5::text[])[1], ($6::bytea[])[1], ($7::text[])[1], ($8::jsonb[])[1],
@@ -33,8 +36,7 @@ constexpr pg::statement ingest_one{"ingest_one",
          ($12::text[])[1], ($13::text[])[1], ($14::timestamptz[])[1],
          $15::bool))"};
 
-constexpr pg::statement ingest_rows{"ingest_rows",
-                                    R"(select status, event, deliveries, made
+constexpr pg::statement ingest_rows{"ingest_rows", POSTRIDER_INGESTED R"(
        from postrider.ingest_rows(
          $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
@@ -42,8 +44,8 @@ constexpr pg::statement ingest_rows{"ingest_rows",
          $15::bool, $16::bool)
        order by ordinal)"};
 
-constexpr pg::statement ingest_scheduled{
-    "ingest_scheduled", R"(select status, event, deliveries, made
+constexpr pg::statement ingest_scheduled{"ingest_scheduled",
+                                         POSTRIDER_INGESTED R"(
        from postrider.ingest_scheduled(
          $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
@@ -51,7 +53,10 @@ constexpr pg::statement ingest_scheduled{
          $15::timestamptz[], $16::timestamptz[])
        order by ordinal)"};
 
+#undef POSTRIDER_INGESTED
+
 constexpr int made_column = 3;
+constexpr int version_column = 4;
 
 bool has_schedule(const new_event& event) {
   return event.deliver_at || event.expires_at;
@@ -149,6 +154,8 @@ public:
           break;
         }
     all.made = made_of(rows.int8s(0, made_column), batch, out);
+    for (auto& one : all.made)
+      one.row.endpoints_version = rows.int8(0, version_column);
     return all;
   }
 

@@ -71,26 +71,6 @@ order by d.id limit $4::int4)",
     every_partition_of_queue, citus::at_home("d", "p"));
 constexpr int handover_page_rows = 1000;
 
-// Deliveries that stay may be blocked behind these.
-constexpr const char* handover_end_sql = R"(
-with ended as (
-  delete from postrider.delivery d
-  using unnest($1::int2[], $2::int8[], $3::text[]) as g(partition, id, reason)
-  where d.partition = any(array[g.partition]) and d.id = g.id
-  returning d.*, g.reason
-), noted as (
-  insert into postrider.attempt (
-    delivery, endpoint, event, duration_ms, partition, number, sent, final,
-    outcome, reason, started_at, sequence)
-  select id, endpoint, event, 0, partition, attempts, false, true,
-         case reason when 'unusable' then 'failed' else 'cancelled' end,
-         reason, now(), sequence
-  from ended
-)
-select distinct endpoint, stream from ended
-where due_at is not null
-  and (select ordering = 'strict' from postrider.endpoint where id = endpoint))";
-
 delivery handover_row(const pqxx::row& from) {
   delivery out;
   out.id = from["id"].as<std::int64_t>();
@@ -163,22 +143,7 @@ std::vector<delivery> handover_queue::next_page() {
 }
 
 void handover_queue::end(std::span<const ending> ended) {
-  std::vector<std::int64_t> partitions;
-  std::vector<std::int64_t> ids;
-  std::vector<std::string> reasons;
-  for (const auto& [row, reason] : ended) {
-    partitions.push_back(row.home());
-    ids.push_back(row.id);
-    reasons.emplace_back(to_string(reason));
-  }
-  link_->run([&](transaction& work) {
-    walk_only(work);
-    for (const auto& stream :
-         work.exec_params(handover_end_sql, number_array(partitions),
-                          number_array(ids), text_array(reasons)))
-      work.exec_params("select postrider.wake_streams($1::int8, $2::int8)",
-                       stream[0].c_str(), stream[1].c_str());
-  });
+  link_->run([&](transaction& work) { end_deliveries(work, ended); });
 }
 
 } // namespace postrider::store

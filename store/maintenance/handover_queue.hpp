@@ -1,8 +1,8 @@
 #pragma once
 
 #include "core/model.hpp"
-#include "core/retry/outcome.hpp"
 #include "store/database.hpp"
+#include "store/queue/endings.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -31,10 +31,6 @@ public:
   /// The next ones by id, in any state; at most 1,000.
   std::vector<delivery> next_page();
 
-  struct ending {
-    delivery row;
-    end_reason reason = end_reason::drained;
-  };
   /// Records them as cancelled. A delivery that has ended already is skipped.
   void end(std::span<const ending> ended);
 

@@ -58,29 +58,6 @@ with slice as materialized (
   returning 1)
 select max(id), count(*)::int4, (select count(*) from changed)::int4 from slice)"};
 
-inline constexpr pg::statement cancel_chunk{"cancel_chunk", R"(
-with slice as materialized (
-  select d.partition, d.id from postrider.delivery d
-  where d.endpoint = $2::int8 and d.id + 0 > $5::int8
-    and d.id <> all($7::int8[])
-  order by d.id + 0 limit $6::int4 /*plain*/ for update skip locked /*end*/
-), gone as (
-  delete from postrider.delivery d using slice
-  where d.partition = any(array[slice.partition]) and d.id = slice.id
-    and exists (select 1 from postrider.partition p
-                where p.id = $3::int2 and p.owner = $1::uuid
-                  and p.epoch = $4::int8)
-  returning d.*
-), noted as (
-  insert into postrider.attempt (
-    delivery, endpoint, event, duration_ms, partition, number, sent, final,
-    outcome, reason, started_at)
-  select id, endpoint, event, 0, partition, attempts, false, true,
-         'cancelled', 'endpoint_disabled', now()
-  from gone
-  returning 1)
-select max(id), count(*)::int4, (select count(*) from noted)::int4 from slice)"};
-
 inline constexpr pg::statement store_bottlenecks{"store_bottlenecks", R"(
 with stale as (
   delete from postrider.node_bottleneck where node in (
@@ -95,8 +72,6 @@ on conflict (node) do update
 
 inline constexpr pg::statement rescue_held{"rescue_held",
                                            "select postrider.rescue_held()"};
-inline constexpr pg::statement trim_held{
-    "trim_held", "select postrider.trim_held($1::int4)"};
 inline constexpr pg::statement tenant_limits{"tenant_limits", R"(
 select id, max_in_flight, rate from postrider.tenant
 where max_in_flight is not null or rate is not null)"};

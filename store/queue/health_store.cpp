@@ -1,5 +1,6 @@
 #include "store/queue/health_store.hpp"
 
+#include "store/queue/ending_finder.hpp"
 #include "store/queue/health_statements.hpp"
 
 #include <utility>
@@ -32,13 +33,6 @@ pg::params params_of(const health_move& one, const uuid& node) {
   return out;
 }
 
-pg::array ids_of(std::span<const std::int64_t> ids) {
-  pg::array out{pg::type::int8};
-  for (const auto id : ids)
-    out.int8(id);
-  return out;
-}
-
 chunk_done read_chunk(const pg::rows& from, std::int64_t after) {
   chunk_done out;
   out.upto = from.null(0, 0) ? after : from.int8(0, 0);
@@ -57,16 +51,9 @@ public:
               .settings = statements::health_settings()}},
         node{who} {}
 
-  pg::params where(std::int64_t endpoint, std::uint16_t partition,
-                   std::int64_t epoch, std::int64_t after) const {
-    pg::params out;
-    out.id(node).int8(endpoint).int2(static_cast<std::int16_t>(partition));
-    out.int8(epoch).int8(after).int4(chunk);
-    return out;
-  }
-
   pg::connection link;
   uuid node;
+  ending_finder endings{link};
 };
 
 health_store::health_store(database where, uuid node)
@@ -90,34 +77,19 @@ health_record health_store::record(std::int64_t endpoint) {
 
 chunk_done health_store::hold(std::int64_t endpoint, std::uint16_t partition,
                               std::int64_t epoch, std::int64_t after) {
-  return read_chunk(
-      impl_->link.run(statements::hold_chunk,
-                      impl_->where(endpoint, partition, epoch, after)),
-      after);
+  pg::params given;
+  given.id(impl_->node).int8(endpoint);
+  given.int2(static_cast<std::int16_t>(partition));
+  given.int8(epoch).int8(after).int4(chunk);
+  return read_chunk(impl_->link.run(statements::hold_chunk, given), after);
 }
 
-chunk_done health_store::cancel(std::int64_t endpoint, std::uint16_t partition,
-                                std::int64_t epoch, std::int64_t after,
-                                std::span<const std::int64_t> in_flight) {
-  auto given = impl_->where(endpoint, partition, epoch, after);
-  auto without = ids_of(in_flight);
-  given.add(without);
-  return read_chunk(impl_->link.run(statements::cancel_chunk, given), after);
+found_endings health_store::find_endings(const ending_search& search) {
+  return impl_->endings.find(search);
 }
 
-std::pair<int, int> health_store::upkeep() {
-  const auto freed = impl_->link.run(statements::rescue_held, {}).int4(0, 0);
-  int ended = 0;
-  // As long as it goes on, but not for ever: the next round comes soon.
-  for (int round = 0; round < 50; ++round) {
-    const auto some =
-        impl_->link.run(statements::trim_held, pg::params{}.int4(chunk))
-            .int4(0, 0);
-    ended += some;
-    if (some == 0)
-      break;
-  }
-  return {ended, freed};
+int health_store::rescue_held() {
+  return impl_->link.run(statements::rescue_held, {}).int4(0, 0);
 }
 
 void health_store::store_bottlenecks(const bottlenecks& current) {

@@ -3,12 +3,12 @@
 #include "core/limits/bottleneck_board.hpp"
 #include "core/model.hpp"
 #include "store/database.hpp"
+#include "store/queue/endings.hpp"
 
 #include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -68,16 +68,12 @@ public:
   chunk_done hold(std::int64_t endpoint, std::uint16_t partition,
                   std::int64_t epoch, std::int64_t after);
 
-  /// Ends a chunk of what is open for a disabled endpoint as cancelled, but
-  /// for `in_flight`, whose outcomes come by themselves.
-  chunk_done cancel(std::int64_t endpoint, std::uint16_t partition,
-                    std::int64_t epoch, std::int64_t after,
-                    std::span<const std::int64_t> in_flight);
+  /// See `ending_finder`.
+  found_endings find_endings(const ending_search& search);
 
-  /// The upkeep of what is held, for all endpoints: frees what nobody means to
-  /// hold, ends what is too old or too much. Returns how many deliveries ended
-  /// and how many endpoints were freed.
-  std::pair<int, int> upkeep();
+  /// Releases held deliveries whose endpoint holds none, on any node. Returns
+  /// the number of endpoints.
+  int rescue_held();
 
   /// Replaces this node's sample, and deletes those older than an hour.
   void store_bottlenecks(const bottlenecks& current);

@@ -16,13 +16,13 @@ namespace {
 constexpr int id_column = 0;
 constexpr int now_column = 10;
 // Behind the columns of a delivery in `statements::read`.
-constexpr int allocated_column = 14;
-constexpr int snapshot_column = 15;
-constexpr int next_column = 16;
+constexpr int allocated_column = 15;
+constexpr int snapshot_column = 16;
+constexpr int next_column = 17;
 // The same place in `statements::sweep` and `statements::read_lagging`.
-constexpr int walked_column = 14;
-constexpr int owner_column = 14;
-constexpr int share_column = 15;
+constexpr int walked_column = 15;
+constexpr int owner_column = 15;
+constexpr int share_column = 16;
 
 constexpr auto infinity = std::numeric_limits<std::int64_t>::max();
 
@@ -101,6 +101,7 @@ delivery read_delivery(const pg::rows& from, int row) {
       std::chrono::milliseconds{(from.micros(row, 8) - now) / 1000},
       std::chrono::years{100}); // the deadline may be 'infinity'
   out.location = from.tid(row, 13);
+  out.endpoints_version = from.int8(row, 14);
   const auto rare = from.int8s(row, 12);
   if (!rare.empty()) {
     out.scheduled_as = rare[5];
@@ -158,6 +159,7 @@ reader::impl::position reader::impl::peek() {
   out.ids.allocated = found.int8(0, 0);
   expect_rising(out.ids.allocated);
   out.ids.distributed = link.distributed();
+  out.ids.endpoints_version = found.int8(0, 4);
   out.ids.seen = parse_snapshot(out.snapshot);
   set_next(out.ids.seen, found.int4(0, 2));
   return out;
@@ -337,6 +339,27 @@ swept_rows reader::sweep(std::uint16_t partition, std::int64_t after,
   for (int row = 0; row < found.size(); ++row)
     if (!found.null(row, walked_column))
       out.upto = found.int8(row, walked_column);
+  return out;
+}
+
+std::vector<ending> reader::end(const uuid& node, const owner_endings& asked) {
+  pg::array partitions{pg::type::int2};
+  pg::array ids{pg::type::int8};
+  pg::array reasons{pg::type::text};
+  for (const auto& row : asked.rows) {
+    partitions.int2(static_cast<std::int16_t>(row.partition));
+    ids.int8(row.delivery);
+    reasons.bytes(to_string(row.reason));
+  }
+  auto screened = array_of(asked.screened);
+  pg::params given;
+  given.add(partitions).add(ids).add(reasons).id(node).add(screened);
+  auto ended = impl_->writer.run(statements::end_as_owner, given).int8s(0, 0);
+  std::ranges::sort(ended);
+  auto out = asked.rows;
+  std::erase_if(out, [&](const ending& row) {
+    return !std::ranges::binary_search(ended, row.delivery);
+  });
   return out;
 }
 

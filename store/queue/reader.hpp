@@ -2,6 +2,7 @@
 
 #include "core/model.hpp"
 #include "store/database.hpp"
+#include "store/queue/endings.hpp"
 #include "store/secrets/sealing.hpp"
 
 #include <chrono>
@@ -33,6 +34,7 @@ struct new_rows {
   std::int64_t allocated = 0;
   std::vector<delivery> rows; ///< by id
   bool distributed = false;   ///< the database is on Citus
+  std::int64_t endpoints_version = 0; ///< the highest; 0 if it was not read
 };
 
 /// The share of one endpoint that lags behind the node's cursor.
@@ -85,7 +87,7 @@ struct stream_place {
 using stream_places = std::unordered_map<std::int64_t, stream_place>;
 
 /// Set-based reads of the hot table, on a connection of its own with the plan
-/// pinned to ordered index walks. Only `places` writes or locks. Throws
+/// pinned to ordered index walks. Only `places` and `end` write or lock. Throws
 /// `error`; not thread-safe. After a throw the next call connects again.
 class reader {
 public:
@@ -142,6 +144,10 @@ public:
   /// Numbers the rows that need it, on a second connection, and finds their
   /// predecessors.
   stream_places places(std::span<const stream_row> rows);
+
+  /// Ends those that still have their reason, on the second connection, and
+  /// returns them.
+  std::vector<ending> end(const uuid& node, const owner_endings& asked);
 
   /// The `sequence_offset` of each, by id.
   std::unordered_map<std::int64_t, std::int64_t>

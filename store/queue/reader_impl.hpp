@@ -37,7 +37,7 @@ public:
   void expect_rising(std::int64_t allocated);
 
   pg::connection link;
-  pg::connection writer;    ///< opened only for sequence numbers
+  pg::connection writer; ///< opened only for sequence numbers and endings
   citus::workers workers;
   std::uint64_t opened = 0; ///< as of the last start
   std::int64_t highest_allocated = 0;

@@ -15,18 +15,20 @@ void number(pg::connection& link, std::span<const stream_row> rows,
   pg::array ids{pg::type::int8};
   pg::array scopes{pg::type::int8};
   pg::array streams{pg::type::int8};
+  pg::array endpoints{pg::type::int8};
   for (const auto& one : rows)
     if (one.numbered && one.row.sequence == 0) {
       partitions.int2(static_cast<std::int16_t>(one.row.home()));
       ids.int8(one.row.id);
       scopes.int8(one.scope);
       streams.int8(one.row.stream);
+      endpoints.int8(one.row.endpoint);
     }
   if (ids.size() == 0)
     return;
-  const auto found =
-      link.run(statements::number_deliveries,
-               pg::params{}.add(partitions).add(ids).add(scopes).add(streams));
+  pg::params given;
+  given.add(partitions).add(ids).add(scopes).add(streams).add(endpoints);
+  const auto found = link.run(statements::number_deliveries, given);
   for (int row = 0; row < found.size(); ++row)
     out[found.int8(row, 0)] = {found.int8(row, 1), found.int8(row, 2)};
   if (const auto& history = link.where().history; history && found.size() > 0)

@@ -15,6 +15,8 @@
 // used, and the fence of the settlement decides then. A test explains their
 // plans.
 
+// Citus workers have no `endpoint` table, so there every read asks for a
+// refresh.
 #define POSTRIDER_DELIVERY_COLUMNS                                             \
   "d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts, "             \
   "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried, "      \
@@ -25,11 +27,12 @@
   "(d.overtaken is true)::int, coalesce(d.sequence, 0), "                      \
   "coalesce(d.stream_order, 0), coalesce(d.scheduled_as, 0), "                 \
   "coalesce(postrider.epoch_ms(d.scheduled_for), 0) * 1000] end, "             \
-  "/*plain*/ d.ctid /*end*/ /*citus: '(0,0)'::tid */"
+  "/*plain*/ d.ctid, (select coalesce(max(version), 0) from "                  \
+  "postrider.endpoint) /*end*/ /*citus: '(0,0)'::tid, 9223372036854775807 */"
 #define POSTRIDER_NO_DELIVERY                                                  \
   "null::int8, null::int2, null::int8, null::uuid, null::int8, null::int2, "   \
   "null::int2, null::int4, null::timestamptz, null::timestamptz, now(), "      \
-  "null::bool, null::int8[], null::tid"
+  "null::bool, null::int8[], null::tid, null::int8"
 // Selecting last_value from the sequence takes no lock, and can return a value
 // 32 ahead while nextval writes its WAL record. The cursor would then pass ids
 // that a later transaction gets.
@@ -71,9 +74,10 @@ inline std::vector<std::string> reader_settings() {
 
 /// One row: the highest id given out, the snapshot, and the transaction id that
 /// comes next (`age` counts to it), read after the snapshot was taken; then the
-/// time.
-inline constexpr pg::statement peek{"peek",
-                                    "select " POSTRIDER_POSITION ", now()"};
+/// time and the highest endpoint version.
+inline constexpr pg::statement peek{
+    "peek", "select " POSTRIDER_POSITION ", now(), "
+            "(select coalesce(max(version), 0) from postrider.endpoint)"};
 
 /// The row of `peek`, under the same snapshot as the rows behind it.
 inline const std::string read_sql = fmt::format(
@@ -217,6 +221,10 @@ cross join lateral (
     citus::per_partition("unnest($1::int2[]) as w(partition)", "w"),
     citus::at_home("q", "w"));
 inline const pg::statement start_of{"start_of", start_of_sql.c_str()};
+
+inline constexpr pg::statement end_as_owner{"end_as_owner", R"(
+select postrider.end_deliveries($1::int2[], $2::int8[], $3::text[], $4::uuid,
+                                $5::int2[]))"};
 
 inline constexpr pg::statement await_commits{
     "await_commits", "select postrider.await_commits()"};

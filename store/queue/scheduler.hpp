@@ -10,9 +10,9 @@ namespace postrider::store {
 
 class session;
 
-/// Queues scheduled deliveries when they are due and ends those past their
-/// event's `expires_at`, by the database's clock. Any number of nodes may call
-/// it at once. Each change is one statement, so a stalled caller holds no lock.
+/// Queues scheduled deliveries when they are due, by the database's clock. Any
+/// number of nodes may call it at once. Each change is one statement, so a
+/// stalled caller holds no lock.
 /// Throws `error`; not thread-safe.
 class scheduler {
 public:
@@ -22,18 +22,11 @@ public:
   explicit scheduler(database where);
   ~scheduler();
 
-  struct outlook {
-    /// Until the next scheduled delivery is due; zero if one is.
-    std::optional<std::chrono::milliseconds> next_due;
-    bool has_expired = false;
-  };
-  /// Two index lookups; writes nothing.
-  outlook look();
+  /// Until the next scheduled delivery is due; zero if one is.
+  std::optional<std::chrono::milliseconds> next_due();
 
   /// How many left the schedule; 0 while another node is releasing.
   int release();
-  /// How many ended.
-  int expire();
 
 private:
   std::unique_ptr<session> link_;

@@ -123,6 +123,8 @@ inline const pg::statement pack_by_address{"pack_by_address",
 /// word later holds what is queued after it. A retry for an endpoint that was
 /// deleted meanwhile is due at once, to end as cancelled.
 ///
+/// The response to a request with an erased payload is not stored.
+///
 /// Strict streams advance in the same transaction, once all rows are written.
 /// Each gap timeout adds -1 to the result. The update uses only `given` and
 /// immutable functions, as Citus requires.
@@ -142,6 +144,10 @@ with given as materialized (
          case when g.step <> 'forward' then g.partition
               else (select e.partition from postrider.endpoint e
                     where e.id = g.target) end as new_owner,
+         g.response is not null and exists (
+           select from postrider.endpoint e
+           where e.id = g.target and -g.delivery = any(e.withdrawn) offset 0)
+           as erased,
          now() as moment
   from unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
               $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::int8[],
@@ -192,8 +198,10 @@ with given as materialized (
     endpoint_version, sequence)
   select delivery, endpoint, event, duration_ms, home, attempts, status,
          sent, ended, outcome, reason, error,
-         now() - ago_ms * interval '1 ms', $2::text, response, version,
-         sequence
+         now() - ago_ms * interval '1 ms', $2::text,
+         case when (target, ago_ms) not in (select target, ago_ms from given
+                                            where erased) then response end,
+         version, sequence
   from hit where ended or sent
 ), news as (
   select postrider.tell_exhausted(

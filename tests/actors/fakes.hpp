@@ -270,7 +270,8 @@ fake_reader(actors::reader_actor::pointer self, reader_record* seen) {
 struct health_world {
   std::vector<store::health_move> moves;
   std::vector<actors::chunk_query> held;
-  std::vector<actors::chunk_query> cancelled;
+  std::vector<store::ending_search> searches;
+  std::vector<store::ending> endings; ///< what each search finds
   std::int64_t revision = 100;
   bool away = false;
   /// What is on record instead of what the next move brings.
@@ -311,8 +312,9 @@ fake_health_store(actors::health_store_actor::pointer self,
       [=](atom::hold, const actors::chunk_query& q) {
         return chunk(world->held, q);
       },
-      [=](atom::cancel, const actors::chunk_query& q) {
-        return chunk(world->cancelled, q);
+      [=](atom::sweep, const store::ending_search& search) {
+        world->searches.push_back(search);
+        return store::found_endings{world->endings};
       },
       [](atom::tick) {},
       [](atom::again) {},

@@ -64,7 +64,6 @@ public:
   // -- health (store/health_store) -------------------------------------------
   actors::moved move(const asker& by, const store::health_move& what);
   store::chunk_done hold(const asker& by, const actors::chunk_query& q);
-  store::chunk_done cancel(const asker& by, const actors::chunk_query& q);
   /// What an operator does: pauses an endpoint, or lets it go on.
   void operate(std::int64_t endpoint, bool pause);
   bool paused(std::int64_t endpoint) const;

@@ -106,12 +106,6 @@ store::chunk_done model_database::hold(const asker& by,
   return out;
 }
 
-store::chunk_done model_database::cancel(const asker&,
-                                         const actors::chunk_query& q) {
-  // No endpoint is ever disabled here.
-  return {q.after, 0, true};
-}
-
 void model_database::operate(std::int64_t endpoint, bool pause) {
   tick();
   auto& row = health_[endpoint];

@@ -116,6 +116,7 @@ reads(linked_ptr<actors::read_store_actor> self, store_site at) {
       [=](atom::content, const actors::content_query& q) {
         return ask(self, "content", [=] { return to->content(at.who, q); });
       },
+      [](atom::cancel, const store::owner_endings&) { return 0; },
       [=](atom::changed, std::int64_t version) {
         return ask(self, "changed",
                    [=] { return to->changes(at.who, version); });
@@ -156,9 +157,9 @@ health_keeper(linked_ptr<actors::health_store_actor> self, store_site at) {
         hear();
         return ask(self, "hold", [=] { return to->hold(at.who, q); });
       },
-      [=](atom::cancel, const actors::chunk_query& q) {
-        hear();
-        return ask(self, "cancel", [=] { return to->cancel(at.who, q); });
+      // No delivery is cancelled or expires here.
+      [](atom::sweep, const store::ending_search&) {
+        return store::found_endings{};
       },
       [](atom::tick) {},
       [](atom::again) {},

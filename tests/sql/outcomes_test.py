@@ -69,7 +69,6 @@ class Outcomes(unittest.TestCase):
         evicted = self.publish("held")
         self.publish("held")
         sql(self.db, "update postrider.endpoint_health set held_max = 1")
-        sql(self.db, "select postrider.trim_held(10)")  # as nodes do in time
         self.reach("failed", expired)
         self.reach("cancelled", evicted)
         self.post(held + "/resume")
@@ -143,7 +142,6 @@ class Outcomes(unittest.TestCase):
         delivery = self.publish("a")
         self.reach("held", delivery)
         sql(self.db, "update postrider.delivery set deadline = now()")
-        sql(self.db, "select postrider.trim_held(10)")
         self.expect(1, lambda: len(self.received))
         notice = json.loads(self.received[0].body)
         self.assertEqual(

@@ -17,6 +17,7 @@ postrider_test(store_engine_test UNITE LABEL pg
     catalog/catalog_dead_letters_test.cpp catalog/catalog_filters_test.cpp
     catalog/catalog_events_test.cpp catalog/catalog_health_test.cpp catalog/catalog_retry_test.cpp
     catalog/catalog_keys_test.cpp catalog/catalog_secrets_test.cpp maintenance/replay_test.cpp
+    queue/endings_test.cpp
     queue/health_store_test.cpp maintenance/inspection_test.cpp queue/leases_test.cpp
     queue/lease_race_test.cpp catalog/list_scans_test.cpp
     queue/listener_test.cpp

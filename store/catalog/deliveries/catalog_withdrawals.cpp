@@ -9,21 +9,23 @@
 #include "store/error.hpp"
 #include "store/queue/packs.hpp"
 
+#include <array>
+
 namespace postrider::store {
 
 namespace {
 
 // Scheduled, open, ended, or not there.
 const std::string find_delivery_sql = R"(
-select f.event, f.open, f.scheduled, e.tenant from (
-  select event, endpoint, true as open, true as scheduled
+select f.event, f.open, e.tenant from (
+  select event, endpoint, true as open
   from postrider.scheduled_delivery
   where partition = $1::int2 and id = $2::int8
   union all
-  select event, endpoint, true, false from postrider.delivery
+  select event, endpoint, true from postrider.delivery
   where partition = $1::int2 and id = $2::int8
   union all
-  select event, endpoint, false, false
+  select event, endpoint, false
   from )" + packs::attempts_of("$2::int8")
                                       + R"( a
   where partition = $1::int2 and final
@@ -49,10 +51,13 @@ where partition = any(array(select id from postrider.partition))
                      where event = $1::uuid))
   and event = $1::uuid)";
 
-// A receiver may have said it back.
-constexpr const char* responses_sql = R"(
-update postrider.attempt set response = null
-where delivery = any($1::int8[]) and response is not null)";
+constexpr const char* scheduled_of_event_sql = R"(
+select partition, id from postrider.scheduled_delivery
+where id between $2::int8 and $3::int8 and event = $1::uuid)";
+
+constexpr const char* delivery_range_sql = R"(
+select coalesce(first_delivery, 0), coalesce(last_delivery, 0)
+from postrider.event where id = $1::uuid)";
 
 const std::string all_sql =
     "select delivery, endpoint from "
@@ -77,17 +82,45 @@ withdrawal_answer cancel_row(transaction& work, const author& by,
     return withdrawal_answer::not_found;
   if (!found[0]["open"].as<bool>())
     return withdrawal_answer::wrong_state;
-  withdrawn done;
-  if (found[0]["scheduled"].as<bool>())
-    done.ended = cancel_scheduled(work, text_of(found[0]["event"]), key.id,
-                                  key.id, end_reason::withdrawn);
-  else
-    done = withdraw(work, {key.partition}, {key.id}, end_reason::withdrawn);
+  const auto done = withdraw(
+      work, std::array{ending{key.partition, key.id, end_reason::withdrawn}});
   if (done.ended + done.told == 0)
     return withdrawal_answer::wrong_state;
   note(work, by, "delivery.cancelled", delivery_public_id(id),
        text_of(found[0]["tenant"]), {});
   return done.ended > 0 ? withdrawal_answer::done : withdrawal_answer::told;
+}
+
+pqxx::result open_deliveries_of(transaction& work, const std::string& event,
+                                std::int64_t first, std::int64_t last) {
+  return work.exec_params(open_sql, event, first, last);
+}
+
+/// Erases the responses to all deliveries of an event, and returns those.
+pqxx::result erase_responses_of(transaction& work, const std::string& event,
+                                std::int64_t first, std::int64_t last) {
+  auto had = work.exec_params(all_sql, event, first, last);
+  std::vector<std::int64_t> all;
+  for (const auto& row : had)
+    all.push_back(row["delivery"].as<std::int64_t>());
+  work.exec_params("select postrider.erase_responses($1::int8[])",
+                   number_array(all));
+  return had;
+}
+
+/// Whether `job(work, id, first, last)` returns rows for the event's
+/// deliveries.
+template <class Job>
+bool with_delivery_range(catalog& db, const uuid& event, Job job) {
+  return db.state().link.run([&](transaction& work) {
+    work.exec0("set local enable_seqscan = off");
+    const auto id = to_string(event);
+    const auto range = work.exec_params(delivery_range_sql, id);
+    return !range.empty()
+           && !job(work, id, range[0][0].as<std::int64_t>(),
+                   range[0][1].as<std::int64_t>())
+                   .empty();
+  });
 }
 
 } // namespace
@@ -103,6 +136,16 @@ withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
   });
 }
 
+bool is_open(catalog& db, const delivery_ref& id) {
+  return db.state().link.run([&](transaction& work) {
+    const auto key = current_ref(work, id);
+    return !work.exec_params("select from postrider.delivery "
+                             "where partition = $1::int2 and id = $2::int8",
+                             int{key.partition}, key.id)
+                .empty();
+  });
+}
+
 std::optional<std::string> erase_event(transaction& work,
                                        const std::string& id) {
   work.exec0("set local enable_seqscan = off");
@@ -111,22 +154,12 @@ std::optional<std::string> erase_event(transaction& work,
     return std::nullopt;
   const auto first = erased[0]["first"].as<std::int64_t>();
   const auto last = erased[0]["last"].as<std::int64_t>();
-  cancel_scheduled(work, id, first, last, end_reason::payload_erased);
-  std::vector<std::int64_t> partitions;
-  std::vector<std::int64_t> open;
-  for (const auto& row : work.exec_params(open_sql, id, first, last)) {
-    partitions.push_back(row["partition"].as<std::int64_t>());
-    open.push_back(row["id"].as<std::int64_t>());
-  }
-  withdraw(work, partitions, open, end_reason::payload_erased);
-  std::vector<std::int64_t> all;
-  const auto had = work.exec_params(all_sql, id, first, last);
-  for (const auto& row : had)
-    all.push_back(row["delivery"].as<std::int64_t>());
-  work.exec_params0(responses_sql, number_array(all));
-  if (!had.empty())
+  for (const auto* sql : {scheduled_of_event_sql, open_sql})
+    withdraw(work, endings_of(work.exec_params(sql, id, first, last),
+                              end_reason::payload_erased));
+  if (const auto had = erase_responses_of(work, id, first, last); !had.empty())
     work.exec_params0(mark_sql, had[0]["endpoint"].as<std::int64_t>(),
-                      -all.front());
+                      -had[0]["delivery"].as<std::int64_t>());
   return text_of(erased[0]["tenant"]);
 }
 
@@ -143,6 +176,14 @@ bool erase_payload(catalog& db, const uuid& event) {
          *tenant, {});
     return true;
   });
+}
+
+bool has_open_deliveries(catalog& db, const uuid& event) {
+  return with_delivery_range(db, event, open_deliveries_of);
+}
+
+void erase_responses(catalog& db, const uuid& event) {
+  with_delivery_range(db, event, erase_responses_of);
 }
 
 void erase_response(catalog& db, const attempt_row& attempt) {

@@ -89,5 +89,7 @@ retry_answer reset_delivery(catalog& db, const delivery_ref& id);
 /// Ends an open one as cancelled. `conflict` when too many of its endpoint
 /// are left to a node already.
 withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id);
+/// Whether it is in the queue: neither scheduled nor finished.
+bool is_open(catalog& db, const delivery_ref& id);
 
 } // namespace postrider::store

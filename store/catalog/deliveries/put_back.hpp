@@ -11,8 +11,8 @@ namespace postrider::store {
 /// make; the delivery competes as a retry that is due, since the readers'
 /// cursors have passed its id. Those of a disabled endpoint stay as they are.
 ///
-/// A cancellation that was left to a node is revoked. That delivery is due
-/// after the node has reread the endpoint, or it would be cancelled again.
+/// A cancellation that was left to a node is revoked. An older node needs time
+/// to reread the endpoint, or it would cancel the delivery again.
 ///
 /// Nothing is put back before its event's `deliver_at`. An `expires_at` that
 /// has passed no longer applies.
@@ -23,7 +23,9 @@ inline std::string put_back(std::string_view which, bool reset = false) {
       reset ? "-greatest(a.number + 1, 1)" : "greatest(a.number + 1, 1) + 3";
   const std::string highest = reset ? "32667" : "32764";
   return R"(
-with restored as (
+with older as materialized (
+  select postrider.older_node('owner_endings') is not null
+), restored as (
 insert into postrider.delivery (
   id, endpoint, stream, deadline, due_at, event, size, partition, attempts,
   max_attempts, state, sequence, scheduled_as, scheduled_for, expires)
@@ -31,8 +33,8 @@ select a.delivery, a.endpoint,
        postrider.stream_of(e.ordering_key, v.ordering_key, v.headers, v.payload),
        least(now() + e.max_age,
              case when v.expires_at > now() then v.expires_at end),
-       case when a.delivery = any(e.withdrawn) then now() + interval '2 s'
-            else now() end,
+       case when a.delivery = any(e.withdrawn) and (table older)
+            then now() + interval '2 s' else now() end,
        a.event, octet_length(v.payload), a.partition,
        greatest(a.number + 1, 1), )"
          + limit + R"(, 'retrying',

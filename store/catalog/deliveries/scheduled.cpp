@@ -16,23 +16,6 @@ constexpr const char* scheduled_row_sql = R"(
 select event from postrider.scheduled_delivery
 where id = $1::int8 and partition = $2::int4)";
 
-/// Ends the rows that `which` selects, with the reason $1.
-std::string cancel_statement(std::string_view which) {
-  return fmt::format(R"(
-with ended as (
-  delete from postrider.scheduled_delivery where {} returning *
-), noted as (
-  insert into postrider.attempt (
-    delivery, endpoint, event, duration_ms, partition, number, sent, final,
-    outcome, reason, started_at)
-  select id, endpoint, event, 0, partition, 0, false, true, 'cancelled', $1,
-         now()
-  from ended
-)
-select count(*), coalesce(max(id), 0) from ended)",
-                     which);
-}
-
 } // namespace
 
 delivery_ref current_ref(transaction& work, const delivery_ref& id) {
@@ -55,30 +38,6 @@ bool is_scheduled(transaction& work, const delivery_ref& id) {
   const auto rows =
       work.exec_params(scheduled_row_sql, id.id, int{id.partition});
   return !rows.empty() && salt_of(id_of(rows[0][0])) == id.salt;
-}
-
-int cancel_scheduled(transaction& work, const std::string& event,
-                     std::int64_t first, std::int64_t last, end_reason why) {
-  return work
-      .exec_params1(
-          cancel_statement(
-              "id between $2::int8 and $3::int8 and event = $4::uuid"),
-          std::string{to_string(why)}, first, last, event)[0]
-      .as<int>();
-}
-
-std::int64_t cancel_scheduled_of(transaction& work, std::int64_t endpoint,
-                                 std::int64_t after, int limit) {
-  // A locked row is being released, which cancels it too.
-  constexpr const char* chunk_of_endpoint = R"(id = any(array(
-    select id from postrider.scheduled_delivery
-    where endpoint = $2::int8 and id + 0 > $3::int8
-    order by id + 0 limit $4::int4 for update skip locked)))";
-  return work
-      .exec_params1(cancel_statement(chunk_of_endpoint),
-                    std::string{to_string(end_reason::endpoint_deleted)},
-                    endpoint, after, limit)[1]
-      .as<std::int64_t>();
 }
 
 } // namespace postrider::store

@@ -1,10 +1,8 @@
 #pragma once
 
 #include "core/public_id.hpp"
-#include "core/retry/outcome.hpp"
 #include "store/pg/transaction.hpp"
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -23,15 +21,5 @@ std::string scheduled_as_of(std::string_view alias, std::string_view id);
 
 /// Whether this delivery is in the schedule.
 bool is_scheduled(transaction& work, const delivery_ref& id);
-
-/// Cancels an event's scheduled deliveries with ids from `first` to `last`, and
-/// returns how many. Waits for a release that has taken one, which then wins.
-int cancel_scheduled(transaction& work, const std::string& event,
-                     std::int64_t first, std::int64_t last, end_reason why);
-
-/// Cancels up to `limit` scheduled deliveries of a deleted endpoint with ids
-/// above `after`. Returns the highest of them, or 0.
-std::int64_t cancel_scheduled_of(transaction& work, std::int64_t endpoint,
-                                 std::int64_t after, int limit);
 
 } // namespace postrider::store

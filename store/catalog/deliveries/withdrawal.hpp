@@ -1,22 +1,20 @@
 #pragma once
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/queue/endings.hpp"
 
-#include <cstdint>
-#include <vector>
+#include <span>
 
 namespace postrider::store {
 
-/// Ends open deliveries, each on record with this reason, in the caller's
-/// transaction. What a node may have at hand is left to it: it ends what it has
-/// not begun, and tries nothing again.
+/// Ends open deliveries in the caller's transaction. Those that a node may be
+/// sending are listed in their endpoint's `withdrawn` instead: the owner ends
+/// them, and retries none that is in flight.
 struct withdrawn {
   int ended = 0;
   int told = 0; ///< left to a node
 };
 /// `conflict` when an endpoint has too many of those already.
-withdrawn withdraw(transaction& work,
-                   const std::vector<std::int64_t>& partitions,
-                   const std::vector<std::int64_t>& deliveries, end_reason why);
+withdrawn withdraw(transaction& work, std::span<const ending> rows);
 
 } // namespace postrider::store

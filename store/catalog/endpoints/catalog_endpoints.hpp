@@ -42,7 +42,6 @@ void note_endpoint(transaction& work, const author& by, std::string_view action,
 struct deleted_endpoint {
   uuid id;
   std::int64_t key = 0;
-  int partition = 0;
 };
 /// Marks those with these keys deleted, so that they get nothing new, and
 /// gives those that were not.

@@ -48,6 +48,10 @@ std::optional<payload_row> find_payload(catalog& db, const uuid& id);
 /// Erases its payload and headers, and what receivers have answered to it;
 /// ends its open deliveries. False when there is no such event. (H-06)
 bool erase_payload(catalog& db, const uuid& event);
+/// Whether any of its deliveries, replays included, is in the queue.
+bool has_open_deliveries(catalog& db, const uuid& event);
+/// Erases the responses to all of its deliveries.
+void erase_responses(catalog& db, const uuid& event);
 /// Erases the response body of one attempt.
 void erase_response(catalog& db, const attempt_row& attempt);
 /// Newest first, below `before`. Looks at a bounded number of events, so

@@ -10,17 +10,13 @@ namespace postrider::testing {
 /// What a driver is told by its endpoint's breaker.
 struct word_record {
   std::vector<actors::permit> words;
-  actors::id_list running; ///< what it says when it is stopped
 };
 
-/// A driver that has no deliveries, but says what is in flight when stopped.
+/// A driver that has no deliveries.
 inline driver_ears ears_of(word_record* seen) {
   driver_ears out;
-  out.permit = [=](driver_ears::pointer self, const actors::permit& word) {
+  out.permit = [=](driver_ears::pointer, const actors::permit& word) {
     seen->words.push_back(word);
-    if (word.what == actors::permit::mode::stop)
-      self->send(caf::actor_cast<actors::breaker_actor>(self->current_sender()),
-                 atom::stop_v, seen->running);
   };
   return out;
 }

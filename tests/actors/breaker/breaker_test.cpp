@@ -58,13 +58,26 @@ TEST_F(Breaker, HoldsAsASuccessorWhatIsSickOnRecord) {
   EXPECT_EQ(world_.held.size(), 1u);
 }
 
-TEST_F(Breaker, StopsADisabledEndpointAndCancelsAllButWhatIsInFlight) {
-  seen_.running = {4, 9};
+TEST_F(Breaker, StopsADisabledEndpoint) {
   start(on_record(disabled));
   EXPECT_EQ(seen_.words.at(0).what, mode::stop);
-  ASSERT_EQ(world_.cancelled.size(), 1u);
-  EXPECT_EQ(world_.cancelled[0].in_flight, (actors::id_list{4, 9}));
   EXPECT_TRUE(world_.held.empty());
+}
+
+TEST_F(Breaker, EnableEndsARetryAfterPauseAndResumeDoesNot) {
+  start();
+  report({health_effect::rate_limited}, 0, 1h);
+  ASSERT_EQ(word().what, mode::park);
+  auto record = on_record(healthy);
+  record.paused = true;
+  change(record);
+  record.paused = false;
+  record.releasing = record.resuming = true;
+  change(record);
+  EXPECT_EQ(word().what, mode::park);
+  change(record);
+  EXPECT_EQ(word().what, mode::open);
+  EXPECT_FALSE(move().pause_for);
 }
 
 TEST_F(Breaker, HoldsWhatAnOperatorPaused) {
@@ -255,14 +268,10 @@ TEST_F(Breaker, SaysOnRecordThatTheReceiverAskedForTheEnd) {
   EXPECT_TRUE(move().by_receiver);
 }
 
-TEST_F(Breaker, GivesUpWhatWasSuspendedForTooLongAndCancelsWhatIsOpen) {
-  seen_.running = {6};
-  world_.chunks = 2;
+TEST_F(Breaker, GivesUpWhatWasSuspendedForTooLong) {
   auto record = on_record(suspended);
   record.of.suspended_since = now() - 168h + 1s;
   start(record);
-  world_.held.clear();
-  world_.chunks = 2;
   clock(false);
   EXPECT_EQ(word().what, mode::hold);
   pass(1s);
@@ -272,10 +281,6 @@ TEST_F(Breaker, GivesUpWhatWasSuspendedForTooLongAndCancelsWhatIsOpen) {
   // Whoever comes next has to go on with the cancelling.
   EXPECT_TRUE(world_.moves.at(0).releasing);
   EXPECT_EQ(word().what, mode::stop);
-  ASSERT_EQ(world_.cancelled.size(), 3u);
-  EXPECT_EQ(world_.cancelled[2].after, 2'000);
-  EXPECT_EQ(world_.cancelled[0].in_flight, (actors::id_list{6}));
-  EXPECT_FALSE(move().releasing) << "nothing is left to be cancelled";
 }
 
 TEST_F(Breaker, LeavesWhatIsDisabledToTheOperator) {
@@ -294,18 +299,6 @@ TEST_F(Breaker, LeavesWhatIsDisabledToTheOperator) {
   EXPECT_TRUE(world_.moves.empty());
   change(on_record(healthy));
   EXPECT_EQ(word().what, mode::open);
-}
-
-// Stragglers that are committed after all was cancelled are found by upkeep.
-TEST_F(Breaker, CancelsAgainWhenSomethingWasFoundForADisabledEndpoint) {
-  start(on_record(disabled));
-  ASSERT_EQ(world_.cancelled.size(), 1u);
-  auto record = on_record(disabled);
-  record.releasing = true;
-  change(record);
-  EXPECT_EQ(world_.cancelled.size(), 2u);
-  ASSERT_EQ(world_.moves.size(), 1u);
-  EXPECT_FALSE(move().releasing);
 }
 
 } // namespace

@@ -87,29 +87,22 @@ TEST_F(PartitionGuards, GivesBackWhatWaitsWhenItsEndpointDegrades) {
 
 // -- disabled ----------------------------------------------------------------
 
-TEST_F(PartitionGuards, CancelsWhatIsReadForADisabledEndpoint) {
+TEST_F(PartitionGuards, HoldsWhatIsReadForADisabledEndpoint) {
   is(disabled);
   claim({sample_row(1)});
   claim({sample_row(2)});
   EXPECT_TRUE(jobs_.empty());
   ASSERT_EQ(settled(), (id_list{2}));
-  EXPECT_EQ(last().state, delivery_state::cancelled);
-  EXPECT_EQ(last().reason, end_reason::endpoint_disabled);
+  EXPECT_EQ(last().state, delivery_state::held);
   EXPECT_FALSE(last().sent);
-  EXPECT_EQ(sick_.cancelled.size(), 1u);
 }
 
 TEST_F(PartitionGuards, LeavesWhatIsInFlightToItsOutcomeWhenItIsDisabled) {
   claim_side_by_side(1, 2);
   is(disabled);
   change();
-  ASSERT_EQ(sick_.cancelled.size(), 1u);
-  auto running = sick_.cancelled[0].in_flight;
-  std::ranges::sort(running);
-  EXPECT_EQ(running, (id_list{1, 2}));
   answer(0, answered(500));
-  EXPECT_EQ(last().state, delivery_state::cancelled);
-  EXPECT_EQ(last().reason, end_reason::endpoint_disabled);
+  EXPECT_EQ(last().state, delivery_state::retrying);
   EXPECT_TRUE(last().sent);
   answer(1, answered(200));
   EXPECT_EQ(last().state, delivery_state::succeeded);
@@ -135,7 +128,7 @@ TEST_F(PartitionGuards, DoesNotTryAgainForADisabledEndpointWhatWasDeferred) {
   answer(0, broken(attempt_error::local_resources));
   pass(3s);
   EXPECT_EQ(jobs_.size(), 1u);
-  EXPECT_EQ(last().state, delivery_state::cancelled);
+  EXPECT_EQ(last().state, delivery_state::held);
   EXPECT_FALSE(last().sent);
 }
 

@@ -17,6 +17,7 @@ struct read_world {
   std::map<std::int64_t, endpoint_ptr> endpoints;
   std::vector<endpoint_ptr> changed;
   actors::notice_list notices;
+  std::vector<store::owner_endings> ended; ///< as asked; no row is removed
   std::int64_t version = 0;
   bool away = false;
   /// The next question gets no answer at all.
@@ -162,6 +163,10 @@ inline fake_read_store_actor::behavior_type fake_read_store(
         auto promise = self->make_response_promise<actors::contents>();
         self->state.held.emplace_back(promise, out);
         return promise;
+      },
+      [=](atom::cancel, const store::owner_endings& asked) {
+        world->ended.push_back(asked);
+        return reply("end", [](const auto&) { return 0; });
       },
       [=](atom::changed, std::int64_t) {
         return reply("changed", [=](auto) {

@@ -19,6 +19,7 @@ protected:
     actors::reader_options out;
     out.window = {20, 10'000, 4};
     out.flights = flights_;
+    out.health = health_store_;
     out.log = no_log();
     out.counters = counters_;
     return out;
@@ -56,6 +57,9 @@ protected:
       std::make_shared<actors::flight_board>();
   actors::counters_ptr counters_ = std::make_shared<actors::counters>();
   read_world world_;
+  health_world health_;
+  actors::health_store_actor health_store_ =
+      keep(system.spawn(fake_health_store, &health_));
   fake_read_store_actor store_ = keep(system.spawn(fake_read_store, &world_));
   actors::reader_actor reader_ =
       keep(actors::spawn_reader(system, options(), store_));

@@ -12,7 +12,6 @@
 using namespace postrider;
 using namespace std::chrono_literals;
 using postrider::testing::backlog;
-using postrider::testing::sql;
 using store::catalog;
 
 namespace {
@@ -42,49 +41,6 @@ protected:
       return failure.what();
     }
     return "";
-  }
-
-  /// Deletes an endpoint while a settlement, begun before its mark is
-  /// committed, leaves it a retry.
-  void delete_beside_a_settlement(bool begun_before_the_deletion) {
-    const auto gone = make();
-    db("select postrider.publish('t', 'order.a', '{}'::text)");
-    db("update postrider.partition set owner = gen_random_uuid(), "
-       "expires_at = now() + interval '1 min'");
-    sql settling{url};
-    const auto settle = [&] {
-      settling("begin");
-      settling("update postrider.delivery set state = 'retrying', "
-               "due_at = now() + interval '1 h'");
-    };
-    if (begun_before_the_deletion)
-      settle();
-    sql in_the_way{url};
-    in_the_way("begin");
-    in_the_way("select from postrider.subscription for update");
-    std::thread deleting{
-        [&] { EXPECT_TRUE(store::delete_endpoint(calm, gone.id)); }};
-    EXPECT_TRUE(eventually_of_the_catalog("wait_event_type = 'Lock'"));
-    if (!begun_before_the_deletion)
-      settle();
-    in_the_way("commit");
-    EXPECT_TRUE(postrider::testing::eventually([&] {
-      return db.one("select count(deleted_at) from postrider.endpoint") == "1";
-    }));
-    EXPECT_TRUE(eventually_of_the_catalog(
-        fmt::format("query_start > '{}'::timestamptz + interval '100 ms'",
-                    db.one("select clock_timestamp()"))));
-    settling("commit");
-    deleting.join();
-  }
-  bool eventually_of_the_catalog(const std::string& what) {
-    return postrider::testing::eventually([&] {
-      return db.one("select count(*) from pg_stat_activity "
-                    "where application_name = 'postrider catalog' "
-                    "and datname = current_database() and "
-                    + what)
-             == "1";
-    });
   }
 
   catalog calm{url};
@@ -275,20 +231,6 @@ TEST_F(CatalogOfEndpoints, LeavesToTheDriverWhatMayBeInFlightWhenDeleted) {
             "1 3 4");
   EXPECT_EQ(db.one("select outcome from postrider.attempt where delivery = 2"),
             "cancelled");
-}
-
-// H-01: an outcome that was being written meanwhile is no way out; the deletion
-// waits for it, whichever of the two transactions has the lower id.
-TEST_F(CatalogOfEndpoints, CancelsTheRetryThatASettlementLeavesWhenDeleted) {
-  delete_beside_a_settlement(true);
-  EXPECT_EQ(count("delivery"), "0");
-  EXPECT_EQ(db.one("select outcome || ' ' || reason from postrider.attempt"),
-            "cancelled endpoint_deleted");
-}
-
-TEST_F(CatalogOfEndpoints, CancelsTheRetryOfASettlementBegunDuringTheDeletion) {
-  delete_beside_a_settlement(false);
-  EXPECT_EQ(count("delivery"), "0");
 }
 
 TEST_F(CatalogOfEndpoints, WorksAgainAfterItsConnectionWasCut) {

@@ -63,7 +63,7 @@ TEST_F(Withdrawal, EndsWhatIsWithNobodyAndTellsTheNodeOfTheRest) {
   store::reader rows{url};
   EXPECT_EQ(rows.endpoints(std::array{key(to)})[0]->withdrawn,
             std::vector<std::int64_t>{busy.id});
-  // A retry that is not due, and what is held, wait in the database alone.
+  // A retry that is not due waits in the database alone.
   db("update postrider.delivery set state = 'retrying', "
      "due_at = now() + interval '1 h'");
   EXPECT_EQ(store::cancel_delivery(calm, busy), withdrawal_answer::done);
@@ -74,7 +74,8 @@ TEST_F(Withdrawal, EndsWhatIsWithNobodyAndTellsTheNodeOfTheRest) {
   db("insert into postrider.endpoint_health (endpoint, partition, paused) "
      "values ("
      + to + ", 7, true)");
-  EXPECT_EQ(store::cancel_delivery(calm, open()), withdrawal_answer::done);
+  EXPECT_EQ(store::cancel_delivery(calm, open()), withdrawal_answer::told)
+      << "it may have been in flight at the pause";
 }
 
 TEST_F(Withdrawal, WaitsForNoOutcomeThatIsBeingWritten) {

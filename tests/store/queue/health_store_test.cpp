@@ -59,9 +59,6 @@ protected:
   store::chunk_done hold(std::int64_t after = 0, std::int64_t epoch = 1) {
     return keeper.hold(key, 7, epoch, after);
   }
-  store::chunk_done cancel(std::vector<std::int64_t> in_flight = {}) {
-    return keeper.cancel(key, 7, 1, 0, in_flight);
-  }
   /// Rows that stand there at once.
   void pile_up(int many, const std::string& columns = "'queued', null") {
     db(fmt::format("insert into postrider.delivery (endpoint, stream, "
@@ -183,7 +180,6 @@ TEST_F(HealthStore, ChangesNothingOpenWithoutTheLease) {
   pile_up(2);
   EXPECT_EQ(hold(0, 2).rows, 0);
   EXPECT_EQ(other.hold(key, 7, 1, 0).rows, 0);
-  EXPECT_EQ(other.cancel(key, 7, 1, 0, {}).rows, 0);
   EXPECT_EQ(states(), "queued queued");
 }
 
@@ -197,29 +193,17 @@ TEST_F(HealthStore, PassesOverWhatASettlementHasLocked) {
   const auto done = hold();
   EXPECT_EQ(done.rows, 2);
   EXPECT_TRUE(done.whole);
-  EXPECT_EQ(cancel().rows, 2);
   writer("commit");
-  EXPECT_EQ(states(), "queued");
-}
-
-TEST_F(HealthStore, CancelsWhatIsOpenButForWhatIsInFlight) {
-  pile_up(1);
-  pile_up(1, "'held', 'infinity'");
-  pile_up(1, "'retrying', now() + interval '1 h'");
-  const auto first =
-      std::stoll(db.one("select min(id) from postrider.delivery"));
-  EXPECT_EQ(cancel({first}).rows, 2);
-  EXPECT_EQ(states(), "queued");
-  EXPECT_EQ(noted(), "cancelled:endpoint_disabled cancelled:endpoint_disabled");
+  EXPECT_EQ(states(), "held queued held");
 }
 
 // -- upkeep ------------------------------------------------------------------
 
 TEST_F(HealthStore, FreesWhatIsHeldForAHealthyEndpoint) {
   pile_up(1, "'held', 'infinity'");
-  EXPECT_EQ(keeper.upkeep(), (std::pair{0, 1}));
+  EXPECT_EQ(keeper.rescue_held(), 1);
   EXPECT_EQ(record("concat_ws(' ', state, releasing)"), "healthy t");
-  EXPECT_EQ(keeper.upkeep(), (std::pair{0, 0})) << "its holder knows";
+  EXPECT_EQ(keeper.rescue_held(), 0) << "its holder knows";
 }
 
 TEST_F(HealthStore, SeesToStragglersOfADisabledOrDeletedEndpoint) {
@@ -227,57 +211,17 @@ TEST_F(HealthStore, SeesToStragglersOfADisabledOrDeletedEndpoint) {
                  key));
   ASSERT_TRUE(move(health_state::disabled));
   pile_up(1, "'held', 'infinity'");
-  EXPECT_EQ(keeper.upkeep().second, 1);
+  EXPECT_EQ(keeper.rescue_held(), 1);
   EXPECT_EQ(record("concat_ws(' ', state, releasing)"), "disabled t");
   ASSERT_TRUE(move(health_state::disabled));
   db("update postrider.endpoint set deleted_at = now()");
-  EXPECT_EQ(keeper.upkeep().second, 1);
+  EXPECT_EQ(keeper.rescue_held(), 1);
 }
 
 TEST_F(HealthStore, LeavesWhatIsHeldForASickEndpoint) {
   ASSERT_TRUE(move(health_state::degraded));
   pile_up(3, "'held', 'infinity'");
-  EXPECT_EQ(keeper.upkeep(), (std::pair{0, 0}));
-}
-
-TEST_F(HealthStore, EndsWhatHasBeenHeldPastItsDeadline) {
-  for (const bool shedding : {false, true}) {
-    auto one = to(shedding ? health_state::suspended : health_state::degraded);
-    one.shedding = shedding;
-    ASSERT_TRUE(keeper.move(one));
-    pile_up(2, "'held', 'infinity'");
-    db("update postrider.delivery set deadline = now() where id = "
-       "(select min(id) from postrider.delivery)");
-    EXPECT_EQ(keeper.upkeep().first, 1);
-    EXPECT_EQ(states(), "held");
-    EXPECT_EQ(noted(), "failed:expired");
-    db("delete from postrider.delivery");
-    db("delete from postrider.attempt");
-  }
-}
-
-TEST_F(HealthStore, CancelsTheOldestAboveTheCap) {
-  auto one = to(health_state::degraded);
-  one.held_max = 3;
-  ASSERT_TRUE(keeper.move(one));
-  pile_up(5, "'held', 'infinity'");
-  const auto third = db.one("select min(id) + 2 from postrider.delivery");
-  EXPECT_EQ(keeper.upkeep().first, 2);
-  EXPECT_EQ(db.one("select min(id) from postrider.delivery"), third);
-  EXPECT_EQ(noted(), "cancelled:evicted cancelled:evicted");
-}
-
-TEST_F(HealthStore, DoesNotEvictAProbeThatMayBeInFlight) {
-  auto one = to(health_state::degraded);
-  one.held_max = 1;
-  one.trial_in = 0ms;
-  ASSERT_TRUE(keeper.move(one));
-  pile_up(5, "'held', 'infinity'");
-  db("update postrider.delivery set attempts = 1 where id <= 2");
-  keeper.upkeep();
-  EXPECT_EQ(db.one("select string_agg(id::text, ' ' order by id) "
-                   "from postrider.delivery"),
-            "1 3 5");
+  EXPECT_EQ(keeper.rescue_held(), 0);
 }
 
 // -- what becomes of a new delivery ------------------------------------------

@@ -40,7 +40,6 @@ const std::vector<hot> writes{
 // Two walks: which rows, then the rows.
 const std::vector<hot> flips{
     {statements::hold_chunk, 6, "delivery_endpoint"},
-    {statements::cancel_chunk, 7, "delivery_endpoint"},
 };
 
 // The plans that a connection with these settings would keep.

@@ -1,0 +1,138 @@
+#include "actors/reader/postponed_rows.hpp"
+
+#include <algorithm>
+
+namespace postrider::actors {
+
+using namespace std::chrono;
+
+namespace {
+
+// A released predecessor arrives with the next read of due rows. Without this
+// wait, a busy stream would block every new delivery and never catch up.
+constexpr milliseconds predecessor_wait{250};
+// Waiting rows are returned after this long, so that they cannot keep the rows
+// they wait for out of a full buffer.
+constexpr seconds longest_wait{5};
+
+} // namespace
+
+bool has_stream_rules(const endpoint& to) {
+  return to.order == ordering::strict || to.group != 0 || to.commit_order
+         || to.stream_sequence;
+}
+
+void age(delivery& row, time_point since, time_point now) {
+  row.remaining -= duration_cast<milliseconds>(now - since);
+}
+
+void postponed_rows::add(const delivery& row, time_point since,
+                         std::int64_t predecessor) {
+  rows_.insert_or_assign(row.id, entry{row, since, predecessor});
+}
+
+void postponed_rows::give_back(std::int64_t id) {
+  if (const auto node = rows_.extract(id); node && window_.contains(id))
+    window_.give_back(node.mapped().row);
+}
+
+/// Every earlier delivery that the endpoint's must follow has been read, for
+/// ids up to the result.
+std::int64_t
+postponed_rows::safe_upto(const endpoint& to,
+                          const unavailable_members& unavailable) const {
+  auto upto = window_.read_upto();
+  if (to.commit_order)
+    upto = std::min(upto, window_.committed_upto());
+  const auto members = cache_.members(to.group);
+  if (to.order == ordering::none || window_.skipped().empty())
+    return upto;
+  for (const auto member : members) {
+    const auto behind = window_.read_upto(member);
+    if (member == to.id || behind >= upto || unavailable.contains(member))
+      continue;
+    const auto other = cache_.find(member);
+    if (!other || (other->group == to.group && other->order != ordering::none))
+      upto = behind;
+  }
+  return upto;
+}
+
+bool postponed_rows::may_pass(const delivery& row, const endpoint& to,
+                              stream_screen& screen,
+                              const unavailable_members& unavailable) const {
+  if (row.attempts > 0)
+    return true;
+  const auto [upto, fresh] = screen.upto.try_emplace(to.id);
+  if (fresh)
+    upto->second = safe_upto(to, unavailable);
+  const std::pair stream{to.scope(), row.stream};
+  if (row.id <= upto->second && !is_rewound(row)
+      && !screen.stopped.contains(stream))
+    return true;
+  screen.stopped.insert(stream);
+  return false;
+}
+
+bool postponed_rows::is_rewound(const delivery& row) const {
+  return row.due == 0 && !row.trial && row.id > window_.read_upto(row.endpoint);
+}
+
+std::vector<delivery>
+postponed_rows::take_passable(const unavailable_members& unavailable,
+                              time_point now) {
+  std::vector<delivery> out;
+  stream_screen screen;
+  for (auto next = rows_.begin(); next != rows_.end();) {
+    const auto& [row, since, predecessor] = next->second;
+    const auto to = cache_.find(row.endpoint);
+    if (!window_.contains(row.id)) {
+      next = rows_.erase(next);
+    } else if (!to || is_rewound(row) || now >= since + longest_wait) {
+      window_.give_back(row);
+      screen.upto.clear();
+      next = rows_.erase(next);
+    } else if (predecessor != 0 && !window_.contains(predecessor)
+               && now < since + predecessor_wait) {
+      screen.stopped.emplace(to->scope(), row.stream);
+      ++next;
+    } else if (may_pass(row, *to, screen, unavailable)) {
+      age(out.emplace_back(row), since, now);
+      next = rows_.erase(next);
+    } else {
+      ++next;
+    }
+  }
+  return out;
+}
+
+postponed_rows::placed
+postponed_rows::place(delivery& row, const endpoint& to,
+                      const store::stream_place& found, stream_screen& screen,
+                      const unavailable_members& unavailable,
+                      time_point asked_at) {
+  if (found.sequence != 0) {
+    row.sequence = found.sequence;
+    row.stream_order = found.stream_order;
+  }
+  // Numbering did not get to it. If it still exists, it is read again.
+  if (to.stream_sequence && row.sequence == 0) {
+    window_.give_back(row);
+    screen.upto.clear();
+    return placed::not_ready;
+  }
+  // `after` is still set if the row has waited for a predecessor before.
+  const bool waited = std::exchange(row.after, found.after) != 0;
+  if (!may_pass(row, to, screen, unavailable)) {
+    add(row, asked_at);
+    return placed::not_ready;
+  }
+  if (found.released == 0 || waited || row.due != 0 || row.held
+      || window_.contains(found.released))
+    return placed::ready;
+  screen.stopped.emplace(to.scope(), row.stream);
+  add(row, asked_at, found.released);
+  return placed::awaits_due;
+}
+
+} // namespace postrider::actors
