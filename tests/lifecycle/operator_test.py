@@ -1,0 +1,107 @@
+"""Operator actions that meet traffic, on another node than the owner."""
+import threading
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+from harness import sql
+from lifecycle_case import LifecycleCase
+
+
+class Changes(LifecycleCase):
+    def test_an_event_goes_to_the_url_that_was_set_before_it(self):
+        endpoint = self.endpoint()
+        for n in range(8):
+            self.api.call("PATCH", endpoint, {"url": f"{self.origin}/{n}"})
+            self.publish([n])
+            self.wait(lambda: len(self.requests) > n)
+        self.assertEqual([request.path for request in self.requests],
+                         [f"/{n}" for n in range(8)])
+
+    def test_an_event_published_after_enable_is_delivered(self):
+        endpoint = self.endpoint()
+        for n in range(3):
+            self.post(endpoint + "/disable")
+            self.wait(lambda: not self.get(endpoint + "/health")["releasing"])
+            self.post(endpoint + "/enable")
+            [event] = self.publish([n])
+            self.wait_state(self.api.only_delivery(event), "succeeded")
+
+
+class Backlog(LifecycleCase):
+    def states(self):
+        return dict(sql(self.db, "select state, count(*) "
+                                 "from postrider.delivery_status group by 1"))
+
+    def test_disable_cancels_only_what_was_not_delivered(self):
+        endpoint = self.endpoint(ordering="none", max_in_flight=4)
+        for _ in range(5):
+            before = len(self.requests)
+            self.publish(range(500))
+            self.wait(lambda: len(self.requests) > before)
+            self.post(endpoint + "/disable")
+            self.wait(lambda: not self.get(endpoint + "/health")["open"])
+            self.post(endpoint + "/enable")
+        self.assertEqual(self.states()["succeeded"], len(self.requests))
+
+    def test_erasure_reaches_any_number_of_queued_events(self):
+        self.endpoint(rate=0.01)
+        self.publish([0])
+        self.wait(lambda: self.requests)
+        events = self.publish(range(1000)) + self.publish(range(50))
+        with ThreadPoolExecutor(16) as pool:
+            list(pool.map(lambda event: self.api.call(
+                "DELETE", f"/v1/events/{event}/payload"), reversed(events)))
+        self.wait(lambda: self.states() == {"succeeded": 1, "cancelled": 1050})
+
+
+class Failures(LifecycleCase):
+    def setUp(self):
+        super().setUp()
+        self.may_respond = threading.Event()
+        self.may_respond.set()
+        self.addCleanup(self.may_respond.set)
+
+    def respond(self, request):
+        self.may_respond.wait(50)
+        if request.path == "/throttled":
+            return 503, {"Retry-After": 3600}, b""
+        return (503, {}, request.body) if request.path == "/echo" else 204
+
+    def responses(self):
+        return [row[0] for row in sql(
+            self.db, "select response from postrider.attempt where sent")]
+
+    def echoed_batch(self):
+        self.endpoint("echo", retry="1h",
+                      batch={"max_events": 3, "max_wait_ms": 5000})
+        return self.publish([71, 72, 73], "echo")
+
+    def test_erasure_removes_a_response_from_the_whole_batch(self):
+        events = self.echoed_batch()
+        self.wait(lambda: len(self.responses()) == 3)
+        self.assertTrue(all('"n":72' in text.replace(" ", "")
+                            for text in self.responses()))
+        self.api.call("DELETE", f"/v1/events/{events[1]}/payload")
+        self.assertEqual(self.responses(), [None] * 3)
+
+    def test_erasure_covers_a_batch_in_flight(self):
+        self.may_respond.clear()
+        events = self.echoed_batch()
+        self.wait(lambda: self.requests)
+        self.api.call("DELETE", f"/v1/events/{events[1]}/payload")
+        self.may_respond.set()
+        self.wait(lambda: len(self.responses()) == 3)
+        self.assertEqual(self.responses(), [None] * 3)
+
+    def test_enable_ends_a_retry_after_pause(self):
+        endpoint = self.endpoint("throttled")
+        self.publish([1], "throttled")
+        self.wait(lambda: self.get(endpoint + "/health").get("not_before"))
+        self.api.call("PATCH", endpoint, {"url": self.origin + "/moved"})
+        self.post(endpoint + "/enable")
+        self.publish([2], "throttled")
+        self.wait(lambda: 2 in self.numbers())
+
+
+if __name__ == "__main__":
+    unittest.main()
