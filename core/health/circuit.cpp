@@ -247,7 +247,7 @@ void circuit::schedule(const health_sign& failure, time_point next,
 bool circuit::extends_round(const health_sign& failure, time_point now) const {
   // The budget alone would not end a round of slow responses.
   return failure.first && failure.effect == health_effect::transient
-         && !failure.timed_out && now - *since_ >= extend_rounds_after
+         && failure.responded && now - *since_ >= extend_rounds_after
          && budget_.available(now) && first_.failed < probe_budget::capacity;
 }
 
