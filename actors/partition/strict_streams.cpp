@@ -10,7 +10,7 @@ bool strict_streams::block_if_behind(const work& what) {
   const auto& row = what.row;
   const auto scope = what.to->scope();
   recent_.forget(scope, row);
-  if (!lacks_sequence(*what.to, row) && !recent_.has_open_before(scope, row)
+  if (!recent_.has_open_before(scope, row)
       && (row.after == 0 || recent_.predecessor_ended(scope, row)
           || queues_.has_predecessor(row, what.to->group)))
     return false;

@@ -13,11 +13,6 @@ inline bool is_in_strict_stream(const endpoint& to, const delivery& row) {
   return to.order == ordering::strict && !row.overtaken;
 }
 
-/// The reader leaves a row unnumbered while a predecessor is.
-inline bool lacks_sequence(const endpoint& to, const delivery& row) {
-  return to.stream_sequence && row.sequence == 0;
-}
-
 /// Whether the endpoint has left `partition` for that of its order group.
 inline bool has_moved(const endpoint& to, std::uint16_t partition) {
   return to.group != 0 && to.partition != partition;

@@ -242,18 +242,5 @@ TEST_F(PartitionUpdates, AnErasedMemberDropsTheResponseOfTheWholeBatch) {
     EXPECT_EQ(one.response, "");
 }
 
-// -- sequence numbers --------------------------------------------------------
-
-TEST_F(PartitionUpdates, AStrictRowWithoutItsSequenceNumberIsBlocked) {
-  edit(make_strict);
-  edit([](endpoint& to) { to.stream_sequence = true; });
-  auto numbered = sample_row(1, 1, 1);
-  numbered.sequence = 1;
-  claim({numbered, sample_row(2, 1, 2)});
-  EXPECT_EQ(sent(), (id_list{1}));
-  ASSERT_EQ(settled(), (id_list{2}));
-  EXPECT_EQ(last().then, store::settlement::step::block);
-}
-
 } // namespace
 } // namespace postrider

@@ -50,16 +50,6 @@ TEST(StreamRules, OnlyAGroupMovesAnEndpoint) {
   EXPECT_FALSE(has_moved(to, 3));
 }
 
-TEST(StreamRules, OnlyANumberedStreamLacksASequence) {
-  endpoint to;
-  delivery row;
-  EXPECT_FALSE(lacks_sequence(to, row));
-  to.stream_sequence = true;
-  EXPECT_TRUE(lacks_sequence(to, row));
-  row.sequence = 1;
-  EXPECT_FALSE(lacks_sequence(to, row));
-}
-
 class TakeIf : public ::testing::Test {
 protected:
   void add(std::int64_t id, std::int64_t endpoint, std::int64_t stream) {
