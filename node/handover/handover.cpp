@@ -177,19 +177,18 @@ private:
         sent.push_back(&row);
         items.push_back(encode(row, *events[row.event]));
       }
-    publisher_.publish(std::move(items),
-                       [&](std::size_t index, const attempt_result& result) {
-                         if (result.confirmed) {
-                           ended.push_back({sent[index]->home(),
-                                            sent[index]->id,
-                                            end_reason::drained});
-                           ++report_.handed_over;
-                         } else {
-                           note_failure(*sent[index], result);
-                         }
-                         stopped_ = stopped_ || !progress_(report_);
-                         return !stopped_;
-                       });
+    publisher_.publish(
+        std::move(items), [&](std::size_t index, const attempt_result& result) {
+          if (result.confirmed) {
+            ended.push_back(
+                {sent[index]->home(), sent[index]->id, end_reason::drained});
+            ++report_.handed_over;
+          } else {
+            note_failure(*sent[index], result);
+          }
+          stopped_ = stopped_ || !progress_(report_);
+          return !stopped_;
+        });
     queue_.end(ended);
   }
 

@@ -46,8 +46,11 @@ found_endings ending_finder::find(const ending_search& search) {
   add_surplus(search, out);
   // A delivery can have several reasons; the first one counts.
   std::ranges::stable_sort(out.rows, {}, &ending::delivery);
-  const auto repeats = std::ranges::unique(out.rows, {}, &ending::delivery);
-  out.rows.erase(repeats.begin(), repeats.end());
+  const auto same = [](const ending& a, const ending& b) {
+    return a.delivery == b.delivery;
+  };
+  out.rows.erase(std::unique(out.rows.begin(), out.rows.end(), same),
+                 out.rows.end());
   return out;
 }
 

@@ -119,7 +119,8 @@ class Transitions(LifecycleCase):
         if cell.result in ("", "409"):
             if not cell.state.startswith("in flight"):
                 return cell.before
-            return "retrying" if "503" in cell.state else "succeeded", None, 1, 1
+            state = "retrying" if "503" in cell.state else "succeeded"
+            return state, None, 1, 1
         requests = cell.before[3] + (cell.result == "sent")
         if cell.result in ("failed", "cancelled"):
             return cell.result, REASONS[cell.action], requests, requests
