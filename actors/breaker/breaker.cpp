@@ -108,7 +108,13 @@ permit breaker_state::word() const {
     // To its end: what was parked is read anew only then.
     out.what = permit::mode::park;
   } else {
-    out.what = pause_left() > 0ms ? permit::mode::wait : permit::mode::open;
+    // An operator's action is taken up only once a save has returned.
+    const auto& latest = to->health;
+    const bool stopping =
+        latest.revision > revision
+        && (latest.paused || latest.of.state == health_state::disabled);
+    out.what = stopping || pause_left() > 0ms ? permit::mode::wait
+                                              : permit::mode::open;
   }
   if (!to->deleted)
     permit_probe(out, limits);

@@ -80,6 +80,17 @@ TEST_F(Breaker, EnableEndsARetryAfterPauseAndResumeDoesNot) {
   EXPECT_FALSE(move().pause_for);
 }
 
+TEST_F(Breaker, StopsForAPauseThatArrivesDuringASave) {
+  start();
+  world_.away = true;
+  report({health_effect::rate_limited}, 0, 10s);
+  auto record = on_record(healthy);
+  record.paused = true;
+  change(record);
+  pass(11s);
+  EXPECT_NE(word().what, mode::open);
+}
+
 TEST_F(Breaker, HoldsWhatAnOperatorPaused) {
   auto record = on_record(healthy);
   record.paused = true;
