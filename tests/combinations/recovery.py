@@ -33,8 +33,12 @@ def skip_long_waits(tenant, endpoint, health, enables):
     rate = tenant.fields[endpoint].get("rate")
     if rate and health["open"] > 5 * rate:
         perform("patch", fields={"rate": None})
-    if any("1h" in version.settings["retry"].split()
-           for version in tenant.seen.versions[endpoint]):
+    # endpoints.md, "Responses": Retry-After can lengthen a delivery's backoff.
+    asked_to_wait = any(
+        call.endpoint == endpoint and call.detail == "long_retry_after"
+        for call in tenant.seen.calls)
+    if asked_to_wait or any("1h" in version.settings["retry"].split()
+                            for version in tenant.seen.versions[endpoint]):
         for delivery in tenant.cluster.rows(
                 f"/v1/deliveries?endpoint={tenant.ids[endpoint]}"
                 "&state=retrying"):
