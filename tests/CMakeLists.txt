@@ -146,6 +146,9 @@ foreach(script IN LISTS scripts)
 endforeach()
 # With --long it fails over twenty times.
 set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
+# Its seeds take a minute on idle cores, and four with --long.
+set_tests_properties(combinations.seeds PROPERTIES TIMEOUT 1200 PROCESSORS 6
+  COST 800)
 # They run releases, which are not optimized, and with --long also build them.
 set_tests_properties(compatibility.upgrade compatibility.embedded_upgrade
   compatibility.open_circuit failover.older_release PROPERTIES TIMEOUT 1200)
