@@ -37,8 +37,8 @@ endpoint_cache::refresh(const endpoint_changes& news) {
     if (one->group != 0 && (groups_.contains(one->group) || find(one->id)))
       groups_.insert_or_assign(one->group, one->members);
   for (const auto& one : news.changed)
-    if (const auto place = known_.find(one->id); place != known_.end()) {
-      place->second = one;
+    if (known_.contains(one->id) || groups_.contains(one->group)) {
+      known_.insert_or_assign(one->id, one);
       out[one->partition].push_back(one);
     }
   return out;

@@ -10,7 +10,8 @@
 
 namespace postrider::actors {
 
-/// The endpoints that have traffic, kept fresh by version.
+/// The endpoints that have traffic and the other members of their order groups,
+/// kept fresh by version.
 class endpoint_cache {
 public:
   /// The version up to which changes are known; negative before the first

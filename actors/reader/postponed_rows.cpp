@@ -42,9 +42,16 @@ std::int64_t
 postponed_rows::safe_upto(const endpoint& to,
                           const unavailable_members& unavailable) const {
   auto upto = window_.read_upto();
-  if (to.commit_order)
-    upto = std::min(upto, window_.committed_upto());
   const auto members = cache_.members(to.group);
+  // Numbering a row also numbers the other members' rows before it.
+  const auto has_commit_order = [&](std::int64_t member) {
+    const auto other = cache_.find(member);
+    return other && other->group == to.group && other->commit_order;
+  };
+  if (to.commit_order
+      || (to.stream_sequence && to.order == ordering::strict
+          && std::ranges::any_of(members, has_commit_order)))
+    upto = std::min(upto, window_.committed_upto());
   if (to.order == ordering::none || window_.skipped().empty())
     return upto;
   for (const auto member : members) {

@@ -6,6 +6,10 @@
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
+#include <algorithm>
+#include <iterator>
+#include <set>
+
 namespace postrider::actors {
 
 namespace {
@@ -40,12 +44,26 @@ struct read_store_state {
         out.events.merge(part);
     }
     if (!asked.endpoints.empty())
-      out.endpoints = reader->endpoints(asked.endpoints);
+      out.endpoints = with_members(reader->endpoints(asked.endpoints));
     if (!asked.ordered.empty())
       out.places = reader->places(asked.ordered);
     if (!asked.retried.empty())
       out.sequence_offsets = reader->sequence_offsets(asked.retried);
     return out;
+  }
+
+  /// Adds the other members of their order groups, whose settings matter too.
+  endpoint_list with_members(endpoint_list loaded) {
+    std::set<std::int64_t> others;
+    for (const auto& one : loaded)
+      others.insert(one->members.begin(), one->members.end());
+    for (const auto& one : loaded)
+      others.erase(one->id);
+    if (!others.empty())
+      std::ranges::copy(
+          reader->endpoints(id_list{others.begin(), others.end()}),
+          std::back_inserter(loaded));
+    return loaded;
   }
 
   endpoint_changes changes(std::int64_t version) {

@@ -40,9 +40,11 @@ begin
     select array_agg(w.stream) as streams, array_agg(w.id * 16384) as uptos,
            array_agg(coalesce(
              (select c.stream_order from stream_counter as c
-              where c.scope = one.scope and c.stream = w.stream), 0)) as afters
+              where c.scope = one.scope and c.stream = w.stream), 0)) as afters,
+           max(w.own_id) as own_upto
     into wanted
-    from (select u.stream, max(u.id) as id
+    from (select u.stream, max(u.id) as id,
+                 max(u.id) filter (where u.endpoint = one.member) as own_id
           from unnest(asked, endpoints, scopes, streams)
                  as u(id, endpoint, scope, stream)
           where u.scope = one.scope
@@ -70,7 +72,17 @@ begin
               and d.due_at is not null and d.overtaken is null
             order by coalesce(d.stream_order, d.id * 16384) limit most) as d
           /*end*/
-          order by d.id limit most) as f;
+          union
+          -- A `fifo` group's counter passes the rows of a member that is held.
+          (select d.partition, d.id, d.stream from delivery as d
+           where wanted.own_upto is not null
+             and d.endpoint = one.member and d.due_at = 'infinity'
+             and d.id + 0 < wanted.own_upto and d.sequence is null
+             and d.id * 16384
+                 < wanted.uptos[array_position(wanted.streams, d.stream)]
+             /*citus: and d.partition = any(homes) */
+           order by d.id + 0 limit most)
+          order by id limit most) as f;
     partitions := partitions || earlier.partitions;
     ids := ids || earlier.ids;
     streams := streams || earlier.streams;

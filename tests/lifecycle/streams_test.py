@@ -1,7 +1,9 @@
 """Order and stream sequence numbers through outages and operator actions."""
 import time
 import unittest
+from contextlib import closing
 
+import psycopg2
 from harness import sql
 from lifecycle_case import LifecycleCase
 
@@ -63,6 +65,39 @@ class Streams(LifecycleCase):
         self.wait(lambda: self.count("blocked_at is not null"))
         self.post(paused + "/resume")
         self.expect_numbered(2101)
+
+    def test_a_fifo_member_keeps_its_order_while_the_group_moves_on(self):
+        fields = {"order_group": "g", "stream_sequence": True}
+        paused = self.endpoint("a", **fields)
+        self.endpoint("b", **fields)
+        with closing(psycopg2.connect(self.db)) as producer:
+            self.post(paused + "/pause")
+            self.publish([1], "a")
+            self.publish([0], "b")
+            self.wait(lambda: self.accepted)
+            # As from a producer that has not seen the pause yet.
+            with producer, producer.cursor() as cursor:
+                cursor.execute(
+                    """select postrider.publish('acme', 'a', '{"n":2}'::text);
+                    update postrider.delivery set state = 'queued', due_at = null
+                    where id = (select max(id) from postrider.delivery)""")
+        self.wait(lambda: self.count("state = 'held'") == 2)
+        self.post(paused + "/resume")
+        self.expect_numbered(3)
+
+    def test_one_members_commit_order_holds_in_a_numbered_group(self):
+        fields = STRICT | {"order_group": "g", "stream_sequence": True}
+        paused = self.endpoint("a", commit_order=True, **fields)
+        self.endpoint("b", **fields)
+        self.post(paused + "/pause")
+        with closing(psycopg2.connect(self.db)) as producer, producer:
+            producer.cursor().execute(
+                """select postrider.publish('acme', 'a', '{"n":0}'::text)""")
+            self.publish([1], "a")
+            self.publish([2], "b")
+            time.sleep(1)  # for the owner to read the last one
+        self.post(paused + "/resume")
+        self.expect_numbered(3)
 
     def test_a_pause_under_traffic_keeps_fifo_numbers(self):
         endpoint = self.endpoint(stream_sequence=True)
