@@ -10,8 +10,6 @@ from cluster import unix_time
 
 # Seconds without progress, after which what is still open counts as stuck.
 STUCK_AFTER = 40
-# endpoints.md, "Order groups": members "may wait a further minute".
-GROUP_STUCK_AFTER = STUCK_AFTER + 60
 LONG_WAIT = 30
 MAX_ENABLES = 6  # per endpoint; a wait that survives them is stuck
 
@@ -72,15 +70,10 @@ def recover(tenant):
         if tenant.receiver.modes.get(endpoint, "healthy") != "healthy":
             tenant.perform({"do": "respond", "endpoint": endpoint,
                             "mode": "healthy"})
-    strict_members = sum(
-        any(version.settings["order_group"]
-            and version.settings["ordering"] == "strict"
-            for version in versions)
-        for versions in tenant.seen.versions.values())
-    limit = GROUP_STUCK_AFTER if strict_members > 1 else STUCK_AFTER
     enables, waited = Counter(), Counter()
     # Counting only the sleeps gives a loaded machine more time.
-    while (any(work := remaining_work(tenant, enables)) and waited[work] < limit
+    while (any(work := remaining_work(tenant, enables))
+           and waited[work] < STUCK_AFTER
            and max(enables.values(), default=0) <= MAX_ENABLES):
         pause = 1 + waited[work] // 10
         time.sleep(pause)

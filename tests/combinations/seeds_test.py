@@ -8,7 +8,7 @@ from harness import BINARY
 from http_receiver import NGINX
 from rabbitmq import rabbitmq
 
-SEEDS = "1-16" if "POSTRIDER_LONG" in os.environ else "2,3,5,6"
+SEEDS = "1-16" if "POSTRIDER_LONG" in os.environ else "1-4"
 
 if __name__ == "__main__":
     if not NGINX:
