@@ -88,6 +88,7 @@ row_source(actors::read_store_actor::pointer, const std::int64_t* last) {
               std::make_shared<const endpoint>(receiver(id)));
         return out;
       },
+      [](atom::cancel, const store::owner_endings&) { return 0; },
       [](atom::changed, std::int64_t) { return actors::endpoint_changes{}; },
   };
 }
