@@ -79,7 +79,8 @@ class Streams(LifecycleCase):
             with producer, producer.cursor() as cursor:
                 cursor.execute(
                     """select postrider.publish('acme', 'a', '{"n":2}'::text);
-                    update postrider.delivery set state = 'queued', due_at = null
+                    update postrider.delivery
+                    set state = 'queued', due_at = null
                     where id = (select max(id) from postrider.delivery)""")
         self.wait(lambda: self.count("state = 'held'") == 2)
         self.post(paused + "/resume")

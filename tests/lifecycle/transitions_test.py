@@ -84,11 +84,11 @@ class Transitions(LifecycleCase):
         if cell.state.startswith("in flight"):
             self.wait(lambda: self.sent(cell))
         elif cell.state == "blocked":
+            [(key,)] = sql(self.db, "select id from postrider.endpoint "
+                           "where url = %s", f"{self.origin}/{cell.name}")
             self.wait(lambda: sql(
-                self.db, "select from postrider.delivery d where blocked_at "
-                "is not null and exists (select from postrider.endpoint e "
-                "where e.id = d.endpoint and e.url = %s)",
-                f"{self.origin}/{cell.name}"))
+                self.db, "select from postrider.delivery "
+                "where endpoint = %s and blocked_at is not null", key))
         else:
             self.wait_state(cell.delivery, cell.state)
         cell.before = self.observe(cell)
