@@ -57,20 +57,15 @@ read_delivery_filter(const query_values& query) {
   return filter;
 }
 
-/// Whether it is left to a node that may have it at hand.
-std::variant<bool, problem> cancel(store::catalog& db, const delivery_ref& id) {
+std::variant<store::withdrawal_answer, problem> cancel(store::catalog& db,
+                                                       const delivery_ref& id) {
   using enum store::withdrawal_answer;
   try {
-    switch (store::cancel_delivery(db, id)) {
-    case done:
-      return false;
-    case told:
-      return true;
-    case not_found:
+    const auto how = store::cancel_delivery(db, id);
+    if (how == not_found)
       return no_delivery();
-    case wrong_state:
-      break;
-    }
+    if (how != wrong_state)
+      return how;
   } catch (const store::error& error) {
     if (!error.is_expected_conflict())
       throw;
@@ -142,13 +137,16 @@ void reset_delivery(call_ptr request) {
                   });
 }
 
+/// A queued delivery of a running node always gets 202, as in every release.
 void answer_cancelled(call& of, store::catalog& db, const delivery_ref& id,
-                      bool told) {
+                      store::withdrawal_answer how) {
   const auto row = store::find_delivery(db, id);
   if (!row)
     return answer(of, no_delivery());
-  answer_json(of, told && row->state != delivery_state::cancelled ? 202 : 200,
-              render(write_delivery, *row));
+  const bool done = how == store::withdrawal_answer::done
+                    || (how == store::withdrawal_answer::told_while_waiting
+                        && row->state == delivery_state::cancelled);
+  answer_json(of, done ? 200 : 202, render(write_delivery, *row));
 }
 
 void cancel_delivery(call_ptr request) {
@@ -158,13 +156,14 @@ void cancel_delivery(call_ptr request) {
         const auto done = cancel(db, id);
         if (auto* refused = std::get_if<problem>(&done))
           return answer(of, *refused);
-        if (!std::get<bool>(done))
-          return answer_cancelled(of, db, id, false);
+        const auto how = std::get<store::withdrawal_answer>(done);
+        if (how == store::withdrawal_answer::done)
+          return answer_cancelled(of, db, id, how);
         await_owner(
             of, db,
             [id](store::catalog& in) { return !store::is_open(in, id); },
-            [id](call& to, store::catalog& in) {
-              answer_cancelled(to, in, id, true);
+            [id, how](call& to, store::catalog& in) {
+              answer_cancelled(to, in, id, how);
             });
       });
 }
@@ -250,9 +249,9 @@ std::vector<route> delivery_routes() {
            .id = "cancel_delivery",
            .summary = "Cancel a delivery",
            .about =
-               "Waits up to a second for the node that sends the delivery. "
-               "Returns 202 if it is not cancelled by then, usually because "
-               "its request is in flight. That request is not aborted.",
+               "Returns 202 if a node may already have loaded the delivery, "
+               "after waiting up to a second for that node; `state` tells "
+               "whether it is cancelled. An in-flight request is not aborted.",
            .statuses = {200, 202},
            .answer = &delivery_shown,
            .refusals = {{409, "wrong_state"}, {409, "too_many_cancelled"}}}},

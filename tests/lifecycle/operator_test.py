@@ -43,6 +43,18 @@ class Backlog(LifecycleCase):
             self.post(endpoint + "/enable")
         self.assertEqual(self.states()["succeeded"], len(self.requests))
 
+    def test_cancel_keeps_the_released_statuses(self):
+        self.endpoint("queued", rate=0.01)
+        self.post(self.endpoint("held") + "/pause")
+        for name in "queued", "held":
+            delivery = self.api.only_delivery(
+                self.publish(range(300), name)[-1])
+            response = self.api.request("POST", delivery + "/cancel")
+            # An owner that takes over a second leaves a held one at 202 too.
+            done = name == "held" and response.json()["state"] == "cancelled"
+            self.assertEqual(response.status, 200 if done else 202)
+            self.wait_state(delivery, "cancelled")
+
     def test_erasure_reaches_any_number_of_queued_events(self):
         self.endpoint(rate=0.01)
         self.publish([0])

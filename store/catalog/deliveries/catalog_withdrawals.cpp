@@ -17,15 +17,15 @@ namespace {
 
 // Scheduled, open, ended, or not there.
 const std::string find_delivery_sql = R"(
-select f.event, f.open, e.tenant from (
-  select event, endpoint, true as open
+select f.event, f.open, f.waits, e.tenant from (
+  select event, endpoint, true as open, true as waits
   from postrider.scheduled_delivery
   where partition = $1::int2 and id = $2::int8
   union all
-  select event, endpoint, true from postrider.delivery
+  select event, endpoint, true, (due_at > now()) is true from postrider.delivery
   where partition = $1::int2 and id = $2::int8
   union all
-  select event, endpoint, false
+  select event, endpoint, false, false
   from )" + packs::attempts_of("$2::int8")
                                       + R"( a
   where partition = $1::int2 and final
@@ -88,7 +88,10 @@ withdrawal_answer cancel_row(transaction& work, const author& by,
     return withdrawal_answer::wrong_state;
   note(work, by, "delivery.cancelled", delivery_public_id(id),
        text_of(found[0]["tenant"]), {});
-  return done.ended > 0 ? withdrawal_answer::done : withdrawal_answer::told;
+  if (done.ended > 0)
+    return withdrawal_answer::done;
+  return found[0]["waits"].as<bool>() ? withdrawal_answer::told_while_waiting
+                                      : withdrawal_answer::told;
 }
 
 pqxx::result open_deliveries_of(transaction& work, const std::string& event,
@@ -128,7 +131,8 @@ bool with_delivery_range(catalog& db, const uuid& event, Job job) {
 withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
   return db.state().link.run([&](transaction& work) {
     const auto answer = cancel_row(work, db.state().by, id, id);
-    if (answer == withdrawal_answer::done || answer == withdrawal_answer::told)
+    if (answer != withdrawal_answer::not_found
+        && answer != withdrawal_answer::wrong_state)
       return answer;
     // It may have been scheduled, and released a moment ago or earlier.
     const auto key = current_ref(work, id);

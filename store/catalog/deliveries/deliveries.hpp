@@ -43,7 +43,8 @@ struct delivery_row {
 
 enum class withdrawal_answer {
   done,
-  told, ///< left to the node that may have it at hand
+  told,               ///< left to the node that may have it at hand
+  told_while_waiting, ///< as `told`, for one that is held or blocked
   not_found,
   wrong_state,
 };

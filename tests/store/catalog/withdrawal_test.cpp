@@ -69,12 +69,14 @@ TEST_F(Withdrawal, EndsWhatIsWithNobodyAndTellsTheNodeOfTheRest) {
   EXPECT_EQ(store::cancel_delivery(calm, busy), withdrawal_answer::done);
   publish(1);
   db("update postrider.delivery set state = 'held', due_at = 'infinity'");
-  EXPECT_EQ(store::cancel_delivery(calm, open()), withdrawal_answer::told)
+  EXPECT_EQ(store::cancel_delivery(calm, open()),
+            withdrawal_answer::told_while_waiting)
       << "on its way out";
   db("insert into postrider.endpoint_health (endpoint, partition, paused) "
      "values ("
      + to + ", 7, true)");
-  EXPECT_EQ(store::cancel_delivery(calm, open()), withdrawal_answer::told)
+  EXPECT_EQ(store::cancel_delivery(calm, open()),
+            withdrawal_answer::told_while_waiting)
       << "it may have been in flight at the pause";
 }
 
