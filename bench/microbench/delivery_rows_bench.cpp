@@ -20,7 +20,7 @@ std::string encoded(std::int64_t value, int size) {
 /// An answer of the database with so many rows of `delivery` that are queued.
 pg::rows answer(int many) {
   auto* out = PQmakeEmptyPGresult(nullptr, PGRES_TUPLES_OK);
-  std::vector<std::string> names(14, "column");
+  std::vector<std::string> names(15, "column");
   std::vector<PGresAttDesc> columns(names.size());
   for (std::size_t i = 0; i < names.size(); ++i)
     columns[i] = {names[i].data(), 0, 0, 1, 0, -1, -1};
@@ -41,7 +41,8 @@ pg::rows answer(int many) {
         encoded(0, 8),
         "",
         "",
-        encoded(row + 1, 6)};
+        encoded(row + 1, 6),
+        encoded(1, 8)};
     int column = 0;
     for (auto value : values) {
       const bool null = value.empty();
