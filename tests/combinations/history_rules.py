@@ -14,9 +14,12 @@ def may_be_unrecorded(facts, request):
     # batches.md, "Failures": a split request is only logged. One that the
     # receiver accepted can have timed out.
     earliest = request.signed + (MIN_TIMEOUT if request.status == 200 else 0)
+    # A profile can bring a longer timeout than the generator's.
+    timeout = max(settings.get("timeout_seconds") or MAX_TIMEOUT
+                  for settings in facts.settings(request.endpoint))
     return len(request.items) > 1 and any(
         endpoint == request.endpoint
-        and earliest <= at <= request.arrived + MAX_TIMEOUT + GRACE
+        and earliest <= at <= request.arrived + timeout + GRACE
         for endpoint, at in facts.seen.splits)
 
 
