@@ -83,22 +83,27 @@ fs::path find_nginx(const std::string& named) {
 }
 
 std::vector<std::uint16_t> free_loopback_ports(std::size_t count) {
-  std::vector<std::uint16_t> ports(count);
-  std::vector<int> sockets; // stay open, so that the ports differ
-  for (auto& port : ports) {
+  // Below the ephemeral range, or a client could take one before the server
+  // has started. Processes begin their search at different places.
+  constexpr int lowest = 21'000;
+  constexpr int range = 10'000;
+  const int first = ::getpid() % (range / 8) * 8;
+  std::vector<std::uint16_t> ports;
+  for (int tried = 0; tried < range && ports.size() < count; ++tried) {
+    const auto port =
+        static_cast<std::uint16_t>(lowest + (first + tried) % range);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    auto* generic = reinterpret_cast<sockaddr*>(&address);
-    socklen_t size = sizeof address;
-    sockets.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-    if (::bind(sockets.back(), generic, size) != 0
-        || ::getsockname(sockets.back(), generic, &size) != 0)
-      throw std::runtime_error{"cannot find a free loopback port"};
-    port = ntohs(address.sin_port);
-  }
-  for (const int socket : sockets)
+    address.sin_port = htons(port);
+    const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (::bind(socket, reinterpret_cast<sockaddr*>(&address), sizeof address)
+        == 0)
+      ports.push_back(port);
     ::close(socket);
+  }
+  if (ports.size() < count)
+    throw std::runtime_error{"cannot find a free loopback port"};
   return ports;
 }
 
