@@ -226,7 +226,7 @@ void circuit_breakers::note_availability(endpoint_gate& of, bool leaving) {
     return;
   context_.options.counters->unavailable.set(to.id, skipped);
   if (!leaving)
-    queues_.link(to.id, of.linked_group());
+    gates_.link(of);
 }
 
 void circuit_breakers::note_stalling(endpoint_gate& of, bool stalling) {

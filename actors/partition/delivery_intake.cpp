@@ -173,7 +173,7 @@ void delivery_intake::update(const endpoint_ptr& to) {
   }
   gates_.reconfigure(*to);
   breakers_.update(*of, to);
-  queues_.link(to->id, of->linked_group());
+  gates_.link(*of);
   if (to->deleted || !to->withdrawn.empty())
     end_refused(
         [&](const work& what) { return what.to == to && is_cancelled(what); });

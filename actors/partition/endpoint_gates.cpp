@@ -73,7 +73,7 @@ void endpoint_gates::set_lane(const endpoint_gate& of, int tokens) {
   if (is_throttled(endpoint))
     waiting_.block(endpoint, true);
   if (of.to->group != 0)
-    waiting_.link(endpoint, of.linked_group());
+    link(of);
 }
 
 void endpoint_gates::open_lane(const endpoint_gate& of) {

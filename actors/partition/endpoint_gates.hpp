@@ -30,11 +30,6 @@ struct endpoint_gate {
     return !word.circuit_open || (word.probe != 0 && word.probe != probed);
   }
 
-  /// The order group whose streams it shares at the moment; 0: none.
-  std::int64_t linked_group() const {
-    return skipped || to->order == ordering::none ? 0 : to->group;
-  }
-
   breaker_actor breaker;
   endpoint_ptr to; ///< the latest version
   permit word;
@@ -87,6 +82,11 @@ public:
   permit exchange_permit(endpoint_gate& of, const permit& next);
   /// Lets the endpoint's queue start as many attempts as its permit allows.
   void set_lane(const endpoint_gate& of, int tokens = 0);
+  /// Puts the endpoint's queue, if it has one, in its order group.
+  void link(const endpoint_gate& of) {
+    const auto& to = *of.to;
+    waiting_.link(to.id, to.order == ordering::none ? 0 : to.group, of.skipped);
+  }
   /// Configures the endpoint's queue, unless it has one.
   void open_lane(const endpoint_gate& of);
   /// Applies new settings to its queue, if it has one.

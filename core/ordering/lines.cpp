@@ -162,7 +162,7 @@ std::optional<delivery> lines::take() {
       else
         in.waiting.pop_front();
       if (keeps_order(of, next))
-        in.sending = next.position();
+        in.note_sending(next.position());
       ++in.out;
       --waiting_;
       ++in_flight_;
@@ -183,7 +183,7 @@ void lines::adopt(const delivery& taken) {
   auto& in = of.streams[taken.stream];
   ++in.out;
   if (keeps_order(of, taken))
-    in.sending = std::max(in.sending, taken.position());
+    in.note_sending(taken.position());
   ++of.in_flight;
   ++in_flight_;
 }

@@ -3,10 +3,12 @@
 #include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <limits>
 #include <optional>
 #include <set>
 #include <unordered_map>
@@ -33,8 +35,9 @@ public:
   void limit(std::int64_t endpoint, int max_in_flight);
 
   /// Makes a known endpoint share its streams with the others that are linked
-  /// to `group`; 0 ends that.
-  void link(std::int64_t endpoint, std::int64_t group);
+  /// to `group`; 0 ends that. If it is `skipped`, it waits for their earlier
+  /// deliveries, but they do not wait for it.
+  void link(std::int64_t endpoint, std::int64_t group, bool skipped = false);
 
   /// Whether something of this endpoint waits or is in flight. One that is
   /// idle is forgotten with its settings.
@@ -126,7 +129,13 @@ private:
     bool ready = false; ///< stands in its lane's `ready`
     /// The position of the last delivery in flight, if others must follow it.
     std::int64_t sending = 0;
+    std::int64_t sending_from = 0; ///< that of the first one
     std::deque<delivery> waiting;
+
+    void note_sending(std::int64_t position) {
+      sending_from = sending == 0 ? position : std::min(sending_from, position);
+      sending = std::max(sending, position);
+    }
   };
 
   struct lane {
@@ -135,6 +144,7 @@ private:
     int limit = 1;
     int allowed = unlimited;
     pick next = pick::by_id;
+    bool skipped = false;
     bool blocked = false;
     bool filling = false; ///< awaits companions
     int in_flight = 0;
@@ -156,12 +166,12 @@ private:
   }
   bool has_turn(const lane& of, const delivery& row) const {
     return of.group == 0 || !keeps_order(of, row)
-           || next_member(of.group, row.stream) == row.endpoint;
+           || row.position() <= end_of_turn(of, row.stream);
   }
-  std::int64_t next_member(std::int64_t group, std::int64_t stream) const;
+  static constexpr auto no_bound = std::numeric_limits<std::int64_t>::max();
+  static std::int64_t first_waiting(const lane& of, const line& in);
   void offer_group(std::int64_t group, std::int64_t stream);
-  std::int64_t end_of_turn(std::int64_t group, std::int64_t stream,
-                           std::int64_t endpoint) const;
+  std::int64_t end_of_turn(const lane& of, std::int64_t stream) const;
   void note_arrival(std::int64_t endpoint);
   void unlink(std::int64_t endpoint, const lane& of);
   std::vector<std::int64_t> strict_members(std::int64_t endpoint,

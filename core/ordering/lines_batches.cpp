@@ -1,7 +1,5 @@
 #include "core/ordering/lines.hpp"
 
-#include <algorithm>
-#include <limits>
 #include <utility>
 
 // Several deliveries in one request. The one that `take` returned uses the
@@ -10,34 +8,6 @@
 
 namespace postrider {
 
-namespace {
-
-constexpr auto no_bound = std::numeric_limits<std::int64_t>::max();
-
-} // namespace
-
-/// The position at which another member of the group has its turn.
-std::int64_t lines::end_of_turn(std::int64_t group, std::int64_t stream,
-                                std::int64_t endpoint) const {
-  auto bound = no_bound;
-  if (group == 0)
-    return bound;
-  for (const auto member : groups_.at(group)) {
-    const auto& of = lanes_.at(member);
-    const auto in = of.streams.find(stream);
-    if (member == endpoint || in == of.streams.end())
-      continue;
-    if (in->second.sending != 0)
-      return 0;
-    const auto& rows = in->second.waiting;
-    const auto first = std::ranges::find_if(
-        rows, [&](const delivery& row) { return keeps_order(of, row); });
-    if (first != rows.end())
-      bound = std::min(bound, first->position());
-  }
-  return bound;
-}
-
 lines::companions lines::find_companions(
     const delivery& taken,
     const std::function<batch_fit(const delivery&)>& fits) const {
@@ -45,7 +15,7 @@ lines::companions lines::find_companions(
   const auto& of = lanes_.at(taken.endpoint);
   auto answer = batch_fit::yes;
   const auto scan = [&](std::int64_t stream, const line& in) {
-    const auto bound = end_of_turn(of.group, stream, taken.endpoint);
+    const auto bound = end_of_turn(of, stream);
     std::size_t count = 0;
     for (const auto& row : in.waiting) {
       answer = keeps_order(of, row) && row.position() >= bound ? batch_fit::no
@@ -93,7 +63,7 @@ void lines::adopt_companion(const delivery& row) {
   auto& in = of.streams[row.stream];
   ++in.out;
   if (keeps_order(of, row))
-    in.sending = std::max(in.sending, row.position());
+    in.note_sending(row.position());
 }
 
 void lines::finish_companion(std::int64_t endpoint, std::int64_t stream) {

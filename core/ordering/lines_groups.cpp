@@ -1,21 +1,22 @@
 #include "core/ordering/lines.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 // Order across the endpoints of a group, and the followers in a strict stream.
 
 namespace postrider {
 
-void lines::link(std::int64_t endpoint, std::int64_t group) {
+void lines::link(std::int64_t endpoint, std::int64_t group, bool skipped) {
   const auto found = lanes_.find(endpoint);
-  if (found == lanes_.end() || found->second.group == group)
+  if (found == lanes_.end()
+      || (found->second.group == group && found->second.skipped == skipped))
     return;
   auto& of = found->second;
   const auto left = of.group;
   unlink(endpoint, of);
   of.group = group;
+  of.skipped = skipped;
   if (group != 0)
     groups_[group].push_back(endpoint);
   for (auto& [stream, in] : of.streams) {
@@ -33,37 +34,57 @@ void lines::unlink(std::int64_t endpoint, const lane& of) {
     groups_.erase(members);
 }
 
-/// The member with the earliest delivery of a stream; 0 while one is in flight.
-std::int64_t lines::next_member(std::int64_t group, std::int64_t stream) const {
+std::int64_t lines::first_waiting(const lane& of, const line& in) {
+  const auto first = std::ranges::find_if(
+      in.waiting, [&](const delivery& row) { return keeps_order(of, row); });
+  return first == in.waiting.end() ? no_bound : first->position();
+}
+
+/// The position from which the endpoint waits for another member of its group.
+std::int64_t lines::end_of_turn(const lane& of, std::int64_t stream) const {
+  auto bound = no_bound;
+  if (of.group == 0)
+    return bound;
+  for (const auto member : groups_.at(of.group)) {
+    const auto& other = lanes_.at(member);
+    const auto in = other.streams.find(stream);
+    if (&other == &of || other.skipped || in == other.streams.end())
+      continue;
+    if (in->second.sending != 0) {
+      if (!of.skipped)
+        return 0;
+      // Waiting for later requests too would starve its probes.
+      bound = std::min(bound, in->second.sending_from);
+    }
+    bound = std::min(bound, first_waiting(other, in->second));
+  }
+  return bound;
+}
+
+/// Offers a stream to the members that can have their turn: those that are
+/// skipped, and the one of the others that has the earliest delivery.
+void lines::offer_group(std::int64_t group, std::int64_t stream) {
   const auto members = groups_.find(group);
   if (members == groups_.end())
-    return 0;
-  std::int64_t next = 0;
-  auto earliest = std::numeric_limits<std::int64_t>::max();
+    return;
+  const auto offer_to = [&](std::int64_t endpoint) {
+    auto& of = lanes_.at(endpoint);
+    offer(endpoint, of, stream, of.streams.at(stream));
+    queue(endpoint, of); // a probe may have passed over the stream
+  };
+  std::pair next{no_bound, std::int64_t{0}};
   for (const auto endpoint : members->second) {
     const auto& of = lanes_.at(endpoint);
     const auto in = of.streams.find(stream);
     if (in == of.streams.end())
       continue;
-    if (in->second.sending != 0)
-      return 0;
-    const auto& rows = in->second.waiting;
-    const auto first = std::ranges::find_if(
-        rows, [&](const delivery& row) { return keeps_order(of, row); });
-    if (first != rows.end() && first->position() < earliest) {
-      earliest = first->position();
-      next = endpoint;
-    }
+    if (of.skipped)
+      offer_to(endpoint);
+    else
+      next = std::min(next, {first_waiting(of, in->second), endpoint});
   }
-  return next;
-}
-
-void lines::offer_group(std::int64_t group, std::int64_t stream) {
-  if (const auto next = next_member(group, stream); next != 0) {
-    auto& of = lanes_.at(next);
-    offer(next, of, stream, of.streams.at(stream));
-    queue(next, of); // a probe may have passed over the stream
-  }
+  if (next.first != no_bound)
+    offer_to(next.second);
 }
 
 std::vector<std::int64_t> lines::strict_members(std::int64_t endpoint,

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <random>
+#include <set>
 #include <vector>
 
 namespace postrider {
@@ -24,7 +25,10 @@ struct group_model {
     const auto conflicts = [&](const delivery& other) {
       return other.stream == row.stream
              && (other.endpoint == row.endpoint
-                 || (takes_part(row) && takes_part(other)));
+                 || (takes_part(row) && takes_part(other)
+                     && !skipped.contains(other.endpoint)
+                     && (!skipped.contains(row.endpoint)
+                         || other.id < row.id)));
     };
     return std::ranges::none_of(sending, conflicts)
            && std::ranges::none_of(waiting, [&](const delivery& other) {
@@ -35,6 +39,7 @@ struct group_model {
   ordering order = ordering::fifo;
   std::map<std::int64_t, bool> linked{
       {1, true}, {2, true}, {3, true}, {4, true}};
+  std::set<std::int64_t> skipped;
   std::vector<delivery> waiting;
   std::vector<delivery> sending;
 };
@@ -48,7 +53,8 @@ void play_group(unsigned seed) {
   model.order = seed % 2 == 0 ? ordering::strict : ordering::fifo;
   lines queues;
   const auto link = [&](std::int64_t endpoint) {
-    queues.link(endpoint, model.linked.at(endpoint) ? group_model::group : 0);
+    queues.link(endpoint, model.linked.at(endpoint) ? group_model::group : 0,
+                model.skipped.contains(endpoint));
   };
   for (std::int64_t step = 1; step < 300; ++step) {
     const auto endpoint = 1 + below(4);
@@ -77,6 +83,10 @@ void play_group(unsigned seed) {
                 std::erase_if(model.waiting, [&](const delivery& row) {
                   return row.endpoint == endpoint;
                 }));
+    } else if (action == 15) {
+      if (model.skipped.erase(endpoint) == 0)
+        model.skipped.insert(endpoint);
+      link(endpoint);
     } else {
       while (const auto next = queues.take()) {
         ASSERT_TRUE(model.may_start(*next)) << "step " << step;
@@ -115,6 +125,23 @@ TEST(GroupLines, NeverProbeWithAFollowerOfAStrictStream) {
   EXPECT_FALSE(queues.take());
   queues.prefer(1, lines::pick::unattempted_first);
   EXPECT_EQ(queues.take().value_or(delivery{}).id, 1);
+}
+
+TEST(GroupLines, ASkippedMemberWaitsForABatchThatBeginsBeforeIt) {
+  lines queues;
+  for (const int endpoint : {1, 2}) {
+    queues.configure(endpoint, ordering::fifo, 32);
+    queues.link(endpoint, -1, endpoint == 2);
+  }
+  queues.adopt(strict_row(1));
+  queues.adopt_companion(strict_row(3));
+  auto between = strict_row(2);
+  between.endpoint = 2;
+  queues.add(between);
+  EXPECT_FALSE(queues.take());
+  queues.finish_companion(1, 0);
+  queues.finish(1, 0);
+  EXPECT_EQ(queues.take().value_or(delivery{}).id, 2);
 }
 
 TEST(RecentOutcomes, LastUntilAReadBeginsAfterTheirWrite) {
