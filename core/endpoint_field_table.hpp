@@ -124,7 +124,7 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .option = "--gap-timeout",
        .help = "With strict ordering, how long a delivery waits for a failed "
                "one; 0 means no limit",
-       .max = 604'800,
+       .max = max_gap_timeout.count(),
        .column = "gap_timeout_ms"},
       structs.gap_timeout...);
   row({.name = "order_group",

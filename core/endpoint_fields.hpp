@@ -13,6 +13,8 @@
 // `null` restores, and must equal the column's default.
 namespace postrider {
 
+inline constexpr std::chrono::seconds max_gap_timeout = std::chrono::days{7};
+
 /// The fields that the engine's `endpoint` inherits as they are stored.
 struct endpoint_settings {
   int max_in_flight = 32;

@@ -216,7 +216,7 @@ void circuit_breakers::note_availability(endpoint_gate& of, bool leaving) {
   const auto scope = stopped && to.order == ordering::strict ? to.scope() : 0;
   if (const auto was = std::exchange(of.outage_scope, scope); was != scope) {
     if (was != 0)
-      outages_.end(was, to.id, context_.now(), to.gap_timeout);
+      outages_.end(was, to.id, context_.now(), longest_gap_timeout(to));
     if (scope != 0)
       outages_.begin(scope, to.id);
   }

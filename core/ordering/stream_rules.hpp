@@ -18,6 +18,12 @@ inline bool has_moved(const endpoint& to, std::uint16_t partition) {
   return to.group != 0 && to.partition != partition;
 }
 
+/// An upper bound of the gap timeout in force, unless that is unlimited. In an
+/// order group it can be another member's.
+inline std::chrono::milliseconds longest_gap_timeout(const endpoint& to) {
+  return to.members.size() > 1 ? max_gap_timeout : to.gap_timeout;
+}
+
 /// For how long a failed delivery blocks its strict stream, if that is short
 /// and no gap timeout can end it. `timeout` is that of one request.
 inline std::optional<std::chrono::milliseconds>

@@ -69,8 +69,11 @@ begin
     end if;
 
     if next_retry is not null then
-      select e.gap_timeout_ms * interval '1 ms'
-      into gap from endpoint as e where e.id = one.endpoint;
+      -- A delivery is overtaken for the whole group, so the longest applies.
+      select e.gap_timeout_ms * interval '1 ms' into gap
+      from endpoint as e
+      where e.id = any(array(select * from strict_members(endpoint)))
+      order by e.gap_timeout_ms = 0 desc, e.gap_timeout_ms desc limit 1;
       gap_end := greatest(one.blocked_at, outage_end) + gap;
       exit when gap = '0' or next_retry <= greatest(gap_end, moment) + timeout;
       if gap_end > moment then
