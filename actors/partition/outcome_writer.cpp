@@ -9,8 +9,6 @@
 
 namespace postrider::actors {
 
-using namespace std::chrono;
-
 void outcome_writer::attempted(const open_attempt& open,
                                const settlement_plan& plan,
                                const attempt_result& result) {
@@ -19,11 +17,7 @@ void outcome_writer::attempted(const open_attempt& open,
   out.error = result.error;
   out.started = open.started;
   out.endpoint_version = open.version;
-  // The target's measurement, if any: a busy actor hears of a result late.
-  out.duration =
-      result.timings.total > 0ms
-          ? result.timings.total
-          : duration_cast<milliseconds>(context_.now() - open.started);
+  out.duration = result.timings.total;
   log_attempt(context_.options, open.what, plan, &result, out.duration);
   if (plan.state != delivery_state::succeeded) {
     // Without a response, the column holds the explanation of the error.

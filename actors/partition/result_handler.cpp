@@ -204,6 +204,11 @@ void result_handler::record(endpoint_gate& of, open_attempt& leader,
            return is_erased(latest, open->what.row.id);
          }))
     result.body_excerpt.clear();
+  // The target's measurement, if any: a busy actor hears of a result late. A
+  // batch has one duration, by which an erasure finds its attempts.
+  if (result.timings.total.count() == 0)
+    result.timings.total = std::chrono::floor<std::chrono::milliseconds>(
+        context_.now() - leader.started);
   const bool holding =
       of.word.what == permit::mode::hold || of.word.what == permit::mode::trial;
   const auto size = members_.size();

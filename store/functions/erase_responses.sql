@@ -15,7 +15,11 @@ begin
     where a.delivery = any(deliveries) and a.response is not null
   loop
     -- A batch's outcomes can be recorded by two statements, whose clocks differ.
-    select case when e.batch is null then interval '0' else interval '1 s' end
+    -- An endpoint that has changed may have had batches then.
+    select case when e.batch is null
+                     and (e.version = one.endpoint_version
+                          or e.updated_at = e.created_at)
+                then interval '0' else interval '1 s' end
     into tolerance from endpoint as e where e.id = one.endpoint;
     update attempt as a set response = null
     where a.endpoint = one.endpoint and a.outcome <> 'succeeded'

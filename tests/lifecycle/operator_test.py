@@ -96,6 +96,19 @@ class Failures(LifecycleCase):
         self.api.call("DELETE", f"/v1/events/{events[1]}/payload")
         self.assertEqual(self.responses(), [None] * 3)
 
+    def test_erasure_finds_a_batch_after_batching_was_turned_off(self):
+        events = self.echoed_batch()
+        self.wait(lambda: len(self.responses()) == 3)
+        # As if a second statement had recorded it.
+        [(first, at)] = sql(self.db, "select min(delivery), min(started_at) + "
+                                     "interval '5 ms' from postrider.attempt")
+        sql(self.db, f"update postrider.attempt set started_at = '{at}' "
+                     f"where delivery = {first}")
+        endpoint = self.get("/v1/endpoints")["data"][0]["id"]
+        self.api.call("PATCH", f"/v1/endpoints/{endpoint}", {"batch": None})
+        self.api.call("DELETE", f"/v1/events/{events[1]}/payload")
+        self.assertEqual(self.responses(), [None] * 3)
+
     def test_erasure_covers_a_batch_in_flight(self):
         self.may_respond.clear()
         events = self.echoed_batch()

@@ -22,11 +22,12 @@ protected:
     claim(rows);
   }
 
-  void restart() {
+  void restart() { restart(options()); }
+  void restart(const actors::partition_options& with) {
     caf::anon_send_exit(partition_, caf::exit_reason::unhandled_exception);
     settle();
     partition_ = keep(actors::spawn_partition(
-        system, options(),
+        system, with,
         actors::partition_peers{worker_, reader_, supervisor_, health_,
                                 leases_}));
     renew(1h);
@@ -66,6 +67,20 @@ TEST_F(PartitionBatch, ACancelledRequestUsesNoAttemptAndWaitsForTheLease) {
   renew(1h);
   ASSERT_EQ(jobs_.size(), 2U);
   EXPECT_EQ(*jobs_[1].request.body, *jobs_[0].request.body);
+}
+
+TEST_F(PartitionBatch, AllAttemptsOfARequestHaveOneDuration) {
+  auto slow_log = options();
+  slow_log.log = [this](actors::level, std::string_view, const std::string&) {
+    advance(1ms);
+  };
+  restart(slow_log);
+  claim({sample_row(1), sample_row(2)});
+  auto immediate = answered(503);
+  immediate.timings.total = 0ms;
+  answer(0, immediate);
+  ASSERT_EQ(settled(), (id_list{1, 2}));
+  EXPECT_EQ(record_.settled[0].duration, record_.settled[1].duration);
 }
 
 TEST_F(PartitionBatch, AnExpiredDeliveryIsLeftOut) {
