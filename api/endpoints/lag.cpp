@@ -68,7 +68,8 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of,
            "speeds up by itself as the receiver accepts more.";
   case bottleneck::retry_after:
     return "The receiver asked for a pause with Retry-After. Raise its rate "
-           "limit, or set the endpoint's rate just below that limit.";
+           "limit, or set the endpoint's rate just below that limit. "
+           "Joining an order group also causes a short pause.";
   case bottleneck::rate:
     return "Raise or remove the endpoint's rate.";
   case bottleneck::concurrency:

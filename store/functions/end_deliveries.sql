@@ -76,13 +76,14 @@ begin
           when 'endpoint_disabled' then h.state = 'disabled'
           when 'withdrawn' then node is null or d.id = any(e.withdrawn)
           else true end
+    -- The former owner of a moved endpoint may still send. Earlier releases
+    -- store that time only as `not_before`.
+    and (p.id = coalesce(d.moved_to, d.partition)
+         or (coalesce(h.handover_until, h.not_before) > now()) is not true)
     and (p.owner is null or p.expires_at <= now()
          or d.state = 'retrying' and d.blocked_at is null
             and d.due_at > now() + interval '1 s'
-         -- The former owner of a moved endpoint may send until `not_before`.
          or p.owner = node and p.id = any(screened)
-            and (p.id = coalesce(d.moved_to, d.partition)
-                 or (h.not_before > now()) is not true)
          -- Earlier releases leave held and blocked deliveries to any node.
          or has_older_node and d.due_at > now() + interval '1 s'
             and (d.state = 'retrying'

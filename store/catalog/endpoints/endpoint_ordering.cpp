@@ -27,9 +27,17 @@ where e.id = $1::int8)";
 
 // Queued deliveries are held and released again, so that the new partition's
 // owner reads them in order. It waits until the old owner has learned of the
-// move and its requests have ended. Locked rows have an outcome being recorded.
+// move and its requests have ended, which can be for held rows too. That node's
+// lease is longer than its http.timeout. Locked rows have an outcome being
+// recorded.
 constexpr const char* hand_over_sql = R"(
-with queued as materialized (
+with sendable as materialized (
+  select 1 from postrider.delivery
+  where endpoint = $1::int8
+    and (due_at is null or due_at = 'infinity'
+         or due_at <= now() + interval '2 s')
+  limit 1
+), queued as materialized (
   select partition, id from postrider.delivery
   where endpoint = $1::int8 and due_at is null
   limit $2::int4 /*plain*/ for no key update skip locked /*end*/
@@ -37,22 +45,27 @@ with queued as materialized (
   update postrider.delivery d set state = 'held', due_at = 'infinity'
   from queued q where d.partition = q.partition and d.id = q.id
     and d.due_at is null
+), handover as (
+  select e.id, e.partition,
+         case when p.owner is not null and p.expires_at > now()
+              then coalesce(h.paused_at, now()) + interval '2 s'
+                   + coalesce(e.timeout_ms * interval '1 ms',
+                              least(p.expires_at - n.heartbeat_at, '60 s'))
+         end as until
+  from postrider.endpoint e join postrider.partition p on p.id = e.partition
+  left join postrider.node n on n.id = p.owner
+  left join postrider.endpoint_health h on h.endpoint = e.id
+  where e.id = $1::int8 and exists (select from sendable)
 ), released as (
   insert into postrider.endpoint_health as h (
-    endpoint, partition, releasing, not_before, revision)
-  select e.id, e.partition, true,
-         case when p.owner is not null and p.expires_at > now()
-              then now() + (coalesce(e.timeout_ms, 15000) + 2000)
-                           * interval '1 ms' end,
+    endpoint, partition, releasing, not_before, handover_until, revision)
+  select id, partition, true, until, until,
          nextval('postrider.endpoint_health_revision')
-  from postrider.endpoint e join postrider.partition p on p.id = e.partition
-  where e.id = $1::int8
-    and (exists (select from queued)
-         or exists (select from postrider.endpoint_health
-                    where endpoint = e.id and releasing and not paused))
+  from handover
   on conflict (endpoint) do update
-    set releasing = h.releasing or h.state = 'healthy',
+    set releasing = h.releasing or h.state = 'healthy' and not h.paused,
         not_before = greatest(h.not_before, excluded.not_before),
+        handover_until = greatest(h.handover_until, excluded.handover_until),
         revision = excluded.revision
 )
 select count(*) from queued)";
