@@ -44,7 +44,13 @@ struct health_record {
   bool resuming = false;  ///< an operator's word that waits for the holder
   /// The receiver asked to be left alone until then.
   std::optional<health::time_point> not_before;
+  /// Unix milliseconds of the `enable` that set this state; otherwise 0.
+  std::int64_t enabled_at = 0;
 
+  /// Whether it may send again, and its held deliveries are still to be read.
+  bool is_recovering() const {
+    return releasing && !paused && of.state == health_state::healthy;
+  }
   /// Whether new deliveries are held, or not kept at all.
   bool holds() const {
     return paused || resuming || of.state != health_state::healthy;

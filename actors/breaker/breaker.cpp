@@ -57,6 +57,9 @@ void breaker_state::reset_circuit() {
 
 /// What is on record counts, whatever was believed.
 void breaker_state::take_record(const health_record& record) {
+  const bool enabled =
+      std::exchange(enabled_at, record.enabled_at) != record.enabled_at
+      && enabled_at != 0;
   if (record.of.state != of.state) {
     trial_out = false;
     of = record.of;
@@ -67,14 +70,16 @@ void breaker_state::take_record(const health_record& record) {
     of = record.of;
     of.transient_streak = transient;
     of.auth_streak = auth;
-    if (record.resuming)
+    if (record.resuming || enabled)
       reset_circuit();
   }
   revision = record.revision;
   // `enable` ends the receiver's Retry-After; `resume` does not.
-  const bool enabled = record.resuming && paused == record.paused;
   not_before =
       enabled ? record.not_before : std::max(not_before, record.not_before);
+  if (enabled
+      && pace.ramping()) // it may begin where the pause would have ended
+    rules->start_ramp(now());
   paused = record.paused;
   // What is new is held until it is on record that this has been heard.
   unsaved_return = record.resuming && !to->deleted;

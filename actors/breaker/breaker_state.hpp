@@ -84,6 +84,7 @@ struct breaker_state {
   const health_mode* mode = nullptr;
   std::unique_ptr<breaker_rules> rules;
   std::int64_t revision = 0;
+  std::int64_t enabled_at = 0; ///< as in the last record
   bool paused = false;
   bool releasing = false; ///< on record too
   /// Of a policy that sheds: a trial is due and nothing is held for it, so the

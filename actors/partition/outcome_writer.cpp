@@ -61,6 +61,7 @@ store::settlement outcome_writer::describe(const work& what,
   out.state = plan.state;
   out.reason = plan.reason;
   out.wait = plan.wait;
+  out.extension = plan.extension;
   out.moved_from = row.moved_from;
   out.scheduled_for = row.scheduled_for;
   out.location = row.location;

@@ -104,7 +104,8 @@ settlement_plan plan_settlement(const classification& verdict,
   auto wait = next_wait(policy, made, random);
   if (!wait)
     return fails(end_reason::exhausted);
-  *wait = std::max(*wait, plan.pause);
+  plan.extension = std::max(*wait, plan.pause) - *wait;
+  *wait += plan.extension;
   if (*wait > remaining)
     return fails(end_reason::expired);
   plan.state = delivery_state::retrying;

@@ -97,6 +97,8 @@ struct settlement_plan {
   /// (Retry-After on 429 and 503, capped), whatever becomes of this delivery.
   std::chrono::milliseconds pause{0};
   bool payload_suspect = false; ///< see `classification`
+  /// The part of `wait` that `pause` has added to the retry schedule's.
+  std::chrono::milliseconds extension{0};
 };
 
 /// Decides what follows an attempt.

@@ -6,6 +6,7 @@ set search_path = postrider, pg_temp as $$
 declare
   was postrider.endpoint_health;
   fresh postrider.endpoint_health;
+  moment timestamptz;
 begin
   select e.partition into fresh.partition from endpoint as e
   where e.id = endpoint and e.deleted_at is null for no key update;
@@ -39,6 +40,12 @@ begin
     fresh.releasing := fresh.releasing or fresh.state = 'healthy';
     fresh.resuming := fresh.state = 'healthy';
   when 'disable', 'enable' then
+    -- What is open goes out, or is cancelled. A healthy endpoint that is enabled
+    -- holds nothing meanwhile, and so keeps its place in its order group.
+    if action = 'disable' or fresh.state <> 'healthy' then
+      fresh.releasing := true;
+      fresh.resuming := action = 'enable';
+    end if;
     fresh.state := case action when 'enable' then 'healthy'
                                else 'disabled' end;
     fresh.since := now();
@@ -49,16 +56,28 @@ begin
     fresh.trial_at := null;
     fresh.suspended_since := null;
     fresh.retire_at := null;
-    fresh.not_before := null;
+    fresh.not_before :=
+      case when was.handover_until > now() then was.handover_until end;
     fresh.shedding := false;
-    -- What is open goes out, or is cancelled.
-    fresh.releasing := true;
-    fresh.resuming := action = 'enable';
   end case;
   -- A pause is the operator's until the caller marks it as the portal's.
   if action in ('pause', 'resume') and was.paused_by_portal then
     update endpoint_health as h set paused_by_portal = false
     where h.endpoint = endpoint;
+  end if;
+  -- Ends the wait that Retry-After added to retries. Blocked rows are due later.
+  if action = 'enable' then
+    moment := clock_timestamp();
+    with postponed as materialized (
+      select d.partition, d.id from delivery as d
+      where d.endpoint + 0 = endpoint and d.state = 'retrying'
+        and d.due_at > now() and d.due_at < now() + interval '1 year'
+        and d.backoff_until < d.due_at
+      /*plain*/ for no key update skip locked /*end*/)
+    update delivery as d set due_at = greatest(d.backoff_until, moment)
+    from postponed as p
+    where d.partition = any(array[p.partition]) and d.id = p.id
+      and d.state = 'retrying';
   end if;
   perform put_health(coalesce(was.state, 'healthy'), fresh, name);
   return true;

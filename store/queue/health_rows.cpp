@@ -38,6 +38,7 @@ health_record read_health(const pg::rows& from, int row, int column) {
   out.resuming = from.boolean(row, at(10));
   out.of.since =
       moment_of(from, row, at(11), -1).value_or(health::time_point{});
+  out.enabled_at = from.int8(row, at(12));
   return out;
 }
 

@@ -11,7 +11,9 @@
   "-postrider.ms_until(h.suspended_since), "                                   \
   "postrider.ms_until(h.not_before), "                                         \
   "h.paused, h.shedding, h.releasing, h.resuming, "                            \
-  "-postrider.ms_until(h.since)"
+  "-postrider.ms_until(h.since), "                                             \
+  "case when h.state = 'healthy' and h.cause = 'operator' "                    \
+  "then postrider.epoch_ms(h.since) else 0 end"
 
 namespace postrider::store {
 

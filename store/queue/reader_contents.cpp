@@ -26,10 +26,10 @@ constexpr int kind_column = 9;
 constexpr int sealed_column = 10;
 constexpr int time_left_column = 11;
 constexpr int health_column = 12;
-constexpr int health_rules_column = 24;
-constexpr int group_column = 25;
-constexpr int members_column = 26;
-constexpr int fields_column = 27;
+constexpr int health_rules_column = 25;
+constexpr int group_column = 26;
+constexpr int members_column = 27;
+constexpr int fields_column = 28;
 
 // Nothing for a row that can't be sent as it stands.
 event_ptr read_event(const pg::rows& from, int row) {

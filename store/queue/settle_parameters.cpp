@@ -92,6 +92,7 @@ struct other_arrays {
   pg::array step{pg::type::text};
   pg::array timeout{pg::type::int4};
   pg::array since_outage{pg::type::int8};
+  pg::array extension{pg::type::int8};
 
   void add(const settlement& one) {
     // A row can be given back only by leaving it alone.
@@ -106,6 +107,7 @@ struct other_arrays {
     ended.boolean(ends(one));
     sent.boolean(one.sent);
     wait.int8(one.wait.count());
+    extension.int8(one.extension.count());
     hold.boolean(one.state == delivery_state::held
                  && one.then <= settlement::step::advance);
     home.int2(
@@ -124,7 +126,7 @@ struct other_arrays {
   void put(pg::params& to) {
     to.add(outcome).add(reason).add(error).add(ended).add(sent).add(wait);
     to.add(response).add(name).add(hold);
-    to.add(home).add(step).add(timeout).add(since_outage);
+    to.add(home).add(step).add(timeout).add(since_outage).add(extension);
   }
 };
 

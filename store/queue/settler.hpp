@@ -32,6 +32,7 @@ struct settlement {
   delivery_state state = delivery_state::succeeded;
   end_reason reason = end_reason::none;
   std::chrono::milliseconds wait{0};
+  std::chrono::milliseconds extension{0}; ///< see `settlement_plan`
   /// False when no request went out: the row ends without an attempt spent.
   bool sent = true;
   std::optional<int> status;

@@ -141,6 +141,8 @@ with given as materialized (
               then now()
               when g.step not in ('block', 'block_held')
               then now() + g.wait_ms * interval '1 ms' end as retry_at,
+         now() + (g.wait_ms - nullif(g.extension_ms, 0)) * interval '1 ms'
+           as backoff_until,
          case when g.step <> 'forward' then g.partition
               else (select e.partition from postrider.endpoint e
                     where e.id = g.target) end as new_owner,
@@ -157,7 +159,7 @@ with given as materialized (
          as g(partition, epoch, delivery, attempts, n, status, duration_ms,
               ago_ms, version, target, subject, outcome, reason, error, ended,
               sent, wait_ms, response, name, hold, home, step, timeout_ms,
-              outage_ms)
+              outage_ms, extension_ms)
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
@@ -180,6 +182,7 @@ with given as materialized (
       blocked_at = case when g.step in ('block', 'block_held')
                         then coalesce(d.blocked_at, g.moment)
                         when not g.sent then d.blocked_at end,
+      backoff_until = g.backoff_until,
       moved_to = nullif(g.new_owner, g.home)
   from given g
   where not g.ended and d.partition = any(array[g.home])

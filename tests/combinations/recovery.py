@@ -18,6 +18,13 @@ def is_far_ahead(text):
     return bool(text) and unix_time(text) > time.time() + LONG_WAIT
 
 
+def distant_retries(tenant, endpoint):
+    rows = tenant.cluster.rows(
+        f"/v1/deliveries?endpoint={tenant.ids[endpoint]}&state=retrying")
+    return [row for row in rows
+            if row["attempts"] and is_far_ahead(row.get("due_at"))]
+
+
 def skip_long_waits(tenant, endpoint, health, enables):
     def perform(action, **more):
         tenant.perform({"do": action, "endpoint": endpoint, **more})
@@ -31,18 +38,16 @@ def skip_long_waits(tenant, endpoint, health, enables):
     rate = tenant.fields[endpoint].get("rate")
     if rate and health["open"] > 5 * rate:
         perform("patch", fields={"rate": None})
-    # endpoints.md, "Responses": Retry-After can lengthen a delivery's backoff.
-    asked_to_wait = any(
-        call.endpoint == endpoint and call.detail == "long_retry_after"
-        for call in tenant.seen.calls)
-    if asked_to_wait or any("1h" in version.settings["retry"].split()
-                            for version in tenant.seen.versions[endpoint]):
-        for delivery in tenant.cluster.rows(
-                f"/v1/deliveries?endpoint={tenant.ids[endpoint]}"
-                "&state=retrying"):
-            if delivery["attempts"] and is_far_ahead(delivery.get("due_at")):
-                tenant.act_on_delivery({"do": "retry", "endpoint": endpoint},
-                                       delivery)
+    if any("1h" in version.settings["retry"].split()
+           for version in tenant.seen.versions[endpoint]):
+        for delivery in distant_retries(tenant, endpoint):
+            tenant.act_on_delivery({"do": "retry", "endpoint": endpoint},
+                                   delivery)
+    elif (any(call.endpoint == endpoint and call.detail == "long_retry_after"
+              for call in tenant.seen.calls)
+          and distant_retries(tenant, endpoint)):
+        enables[endpoint] += 1
+        perform("enable")
 
 
 def remaining_work(tenant, enables):

@@ -127,6 +127,17 @@ class Failures(LifecycleCase):
         self.publish([2], "throttled")
         self.wait(lambda: 2 in self.numbers())
 
+    def test_enable_restarts_a_strict_stream_after_retry_after(self):
+        endpoint = self.endpoint("throttled", ordering="strict",
+                                 retry="2s jitter=0%")
+        first = self.api.only_delivery(self.publish([1, 2], "throttled")[0])
+        self.wait_state(first, "retrying")
+        self.wait(lambda: self.get(endpoint + "/health").get("not_before"))
+        self.api.call("PATCH", endpoint, {"url": self.origin + "/moved"})
+        self.post(endpoint + "/enable")
+        self.wait(lambda: self.numbers() == [1, 1, 2])
+        self.assertGreater(self.requests[1].at - self.requests[0].at, 1.99)
+
 
 if __name__ == "__main__":
     unittest.main()

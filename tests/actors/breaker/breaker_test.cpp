@@ -75,6 +75,9 @@ TEST_F(Breaker, EnableEndsARetryAfterPauseAndResumeDoesNot) {
   record.releasing = record.resuming = true;
   change(record);
   EXPECT_EQ(word().what, mode::park);
+  change(record); // paused and resumed between two reads
+  EXPECT_EQ(word().what, mode::park);
+  record.enabled_at = 1;
   change(record);
   EXPECT_EQ(word().what, mode::open);
   EXPECT_FALSE(move().pause_for);
