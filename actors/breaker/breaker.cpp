@@ -18,6 +18,12 @@ constexpr milliseconds short_pause{1'000};
 // A pause that is shorter is not worth a write.
 constexpr milliseconds kept_pause{10'000};
 
+/// The other members would wait for whatever is unread of a parked endpoint, so
+/// a long pause holds its deliveries instead. Those block only their streams.
+bool blocks_its_group(const endpoint& to) {
+  return to.order == ordering::strict && to.group != 0;
+}
+
 } // namespace
 
 void breaker_state::adopt(const endpoint_ptr& fresh) {
@@ -108,6 +114,10 @@ permit breaker_state::word() const {
     out.what = permit::mode::stop;
   } else if (holding() || paused || unsaved_return) {
     out.what = trial_out ? permit::mode::trial : permit::mode::hold;
+  } else if (releasing && blocks_its_group(*to)
+             && pause_left()
+                    > (told.what == permit::mode::hold ? 0ms : short_pause)) {
+    out.what = permit::mode::hold;
   } else if (pause_left() > short_pause
              || (told.what == permit::mode::park && pause_left() > 0ms)) {
     // To its end: what was parked is read anew only then.
@@ -121,6 +131,11 @@ permit breaker_state::word() const {
     out.what = stopping || pause_left() > 0ms ? permit::mode::wait
                                               : permit::mode::open;
   }
+  // Rows can be held only once the reason is recorded. Until then they stay
+  // unread, or the other members would pass them.
+  if (out.what == permit::mode::hold && blocks_its_group(*to)
+      && !to->health.holds() && !to->health.releasing)
+    out.what = permit::mode::park;
   if (!to->deleted)
     permit_probe(out, limits);
   if (pause_left() > 0ms)
@@ -252,8 +267,10 @@ void breaker_state::pause(milliseconds by) {
   meters().pauses.add();
   const bool longer = !not_before || until > *not_before + kept_pause;
   not_before = std::max(not_before, std::optional{until});
-  if (longer && by >= kept_pause)
-    save();
+  if (!longer || by < kept_pause)
+    return;
+  releasing = releasing || (blocks_its_group(*to) && !holding());
+  save();
 }
 
 /// Takes the next state, tells everybody, and has it kept.

@@ -121,7 +121,8 @@ inline const pg::statement pack_by_address{"pack_by_address",
 /// else nobody would look for it should the word of that never be written. Then
 /// it is retried, or stays as it is when nothing was sent; whoever writes the
 /// word later holds what is queued after it. A retry for an endpoint that was
-/// deleted meanwhile is due at once, to end as cancelled.
+/// deleted meanwhile is due at once, to end as cancelled. An unsent row is also
+/// held while the endpoint is `releasing`, which makes its owner look for it.
 ///
 /// The response to a request with an erased payload is not stored.
 ///
@@ -132,6 +133,7 @@ inline constexpr pg::statement settle{"settle", R"(
 with given as materialized (
   select g.*, case when not g.hold then false
                    else coalesce((select h.intake <> 'queued'
+                                         or h.releasing and not g.sent
                                   from postrider.endpoint_health h
                                   where h.endpoint = g.target), false)
               end as held,
@@ -155,7 +157,7 @@ with given as materialized (
               $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::int8[],
               $13::uuid[], $14::text[], $15::text[], $16::text[], $17::bool[],
               $18::bool[], $19::int8[], $20::text[], $21::text[], $22::bool[],
-              $23::int2[], $24::text[], $25::int4[], $26::int8[])
+              $23::int2[], $24::text[], $25::int4[], $26::int8[], $27::int8[])
          as g(partition, epoch, delivery, attempts, n, status, duration_ms,
               ago_ms, version, target, subject, outcome, reason, error, ended,
               sent, wait_ms, response, name, hold, home, step, timeout_ms,

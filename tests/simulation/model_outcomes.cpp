@@ -56,8 +56,9 @@ bool model_database::apply(const asker& by, const store::settlement& one) {
   const auto* row = table_.find(one.delivery);
   if (!row || row->partition != one.partition || row->attempts != one.attempts)
     return false;
-  const bool holds =
-      one.state == delivery_state::held && health_.at(row->endpoint).holds();
+  const auto& health = health_.at(row->endpoint);
+  const bool holds = one.state == delivery_state::held
+                     && (health.holds() || (health.releasing && !one.sent));
   if (holds_unsent(one) && !holds) {
     in_.rare("not held: its endpoint is healthy on record");
     return false;

@@ -83,6 +83,16 @@ TEST_F(Breaker, EnableEndsARetryAfterPauseAndResumeDoesNot) {
   EXPECT_FALSE(move().pause_for);
 }
 
+TEST_F(Breaker, ParksAStrictGroupMemberUntilItsOutageIsRecorded) {
+  to_.order = ordering::strict;
+  to_.group = -1;
+  start();
+  degrade();
+  EXPECT_EQ(word().what, mode::park);
+  change(on_record(degraded));
+  EXPECT_EQ(word().what, mode::hold);
+}
+
 TEST_F(Breaker, StopsForAPauseThatArrivesDuringASave) {
   start();
   world_.away = true;
