@@ -220,8 +220,12 @@ void circuit_breakers::note_availability(endpoint_gate& of, bool leaving) {
     if (scope != 0)
       outages_.begin(scope, to.id);
   }
+  // After `resume` or `enable`, the permit opens only once that is recorded.
+  const bool opening = to.health.is_recovering() && !to.locked
+                       && !of.word.circuit_open
+                       && of.word.what != permit::mode::park;
   const bool skipped = !leaving && to.group != 0 && to.order == ordering::fifo
-                       && (stopped || of.stalling);
+                       && ((stopped && !opening) || of.stalling);
   if (std::exchange(of.skipped, skipped) == skipped)
     return;
   context_.options.counters->unavailable.set(to.id, skipped);

@@ -1,6 +1,7 @@
 #include "actors/reader/postponed_rows.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace postrider::actors {
 
@@ -52,24 +53,45 @@ postponed_rows::safe_upto(const endpoint& to,
       || (to.stream_sequence && to.order == ordering::strict
           && std::ranges::any_of(members, has_commit_order)))
     upto = std::min(upto, window_.committed_upto());
-  if (to.order == ordering::none || window_.skipped().empty())
+  if (to.order == ordering::none)
     return upto;
-  for (const auto member : members) {
-    const auto behind = window_.read_upto(member);
-    if (member == to.id || behind >= upto || unavailable.contains(member))
-      continue;
-    const auto other = cache_.find(member);
-    if (!other || (other->group == to.group && other->order != ordering::none))
-      upto = behind;
-  }
+  for (const auto member : members)
+    if (member != to.id)
+      upto = std::min(upto, member_upto(member, to.group, unavailable));
   return upto;
+}
+
+/// Up to which id the other members of `group` need not wait for this one.
+std::int64_t
+postponed_rows::member_upto(std::int64_t member, std::int64_t group,
+                            const unavailable_members& unavailable) const {
+  constexpr auto no_bound = std::numeric_limits<std::int64_t>::max();
+  auto upto = window_.read_upto(member);
+  if (const auto to = cache_.find(member)) {
+    if (to->group != group || to->order == ordering::none)
+      return no_bound;
+    // Its latest events may be held. A strict stream finds those by itself.
+    if (to->order == ordering::fifo && to->health.is_recovering()) {
+      if (to->health.resuming) // its partition actor may not know yet
+        return 0;
+      if (!window_.is_reopened(member))
+        upto = 0;
+    }
+  }
+  return upto == no_bound || unavailable.contains(member) ? no_bound : upto;
 }
 
 bool postponed_rows::may_pass(const delivery& row, const endpoint& to,
                               stream_screen& screen,
                               const unavailable_members& unavailable) const {
-  if (row.attempts > 0)
+  // A retry takes its turn if it has no number yet, since numbering it also
+  // numbers the held rows before it.
+  const bool unnumbered = to.stream_sequence && row.sequence == 0;
+  if (row.attempts > 0 && !unnumbered)
     return true;
+  if (unnumbered && row.due != 0 && !row.trial
+      && row.id > window_.read_upto(row.endpoint))
+    return false;
   const auto [upto, fresh] = screen.upto.try_emplace(to.id);
   if (fresh)
     upto->second = safe_upto(to, unavailable);

@@ -62,6 +62,8 @@ private:
 
   std::int64_t safe_upto(const endpoint& to,
                          const unavailable_members& unavailable) const;
+  std::int64_t member_upto(std::int64_t member, std::int64_t group,
+                           const unavailable_members& unavailable) const;
   bool may_pass(const delivery& row, const endpoint& to, stream_screen& screen,
                 const unavailable_members& unavailable) const;
   /// Its endpoint is being read again from an earlier id.

@@ -344,6 +344,10 @@ void reader_state::take_changes(const endpoint_changes& got) {
     // Of its payload nothing may stay in memory.
     if (has_erased(*one))
       recent = {};
+    // Starts its circuit breaker, if it has none. Its order group waits for
+    // that.
+    if (one->group != 0 && one->health.resuming)
+      clock_at = {};
     endings.search_soon();
   }
   note_moves(got.changed);

@@ -239,6 +239,11 @@ public:
     return own == lagging_.end() ? std::numeric_limits<std::int64_t>::max()
                                  : own->second.after;
   }
+  /// Whether the endpoint's held rows are being read.
+  bool is_reopened(std::int64_t endpoint) const {
+    const auto own = lagging_.find(endpoint);
+    return own != lagging_.end() && own->second.held;
+  }
   /// No running transaction can commit a row up to this id.
   std::int64_t committed_upto() const noexcept {
     return !seen_ ? 0 : may_be_late() ? late_.running_from() : cursor_;

@@ -330,6 +330,14 @@ class OrderRules(HistoryCase):
                               ordering=ordering)
             self.expect(*rules)
 
+    def test_a_fifo_group_waits_for_a_resumed_member(self):
+        for name in "ab":
+            self.endpoint(name, types=[name], order_group="g")
+        self.call(0.2, "pause")
+        self.call(0.5, "resume")
+        self.swap(self.publish(1, type="a"), self.publish(2, "b", type="b"))
+        self.expect("order")
+
     def test_two_requests_in_flight(self):
         self.send(3, self.publish(1)).answered = 5
         self.send(4, self.publish(2))
