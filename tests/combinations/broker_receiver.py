@@ -51,7 +51,9 @@ class BrokerReceiver:
         """A mode of 4xx makes messages unroutable; other faults nack them."""
         routed = not mode.startswith("4")
         nacked = routed and mode not in ("healthy", "slow")
-        for queue, bound in (self.queue, routed), (self.full_queue, nacked):
+        bindings = [(self.queue, routed), (self.full_queue, nacked)]
+        # In this order, the consumer sees every message that is nacked.
+        for queue, bound in bindings if routed else reversed(bindings):
             self.call(self.channel.queue_bind if bound
                       else self.channel.queue_unbind,
                       queue, self.exchange, f"{endpoint}.*")
