@@ -56,7 +56,7 @@ class Backlog(LifecycleCase):
             self.wait_state(delivery, "cancelled")
 
     def test_erasure_reaches_any_number_of_queued_events(self):
-        self.endpoint(rate=0.01)
+        self.endpoint(rate=0.001)
         self.publish([0])
         self.wait(lambda: self.requests)
         events = self.publish(range(1000)) + self.publish(range(50))
