@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <cctype>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -86,13 +87,22 @@ double cpu_of(pid_t process) {
 }
 
 double cpu_of_family(pid_t parent) {
-  const auto stat = read_stat(parent);
-  if (!stat)
-    return 0;
-  double sum = stat->own + stat->reaped;
-  for (const auto child : children_of(parent))
-    sum += cpu_of(child);
-  return sum;
+  constexpr int max_reads = 100;
+  const auto children = children_of(parent);
+  double sum = 0;
+  // The time of a child that ends meanwhile moves to its parent, and is missed.
+  for (int reads = 0; reads < max_reads; ++reads) {
+    const auto before = read_stat(parent);
+    if (!before)
+      return 0;
+    sum = before->own + before->reaped;
+    for (const auto child : children)
+      sum += cpu_of(child);
+    if (const auto after = read_stat(parent);
+        !after || after->reaped == before->reaped)
+      break;
+  }
+  return std::round(sum * 1000) / 1000; // equal totals must compare equal
 }
 
 std::int64_t peak_memory(pid_t process) {
