@@ -34,9 +34,15 @@ class TwoNodes(Cluster):
 
 
 class SoleNode(Cluster):
+    def wait_for_periodic_connections(self, node: Node) -> None:
+        """They open on first use, and would be refused too."""
+        self.wait_for(lambda: {"retention", "tallies", "sampler"}
+                      <= self.connections(node), "the periodic work")
+
     def test_it_keeps_its_leases_and_what_readiness_it_can(self) -> None:
         [node] = self.start("a")
         with self.load():
+            self.wait_for_periodic_connections(node)
             with self.refused(node, "scheduler"):
                 self.wait_for_cause(node)
                 self.assertIn("scheduler", node.missing())
@@ -52,8 +58,7 @@ class SoleNode(Cluster):
         # The server does not log whose logins it refuses, so every other
         # connection must be open.
         node.api.call("POST", "/v1/events", event)
-        self.wait_for(lambda: {"retention", "tallies", "sampler"}
-                      <= self.connections(node), "the periodic work")
+        self.wait_for_periodic_connections(node)
         for name, request in (("ingest", ("POST", "/v1/events", event)),
                               ("catalog", ("GET", "/v1/tenants"))):
             before, began = self.refused_logins(), time.monotonic()
