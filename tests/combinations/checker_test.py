@@ -338,6 +338,41 @@ class OrderRules(HistoryCase):
         self.swap(self.publish(1, type="a"), self.publish(2, "b", type="b"))
         self.expect("order")
 
+    def pass_member(self, at):
+        """`b` passes `a` in their fifo group."""
+        self.endpoint("b", types=["b"], order_group="g")
+        first = self.publish(at, type="a")
+        self.send(at + 2, self.publish(at + 1, "b", type="b"))
+        self.send(at + 3, first)
+
+    def test_a_fifo_group_passes_a_new_member_only_during_its_pause(self):
+        self.endpoint(types=["a"])
+        self.patch(1, order_group="g")
+        self.pass_member(5)
+        self.expect()
+        self.pass_member(10)
+        self.expect("order")
+
+    def test_a_fifo_group_passes_a_failing_member_until_it_succeeds(self):
+        self.endpoint(types=["a"], order_group="g")
+        throttled = self.publish(1, type="a")
+        self.send(2, throttled, 429)
+        self.pass_member(3)
+        self.send(7, throttled)
+        self.expect()
+        self.pass_member(10)
+        self.expect("order")
+
+    def test_a_rejection_excuses_a_member_only_with_retry_statuses(self):
+        self.endpoint(types=["a"], order_group="g")
+        rejected = self.publish(1, type="a")
+        self.send(2, rejected, 422)
+        self.pass_member(3)
+        self.send(7, rejected)
+        self.expect("order")
+        self.endpoint(types=["a"], order_group="g", retry_statuses="4xx")
+        self.expect()
+
     def test_two_requests_in_flight(self):
         self.send(3, self.publish(1)).answered = 5
         self.send(4, self.publish(2))

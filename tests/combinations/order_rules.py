@@ -3,6 +3,7 @@ import math
 from collections import defaultdict
 
 from facts import response_of, violation
+from skipped_members import may_be_skipped
 
 # Each delivery is compared with this many neighbours on either side.
 NEIGHBOURS = 40
@@ -77,24 +78,6 @@ def overtakes(request, earlier):
     return request.arrived < earlier.arrived
 
 
-def may_be_skipped(facts, entry, until):
-    """endpoints.md, "Order groups": fifo passes a stopped or failing member."""
-    endpoint = entry.endpoint
-    was_stopped = any(
-        call.began < until and entry.event.began < ended
-        for toggle in (("pause", "resume"), ("disable", "enable"))
-        for call, _, ended in facts.periods(endpoint, *toggle))
-    has_joined = len({settings["order_group"] for settings
-                      in facts.settings(endpoint, 0, until)}) > 1
-    return (was_stopped or has_joined
-            or any(request.endpoint == endpoint and request.arrived < until
-                   and request.status not in (200, "broker")
-                   for request in facts.seen.requests)
-            or any(attempt.error for delivery in facts.deliveries
-                   if delivery.endpoint == endpoint
-                   for attempt in delivery.attempts))
-
-
 def disorders(facts, a, b):
     """The rules that would be broken if `a` had to precede `b`.
 
@@ -145,7 +128,8 @@ def is_promised(facts, rule, a, b, request, until):
             a.endpoint == b.endpoint and rule != "strict-order"):
         return True
     if values("ordering") == {"fifo"}:
-        return rule != "strict-order" and not may_be_skipped(facts, a, until)
+        return rule != "strict-order" and not may_be_skipped(
+            facts, a.endpoint, b.event.began, request.arrived)
     # endpoints.md, "Strict ordering": the gap timeout bounds the wait.
     gap = min(value or math.inf for value in values("gap_timeout_seconds"))
     return request.arrived < since + gap

@@ -1,0 +1,62 @@
+"""When a fifo group may pass a member (endpoints.md, "Order groups")."""
+import math
+from itertools import pairwise
+
+from observations import LEASE
+
+JOIN_MARGIN = 2
+
+
+def stopped(facts, endpoint):
+    for toggle in ("pause", "resume"), ("disable", "enable"):
+        for call, _, ended in facts.periods(endpoint, *toggle):
+            yield call.began, ended
+
+
+def joining(facts, endpoint):
+    for old, new in pairwise(facts.seen.versions[endpoint]):
+        if new.settings["order_group"] not in (None,
+                                               old.settings["order_group"]):
+            timeout = max(version.settings.get("timeout_seconds") or LEASE
+                          for version in (old, new))
+            yield new.began, new.ended + timeout + JOIN_MARGIN
+
+
+def harmless_statuses(facts, endpoint):
+    """endpoints.md, "Circuit breaker": those that cannot open the circuit."""
+    retries_rejections = any("4xx" in (settings["retry_statuses"] or "")
+                             for settings in facts.settings(endpoint))
+    return {200, "broker", None} | (set() if retries_rejections else {400, 422})
+
+
+def failing(facts, endpoint):
+    """From each failure until a later request has succeeded."""
+    harmless = harmless_statuses(facts, endpoint)
+    attempts = [(delivery, attempt) for delivery in facts.deliveries
+                if delivery.endpoint == endpoint
+                for attempt in delivery.attempts]
+    successes = [(facts.requests[delivery.id][-1].arrived, attempt.ended)
+                 for delivery, attempt in attempts
+                 if attempt.outcome == "succeeded"
+                 and facts.requests[delivery.id]]
+    failures = [request.arrived for request in facts.seen.requests
+                if request.endpoint == endpoint
+                and request.status not in harmless]
+    failures += [attempt.ended for _, attempt in attempts
+                 if attempt.error or attempt.status not in harmless]
+    for failed in failures:
+        yield failed, min((ended for arrived, ended in successes
+                           if arrived > failed), default=math.inf)
+
+
+def unhealthy(facts, endpoint):
+    changes = sorted(facts.seen.transitions.get(endpoint, []))
+    for (began, state), (ended, _) in pairwise([*changes, (math.inf, "")]):
+        if state != "healthy":
+            yield began, ended
+
+
+def may_be_skipped(facts, endpoint, since, until):
+    return any(began < until and since < ended
+               for periods in (stopped, joining, unhealthy, failing)
+               for began, ended in periods(facts, endpoint))
