@@ -42,7 +42,9 @@ begin
   when 'disable', 'enable' then
     -- What is open goes out, or is cancelled. A healthy endpoint that is enabled
     -- holds nothing meanwhile, and so keeps its place in its order group.
-    if action = 'disable' or fresh.state <> 'healthy' then
+    -- Earlier releases close the circuit only when they see `resuming`.
+    if action = 'disable' or fresh.state <> 'healthy'
+       or older_node('owner_endings') is not null then
       fresh.releasing := true;
       fresh.resuming := action = 'enable';
     end if;

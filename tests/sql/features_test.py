@@ -56,6 +56,19 @@ class Features(unittest.TestCase):
                 with self.assertRaisesRegex(psycopg2.Error, "unknown feature"):
                     sql(server, "select postrider.older_node(%s)", name)
 
+    def test_enable_holds_a_healthy_endpoint_only_for_an_older_node(self):
+        sql(self.db, """
+            insert into postrider.tenant (id) values ('t');
+            insert into postrider.endpoint (public_id, tenant, url, partition)
+            values (gen_random_uuid(), 't', 'http://127.0.0.1/', 7)""")
+        for silent, resuming in ("2 h", False), ("0", True):
+            self.only_node(80, silent=silent)
+            self.assertEqual(sql(self.db, """
+                select postrider.operate_health(id, 'ep', 'enable', '')
+                from postrider.endpoint;
+                select resuming from postrider.endpoint_health"""),
+                             [(resuming,)])
+
     def test_it_guards_a_write_to_deliveries_on_every_server(self):
         guarded = """
             with older as materialized (
