@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <fstream>
+#include <iostream>
 
 namespace postrider::testing {
 
@@ -22,7 +23,14 @@ citus_cluster::citus_cluster() {
   sql(fmt::format("select citus_set_coordinator_host('127.0.0.1', {})", port));
   add_worker();
   add_worker();
-  store::citus::distribute(url(), {.shards = 6}, [](const std::string&) {});
+  try {
+    store::citus::distribute(url(), {.shards = 6}, [](const std::string&) {});
+  } catch (...) {
+    // The logs are removed with the servers.
+    for (const auto& server : servers_)
+      std::cerr << std::ifstream{server->folder() + "/server.log"}.rdbuf();
+    throw;
+  }
 }
 
 int citus_cluster::start_server() {
