@@ -83,8 +83,8 @@ void breaker_state::take_record(const health_record& record) {
   // `enable` ends the receiver's Retry-After; `resume` does not.
   not_before =
       enabled ? record.not_before : std::max(not_before, record.not_before);
-  if (enabled
-      && pace.ramping()) // it may begin where the pause would have ended
+  // The ramp may have been set to start at the end of that pause.
+  if (enabled && pace.ramping())
     rules->start_ramp(now());
   paused = record.paused;
   // What is new is held until it is on record that this has been heard.

@@ -90,7 +90,7 @@ double cpu_of_family(pid_t parent) {
   constexpr int max_reads = 100;
   const auto children = children_of(parent);
   double sum = 0;
-  // The time of a child that ends meanwhile moves to its parent, and is missed.
+  // Read again if a child has ended meanwhile: its time moved to the parent.
   for (int reads = 0; reads < max_reads; ++reads) {
     const auto before = read_stat(parent);
     if (!before)
