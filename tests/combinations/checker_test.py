@@ -370,8 +370,9 @@ class OrderRules(HistoryCase):
         self.pass_member(3)
         self.send(7, rejected)
         self.expect("order")
-        self.endpoint(types=["a"], order_group="g", retry_statuses="4xx")
-        self.expect()
+        for statuses in "4xx", "400-599,!401":
+            self.endpoint(types=["a"], order_group="g", retry_statuses=statuses)
+            self.expect()
 
     def test_two_requests_in_flight(self):
         self.send(3, self.publish(1)).answered = 5

@@ -24,8 +24,9 @@ def joining(facts, endpoint):
 
 def harmless_statuses(facts, endpoint):
     """endpoints.md, "Circuit breaker": those that cannot open the circuit."""
-    retries_rejections = any("4xx" in (settings["retry_statuses"] or "")
-                             for settings in facts.settings(endpoint))
+    retries_rejections = any(
+        (settings["retry_statuses"] or "").startswith(("4xx", "400-"))
+        for settings in facts.settings(endpoint))
     return {200, "broker", None} | (set() if retries_rejections else {400, 422})
 
 
