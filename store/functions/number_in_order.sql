@@ -33,18 +33,14 @@ begin
     /*citus: homes := partitions_of(one.member); */
     perform from delivery as d
     where -d.endpoint = -one.member and d.due_at is not null
-      and d.overtaken is null /*citus: and d.partition = any(homes) */
+      and d.sequence is null and d.overtaken is not true
+      /*citus: and d.partition = any(homes) */
     limit 1;
     continue when not found;
 
-    select array_agg(w.stream) as streams, array_agg(w.id * 16384) as uptos,
-           array_agg(coalesce(
-             (select c.stream_order from stream_counter as c
-              where c.scope = one.scope and c.stream = w.stream), 0)) as afters,
-           max(w.own_id) as own_upto
+    select array_agg(w.stream) as streams, array_agg(w.id) as uptos
     into wanted
-    from (select u.stream, max(u.id) as id,
-                 max(u.id) filter (where u.endpoint = one.member) as own_id
+    from (select u.stream, max(u.id) as id
           from unnest(asked, endpoints, scopes, streams)
                  as u(id, endpoint, scope, stream)
           where u.scope = one.scope
@@ -55,33 +51,20 @@ begin
            array_agg(f.stream) as streams, count(*)::int as n, max(f.id) as last
     into earlier
     from (select d.*
-          from unnest(wanted.streams, wanted.afters, wanted.uptos)
-                 as w(stream, after, upto)
+          from unnest(wanted.streams, wanted.uptos) as w(stream, upto)
           /*citus: join (select partition, id, stream from delivery as d
                          where -d.endpoint = -one.member and d.due_at is not null
-                           and d.overtaken is null and d.sequence is null
+                           and d.sequence is null and d.overtaken is not true
                            and d.partition = any(homes)) as d
-                     on d.stream = w.stream and d.id * 16384 > w.after
-                        and d.id * 16384 < w.upto */
+                     on d.stream = w.stream and d.id < w.upto */
           /*plain*/
           cross join lateral (
             select d.partition, d.id, d.stream from delivery as d
             where -d.endpoint = -one.member and d.stream = w.stream
-              and coalesce(d.stream_order, d.id * 16384) > w.after
-              and coalesce(d.stream_order, d.id * 16384) < w.upto
-              and d.due_at is not null and d.overtaken is null
-            order by coalesce(d.stream_order, d.id * 16384) limit most) as d
+              and d.id + 0 < w.upto and d.due_at is not null
+              and d.sequence is null and d.overtaken is not true
+            order by d.id + 0 limit most) as d
           /*end*/
-          union
-          -- A `fifo` group's counter passes the rows of a member that is held.
-          (select d.partition, d.id, d.stream from delivery as d
-           where wanted.own_upto is not null
-             and d.endpoint = one.member and d.due_at = 'infinity'
-             and d.id + 0 < wanted.own_upto and d.sequence is null
-             and d.id * 16384
-                 < wanted.uptos[array_position(wanted.streams, d.stream)]
-             /*citus: and d.partition = any(homes) */
-           order by d.id + 0 limit most)
           order by id limit most) as f;
     partitions := partitions || earlier.partitions;
     ids := ids || earlier.ids;
