@@ -45,9 +45,17 @@ def failing(facts, endpoint):
                 and request.status not in harmless]
     failures += [attempt.ended for _, attempt in attempts
                  if attempt.error or attempt.status not in harmless]
+
+    def next_success(after):
+        return min((ended for arrived, ended in successes if arrived > after),
+                   default=math.inf)
+
+    # A deleted endpoint has no health history, and a suspension ends only with
+    # the second success.
+    is_deleted = bool(facts.calls(endpoint, "delete"))
     for failed in failures:
-        yield failed, min((ended for arrived, ended in successes
-                           if arrived > failed), default=math.inf)
+        ended = next_success(failed)
+        yield failed, next_success(ended) if is_deleted else ended
 
 
 def unhealthy(facts, endpoint):
