@@ -132,6 +132,10 @@ struct delivery {
   std::int64_t due = 0;
   bool held = false;  ///< held for its endpoint, as the row says
   bool trial = false; ///< read as the oldest of its endpoint
+  /// A probe that was read while an older delivery could still be committed.
+  bool provisional = false;
+  /// Still queued in its endpoint's former partition, which another node owns.
+  bool awaits_handover = false;
   bool auth_retried = false; ///< an earlier attempt got 401 or 403
   /// Attempts it may make in all; 0: as the endpoint's policy says. Negative
   /// after a reset; see core/retry/reset.hpp.

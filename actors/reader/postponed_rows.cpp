@@ -14,7 +14,10 @@ namespace {
 constexpr milliseconds predecessor_wait{250};
 // Waiting rows are returned after this long, so that they cannot keep the rows
 // they wait for out of a full buffer.
-constexpr seconds longest_wait{5};
+constexpr milliseconds longest_wait{5'000};
+// The former owner may be sending the row. It is read again at this interval,
+// until that node has held or ended it.
+constexpr milliseconds handover_wait{100};
 
 } // namespace
 
@@ -115,18 +118,26 @@ postponed_rows::take_passable(const unavailable_members& unavailable,
   for (auto next = rows_.begin(); next != rows_.end();) {
     const auto& [row, since, predecessor] = next->second;
     const auto to = cache_.find(row.endpoint);
+    const auto limit = row.awaits_handover ? handover_wait : longest_wait;
     if (!window_.contains(row.id)) {
       next = rows_.erase(next);
-    } else if (!to || is_rewound(row) || now >= since + longest_wait) {
+    } else if (!to || is_rewound(row) || now >= since + limit) {
       window_.give_back(row);
       screen.upto.clear();
       next = rows_.erase(next);
-    } else if (predecessor != 0 && !window_.contains(predecessor)
-               && now < since + predecessor_wait) {
+    } else if (row.awaits_handover
+               || (predecessor != 0 && !window_.contains(predecessor)
+                   && now < since + predecessor_wait)) {
       screen.stopped.emplace(to->scope(), row.stream);
       ++next;
     } else if (may_pass(row, *to, screen, unavailable)) {
-      age(out.emplace_back(row), since, now);
+      // A late commit is held, so only reading the probe again finds it.
+      if (row.provisional && to->commit_order && row.attempts == 0) {
+        window_.give_back(row);
+        screen.upto.clear();
+      } else {
+        age(out.emplace_back(row), since, now);
+      }
       next = rows_.erase(next);
     } else {
       ++next;

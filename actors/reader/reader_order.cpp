@@ -93,8 +93,11 @@ void reader_state::hand_out(delivery_list rows, bool were_read) {
       }))
     return refresh_and_hand_out(std::move(rows), were_read);
   const auto moment = now();
-  for (auto& row : rows)
+  for (auto& row : rows) {
     age(row, round_began, moment);
+    row.awaits_handover = row.moved_from && !row.held && row.due == 0
+                          && !drivers.contains(row.home());
+  }
   options.counters->meters.read.claimed(rows, options.counters->database_now());
   // Where something was found there will be more.
   if (were_read)

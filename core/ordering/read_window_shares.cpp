@@ -152,6 +152,7 @@ read_window::take_shares(std::span<const read_share> asked,
       hold(row);
       out.push_back(row);
       out.back().trial = true;
+      out.back().provisional = row.id > committed_upto();
       continue;
     }
     ++got[row.endpoint];
@@ -171,7 +172,7 @@ read_window::take_shares(std::span<const read_share> asked,
       hold(row);
       out.push_back(row);
       ++place->second.given;
-      if (place->second.held && row.held)
+      if (place->second.held && (row.held || row.moved_from))
         place->second.releasing.insert(row.id);
     }
     place->second.after = row.id;

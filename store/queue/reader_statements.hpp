@@ -118,7 +118,8 @@ union all /*end*/
 inline const pg::statement leap{"leap", leap_sql.c_str()};
 
 /// A held row belongs to the partition that asks for it, even if it was stored
-/// in another before its endpoint moved.
+/// in another before its endpoint moved. Queued rows that were committed to
+/// that other partition are read with them.
 inline constexpr const char* read_lagging_from = R"(
   unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[], $7::bool[])
     with ordinality
@@ -131,7 +132,7 @@ cross join lateral (
   select /*plain*/ ctid, /*end*/ * from postrider.delivery q
   where q.endpoint = w.endpoint and q.id + 0 > w.after
     and q.id + 0 <= $5::int8
-    and (q.due_at is null and +q.partition = w.partition
+    and (q.due_at is null and (+q.partition = w.partition or w.held)
          or w.held and q.due_at = 'infinity')
     and (q.attempts = 0 or not w.unattempted) {}{}
   order by q.id + 0 limit w.room) d

@@ -123,6 +123,7 @@ inline const pg::statement pack_by_address{"pack_by_address",
 /// word later holds what is queued after it. A retry for an endpoint that was
 /// deleted meanwhile is due at once, to end as cancelled. An unsent row is also
 /// held while the endpoint is `releasing`, which makes its owner look for it.
+/// So is a queued row that is forwarded, to keep its place among the held ones.
 ///
 /// The response to a request with an erased payload is not stored.
 ///
@@ -131,7 +132,7 @@ inline const pg::statement pack_by_address{"pack_by_address",
 /// immutable functions, as Citus requires.
 inline constexpr pg::statement settle{"settle", R"(
 with given as materialized (
-  select g.*, case when not g.hold then false
+  select g.*, case when not g.hold and g.step <> 'forward' then false
                    else coalesce((select h.intake <> 'queued'
                                          or h.releasing and not g.sent
                                   from postrider.endpoint_health h
@@ -174,10 +175,12 @@ with given as materialized (
   returning d.endpoint, d.event, d.stream, d.sequence, 0::int8 as place, g.*
 ), later as (
   update postrider.delivery d
-  set state = case when g.held then 'held' else 'retrying' end,
+  set state = case when g.held and (g.hold or d.state = 'queued')
+                   then 'held' else 'retrying' end,
       attempts = d.attempts + g.sent::int,
       auth_retried = d.auth_retried or g.status in (401, 403) is true,
-      due_at = case when g.held then 'infinity' else coalesce(
+      due_at = case when g.held and (g.hold or d.state = 'queued')
+                    then 'infinity' else coalesce(
                  g.retry_at,
                  timezone('UTC', timezone('UTC', coalesce(d.blocked_at, g.moment))
                                  + interval '43800000 h')) end,

@@ -2,7 +2,10 @@
 import threading
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
+import psycopg2
 from harness import TIMEOUT, node, sql
 from lifecycle_case import LifecycleCase
 
@@ -68,6 +71,12 @@ class Members(GroupCase):
             self.publish([2 * index + 2], "b")
             self.wait(lambda sent=2 * index + 2: len(self.requests) == sent)
         self.assertEqual(self.numbers(), list(range(1, 17)))
+
+    def test_a_new_member_starts_without_a_handover(self):
+        for name in "abcd":
+            self.member(name)
+        self.assertEqual(
+            sql(self.db, "select * from postrider.endpoint_health"), [])
 
     def test_the_longest_gap_timeout_applies_to_all(self):
         self.statuses[1] = 503
@@ -154,6 +163,27 @@ class Joins(GroupCase):
         self.join(endpoint)
         self.post(endpoint + "/resume")
         self.expect([0])
+
+    def test_a_request_that_starts_during_a_join_is_not_repeated(self):
+        endpoint = self.endpoint()
+        # Stops the join after it has found the endpoint idle.
+        sql(self.db, """
+            create function stall() returns trigger language plpgsql as
+              'begin perform pg_advisory_xact_lock(1); return new; end';
+            create trigger stall before insert on postrider.endpoint_health
+              for each row execute function stall()""")
+        with ThreadPoolExecutor() as pool, \
+                closing(psycopg2.connect(self.db)) as blocker:
+            blocker.cursor().execute("select pg_advisory_lock(1)")
+            joined = pool.submit(self.join, endpoint)
+            self.wait(lambda: sql(self.db, """
+                select 1 from pg_stat_activity
+                where %s = any(pg_blocking_pids(pid))""",
+                                  blocker.get_backend_pid()))
+            self.start("a")
+        joined.result()
+        self.publish([1])
+        self.expect([0, 1])
 
     def test_enable_does_not_shorten_a_join(self):
         endpoint = self.endpoint()

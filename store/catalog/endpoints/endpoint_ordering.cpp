@@ -29,7 +29,8 @@ where e.id = $1::int8)";
 // owner reads them in order. It waits until the old owner has learned of the
 // move and its requests have ended, which can be for held rows too. That node's
 // lease is longer than its http.timeout. Locked rows have an outcome being
-// recorded.
+// recorded. An idle endpoint is released too, since an open transaction may
+// still commit deliveries to the old partition; one just created has none.
 constexpr const char* hand_over_sql = R"(
 with sendable as materialized (
   select 1 from postrider.delivery
@@ -48,6 +49,7 @@ with sendable as materialized (
 ), handover as (
   select e.id, e.partition,
          case when p.owner is not null and p.expires_at > now()
+                   and exists (select from sendable)
               then coalesce(h.paused_at, now()) + interval '2 s'
                    + coalesce(e.timeout_ms * interval '1 ms',
                               least(p.expires_at - n.heartbeat_at, '60 s'))
@@ -55,7 +57,7 @@ with sendable as materialized (
   from postrider.endpoint e join postrider.partition p on p.id = e.partition
   left join postrider.node n on n.id = p.owner
   left join postrider.endpoint_health h on h.endpoint = e.id
-  where e.id = $1::int8 and exists (select from sendable)
+  where e.id = $1::int8 and e.created_at <> now()
 ), released as (
   insert into postrider.endpoint_health as h (
     endpoint, partition, releasing, not_before, handover_until, revision)
