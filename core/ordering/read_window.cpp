@@ -58,7 +58,9 @@ void read_window::drop(std::uint16_t partition) {
   std::erase_if(trials_, of_it);
   reopened_ = static_cast<std::size_t>(std::ranges::count_if(
       lagging_, [](const auto& item) { return item.second.held; }));
-  std::erase_if(due_lagging_, of_it);
+  for (const auto endpoint : due_skipped())
+    if (due_lagging_.at(endpoint).partition == partition)
+      end_due_lag(endpoint);
   refresh_skipped();
 }
 

@@ -301,6 +301,9 @@ private:
     /// `total::left` when its last row left, so that a fast receiver keeps the
     /// share it has earned.
     std::size_t left = 0;
+    /// Retries: the first `after`. The ordinary read resumes there, since it
+    /// has also skipped what an endpoint that moved has in other partitions.
+    std::int64_t since = 0;
   };
 
   std::vector<const std::pair<const std::int64_t, lag>*> next_lagging() const;
@@ -316,6 +319,7 @@ private:
   int refill_limit(std::int64_t endpoint, bool retries) const;
   int share_batch() const;
   bool is_parked(std::int64_t endpoint) const;
+  void end_due_lag(std::int64_t endpoint);
   void reread_due(std::int64_t endpoint, std::int64_t due);
   std::size_t share(std::int64_t endpoint, std::size_t coming) const;
   std::size_t whole_share(std::int64_t endpoint) const;

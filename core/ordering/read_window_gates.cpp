@@ -24,11 +24,8 @@ void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
       reread_due(endpoint, place->second.due);
     leave(id);
   }
-  if (const auto due = due_lagging_.find(endpoint);
-      how != read_gate::park && due != due_lagging_.end()) {
-    due_again_ = std::min(due_again_, due->second.after);
-    due_lagging_.erase(due);
-  }
+  if (how != read_gate::park)
+    end_due_lag(endpoint);
   trials_.erase(endpoint);
   std::erase_if(empty_trials_,
                 [&](const auto& one) { return one.endpoint == endpoint; });

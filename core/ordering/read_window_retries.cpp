@@ -38,10 +38,11 @@ std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
     }
     const bool parked = is_parked(row.endpoint);
     if (parked || !has_room(row)) {
+      const auto from = std::min(row.due - 1, now - due_overlap);
       if (parked || fills_share(row.endpoint))
         due_lagging_.try_emplace(
             row.endpoint,
-            lag{row.partition, std::min(row.due - 1, now - due_overlap)});
+            lag{.partition = row.partition, .after = from, .since = from});
       else
         next = std::min(next, row.due - 1);
       continue;
@@ -107,12 +108,15 @@ read_window::take_due_shares(std::span<const read_share> asked,
     if (place->second.after != one.after)
       continue; // rewound while the query ran
     place->second.after = after;
-    if (caught_up) {
-      due_lagging_.erase(place);
-      due_again_ = std::min(due_again_, after);
-    }
+    if (caught_up)
+      end_due_lag(one.endpoint);
   }
   return out;
+}
+
+void read_window::end_due_lag(std::int64_t endpoint) {
+  if (const auto own = due_lagging_.extract(endpoint))
+    due_again_ = std::min({due_again_, own.mapped().after, own.mapped().since});
 }
 
 void read_window::reread_due(std::int64_t endpoint, std::int64_t due) {

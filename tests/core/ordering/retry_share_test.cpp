@@ -50,6 +50,25 @@ TEST(RetryShare, AFreePlaceGoesToTheKindThatHasNone) {
   }
 }
 
+TEST(RetryShare, TheOrdinaryReadResumesWhereItBeganToSkipAnEndpoint) {
+  constexpr auto later = database_now + 60'000'000;
+  for (const bool loses_partition : {false, true}) {
+    auto window = testing::started({100, 1'000, 8}, 20);
+    const auto rows = rows_between(1, 20, true);
+    for (const auto& one : window.take_due(rows, database_now, database_now))
+      window.leave(one.id);
+    window.asking();
+    window.take_due({}, later, later);
+    ASSERT_GT(window.due_after(), database_now);
+    if (loses_partition)
+      window.drop(rows[0].partition);
+    else
+      window.take_due_shares(window.next_due_shares(), {}, later);
+    EXPECT_TRUE(window.due_skipped().empty());
+    EXPECT_LT(window.due_after(), rows[0].due);
+  }
+}
+
 TEST(RetryShare, AProbePassesOverDueRetries) {
   lines queues;
   queues.configure(1, ordering::fifo, 32);
