@@ -18,6 +18,8 @@ CONFIG = {
     "guard.allow": ["127.0.0.1/32"], "guard.brokers": ["127.0.0.1/32"],
     "http.ca_file": str(harness.TLS_CERT), "http.timeout": f"{MIN_TIMEOUT}s",
     "http.connect_timeout": f"{MIN_TIMEOUT}s",
+    # Longer than any profile's request timeout, so that a drain can finish.
+    "shutdown.timeout": "40s",
     "delivery.lease": f"{LEASE}s", "delivery.heartbeat": "1s",
     "retention.events": "1d", "retention.keys": "1d", "retention.every": "3s"}
 FIXED_PROBE_SCHEDULE = """
