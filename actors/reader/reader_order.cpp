@@ -159,7 +159,8 @@ void reader_state::fetch(delivery_list rows, std::size_t screened,
     const auto to = cache.find(row.endpoint);
     const bool strict = to->order == ordering::strict;
     if (strict || to->stream_sequence)
-      query.ordered.push_back({row, to->scope(), strict, to->stream_sequence});
+      query.ordered.push_back({row, to->scope(), strict, to->stream_sequence,
+                               window.committed_upto()});
   }
   for (const auto& row : rows)
     if (options.history->may_predate_jump(row))

@@ -2,9 +2,13 @@
 -- precede these in their streams, which would otherwise count as late commits.
 -- Where that would be over `most` for one endpoint, it numbers those first and
 -- leaves out the later ids, to be asked for again.
+--
+-- The caller has seen every commit up to the id `committed`. A held delivery
+-- above it may have predecessors that the caller has yet to read. It is then left
+-- out, with the rest of its stream.
 create or replace function postrider.number_in_order(
   partitions smallint[], ids bigint[], scopes bigint[], streams bigint[],
-  endpoints bigint[], most int default 2000)
+  endpoints bigint[], committed bigint, most int default 2000)
 returns table (id bigint, sequence bigint, stream_order bigint)
 language plpgsql rows 100
 set search_path = postrider, pg_temp
@@ -20,6 +24,8 @@ declare
   one record;
   wanted record;
   earlier record;
+  unread record;
+  deferred bigint[] := '{}';
   highest bigint := 9223372036854775807;
   /*citus: homes smallint[]; */
 begin
@@ -75,13 +81,50 @@ begin
     end if;
   end loop;
 
+  for one in
+    select e.id as member, e.ordering, w.scope, w.upto
+    from (select u.scope, max(u.id) as upto
+          from unnest(ids, scopes) with ordinality as u(id, scope, n)
+          where u.n > cardinality(asked) and u.id > committed and u.id <= highest
+            and u.id not in (select unnest(asked))
+          group by u.scope) as w
+    cross join lateral (
+      select e.id, e.ordering, e.stream_sequence from endpoint as e
+      where e.id = w.scope and e.group_id is null
+      union all
+      select e.id, e.ordering, e.stream_sequence from endpoint as e
+      where e.group_id = w.scope and e.deleted_at is null) as e
+    where e.stream_sequence and e.ordering <> 'none'
+  loop
+    /*citus: homes := partitions_of(one.member); */
+    for unread in
+      select d.stream, min(d.id) as id from delivery as d
+      where d.endpoint = one.member
+        and d.id + 0 > committed and d.id + 0 < one.upto
+        and d.sequence is null and d.overtaken is not true
+        and (d.due_at is null or one.ordering = 'strict')
+        and d.stream = any(streams) and d.id <> all(ids)
+        /*citus: and d.partition = any(homes) */
+      group by d.stream
+    loop
+      deferred := deferred || array(
+        with later as (
+          select u.id from unnest(ids, scopes, streams) as u(id, scope, stream)
+          where u.scope = one.scope and u.stream = unread.stream
+            and u.id > unread.id)
+        select id from later
+        where id >= (select min(id) from later
+                     where id not in (select unnest(asked))));
+    end loop;
+  end loop;
+
   select array_agg(u.partition), array_agg(u.id), array_agg(u.scope),
          array_agg(u.stream)
   into partitions, ids, scopes, streams
   from (select distinct *
         from unnest(partitions, ids, scopes, streams)
                as u(partition, id, scope, stream)
-        where u.id <= highest) as u;
+        where u.id <= highest and u.id <> all(deferred)) as u;
   return query
     select n.* from number_deliveries(partitions, ids, scopes, streams) as n
     where (n.id in (select unnest(asked))) is true;

@@ -75,6 +75,8 @@ struct stream_row {
   std::int64_t scope = 0;
   bool strict = false;
   bool numbered = false;
+  /// Up to this id the reader has seen every commit. The same for all rows.
+  std::int64_t committed_upto = 0;
 };
 
 /// What the database adds to such a delivery; 0 where there is nothing.

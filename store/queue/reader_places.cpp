@@ -28,6 +28,7 @@ void number(pg::connection& link, std::span<const stream_row> rows,
     return;
   pg::params given;
   given.add(partitions).add(ids).add(scopes).add(streams).add(endpoints);
+  given.int8(rows.front().committed_upto);
   const auto found = link.run(statements::number_deliveries, given);
   for (int row = 0; row < found.size(); ++row)
     out[found.int8(row, 0)] = {found.int8(row, 1), found.int8(row, 2)};

@@ -53,7 +53,7 @@ inline const pg::statement blockers{"blockers", blockers_sql.c_str()};
 
 inline constexpr pg::statement number_deliveries{"number_deliveries", R"(
 select * from postrider.number_in_order($1::int2[], $2::int8[], $3::int8[],
-                                        $4::int8[], $5::int8[]))"};
+                                        $4::int8[], $5::int8[], $6::int8))"};
 
 inline constexpr pg::statement sequence_offsets{"sequence_offsets", R"(
 select id, postrider.sequence_offset(home, id, 'infinity')

@@ -28,6 +28,9 @@ class PassedMember(LifecycleCase):
         """Event 2 is held, and the later delivery of event 1 has a number."""
         self.publish([3], "paused")
         self.publish_blocked(4)
+        self.resume_and_expect_order()
+
+    def resume_and_expect_order(self):
         self.post(self.paused + "/resume")
         self.wait(lambda: len(self.requests) == 4)
         self.assertEqual(
@@ -41,6 +44,33 @@ class PassedMember(LifecycleCase):
             self.publish([1], "other")
             self.wait(self.numbers)
         self.expect_order()
+
+    def commit_before_numbering(self, first):
+        """Events 1 to 3 commit after 4 was read, and before it is numbered."""
+        [(function,)] = sql(self.db, "select pg_get_functiondef("
+                            "'postrider.number_in_order'::regproc)")
+        sql(self.db, function.replace(
+            "\nbegin\n", "\nbegin perform pg_advisory_xact_lock_shared(1);\n"))
+        with closing(psycopg2.connect(self.db)) as producer, producer:
+            cursor = producer.cursor()
+            cursor.execute("select pg_advisory_xact_lock(1)")
+            for number, name in enumerate([first, "paused", "paused"], 1):
+                cursor.execute("select postrider.publish('acme', %s, %s)",
+                               (name, f'{{"n": {number}}}'))
+            self.publish([4], "other")
+            self.wait(lambda: sql(
+                self.db, "select 1 from pg_locks where not granted and "
+                f"{producer.get_backend_pid()} = any(pg_blocking_pids(pid))"))
+        self.wait(lambda: not sql(
+            self.db, "select 1 from postrider.delivery where sequence is null"))
+        self.resume_and_expect_order()
+
+    def test_not_by_a_commit_just_before_numbering(self):
+        self.commit_before_numbering("other")
+
+    def test_nor_if_that_commit_starts_with_a_fifo_member(self):
+        self.member("fifo", "fifo")
+        self.commit_before_numbering("fifo")
 
     def test_by_a_fifo_member(self):
         self.member("fifo", "fifo")
