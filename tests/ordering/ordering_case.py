@@ -110,12 +110,17 @@ class OrderingCase(unittest.TestCase):
         return sql(self.db, "select count(*) from postrider.delivery "
                             f"where {condition}")[0][0]
 
+    def blocked(self):
+        # now() precedes the snapshot, so a row released between the two would
+        # appear to be due in the future.
+        return self.count(
+            "blocked_at is not null and due_at > clock_timestamp()")
+
     def wait(self, condition):
         self.assertTrue(poll(condition), self.numbers()[-50:])
 
     def wait_blocked(self, count):
-        self.wait(lambda: count == self.count(
-            "blocked_at is not null and due_at > now()"))
+        self.wait(lambda: self.blocked() == count)
 
     def wait_empty(self):
         self.wait(lambda: self.count() == 0)

@@ -90,7 +90,7 @@ class Strict(OrderingCase):
         _, head = self.block()
         self.api.call("POST", f"{head}/cancel")
         # The cancellation itself makes the follower due, not the slow sweep.
-        self.assertLess(self.count("due_at > now()"), 2)
+        self.assertLess(self.blocked(), 2)
         self.wait_empty()
         self.assertEqual(self.numbers(), [1, 2, 3])
 
