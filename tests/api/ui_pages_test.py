@@ -1,12 +1,12 @@
 """The dashboard's files are served without a key, under a strict policy."""
 import gzip
 import http.client
-import socket
 import unittest
 from contextlib import closing
 from pathlib import Path
 
 import harness
+from ports import free_port
 
 DIST = Path(__file__).resolve().parents[2] / "dashboard/dist"
 TYPES = {".css": "text/css", ".html": "text/html", ".js": "text/javascript",
@@ -24,11 +24,6 @@ def fetch(port, path, method="GET", body=None, **headers):
             name.replace("_", "-"): value for name, value in headers.items()})
         got = connection.getresponse()
         return harness.Response(got.status, got.headers, got.read())
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return probe.getsockname()[1]
 
 
 class Pages(unittest.TestCase):

@@ -1,10 +1,10 @@
 #include "tests/citus/cluster.hpp"
 
 #include "store/citus/distribute.hpp"
+#include "tests/support/proxy_process.hpp"
 
 #include <fmt/core.h>
 #include <pqxx/pqxx>
-#include <unistd.h>
 
 #include <fstream>
 #include <iostream>
@@ -34,8 +34,7 @@ citus_cluster::citus_cluster() {
 }
 
 int citus_cluster::start_server() {
-  const auto [listener, port] = listen_on_loopback();
-  ::close(listener);
+  const int port = free_port();
   std::vector<std::string> settings{fmt::format("port={}", port)};
   std::ifstream file{POSTRIDER_CITUS_CONF};
   for (std::string line; std::getline(file, line);) {

@@ -1,5 +1,7 @@
 #include "tests/citus/commit_delay.hpp"
 
+#include "tests/support/receiver_socket.hpp"
+
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -8,9 +10,7 @@
 
 #include <array>
 #include <chrono>
-#include <stdexcept>
 #include <string_view>
-#include <tuple>
 #include <vector>
 
 namespace postrider::testing {
@@ -33,19 +33,9 @@ sockaddr* as_address(sockaddr_in& address) {
 
 } // namespace
 
-std::pair<int, int> listen_on_loopback() {
-  const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  auto address = loopback(0);
-  socklen_t size = sizeof address;
-  if (::bind(listener, as_address(address), size) != 0
-      || ::listen(listener, 128) != 0
-      || ::getsockname(listener, as_address(address), &size) != 0)
-    throw std::runtime_error{"cannot listen on loopback"};
-  return {listener, ntohs(address.sin_port)};
-}
-
 commit_delay::commit_delay(int worker_port) : worker_port_{worker_port} {
-  std::tie(listener_, port_) = listen_on_loopback();
+  listener_ = listen_on("127.0.0.1", 0, 128);
+  port_ = port_of(listener_);
   acceptor_ = std::thread{[this] { accept_all(); }};
 }
 

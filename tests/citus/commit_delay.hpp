@@ -2,12 +2,8 @@
 
 #include <atomic>
 #include <thread>
-#include <utility>
 
 namespace postrider::testing {
-
-/// A listening socket on a free loopback port, and that port.
-std::pair<int, int> listen_on_loopback();
 
 /// A TCP proxy before a Citus worker that can hold back one `COMMIT PREPARED`.
 /// The other servers have committed by then.

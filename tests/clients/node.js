@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm, chmod } from "node:fs/promises";
-import http from "node:http";
+import net from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { hasCluster, migratedDatabase } from "./database.js";
@@ -21,12 +21,18 @@ export async function until(what, check) {
   }
 }
 
+/**
+ * Reserves a port until this process ends. While an accepted connection uses
+ * it, a server can listen on it, but the kernel assigns it to no other socket.
+ */
 export async function freePort() {
-  const probe = http.createServer().listen(0, "127.0.0.1");
+  const probe = net.createServer().listen(0, "127.0.0.1");
   await once(probe, "listening");
   const { port } = probe.address();
+  net.connect(port, "127.0.0.1").unref();
+  const [accepted] = await once(probe, "connection");
+  accepted.unref();
   probe.close();
-  await once(probe, "close");
   return port;
 }
 

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from harness import TLS_CERT, TLS_KEY, poll
 from wire import decode
+from ports import free_port
 
 TOOLS = Path(__file__).resolve().parents[2] / "build/tools"
 NGINX = shutil.which("nginx", path=f"{TOOLS}:/usr/sbin")
@@ -113,11 +114,8 @@ class HttpReceiver(socketserver.ThreadingTCPServer):
 @contextmanager
 def tls_proxy(backend):
     """Yields the port of an nginx that forwards to the port `backend`."""
-    with socket.socket() as reserved, tempfile.TemporaryDirectory() as folder:
-        # Bound but not listening: nginx can use it, other tests cannot.
-        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.bind(("127.0.0.1", 0))
-        port = reserved.getsockname()[1]
+    with tempfile.TemporaryDirectory() as folder:
+        port = free_port()
         Path(folder, "config").write_text(NGINX_CONFIG % {
             "port": port, "backend": backend, "certificate": TLS_CERT,
             "key": TLS_KEY})

@@ -16,7 +16,7 @@ import containers
 import harness
 from containers import GUIDE, ROOT, Container, get, tool
 from postgres_server import PROGRAMS, PostgresServer
-from private_server import free_port
+from ports import free_port
 
 
 class Compose(unittest.TestCase):

@@ -10,7 +10,7 @@ from urllib.parse import urlencode
 import containers
 from containers import ROOT, Container, get
 from harness import TIMEOUT, poll
-from private_server import free_port
+from ports import free_port
 
 DASHBOARD = json.loads((ROOT / "deploy/grafana/postrider.json").read_text())
 PANELS = [panel for panel in DASHBOARD["panels"] if panel["type"] != "row"]

@@ -11,7 +11,7 @@ import yaml
 import containers
 import harness
 from containers import GUIDE, ROOT, Container, get, tool
-from private_server import free_port
+from ports import free_port
 
 CHART = str(ROOT / "deploy/helm/postrider")
 MINIMAL = "existingSecret: keys\n"

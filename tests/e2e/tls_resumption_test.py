@@ -1,11 +1,11 @@
 """A node resumes TLS sessions per tenant, across its loops, until a reload."""
 import resource
 import signal
-import socket
 import unittest
 from pathlib import Path
 
 import harness
+from ports import free_port
 
 
 def handshakes(admin: harness.Client) -> tuple[int, int]:
@@ -24,10 +24,8 @@ class ResumptionTest(unittest.TestCase):
     def test_scope_of_a_session(self):
         origin, received = self.enterContext(harness.receiver({}))
         # Not port 0, which makes a node replace its initial HTTP settings.
-        with (socket.create_server(("127.0.0.1", 0)) as one,
-              socket.create_server(("127.0.0.1", 0)) as two):
-            listeners = (f"api.listen=127.0.0.1:{one.getsockname()[1]}",
-                         f"admin.listen=127.0.0.1:{two.getsockname()[1]}")
+        listeners = (f"api.listen=127.0.0.1:{free_port()}",
+                     f"admin.listen=127.0.0.1:{free_port()}")
         api, admin = self.enterContext(
             harness.node(self.db, "node.threads=4", *listeners))
 

@@ -9,6 +9,7 @@ import uuid
 from pathlib import Path
 
 import harness
+from ports import free_port
 
 KEY = harness.API_KEY.read_text().strip()
 TOOLS = Path(__file__).resolve().parents[2] / "build/tools"
@@ -125,11 +126,7 @@ class TrustedProxies(unittest.TestCase):
         program = shutil.which(name, path=f"{TOOLS}:/usr/sbin")
         self.assertTrue(program, f"{name} is missing: see deploy/packages.txt")
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        # Bound but not listening: the proxy can use the port, other tests not.
-        reserved = self.enterContext(socket.socket())
-        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        reserved.bind((PROXY, 0))
-        port = reserved.getsockname()[1]
+        port = free_port(PROXY)
         Path(folder, "config").write_text(
             config % {"port": port, "node": self.api.port})
         proxy = self.enterContext(

@@ -11,6 +11,7 @@ import uuid
 from pathlib import Path
 
 import harness
+from ports import free_port
 
 TOOLS = Path(__file__).resolve().parents[2] / "build/tools"
 NGINX = shutil.which("nginx", path=f"{TOOLS}:/usr/sbin")
@@ -47,13 +48,8 @@ def is_listening(port: int) -> bool:
 class Http2Nginx(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.ports = {}
-        for name in "default", "http1", "backend", "strict":
-            # Bound but not listening: nginx can use it, other tests cannot.
-            reserved = cls.enterClassContext(socket.socket())
-            reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            reserved.bind(("127.0.0.1", 0))
-            cls.ports[name] = reserved.getsockname()[1]
+        cls.ports = {name: free_port()
+                     for name in ("default", "http1", "backend", "strict")}
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         (cls.folder / "config").write_text(CONFIG % {
             "certificate": harness.TLS_CERT, "key": harness.TLS_KEY,

@@ -42,7 +42,7 @@ start_citus() {
   local port ports workers=()
   citus_folder=$(cluster_folder)
   read -ra ports < <(cd tests/support && /usr/bin/python3 -B -c \
-    'from private_server import free_ports; print(*free_ports(3))')
+    'from ports import free_ports; print(*free_ports(3))')
   for port in "${ports[@]}"; do start_citus_server "$port"; done
   citus_sql "${ports[0]}" original "select citus_set_coordinator_host('127.0.0.1', ${ports[0]})"
   for port in "${ports[@]:1}"; do

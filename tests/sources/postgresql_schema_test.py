@@ -10,7 +10,7 @@ import psycopg2
 from harness import poll
 from outbox_probe import OutboxError, OutboxTest
 from postgres_server import PostgresServer
-from private_server import free_port
+from ports import free_port
 
 ID = "0190a1b2-c3d4-7e5f-8a6b-7c8d9e0f1a2b"
 MARK = {"mode": "mark", "columns": {"published_at": "done"}}

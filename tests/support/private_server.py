@@ -3,23 +3,14 @@ import os
 import pwd
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 import time
-from contextlib import ExitStack, suppress
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-
-def free_ports(count: int) -> list[int]:
-    with ExitStack() as stack:
-        return [stack.enter_context(socket.create_server(("127.0.0.1", 0)))
-                .getsockname()[1] for _ in range(count)]
-
-
-def free_port() -> int:
-    return free_ports(1)[0]
+from ports import free_port
 
 
 def has_exited(pid: int) -> bool:

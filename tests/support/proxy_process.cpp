@@ -21,10 +21,8 @@ constexpr auto program = "/usr/bin/tinyproxy";
 } // namespace
 
 std::uint16_t free_port() {
-  const int taken = listen_on("127.0.0.1", 0, 1);
-  const auto port = port_of(taken);
-  close(taken);
-  return port;
+  // Stays bound without listening, so the kernel assigns it to no other socket.
+  return port_of(bind_to("127.0.0.1", 0));
 }
 
 proxy_process::proxy_process(std::uint16_t port, const std::string& more)

@@ -8,7 +8,7 @@
 
 namespace postrider::testing {
 
-/// A port of 127.0.0.1 that nobody listens on just now.
+/// A port of 127.0.0.1 without a listener, reserved until the process ends.
 std::uint16_t free_port();
 
 /// Debian's tinyproxy on a port of 127.0.0.1.

@@ -1,35 +1,20 @@
 """A private RabbitMQ server on loopback."""
 import os
 import signal
-import socket
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from contextlib import closing, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 import pika
 from harness import TIMEOUT, TLS_CERT, TLS_KEY, poll
+from ports import free_ports
 
 PROGRAMS = Path(__file__).resolve().parents[2] / "build/tools/rabbitmq/bin"
 AUTH = {"type": "basic", "username": "relay", "password": "s3cret pass"}
 LOOPBACK_ONLY = "-kernel inet_dist_use_interface {127,0,0,1}"
-
-
-def free_ports(count: int) -> list[int]:
-    """Below the ephemeral range, so that no client takes one in a restart."""
-    found: list[int] = []
-    port = 10_000 + os.getpid() * 8 % 10_000
-    while len(found) < count:
-        port += 1
-        with closing(socket.socket()) as probe:
-            try:
-                probe.bind(("127.0.0.1", port))
-                found.append(port)
-            except OSError:
-                pass
-    return found
 
 
 class RabbitMQ:

@@ -107,7 +107,7 @@ void receiver_socket::interrupt() {
     shutdown(fd_, SHUT_RDWR);
 }
 
-int listen_on(const std::string& address, std::uint16_t port, int backlog) {
+int bind_to(const std::string& address, std::uint16_t port) {
   sockaddr_storage where{};
   socklen_t size = sizeof(sockaddr_in);
   auto* v4 = reinterpret_cast<sockaddr_in*>(&where);
@@ -125,11 +125,20 @@ int listen_on(const std::string& address, std::uint16_t port, int backlog) {
   const int fd = socket(where.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
   const int on = 1;
   setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  if (fd < 0 || bind(fd, reinterpret_cast<sockaddr*>(&where), size) != 0
-      || listen(fd, backlog) != 0) {
+  if (fd < 0 || bind(fd, reinterpret_cast<sockaddr*>(&where), size) != 0) {
     const std::string why = std::strerror(errno);
     if (fd >= 0)
       ::close(fd);
+    throw std::runtime_error{"can't listen on " + address + ": " + why};
+  }
+  return fd;
+}
+
+int listen_on(const std::string& address, std::uint16_t port, int backlog) {
+  const int fd = bind_to(address, port);
+  if (listen(fd, backlog) != 0) {
+    const std::string why = std::strerror(errno);
+    ::close(fd);
     throw std::runtime_error{"can't listen on " + address + ": " + why};
   }
   return fd;

@@ -40,6 +40,8 @@ private:
   ssl_st* tls_ = nullptr;
 };
 
+/// A socket bound with SO_REUSEADDR; throws on failure.
+int bind_to(const std::string& address, std::uint16_t port);
 /// A listening socket; throws when it can't be made.
 int listen_on(const std::string& address, std::uint16_t port, int backlog);
 std::uint16_t port_of(int fd);

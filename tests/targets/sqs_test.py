@@ -13,6 +13,7 @@ from pathlib import Path
 
 from broker_case import BrokerCase
 from harness import TIMEOUT, poll
+from ports import free_port
 
 TOOLS = Path(__file__).resolve().parents[2] / "build/tools/moto/bin"
 MOTO = shutil.which("moto_server", path=TOOLS) or shutil.which("moto_server")
@@ -34,8 +35,7 @@ def body_of(message):
 class Sqs(BrokerCase):
     @classmethod
     def setUpClass(cls):
-        with socket.create_server(("127.0.0.1", 0)) as unused:
-            cls.port = unused.getsockname()[1]
+        cls.port = free_port()
         moto = cls.enterClassContext(subprocess.Popen(
             [MOTO, "-H", "127.0.0.1", "-p", str(cls.port)],
             env=os.environ | {"AWS_EC2_METADATA_DISABLED": "true"},
