@@ -45,6 +45,7 @@ std::vector<header> encoded_headers(const store::attempt_inputs& in,
   if (to.batch)
     std::erase_if(out, [&](const header& field) {
       return field.name == "webhook-id"
+             || (to.extras && to.extras->scheme.has_id_in(field.name))
              || field.name == wire.header_prefix + "Batch-Size"
              || field.name == wire.header_prefix + "Sequence";
     });
@@ -58,7 +59,7 @@ bool must_mask(const store::attempt_inputs& in, std::string_view name) {
   };
   const auto* extras = in.to->extras.get();
   if (is("webhook-signature") || is("authorization")
-      || (extras && extras->scheme.other && is(extras->scheme.other->name)))
+      || (extras && extras->scheme.signs_in(name)))
     return true;
   return is_secret_header(name)
          && (std::ranges::any_of(in.to->headers, is, &header::name)

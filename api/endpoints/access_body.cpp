@@ -125,7 +125,7 @@ void refuse_signature_under(std::string_view prefix,
     return;
   const auto read = parse_signature_scheme(*fields.signature);
   const auto* scheme = std::get_if<signature_scheme>(&read);
-  if (scheme && scheme->other && has_header_prefix(scheme->other->name, prefix))
+  if (scheme && scheme->names_header_under(prefix))
     found.add("/signature", "bad_signature",
               "the headers under " + std::string{prefix}
                   + " are set by Postrider; use another name");

@@ -49,7 +49,7 @@ std::optional<signing_key> read_secret(object_reader& body) {
 bool takes_plain_secret(const endpoint_fields& of) {
   const auto read = parse_signature_scheme(of.signature.value_or("v1"));
   const auto* scheme = std::get_if<signature_scheme>(&read);
-  return scheme && scheme->other;
+  return scheme && scheme->takes_plain_secret();
 }
 
 problem locked_secret() {

@@ -3,6 +3,7 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/hmac.hpp"
 #include "core/http/header.hpp"
+#include "core/http/header_names.hpp"
 
 #include <algorithm>
 #include <set>
@@ -65,6 +66,8 @@ std::optional<std::string> read_word(std::string_view word,
     into.v1 = true;
   else if (word == "v1a")
     into.v1a = true;
+  else if (word == "svix")
+    into.svix = true;
   else if (word == "shop")
     return name_header(shop_header, into);
   else if (const auto name = value_of(word, "header="))
@@ -113,14 +116,34 @@ parse_signature_scheme(std::string_view text) {
     if (auto why = read_word(word, out))
       return *std::move(why);
   }
-  if (!out.v1 && !out.v1a && !out.other)
+  if (!out.v1 && !out.v1a && !out.svix && !out.other)
     return "must include v1, v1a, shop or header=NAME";
+  if (out.svix && out.names_header_under("svix-"))
+    return "cannot have both svix and a header= under svix-";
   if (out.other && out.other->prefix.size() > longest_prefix)
     return "has a prefix= of more than 64 bytes";
   if (out.other && !out.other->prefix.empty()
       && out.other->form != header_signature::stamp::none)
     return "can have prefix= or stamp=, not both";
   return out;
+}
+
+bool signature_scheme::writes(std::string_view header) const {
+  return signs_in(header) || has_id_in(header)
+         || (svix && same_header_name(header, "svix-timestamp"));
+}
+
+bool signature_scheme::signs_in(std::string_view header) const {
+  return (svix && same_header_name(header, "svix-signature"))
+         || (other && same_header_name(header, other->name));
+}
+
+bool signature_scheme::has_id_in(std::string_view header) const {
+  return svix && same_header_name(header, "svix-id");
+}
+
+bool signature_scheme::names_header_under(std::string_view prefix) const {
+  return other && has_header_prefix(other->name, prefix);
 }
 
 std::string

@@ -38,10 +38,25 @@ struct header_signature {
 struct signature_scheme {
   bool v1 = false;  ///< Standard Webhooks, HMAC-SHA256
   bool v1a = false; ///< Standard Webhooks, ed25519
+  bool svix = false; ///< the same in `svix-*`, over the event's id
   std::optional<header_signature> other;
 
   /// What an endpoint has that names none.
-  bool usual() const { return v1 && !v1a && !other; }
+  bool usual() const { return v1 && !v1a && !svix && !other; }
+  /// Whether it needs the feature `signatures`.
+  bool needs_feature() const { return svix; }
+  /// Whether it signs with the endpoint's shared secrets.
+  bool uses_secret() const { return v1 || other || !v1a; }
+  /// Whether a secret that is not `whsec_…` is of use to its receivers.
+  bool takes_plain_secret() const { return other.has_value(); }
+  /// Whether it sets this header, apart from the reserved `webhook-*`.
+  bool writes(std::string_view header) const;
+  /// Whether this header, apart from `webhook-signature`, holds a signature.
+  bool signs_in(std::string_view header) const;
+  /// Whether this header, apart from `webhook-id`, holds the signed id.
+  bool has_id_in(std::string_view header) const;
+  /// Whether a header that the user named starts with `prefix`.
+  bool names_header_under(std::string_view prefix) const;
 };
 
 /// Reads words such as `v1 v1a` or `v1 header=X-Hub-Signature-256
@@ -52,6 +67,7 @@ struct signature_scheme {
 ///       sha256, sha512, hex, base64   (sha256, hex without them)
 ///       prefix=TEXT                   before the digest
 ///       stamp=s, stamp=ms             `t=…,v1=…`, over the time and the body
+///     svix         `svix-id`, `svix-timestamp` and `svix-signature`
 ///     shop         header=shopware-shop-signature
 std::variant<signature_scheme, std::string>
 parse_signature_scheme(std::string_view text);

@@ -1,6 +1,7 @@
 #include "store/secrets/endpoint_access.hpp"
 
 #include "core/http/header_names.hpp"
+#include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
 
@@ -98,6 +99,8 @@ void write_access(const sealing_place& at, const endpoint_fields& to) {
   if (!scheme)
     throw error{error::kind::conflict,
                 "signature: it " + std::get<std::string>(read)};
+  if (scheme->needs_feature())
+    require_feature(at.work, "signatures", "signature `" + *to.signature + "`");
   if (scheme->v1a
       && at.work.exec_params1(lacks_key_sql, at.endpoint)[0].as<bool>())
     add_signing_key(at, ed25519_key::make());

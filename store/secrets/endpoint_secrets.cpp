@@ -114,7 +114,7 @@ bool endpoint_secrets::choose(std::string_view signature) {
   auto* scheme = std::get_if<signature_scheme>(&read);
   if (!scheme)
     return false;
-  if (!scheme->v1 && !scheme->other) {
+  if (!scheme->uses_secret()) {
     of_->keys.clear();
     had_keys_ = false;
   }

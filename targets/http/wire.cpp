@@ -9,8 +9,6 @@
 #include "targets/format.hpp"
 #include "targets/http/profile_headers.hpp"
 
-#include <algorithm>
-
 namespace postrider {
 
 namespace {
@@ -18,47 +16,19 @@ namespace {
 // Of the lines of an attempt without headers of the customer.
 constexpr std::size_t usual_size = 512;
 
-template <class Keys>
-bool any_live(const Keys& keys, std::chrono::sys_seconds now) {
-  return std::any_of(keys.begin(), keys.end(),
-                     [now](const auto& key) { return key.live(now); });
-}
-
-void sign_otherwise(header_lines& out, const endpoint& to, std::string_view id,
-                    std::chrono::sys_seconds now, const std::string& body) {
-  const auto& [scheme, asymmetric, spelled, authorization, token, identity] =
-      *to.extras;
-  std::string standard;
-  if (scheme.v1)
-    standard = sign_all(to.keys, id, now, body);
-  if (scheme.v1a)
-    for (const auto& key : asymmetric)
-      if (key.live(now))
-        standard += (standard.empty() ? "" : " ") + key.sign(id, now, body);
-  if (!standard.empty())
-    out.add("webhook-signature", standard);
-  if (scheme.other)
-    out.add(scheme.other->name, scheme.other->sign(spelled, now, body));
-  if (!authorization.empty())
-    out.add("authorization", authorization);
-}
-
 void add_webhook_headers(header_lines& out, const endpoint& to,
-                         std::string_view id, std::chrono::sys_seconds now,
-                         const std::string& body) {
-  if (to.extras)
-    sign_otherwise(out, to, id, now, body);
-  else if (!to.keys.empty())
-    out.add("webhook-signature", sign_all(to.keys, id, now, body));
-  out.add("webhook-id", id);
-  out.add("webhook-", "timestamp", now.time_since_epoch().count());
+                         const message_to_sign& message) {
+  add_signatures(out, to, message);
+  if (to.extras && !to.extras->authorization.empty())
+    out.add("authorization", to.extras->authorization);
+  out.add("webhook-id", message.delivery_id);
+  out.add("webhook-", "timestamp", message.now.time_since_epoch().count());
 }
 
 /// Whether the extras write this header by themselves.
 bool is_taken(const endpoint_extras* by, std::string_view name) {
   return by
-         && ((by->scheme.other
-              && same_header_name(name, by->scheme.other->name))
+         && (by->scheme.writes(name)
              || ((by->token || !by->authorization.empty())
                  && same_header_name(name, "authorization")));
 }
@@ -101,23 +71,17 @@ std::string webhook_id(const delivery& of) {
   return delivery_public_id(of.ref());
 }
 
-bool may_sign(const endpoint& to, std::chrono::sys_seconds now) {
-  if (to.extras && to.extras->scheme.v1a
-      && !any_live(to.extras->asymmetric, now))
-    return false;
-  return to.keys.empty() || any_live(to.keys, now);
-}
-
 header_lines attempt_headers(const endpoint& to, const event_content& event,
                              const delivery& of, std::chrono::sys_seconds now,
                              const wire_options& options) {
   header_lines out;
   out.reserve(usual_size);
   const auto id = webhook_id(of);
+  const auto event_id = event_public_id(event.id);
   const std::string_view prefix = options.header_prefix;
   out.add("content-type", event.content_type);
-  add_webhook_headers(out, to, id, now, *event.payload);
-  out.add_valid(prefix, "Event-Id", event_public_id(event.id));
+  add_webhook_headers(out, to, {id, event_id, now, *event.payload});
+  out.add_valid(prefix, "Event-Id", event_id);
   // Also validates the prefix: a bad one makes all of `out` unfit to be sent.
   out.add(prefix, "Sequence", of.global_sequence());
   out.add(prefix, "Attempt", attempts_since_reset(of));
@@ -144,7 +108,7 @@ header_lines batch_headers(const targets::attempt_context& first,
   out.reserve(usual_size);
   const std::string_view prefix = options.header_prefix;
   out.add("content-type", targets::batch_content_type(first.to));
-  add_webhook_headers(out, first.to, id, first.now, body);
+  add_webhook_headers(out, first.to, {id, id, first.now, body});
   out.add(prefix, "Sequence", first.row.global_sequence());
   out.add(prefix, "Attempt", attempts_since_reset(first.row));
   out.add("user-agent", options.user_agent);

@@ -2,6 +2,7 @@
 
 #include "core/http/header_lines.hpp"
 #include "core/model.hpp"
+#include "targets/http/signing.hpp"
 #include "targets/target.hpp"
 
 #include <chrono>
@@ -12,10 +13,6 @@ namespace postrider {
 
 /// The public id of a delivery: its `webhook-id` (S3.74).
 std::string webhook_id(const delivery& of);
-
-/// Whether a secret of the endpoint is live at `now`, or it never had any.
-/// Unsigned is worse than late: the receiver can't tell it from a forgery.
-bool may_sign(const endpoint& to, std::chrono::sys_seconds now);
 
 /// Every header of one attempt but `Host` and `Content-Length`: content type,
 /// `webhook-id` (the same on every attempt), `webhook-timestamp` (fresh),

@@ -63,7 +63,7 @@ std::optional<any_signing_key> open_key(const secret_box& box, const uuid& id,
 bool takes_plain(const std::string& signature) {
   const auto read = parse_signature_scheme(signature);
   const auto* scheme = std::get_if<signature_scheme>(&read);
-  return scheme && scheme->other;
+  return scheme && scheme->takes_plain_secret();
 }
 
 } // namespace
