@@ -19,10 +19,12 @@ add_compile_options(
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 
 # <label>_tests builds the programs that the tests of a label need.
-foreach(label IN ITEMS unit pg simulation e2e script faults load microbench citus)
+foreach(label IN ITEMS unit pg simulation e2e script faults load microbench citus
+    interop)
   add_custom_target(${label}_tests)
 endforeach()
 add_dependencies(script_tests postrider)
+add_dependencies(interop_tests postrider)
 
 # tests/run has six job slots per core, and a test takes as many as its
 # PROCESSORS. Scripts mostly wait, so more of them run at once. Tests that take
@@ -134,6 +136,8 @@ foreach(script IN LISTS scripts)
     ${scheduling_script} SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
   if(name MATCHES "^citus[.]")
     set_tests_properties(${name} PROPERTIES LABELS citus TIMEOUT 600 PROCESSORS 1)
+  elseif(name MATCHES "^interop[.]")
+    set_tests_properties(${name} PROPERTIES LABELS interop TIMEOUT 600 PROCESSORS 1)
   elseif(name MATCHES "^(bench[.]|compatibility[.]upgrade$|deploy[.]package$)")
     set_tests_properties(${name} PROPERTIES ${scheduling_busy_script})
   endif()

@@ -1,0 +1,65 @@
+# shellcheck shell=bash
+# The tests in tests/interop, and the packages that they need beyond Debian's and
+# npm's. A test skips itself if its counterpart is missing.
+
+interop_folder=$PWD/build/tools/interop
+interop_paths=()
+
+# Only these tests get the variables, since a node rejects unknown POSTRIDER_ ones.
+take_interop_paths() {
+  local name
+  for name in POSTRIDER_SVIX_SERVER POSTRIDER_SVIX_SOURCE; do
+    [ -n "${!name-}" ] || continue
+    if [[ ${!name} != /* || ! -e ${!name} ]]; then
+      echo "tests/run: $name must be an absolute path that exists: ${!name}" >&2
+      exit 2
+    fi
+    interop_paths+=("$name=${!name}")
+  done
+}
+
+install_interop_python() {
+  local list=tests/interop/requirements.txt venv=$interop_folder/python
+  if cmp -s "$list" "$venv/installed"; then return; fi
+  deploy/prepare interop
+  /usr/bin/python3 -m venv --clear "$venv"
+  "$venv/bin/pip" install --quiet --disable-pip-version-check --no-deps \
+    --only-binary :all: --requirement "$list"
+  cp "$list" "$venv/installed"
+}
+
+# Debian 12 has Go 1.19, which is too old.
+has_go() {
+  [[ $(go version 2>/dev/null) =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 21 ]
+}
+
+build_interop_go() (
+  PATH=$interop_folder/go/bin:$PATH
+  if ! has_go && command -v micromamba >/dev/null; then
+    micromamba create --quiet --yes --prefix "$interop_folder/go" \
+      --override-channels --channel conda-forge 'go-nocgo=1.25'
+    hash -r
+  fi
+  has_go || return 0
+  CGO_ENABLED=0 GOTOOLCHAIN=local go test -C tests/interop -c -vet=off \
+    -o "$interop_folder/svix-go.test" github.com/svix/svix-webhooks/go
+)
+
+install_interop_packages() {
+  mkdir -p "$interop_folder"
+  build_interop_go
+  if [[ ${interop_paths[*]} == *POSTRIDER_SVIX_SOURCE=* ]]; then
+    install_interop_python
+  fi
+}
+
+run_interop_tests() (
+  for assignment in "${interop_paths[@]}"; do export "${assignment?}"; done
+  run_tests "$1" interop "$(nproc)"
+)
+
+# interop_stages PRESET
+interop_stages() {
+  stage "interop packages" install_interop_packages
+  stage interop run_interop_tests "$1"
+}
