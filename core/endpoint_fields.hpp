@@ -28,6 +28,7 @@ struct endpoint_settings {
   std::string format = "raw";
   std::string profile;
   bool http2 = true;
+  std::string method = "POST";
 };
 
 /// All stored fields. The engine parses the ones added here, or ignores them.
@@ -45,6 +46,8 @@ struct endpoint_values : endpoint_settings {
   std::string target; ///< a JSON object of texts; empty: none
   std::string filter; ///< an event pattern; empty: none
   std::string batch;  ///< `batch_limits` as JSON; empty: none
+  /// JSON, with credentials masked; empty: none.
+  std::string request_template;
 };
 
 /// A client certificate for mutual TLS, in PEM.
@@ -82,8 +85,13 @@ struct endpoint_fields {
   std::optional<std::string> filter = {};
   std::optional<std::string> batch = {};
   std::optional<bool> http2 = {};
+  std::optional<std::string> method = {};
+  std::optional<std::string> request_template = {};
   /// JSON, if `health_policy` is not built in.
   std::optional<std::string> health_rules = {};
+  /// The fields and `headers/NAME`s that `profile` supplied, separated by
+  /// spaces.
+  std::optional<std::string> profile_fields = {};
   // Only Svix routes change these two.
   std::optional<std::string> uid = {};
   std::optional<std::string> metadata = {}; ///< a JSON object

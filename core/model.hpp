@@ -15,6 +15,7 @@
 #include "core/schema/payload_rules.hpp"
 #include "core/uuid.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -23,6 +24,10 @@
 #include <vector>
 
 namespace postrider {
+
+namespace templates {
+struct request_template;
+}
 
 using bytes_ptr = std::shared_ptr<const std::string>;
 
@@ -94,11 +99,22 @@ struct endpoint : endpoint_settings {
   std::int64_t group = 0;            ///< its order group; 0: none
   std::vector<std::int64_t> members; ///< of that group, when this was loaded
   std::optional<batch_limits> batch; ///< nothing: one delivery per request
+  std::shared_ptr<const templates::request_template> compiled_template;
 
   /// Names the streams of its group, or its own.
   std::int64_t scope() const { return group != 0 ? group : id; }
 };
 using endpoint_ptr = std::shared_ptr<const endpoint>;
+
+/// A literal, for requests and spans that outlive the endpoint.
+inline std::string_view method_of(const endpoint& to) {
+  for (const std::string_view other : {"PUT", "PATCH"})
+    if (to.method == other)
+      return other;
+  return "POST";
+}
+
+enum class event_kind : std::uint8_t { event, command };
 
 /// The part of an event that goes over the wire.
 struct event_content {
@@ -116,8 +132,18 @@ struct event_content {
   std::string ordering_key = {};
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at =
       {};
+  event_kind kind = event_kind::event;
 };
 using event_ptr = std::shared_ptr<const event_content>;
+
+/// When it occurred, or else when it was accepted.
+inline auto occurrence_of(const event_content& event) {
+  using namespace std::chrono;
+  // SQL producers can store times that RFC 3339 cannot express.
+  constexpr sys_time<milliseconds> first = sys_days{year{1} / 1 / 1};
+  constexpr auto last = sys_days{year{10'000} / 1 / 1} - milliseconds{1};
+  return std::clamp(event.occurred_at.value_or(time_of(event.id)), first, last);
+}
 
 /// An open delivery as the holder of its partition read it.
 struct delivery {
@@ -185,8 +211,6 @@ struct delivery {
 /// in its table. Receivers see the id alone.
 inline constexpr std::string_view outbox_key_prefix = "outbox:";
 
-enum class event_kind : std::uint8_t { event, command };
-
 /// How the events of one ingest call depend on each other; the same for all.
 enum class batch_rule : std::uint8_t {
   independent,
@@ -217,6 +241,9 @@ struct new_event {
       {};
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> expires_at =
       {};
+  /// The name that a source converted to `type`, if it is another valid type.
+  /// Subscriptions and schemas apply under both.
+  std::string original_type = {};
 };
 
 /// What became of one event of a batch.

@@ -40,12 +40,7 @@ std::string own_or_public_id(const event_content& event) {
 }
 
 std::string occurrence_time(const event_content& event) {
-  using namespace std::chrono;
-  // SQL producers can store times that RFC 3339 cannot express.
-  constexpr sys_time<milliseconds> first = sys_days{year{1} / 1 / 1};
-  constexpr auto last = sys_days{year{10'000} / 1 / 1} - milliseconds{1};
-  return format_time(
-      std::clamp(event.occurred_at.value_or(time_of(event.id)), first, last));
+  return format_time(occurrence_of(event));
 }
 
 /// Writes `name`, or else `content_type` and `name_base64`.

@@ -12,9 +12,6 @@
 
 namespace postrider::api {
 
-/// How many headers an event or an endpoint may carry.
-inline constexpr std::size_t most_headers = 50;
-
 /// A value that would stand for another one (`masked_value`).
 bool is_masked(const header& field);
 

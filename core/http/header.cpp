@@ -11,7 +11,6 @@ namespace postrider {
 namespace {
 
 constexpr std::size_t max_name = 128;
-constexpr std::size_t max_value = 4096;
 
 // What frames the request or identifies us; a customer's field would break
 // the connection or lie to the receiver.
@@ -57,7 +56,12 @@ std::optional<std::string> refuse_header(const header& candidate,
   // From here on the name is safe to repeat; a value never is.
   if (is_ours(name, reserved_prefix))
     return "the header " + name + " is set by Postrider; use another name";
-  if (value.size() > max_value)
+  return refuse_header_value(candidate);
+}
+
+std::optional<std::string> refuse_header_value(const header& candidate) {
+  const auto& [name, value] = candidate;
+  if (value.size() > max_header_value)
     return "the value of header " + name + " has "
            + std::to_string(value.size()) + " bytes; at most 4096 are allowed";
   if (!std::ranges::all_of(value, is_value_char))

@@ -6,6 +6,10 @@
 
 namespace postrider {
 
+/// How many headers an event, an endpoint or a template may carry.
+inline constexpr std::size_t most_headers = 50;
+inline constexpr std::size_t max_header_value = 4096;
+
 /// One header field as it goes over the wire.
 struct header {
   std::string name;
@@ -24,6 +28,9 @@ struct header {
 std::optional<std::string>
 refuse_header(const header& candidate,
               std::string_view reserved_prefix = "X-Postrider-");
+
+/// The same for the value alone, of a name that is valid.
+std::optional<std::string> refuse_header_value(const header& candidate);
 
 /// Compares header names without regard to ASCII case.
 bool same_header_name(std::string_view a, std::string_view b);

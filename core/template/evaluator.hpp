@@ -1,0 +1,58 @@
+#pragma once
+
+#include "core/template/payload_index.hpp"
+#include "core/template/request_template.hpp"
+#include "core/template/values.hpp"
+
+#include <string>
+
+namespace postrider::templates {
+
+/// The limit of a rendered body. Form encoding can triple a payload.
+inline std::size_t max_output_bytes(const event_content& event) {
+  return (std::size_t{1} << 20U) + 3 * event.payload->size();
+}
+
+/// Fills in placeholders for one attempt. After an error it reads no more
+/// values, and what it has appended must be discarded.
+class evaluator {
+public:
+  explicit evaluator(const inputs& in) : in_{in}, payload_{*in.event.payload} {}
+
+  /// These return false, having appended nothing, for a lone `optional`
+  /// placeholder without a value.
+  bool append_json(std::string& out, const element& from);
+  /// Escapes the placeholders' values; in JSON, the literal text too.
+  bool append_text(std::string& out, const text_pattern& from, escaping syntax);
+
+  payload_index& payload() { return payload_; }
+
+  /// Keeps the first error. It is stored with the attempt, so it never quotes
+  /// the event.
+  void fail(std::string why);
+  const std::string& error() const { return error_; }
+
+private:
+  /// Valid until the next one is read.
+  struct value {
+    std::string_view text;
+    bool is_json = false;
+  };
+
+  std::optional<value> evaluate(const placeholder& wanted);
+  std::optional<value> look_up(const placeholder& wanted);
+  std::optional<value> in_payload(const field_path& path);
+  value convert(value from, const conversion& how);
+  std::string_view as_text(value from);
+  value keep(std::string text, bool is_json = false);
+  void append_items(std::string& out, const element& from);
+  bool spend(std::size_t bytes);
+
+  const inputs& in_;
+  payload_index payload_;
+  std::string buffer_;
+  std::size_t spent_ = 0;
+  std::string error_;
+};
+
+} // namespace postrider::templates
