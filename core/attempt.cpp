@@ -52,6 +52,8 @@ std::string_view to_string(attempt_error error) {
     return "broker_unroutable";
   case attempt_error::broker_rejected:
     return "broker_rejected";
+  case attempt_error::template_failure:
+    return "template_failure";
   case attempt_error::internal:
     return "internal";
   }

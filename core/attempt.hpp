@@ -38,6 +38,7 @@ enum class attempt_error : std::uint8_t {
   broker_nack,        ///< the broker did not take this message; it may later
   broker_unroutable,  ///< no queue is bound to the routing key
   broker_rejected,    ///< the broker will never take it, as when too large
+  template_failure,   ///< the template cannot be rendered; nothing was sent
   internal,
 };
 

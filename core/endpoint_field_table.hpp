@@ -26,7 +26,8 @@ enum class text_kind : std::uint8_t {
   ordering_key,
   members, ///< an object of texts
   filter,
-  batch
+  batch,
+  request_template
 };
 
 /// Lists (types, headers) have their own SQL; other fields are plain columns.
@@ -54,7 +55,7 @@ struct endpoint_field {
   /// Whether the text is that of a JSON object.
   bool is_object() const {
     return kind == text_kind::members || kind == text_kind::filter
-           || kind == text_kind::batch;
+           || kind == text_kind::batch || kind == text_kind::request_template;
   }
   template <scalar_field T>
   bool is_null(const T& value) const {
@@ -159,10 +160,10 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
       structs.batch...);
   row({.name = "profile",
        .option = "--profile",
-       .help = "Use another system's header names, and its defaults for the "
-               "fields that are not given",
-       .kind = text_kind::choice,
-       .choices = {"shop", "relay", "railhook-out", "railhook-in", "messages"},
+       .help = "A built-in or configured set of values for the fields that are "
+               "not given, such as svix",
+       .max = 64,
+       .kind = text_kind::name,
        .null_if = "the endpoint has no profile"},
       structs.profile...);
   row({.name = "retry",
@@ -205,6 +206,7 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .option = "--signature",
        .help = "Signature scheme, such as \"v1 v1a\" or \"header=X-Signature "
                "stamp=s\"",
+       .max = 1024,
        .kind = text_kind::signature},
       structs.signature...);
   row({.name = "timeout_seconds",
@@ -227,6 +229,19 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .option = "--http2",
        .help = "Offer HTTP/2 to an https receiver; false always uses HTTP/1.1"},
       structs.http2...);
+  row({.name = "method",
+       .option = "--method",
+       .help = "HTTP method",
+       .kind = text_kind::choice,
+       .choices = {"POST", "PUT", "PATCH"}},
+      structs.method...);
+  row({.name = "template",
+       .option = "--template",
+       .help =
+           "Request headers and body, with placeholders such as ${payload.id}",
+       .kind = text_kind::request_template,
+       .null_if = "the payload is sent unchanged"},
+      structs.request_template...);
 }
 
 } // namespace postrider

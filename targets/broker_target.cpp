@@ -1,6 +1,6 @@
 #include "targets/broker_target.hpp"
 
-#include "targets/format.hpp"
+#include "targets/event_message.hpp"
 #include "targets/http/wire.hpp"
 
 #include <algorithm>
@@ -16,12 +16,9 @@ bool broker_target::is_usable(const endpoint& to,
 message broker_target::encode(const attempt_context& attempt,
                               const event_content& event,
                               const wire_options& options) const {
-  const auto sign = [&](const event_content& sent) {
-    return message{
-        attempt_headers(attempt.to, sent, attempt.row, attempt.now, options),
-        sent.payload, route(attempt, event)};
-  };
-  return is_raw(attempt.to) ? sign(event) : sign(in_format(attempt.to, event));
+  auto out = event_message(attempt, event, options);
+  out.route = route(attempt, event);
+  return out;
 }
 
 classification broker_target::classify(const attempt_context& /*attempt*/,

@@ -6,6 +6,17 @@
 
 namespace postrider::targets {
 
+namespace {
+
+void fail_unrendered(const attempt_job& job) {
+  attempt_result result;
+  result.error = attempt_error::template_failure;
+  result.detail = *job.template_error;
+  job.done(std::move(result));
+}
+
+} // namespace
+
 dispatcher::dispatcher(std::shared_ptr<net::http_client> loop,
                        std::span<const target* const> kinds)
     : loop_{std::move(loop)} {
@@ -14,6 +25,11 @@ dispatcher::dispatcher(std::shared_ptr<net::http_client> loop,
 }
 
 void dispatcher::send(std::vector<attempt_job> jobs) {
+  std::erase_if(jobs, [](const attempt_job& job) {
+    if (job.template_error)
+      fail_unrendered(job);
+    return job.template_error != nullptr;
+  });
   while (!jobs.empty()) {
     const auto kind = jobs.front().to->kind;
     const auto others = std::stable_partition(

@@ -32,6 +32,8 @@ struct message {
   bytes_ptr body;
   /// For a broker: the routing key, record key or message group.
   std::string route = {};
+  /// If set, there is no body, and the `dispatcher` fails the attempt.
+  bytes_ptr template_error = {};
 };
 
 /// One attempt to send a message.

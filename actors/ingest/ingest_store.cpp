@@ -35,6 +35,7 @@ event_ptr content_of(new_event&& from, const uuid& id) {
   out->schema_version = std::move(from.schema_version);
   out->ordering_key = std::move(from.ordering_key);
   out->occurred_at = from.occurred_at;
+  out->kind = from.kind;
   POSTRIDER_IF_FAILS("defect.reprinted", std::erase(from.payload, ' '));
   out->payload = std::make_shared<const std::string>(std::move(from.payload));
   return out;

@@ -25,9 +25,9 @@ void describe_http(tracing::span& span, const work& what,
                    const attempt_result& result) {
   const auto& target = *what.to->target;
   auto& attributes = span.attributes;
-  span.name = "POST";
+  span.name = method_of(*what.to);
   span.kind = tracing::span_kind::client;
-  attributes.push_back({"http.request.method", "POST"});
+  attributes.push_back({"http.request.method", what.to->method});
   // For many receivers the path is the credential.
   attributes.push_back({"url.full", (target.tls ? "https://" : "http://")
                                         + target.authority() + "/REDACTED"});

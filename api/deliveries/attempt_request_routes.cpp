@@ -3,6 +3,7 @@
 #include "api/routes.hpp"
 #include "core/crypto/redaction.hpp"
 #include "core/http/header_names.hpp"
+#include "core/template/header_values.hpp"
 #include "store/catalog/deliveries/attempt_inputs.hpp"
 #include "targets/broker_target.hpp"
 
@@ -95,7 +96,8 @@ void write_request(json_writer& out, const store::attempt_row& attempt,
           ? in.current_url
           : origin_of(attempt.url) + '/' + std::string{masked_value};
   out.key("method");
-  kind_of_url(url) == target_kind::http ? out.string("POST") : out.null();
+  kind_of_url(url) == target_kind::http ? out.string(in.to->method)
+                                        : out.null();
   out.key("url").string(url);
   out.key("headers").begin_object();
   for (const auto& [name, value] :
@@ -106,17 +108,46 @@ void write_request(json_writer& out, const store::attempt_row& attempt,
 }
 
 /// Some portal tokens see no value of an endpoint's custom headers.
-void hide_custom_headers(const call& request, store::catalog& db,
-                         store::attempt_inputs& in) {
+bool hides_custom_headers(const call& request, store::catalog& db,
+                          const endpoint& to) {
   if (!request.who.portal)
-    return;
-  const auto row = store::find_endpoint(db, in.to->public_id);
-  if (row && !hides_header_values(request.who, *row))
-    return;
-  auto visible = std::make_shared<endpoint>(*in.to);
-  for (auto& field : visible->headers)
-    field.value = masked_value;
-  in.to = std::move(visible);
+    return false;
+  const auto row = store::find_endpoint(db, to.public_id);
+  return !row || hides_header_values(request.who, *row);
+}
+
+/// The part of a template that makes headers. Its values are optional, since
+/// the payload may have been erased.
+auto masked_header_template(const templates::request_template& from,
+                            bool mask_all) {
+  auto out = std::make_shared<templates::request_template>();
+  out->content_type = from.content_type;
+  out->headers = from.headers;
+  for (auto& field : out->headers) {
+    if (mask_all || holds_credential(field))
+      field.text = {{}, std::string{masked_value}};
+    for (auto& part : field.text.parts)
+      part.second.optional = true;
+  }
+  return out;
+}
+
+/// Before encoding, since a template can copy a secret to another header.
+void mask_inputs(store::attempt_inputs& in, bool mask_all) {
+  auto to = std::make_shared<endpoint>(*in.to);
+  if (mask_all)
+    for (auto& field : to->headers)
+      field.value = masked_value;
+  if (to->compiled_template) {
+    to->compiled_template =
+        masked_header_template(*to->compiled_template, mask_all);
+    auto event = std::make_shared<event_content>(*in.event);
+    for (auto& field : event->headers)
+      if (is_secret_header(field.name))
+        field.value = masked_value;
+    in.event = std::move(event);
+  }
+  in.to = std::move(to);
 }
 
 void answer_request(call& to, store::catalog& db, const attempt_ref& id) {
@@ -126,11 +157,12 @@ void answer_request(call& to, store::catalog& db, const attempt_ref& id) {
   json_writer out;
   out.note_owner(attempt->tenant);
   out.begin_object();
-  if (attempt->sent) {
+  if (attempt->sent
+      && attempt->error != to_string(attempt_error::template_failure)) {
     auto inputs = store::find_attempt_inputs(db, *attempt);
     if (!inputs)
       return answer(to, not_found("the attempt's event is no longer stored"));
-    hide_custom_headers(to, db, *inputs);
+    mask_inputs(*inputs, hides_custom_headers(to, db, *inputs->to));
     write_request(out, *attempt, *inputs,
                   {to.on->options.header_prefix, to.on->options.user_agent});
   } else {

@@ -77,7 +77,7 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
         ->delimiter(',')
         ->allow_extra_args(false)
         ->type_name("NAME=VALUE");
-  if (field.kind == text_kind::filter)
+  if (field.is_object())
     return command
         .add_option(name, into.text, help + ": JSON or @FILE; none resets it")
         ->type_name("JSON");
@@ -148,8 +148,8 @@ void write_option(api::json_writer& out, const endpoint_field& field,
     out.key(field.name).raw(given.text);
   } else if (field.nullable() && fold_case(given.text) == "none") {
     out.key(field.name).null();
-  } else if (field.kind == text_kind::filter && given.option->count() > 0) {
-    out.key(field.name).raw(json_option("--filter", given.text));
+  } else if (field.is_object() && given.option->count() > 0) {
+    out.key(field.name).raw(json_option(std::string{field.option}, given.text));
   } else if (std::is_arithmetic_v<T>) {
     write_number_or_none(out, field.name, given.text);
   } else if (std::is_same_v<T, std::string> && field.kind == text_kind::plain

@@ -44,6 +44,8 @@ classification classify_fault(attempt_error error) {
     return {defer, end_reason::none, health_effect::none};
   case attempt_error::address_blocked:
     return {fail, end_reason::blocked_address, health_effect::none};
+  case attempt_error::template_failure:
+    return {fail, end_reason::unusable, health_effect::none};
   case attempt_error::none: // neither status nor fault: a defect of ours
   case attempt_error::internal:
   case attempt_error::token_failure: // the receiver was never asked

@@ -4,6 +4,8 @@
 #include "core/http/header_text.hpp"
 #include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
+#include "core/template/header_values.hpp"
+#include "core/template/request_template.hpp"
 #include "node/engine_settings.hpp"
 #include "node/handover/ordered_publisher.hpp"
 #include "store/error.hpp"
@@ -42,6 +44,14 @@ endpoint redirect_to(const endpoint& broker, endpoint original) {
   original.broker = broker.broker;
   std::erase_if(original.headers,
                 [](const header& each) { return is_secret_header(each.name); });
+  if (original.compiled_template) {
+    auto copy = std::make_shared<templates::request_template>(
+        *original.compiled_template);
+    std::erase_if(copy->headers, [](const templates::element& each) {
+      return holds_credential(each);
+    });
+    original.compiled_template = std::move(copy);
+  }
   if (original.extras) {
     auto extras = std::make_shared<endpoint_extras>(*original.extras);
     extras->authorization.clear();
@@ -199,6 +209,7 @@ private:
                                   to_string(result.error), result.detail);
     stopped_ = stopped_ || ++failures_ >= max_handover_failures
                || (result.error != attempt_error::broker_rejected
+                   && result.error != attempt_error::template_failure
                    && result.error != attempt_error::broker_unroutable);
   }
 

@@ -1,5 +1,7 @@
 #include "node/handover/ordered_publisher.hpp"
 
+#include "targets/dispatcher.hpp"
+
 #include <utility>
 
 namespace postrider::app {
@@ -8,7 +10,7 @@ ordered_publisher::ordered_publisher(net::http_client_options options,
                                      targets::attempt_job like)
     : like_{std::move(like)},
       loop_{std::make_shared<net::http_client>(std::move(options))},
-      sender_{targets::target_of(*like_.to).make_sender(loop_)} {}
+      sender_{std::make_unique<targets::dispatcher>(loop_)} {}
 
 ordered_publisher::~ordered_publisher() {
   loop_->stop();

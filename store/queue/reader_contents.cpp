@@ -53,6 +53,8 @@ event_ptr read_event(const pg::rows& from, int row) {
   if (!from.null(row, 12))
     out->occurred_at.emplace(std::chrono::floor<std::chrono::milliseconds>(
         std::chrono::microseconds{from.micros(row, 12)}));
+  if (from.boolean(row, 13))
+    out->kind = event_kind::command;
   std::string payload{from.bytes(row, 5)};
   POSTRIDER_IF_FAILS("defect.reprinted", std::erase(payload, ' '));
   out->payload = std::make_shared<const std::string>(std::move(payload));
@@ -97,7 +99,8 @@ std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
     out->group = from.int8(row, group_column);
     out->members = from.int8s(row, members_column);
   }
-  if (out->kind == target_kind::http)
+  // A batch would bypass the template. Only SQL can store both.
+  if (out->kind == target_kind::http && values.request_template.empty())
     out->batch = parse_batch(values.batch);
   out->retry = policy_of(values.retry);
   if (headers)
@@ -135,6 +138,7 @@ std::vector<endpoint_ptr> gather(const pg::rows& from, const secret_box* box) {
       if (!from.null(row, sealed_column))
         secrets.add(from.bytes(row, kind_column),
                     from.bytes(row, sealed_column), read_time_left(from, row));
+    secrets.use_template(values.request_template);
     secrets.finish(values.signature, from.bytes(first, certificate_column));
     out.push_back(secrets.of());
   }

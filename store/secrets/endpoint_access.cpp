@@ -1,6 +1,7 @@
 #include "store/secrets/endpoint_access.hpp"
 
 #include "core/http/header_names.hpp"
+#include "core/template/header_values.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
@@ -51,18 +52,18 @@ void replace_kept(const sealing_place& at, std::string_view kind,
     add_kept(at, kind, bytes);
 }
 
-text_members kept_headers(const sealing_place& at) {
-  const auto found = at.work.exec_params(find_kept_sql, at.endpoint,
-                                         std::string{kinds::headers});
+/// The JSON object with the secret header values of that kind.
+std::string kept_headers(const sealing_place& at, std::string_view kind) {
+  const auto found =
+      at.work.exec_params(find_kept_sql, at.endpoint, std::string{kind});
   if (found.empty())
-    return {};
-  const auto plain =
-      box_in_force(at.keys)->open(pqxx::binarystring{found[0][0]}.str(),
-                                  sealing_context(at.id, kinds::headers));
+    return "{}";
+  const auto plain = box_in_force(at.keys)->open(
+      pqxx::binarystring{found[0][0]}.str(), sealing_context(at.id, kind));
   if (!plain)
     throw error{error::kind::broken, "headers: cannot decrypt the stored "
                                      "secret values; supply all headers again"};
-  return parse_members(*plain);
+  return *plain;
 }
 
 const char* given(const std::optional<std::string>& text) {
@@ -111,8 +112,9 @@ std::vector<header> seal_headers(const sealing_place& at,
   const auto stays = [](const header& one) {
     return one.value == masked_value && is_secret_header(one.name);
   };
-  const auto before =
-      std::ranges::any_of(headers, stays) ? kept_headers(at) : text_members{};
+  const auto before = std::ranges::any_of(headers, stays)
+                          ? parse_members(kept_headers(at, kinds::headers))
+                          : text_members{};
   text_members secret;
   for (auto& one : headers) {
     if (!is_secret_header(one.name))
@@ -127,6 +129,24 @@ std::vector<header> seal_headers(const sealing_place& at,
   replace_kept(at, kinds::headers,
                secret.empty() ? "" : format_members(secret));
   return headers;
+}
+
+std::string seal_template(const sealing_place& at, std::string_view json) {
+  auto whole = templates::restore_credentials(json, "");
+  if (!whole)
+    whole = templates::restore_credentials(
+        json, kept_headers(at, kinds::request_template));
+  if (!whole)
+    throw error{
+        error::kind::broken,
+        "template: a masked header has no stored value; supply it again"};
+  auto credentials = templates::headers_of(*whole);
+  std::erase_if(credentials, [](const header& one) {
+    return !templates::holds_credential(one);
+  });
+  replace_kept(at, kinds::request_template,
+               templates::with_headers("", credentials));
+  return templates::mask_credentials(*whole);
 }
 
 } // namespace postrider::store

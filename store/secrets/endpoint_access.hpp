@@ -33,4 +33,7 @@ void write_access(const sealing_place& at, const endpoint_fields& to);
 std::vector<header> seal_headers(const sealing_place& at,
                                  std::vector<header> headers);
 
+/// The same for the headers in a template.
+std::string seal_template(const sealing_place& at, std::string_view json);
+
 } // namespace postrider::store

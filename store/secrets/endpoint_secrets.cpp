@@ -2,6 +2,7 @@
 
 #include "core/http/header_names.hpp"
 #include "core/http/receiver_auth.hpp"
+#include "core/template/header_values.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 
 #include <utility>
@@ -57,6 +58,10 @@ void endpoint_secrets::add_opened(std::string_view kind, std::string bytes,
     headers_ = parse_members(bytes);
     return;
   }
+  if (kind == kinds::request_template) {
+    template_credentials_ = std::move(bytes);
+    return;
+  }
   if (kind == kinds::certificate) {
     certificate_key_ = std::move(bytes);
     return;
@@ -107,6 +112,22 @@ bool endpoint_secrets::fill_in_headers() {
     hide(value);
   }
   return true;
+}
+
+void endpoint_secrets::use_template(std::string_view stored) {
+  if (stored.empty())
+    return;
+  auto compiled = std::make_shared<templates::request_template>();
+  if (const auto text =
+          templates::restore_credentials(stored, template_credentials_))
+    *compiled = templates::compile(*text);
+  else
+    compiled->defect = "the template's credentials cannot be decrypted";
+  for (const auto& field : compiled->headers)
+    if (holds_credential(field))
+      for (const auto& piece : fixed_text(field.text))
+        hide(piece);
+  of_->compiled_template = std::move(compiled);
 }
 
 bool endpoint_secrets::choose(std::string_view signature) {

@@ -24,6 +24,8 @@ public:
   /// A row of `endpoint_secret`, newest first, with the time left to it.
   void add(std::string_view kind, std::string_view sealed,
            std::optional<std::chrono::milliseconds> left);
+  /// Compiles the column `template` with its credentials, after every `add`.
+  void use_template(std::string_view stored);
   /// `signature` and `certificate` as the endpoint's columns have them.
   void finish(std::string_view signature, std::string_view certificate);
 
@@ -42,6 +44,7 @@ private:
   std::shared_ptr<endpoint_extras> extras_;
   text_members headers_;
   std::string certificate_key_;
+  std::string template_credentials_;
   bool had_keys_ = false; ///< live or not, that are shared with the receiver
 };
 

@@ -19,6 +19,7 @@ inline constexpr std::string_view v1a = "v1a";
 inline constexpr std::string_view auth = "auth";
 inline constexpr std::string_view headers = "headers";
 inline constexpr std::string_view certificate = "certificate";
+inline constexpr std::string_view request_template = "template";
 } // namespace kinds
 
 using any_signing_key = std::variant<signing_key, ed25519_key>;

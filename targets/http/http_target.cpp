@@ -1,6 +1,7 @@
 #include "targets/http/http_target.hpp"
 
 #include "net/http_client.hpp"
+#include "targets/event_message.hpp"
 #include "targets/format.hpp"
 #include "targets/http/batch.hpp"
 #include "targets/http/rejections.hpp"
@@ -24,10 +25,10 @@ public:
     out.reserve(jobs.size());
     for (auto& job : jobs) {
       out.emplace_back(
-          net::http_request{*job.to->target, std::move(job.headers),
-                            std::move(job.body), job.connect_timeout,
-                            job.timeout, "POST", std::move(job.begin_before),
-                            job.to->extras, job.abort_after},
+          net::http_request{
+              *job.to->target, std::move(job.headers), std::move(job.body),
+              job.connect_timeout, job.timeout, method_of(*job.to),
+              std::move(job.begin_before), job.to->extras, job.abort_after},
           std::move(job.done));
       auto& request = out.back().first;
       request.text_response = true;
@@ -57,13 +58,7 @@ public:
       const auto item = batch_item(attempt.to, attempt.row, event);
       return encode_batch(attempt, std::array{std::string_view{item}}, options);
     }
-    const auto sign = [&](const event_content& sent) {
-      return message{
-          attempt_headers(attempt.to, sent, attempt.row, attempt.now, options),
-          sent.payload};
-    };
-    return is_raw(attempt.to) ? sign(event)
-                              : sign(in_format(attempt.to, event));
+    return event_message(attempt, event, options);
   }
 
   classification classify(const attempt_context& attempt,

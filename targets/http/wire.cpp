@@ -41,15 +41,30 @@ void add_text(header_lines& out, std::string_view prefix, std::string_view name,
     out.add_valid(prefix, name, header_text(text));
 }
 
+bool has_header(std::span<const header> headers, std::string_view name) {
+  for (const auto& field : headers)
+    if (same_header_name(field.name, name))
+      return true;
+  return false;
+}
+
+/// A format other than `raw` owns the `ce-*` names.
+bool format_allows(const endpoint& to, std::string_view name) {
+  return targets::is_raw(to) || !has_header_prefix(name, attribute_prefix);
+}
+
 /// Omits those that would repeat one of ours. They were stored under another
 /// prefix or profile, or by SQL, which knows neither.
 void add_custom_headers(header_lines& out, const endpoint& to,
-                        const event_content& event, std::string_view prefix) {
-  bool has_accept = is_taken(to.extras.get(), "accept");
+                        const event_content& event, std::string_view prefix,
+                        std::span<const header> templated = {}) {
+  bool has_accept =
+      is_taken(to.extras.get(), "accept") || has_header(templated, "accept");
   const auto ours = to.profile.empty() ? header_lines{} : out;
   const auto add = [&](const header& field) {
     if (has_header_prefix(field.name, prefix)
         || is_taken(to.extras.get(), field.name)
+        || (has_header(templated, field.name) && format_allows(to, field.name))
         || !ours.find(field.name).empty())
       return;
     out.add(field.name, field.value);
@@ -58,7 +73,7 @@ void add_custom_headers(header_lines& out, const endpoint& to,
   for (const auto& field : event.headers)
     add(field);
   for (const auto& field : to.headers)
-    if (targets::is_raw(to) || !has_header_prefix(field.name, attribute_prefix))
+    if (format_allows(to, field.name))
       add(field);
   // Web application firewalls reject requests without it.
   if (!has_accept)
@@ -73,7 +88,8 @@ std::string webhook_id(const delivery& of) {
 
 header_lines attempt_headers(const endpoint& to, const event_content& event,
                              const delivery& of, std::chrono::sys_seconds now,
-                             const wire_options& options) {
+                             const wire_options& options,
+                             std::span<const header> templated) {
   header_lines out;
   out.reserve(usual_size);
   const auto id = webhook_id(of);
@@ -92,12 +108,17 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
     add_text(out, prefix, "Correlation-Id", event.correlation_id);
   if (of.sequence != 0)
     out.add(prefix, "Stream-Sequence", of.sequence);
+  for (const auto& [name, value] : templated)
+    if (!has_header_prefix(name, prefix) && !is_taken(to.extras.get(), name)
+        && format_allows(to, name))
+      out.add_valid(name, {}, value);
   if (!to.profile.empty())
     add_profile_headers(out, to, event, of, now);
   if (!event.traceparent.empty())
     out.add("traceparent", event.traceparent);
-  out.add("user-agent", options.user_agent);
-  add_custom_headers(out, to, event, prefix);
+  if (!has_header(templated, "user-agent"))
+    out.add("user-agent", options.user_agent);
+  add_custom_headers(out, to, event, prefix, templated);
   return out;
 }
 

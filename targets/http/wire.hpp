@@ -6,6 +6,7 @@
 #include "targets/target.hpp"
 
 #include <chrono>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -20,9 +21,11 @@ std::string webhook_id(const delivery& of);
 /// the delivery's metadata under the prefix, those of the endpoint's profile,
 /// `traceparent`, `user-agent`, then the event's and the endpoint's own but
 /// those under the prefix. `event` is already in the endpoint's format.
+/// `templated` headers replace `user-agent`, the profile's and custom ones.
 header_lines attempt_headers(const endpoint& to, const event_content& event,
                              const delivery& of, std::chrono::sys_seconds now,
-                             const wire_options& options);
+                             const wire_options& options,
+                             std::span<const header> templated = {});
 
 /// The same for a batch, without the headers that describe one event.
 header_lines batch_headers(const targets::attempt_context& first,

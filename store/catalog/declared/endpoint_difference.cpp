@@ -80,9 +80,12 @@ void compare_value(std::vector<field_change>& changes,
                     headers_by_name(after),
                     [](std::string_view) { return true; });
   } else {
-    if constexpr (std::is_same_v<T, std::string>)
+    if constexpr (std::is_same_v<T, std::string>) {
       if (field.kind == text_kind::url && before != after)
         return changes.push_back(url_change(before, after));
+      if (field.kind == text_kind::request_template)
+        return compare_hidden(changes, field.name, before, after);
+    }
     compare_field(changes, field.name, field_json(field, before),
                   field_json(field, after));
   }
@@ -100,6 +103,7 @@ endpoint_difference compare_endpoint(const endpoint_row& stored,
   };
   endpoint_values before = stored;
   before.headers = secrets.headers;
+  before.request_template = secrets.request_template;
   const auto compare = [&](const endpoint_field& field, auto& patch,
                            const auto& old_value, const auto& new_value) {
     compare_value(out.fields, field, value_or_zero(old_value),

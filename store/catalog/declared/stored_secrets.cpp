@@ -1,5 +1,6 @@
 #include "store/catalog/declared/stored_secrets.hpp"
 
+#include "core/template/header_values.hpp"
 #include "store/catalog/endpoints/catalog_secrets.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
@@ -29,6 +30,7 @@ stored_secrets read_stored_secrets(catalog& db, transaction& work,
                                    const endpoint_row& of) {
   const auto box = box_in_force(db.state().keys);
   stored_secrets out;
+  out.request_template = of.request_template;
   text_members secret_headers;
   for (const auto& row :
        work.exec_params(current_secrets_sql, to_string(of.id))) {
@@ -45,6 +47,10 @@ stored_secrets read_stored_secrets(catalog& db, transaction& work,
       out.auth = parse_members(plain);
     else if (kind == kinds::headers)
       secret_headers = parse_members(plain);
+    else if (kind == kinds::request_template)
+      out.request_template =
+          templates::restore_credentials(of.request_template, plain)
+              .value_or(of.request_template);
     else if (kind == kinds::certificate)
       out.certificate_key = plain;
     else if (const auto key = signing_key_of(kind, plain);

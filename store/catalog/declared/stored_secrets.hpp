@@ -15,6 +15,7 @@ struct stored_secrets {
   auth_members auth;
   std::string certificate_key;
   std::vector<header> headers; ///< all of them, unmasked
+  std::string request_template; ///< unmasked
 };
 
 /// A `conflict` if one needs a missing master key: overwriting it would hide

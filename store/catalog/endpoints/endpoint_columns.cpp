@@ -27,6 +27,11 @@ T parse_column(std::string_view text) {
   return value;
 }
 
+bool is_json_object(std::string_view text) {
+  return text.starts_with('{')
+         && std::holds_alternative<api::json_value>(api::read_json(text));
+}
+
 } // namespace
 
 std::string endpoint_columns() {
@@ -54,9 +59,11 @@ void read_endpoint_columns(
   }
   const auto batch = parse_batch(out.batch);
   out.batch = batch ? format_batch(*batch) : "";
-  if (!out.filter.starts_with('{')
-      || std::holds_alternative<api::json_fault>(api::read_json(out.filter)))
+  if (!is_json_object(out.filter))
     out.filter.clear();
+  // Clearing it would send raw payloads.
+  if (!out.request_template.empty() && !is_json_object(out.request_template))
+    out.request_template = R"({"invalid_json":true})";
 }
 
 } // namespace postrider::store

@@ -111,6 +111,10 @@ std::string newer_field(const endpoint_fields& to) {
 
 /// The most recent feature in use: its label in errors, and its name.
 std::pair<std::string, const char*> newest_feature(const endpoint_fields& to) {
+  if (!to.request_template.value_or("").empty())
+    return {"template", "templates"};
+  if (to.method.value_or("POST") != "POST")
+    return {"method", "templates"};
   if (!to.filter.value_or("").empty())
     return {"filter", "filters"};
   if (!to.batch.value_or("").empty())
