@@ -62,6 +62,7 @@ void add_endpoint_health(CLI::App& endpoints, action& chosen);
 /// `endpoints rotate-secret`.
 void add_endpoint_secret(CLI::App& endpoints, action& chosen);
 /// Adds `test` and `stats` to `endpoints`.
+void add_endpoint_profiles(CLI::App& endpoints, action& chosen);
 void add_endpoint_match(CLI::App& endpoints, action& chosen);
 void add_endpoint_sample(CLI::App& endpoints, action& chosen);
 /// The verbs of `config` that talk to a node.

@@ -39,6 +39,7 @@ struct api_config {
   std::vector<std::string> trusted_proxies = {}; ///< CIDR
   std::string tls_certificate = {}; ///< PEM text; empty: plain HTTP
   std::string tls_key = {};         ///< PEM text
+  std::string default_profile = {};
 };
 
 struct storage_config {

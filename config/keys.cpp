@@ -88,6 +88,10 @@ std::vector<key> keys_of(config& c) {
        "Networks of the reverse proxies whose X-Forwarded-For header is\n"
        "honoured, such as [\"10.0.1.0/24\"].",
        networks_field{&c.api.trusted_proxies}, live},
+      {"api", "default_profile",
+       "Profile of new HTTP endpoints that name none: a built-in one or a\n"
+       "[[profile]]. Does not apply to [[endpoint]] or existing endpoints.",
+       text_field{&c.api.default_profile}, live},
       {"api", "max_body", "Maximum event payload size; larger ones get 413.",
        size_field{&c.api.max_body, 1 << 10, 64 << 20}, live},
       {"api", "max_batch", "Maximum events per batch request.",

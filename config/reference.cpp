@@ -14,7 +14,7 @@ namespace {
 
 constexpr auto resources_example = R"(
 # Resources are applied at start, on reload and by `postrider apply`. There are
-# also [[event_type]], [[retry_policy]] and [[health_policy]].
+# also [[event_type]], [[profile]], [[retry_policy]] and [[health_policy]].
 # [[tenant]]
 # id = "acme"
 #

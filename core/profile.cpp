@@ -1,81 +1,202 @@
 #include "core/profile.hpp"
 
+#include "core/attempt.hpp"
 #include "core/endpoint_field_table.hpp"
-#include "core/retry/retry.hpp"
+
+#include <algorithm>
+#include <array>
 
 namespace postrider {
 
 namespace {
 
-// For systems that retry whatever failed.
-constexpr const char* nearly_all_statuses = "400-599,!401,!403,!410";
+using namespace std::chrono_literals;
 
-/// Every profile sets the fields that come first, so that replacing a profile
-/// leaves none of them behind.
-endpoint_fields fields_of_profile(std::string_view name) {
-  using namespace std::chrono_literals;
+struct built_in_profile {
+  std::string_view name;
+  bool legacy = false;
+  bool numbers_strict_streams = false;
+  std::string_view retry;
+  std::string_view retry_statuses;
+  std::string_view health_policy = "default";
+  std::chrono::milliseconds timeout = 0ms;
+  std::chrono::milliseconds connect_timeout = 0ms;
+  std::string_view ordering = "fifo";
+  std::chrono::milliseconds gap_timeout = 60s;
+  std::string_view format = "raw";
+  std::optional<std::string_view> signature = {};
+  std::optional<int> max_in_flight = {};
+};
+
+constexpr auto profile_table = std::to_array<built_in_profile>({
+    {.name = "shop",
+     .legacy = true,
+     .retry = "shop",
+     .retry_statuses = "404,408,429,500-599",
+     .health_policy = "shop",
+     .timeout = 20s,
+     .connect_timeout = 10s,
+     .signature = "shop"},
+    {.name = "relay",
+     .legacy = true,
+     .retry = "1s 2s 5s 10s 30s 1m 5m attempts=100",
+     .retry_statuses = "400-599,!401,!403,!410",
+     .timeout = 5s,
+     .ordering = "strict",
+     .gap_timeout = 0ms,
+     .format = "envelope"},
+    {.name = "railhook-out",
+     .legacy = true,
+     .numbers_strict_streams = true,
+     .retry = "railhook-out",
+     .retry_statuses = "408,429,500-599",
+     .timeout = 30s,
+     .ordering = "none",
+     .signature = "v1 header=X-Signature stamp=ms",
+     .max_in_flight = 5},
+    {.name = "railhook-in",
+     .legacy = true,
+     .retry = "railhook-in",
+     .retry_statuses = "408,429,500-599",
+     .timeout = 30s,
+     .ordering = "none",
+     .max_in_flight = 5},
+    {.name = "messages",
+     .legacy = true,
+     .retry = "1s attempts=6",
+     .retry_statuses = "400-599,!401,!403,!410"},
+    {.name = "svix",
+     .retry = "5s 5m 30m 2h 5h 10h 10h jitter=20%",
+     .retry_statuses = "300-599",
+     .timeout = 30s,
+     .ordering = "none",
+     .signature = "v1 svix"},
+});
+
+const built_in_profile* find_built_in_profile(std::string_view name) {
+  const auto* found =
+      std::ranges::find(profile_table, name, &built_in_profile::name);
+  return found == profile_table.end() ? nullptr : found;
+}
+
+endpoint_fields fields_of_profile(const built_in_profile& row) {
   endpoint_fields out;
-  out.format = "raw";
-  out.ordering = "fifo";
-  out.gap_timeout = endpoint_values{}.gap_timeout;
-  out.health_policy = "default";
-  out.timeout = out.connect_timeout = 0ms;
-  if (name == "shop") {
-    out.retry = "shop";
-    out.retry_statuses = "404,408,429,500-599";
-    out.health_policy = "shop";
-    out.timeout = 20s;
-    out.connect_timeout = 10s;
-    out.signature = "shop";
-  } else if (name == "relay") {
-    out.retry = canonical_retry_text("1s 2s 5s 10s 30s 1m 5m attempts=100");
-    out.retry_statuses = nearly_all_statuses;
-    out.timeout = 5s;
-    out.ordering = "strict";
-    out.gap_timeout = 0ms;
-    out.format = "envelope";
-  } else if (name == "railhook-out" || name == "railhook-in") {
-    out.retry = name;
-    out.retry_statuses = "408,429,500-599";
-    out.timeout = 30s;
-    out.ordering = "none";
-    out.max_in_flight = 5;
-    if (name == "railhook-out")
-      out.signature = "v1 header=X-Signature stamp=ms";
-  } else if (name == "messages") {
-    out.retry = canonical_retry_text("1s attempts=6");
-    out.retry_statuses = nearly_all_statuses;
-  } else {
-    return {};
-  }
+  out.retry = row.retry;
+  out.retry_statuses = row.retry_statuses;
+  out.health_policy = row.health_policy;
+  out.timeout = row.timeout;
+  out.connect_timeout = row.connect_timeout;
+  out.ordering = row.ordering;
+  out.gap_timeout = row.gap_timeout;
+  out.format = row.format;
+  out.signature = row.signature;
+  out.max_in_flight = row.max_in_flight;
   return out;
 }
 
-/// Railhook numbers the deliveries of an ordered endpoint.
-void number_if_ordered(endpoint_fields& fields, std::string_view profile) {
-  if (profile == "railhook-out" && fields.ordering && !fields.stream_sequence)
-    fields.stream_sequence = fields.ordering == "strict";
+/// The `profile_fields` of an endpoint: where it has the values of `preset`.
+std::string supplied_fields(const endpoint_fields& fields,
+                            const endpoint_fields& preset) {
+  std::string out = "profile";
+  const auto note = [&]<class T>(const endpoint_field& field,
+                                 const std::optional<T>& value,
+                                 const std::optional<T>& offered) {
+    if (scalar_field<T> && offered && value == offered)
+      out.append(" ").append(field.name);
+  };
+  for_each_endpoint_field(note, fields, preset);
+  const auto headers = value_or_zero(fields.headers);
+  for (const auto& one : value_or_zero(preset.headers))
+    if (find_header(headers, one.name) == one.value)
+      out.append(" headers/").append(one.name);
+  return out;
+}
+
+bool was_supplied(std::string_view list, std::string_view name) {
+  while (!list.empty()) {
+    const auto word = list.substr(0, list.find(' '));
+    if (same_header_name(word, name))
+      return true;
+    list.remove_prefix(std::min(word.size() + 1, list.size()));
+  }
+  return false;
+}
+
+/// Legacy profiles store no `profile_fields`, since 0.2.0 nodes set them too.
+std::string fields_to_reset(const std::string& from, std::string_view to,
+                            std::string_view profile_fields) {
+  if (!is_legacy_profile(from))
+    return std::string{from.empty() ? "" : profile_fields};
+  if (to.empty() || is_legacy_profile(to))
+    return {};
+  auto preset = built_in_profiles().at(from);
+  number_if_ordered(preset, from);
+  return supplied_fields(preset, preset);
 }
 
 } // namespace
 
-void apply_profile(endpoint_fields& fields) {
-  if (!fields.profile)
-    return;
-  const auto fill = [](const endpoint_field&, auto& given, const auto& preset) {
-    if (!given)
-      given = preset;
-  };
-  for_each_endpoint_field(fill, fields, fields_of_profile(*fields.profile));
-  number_if_ordered(fields, *fields.profile);
+const profile_map& built_in_profiles() {
+  static const auto all = [] {
+    profile_map out;
+    for (const auto& row : profile_table)
+      out.emplace(row.name, fields_of_profile(row));
+    return out;
+  }();
+  return all;
 }
 
-void apply_profile(endpoint_fields& change, std::string_view profile,
-                   std::string_view ordering) {
-  if (change.profile && change.profile != profile)
-    apply_profile(change);
-  else if (change.ordering != ordering)
-    number_if_ordered(change, profile);
+bool is_legacy_profile(std::string_view name) {
+  const auto* row = find_built_in_profile(name);
+  return row && row->legacy;
+}
+
+void apply_profile(endpoint_fields& fields, const endpoint_fields& preset) {
+  if (!fields.health_policy)
+    fields.health_rules = preset.health_rules;
+  if (fields.headers && preset.headers)
+    for (const auto& one : *preset.headers)
+      if (!find_header(*fields.headers, one.name))
+        fields.headers->push_back(one);
+  const auto fill = [](const endpoint_field&, auto& given,
+                       const auto& offered) {
+    if (!given)
+      given = offered;
+  };
+  for_each_endpoint_field(fill, fields, preset);
+  const auto name = fields.profile.value_or("");
+  number_if_ordered(fields, name);
+  fields.profile_fields = name.empty() || is_legacy_profile(name)
+                              ? ""
+                              : supplied_fields(fields, preset);
+}
+
+void switch_profile(endpoint_fields& change, const endpoint_fields& preset,
+                    const endpoint_values& current,
+                    std::string_view profile_fields) {
+  const auto stale = fields_to_reset(
+      current.profile, change.profile.value_or(""), profile_fields);
+  auto kept = current.headers;
+  const auto removed = std::erase_if(kept, [&](const header& one) {
+    return was_supplied(stale, "headers/" + one.name)
+           || (preset.headers && find_header(*preset.headers, one.name));
+  });
+  if (!change.headers && (removed > 0 || preset.headers))
+    change.headers = std::move(kept);
+  apply_profile(change, preset);
+  const auto reset = [&](const endpoint_field& field, auto& value,
+                         const auto& initial) {
+    if (!value && was_supplied(stale, field.name))
+      value = value_or_zero(initial);
+  };
+  for_each_endpoint_field(reset, change, endpoint_values{});
+}
+
+void number_if_ordered(endpoint_fields& fields, std::string_view profile) {
+  const auto* row = find_built_in_profile(profile);
+  if (row && row->numbers_strict_streams && fields.ordering
+      && !fields.stream_sequence)
+    fields.stream_sequence = fields.ordering == "strict";
 }
 
 } // namespace postrider

@@ -2,16 +2,37 @@
 
 #include "core/endpoint_fields.hpp"
 
+#include <functional>
+#include <map>
+#include <string>
 #include <string_view>
 
+// A profile is a named set of endpoint fields, which are copied into an
+// endpoint when it gets the profile.
 namespace postrider {
 
-/// Fills the unset fields with the values of `fields.profile`, if it is set.
-void apply_profile(endpoint_fields& fields);
+/// By lowercase name.
+using profile_map = std::map<std::string, endpoint_fields, std::less<>>;
 
-/// The same for an update of an endpoint that has `profile` and `ordering`. An
-/// unchanged profile is not applied again.
-void apply_profile(endpoint_fields& change, std::string_view profile,
-                   std::string_view ordering);
+const profile_map& built_in_profiles();
+
+/// Whether it is one of the five profiles of 0.2.0, whose name has effects
+/// besides its fields.
+bool is_legacy_profile(std::string_view name);
+
+/// Fills the unset fields from `preset`, the profile that `fields.profile`
+/// names, and adds its other headers. Sets `profile_fields`.
+void apply_profile(endpoint_fields& fields, const endpoint_fields& preset);
+
+/// Completes an update that replaces or removes the profile of `current`, which
+/// supplied `profile_fields`. Those return to their defaults, unless `change`
+/// or the new profile `preset` has them. A legacy profile's values stay if it
+/// is removed or replaced by another legacy profile.
+void switch_profile(endpoint_fields& change, const endpoint_fields& preset,
+                    const endpoint_values& current,
+                    std::string_view profile_fields);
+
+/// Under `railhook-out`, `stream_sequence` follows `ordering` unless it is set.
+void number_if_ordered(endpoint_fields& fields, std::string_view profile);
 
 } // namespace postrider

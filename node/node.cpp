@@ -194,7 +194,7 @@ private:
   /// The resources were validated when they were loaded.
   static api::named_policies policies_in(const config::reading& read) {
     std::vector<config::fault> errors;
-    return read_policies(read.resources, errors);
+    return read_policies(read.resources, read.whole, errors);
   }
 
   api::api_options options_for(const config::config& settings) const {

@@ -131,6 +131,16 @@ void write_health_members(json_writer& out, const store::health_view& row) {
   out.key("releasing").boolean(row.releasing);
 }
 
+void write_profile_fields(json_writer& out, const endpoint_fields& fields) {
+  out.begin_object();
+  const auto write = [&](const endpoint_field& field, const auto& value) {
+    if (value)
+      write_field(out, field, *value);
+  };
+  for_each_endpoint_field(write, fields);
+  out.end_object();
+}
+
 void write_endpoint(json_writer& out, const store::endpoint_row& row,
                     std::string_view secret) {
   out.begin_object();

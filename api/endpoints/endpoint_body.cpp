@@ -5,6 +5,7 @@
 #include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/endpoint_field_table.hpp"
@@ -83,12 +84,17 @@ endpoint_draft read_endpoint(const json_value& value,
   draft.uid = body.id("uid").value_or("");
   body.check_id("tenant", draft.tenant);
   body.check_id("uid", draft.uid);
-  for_each_endpoint_field([&](const endpoint_field& field) {
-    if (field.required && !body.present(field.name))
-      body.fail(field.name, "required", "is missing");
-  });
   const auto errors_before = found.count();
-  draft.fields = read_fields(body, guard, found, policies);
+  draft.fields = read_given_fields(body, guard, found, policies);
+  if (auto* headers = body.present("headers"))
+    draft.fields.headers = read_headers(*headers, body.at("headers"), found);
+  apply_profile_or_default(draft.fields, policies, found);
+  draft.defaults = default_endpoint(policies);
+  const auto require = [&](const endpoint_field& field, const auto& read) {
+    if (field.required && !read && !body.present(field.name))
+      body.fail(field.name, "required", "is missing");
+  };
+  for_each_endpoint_field(require, draft.fields);
   if (found.count() == errors_before)
     check_destination(draft.fields.url.value_or(""),
                       draft.fields.target.value_or(""),
@@ -96,8 +102,6 @@ endpoint_draft read_endpoint(const json_value& value,
   check_batching(draft.fields.batch.value_or(""), draft.fields.url.value_or(""),
                  draft.fields.format.value_or(""), found);
   apply_broker_defaults(draft.fields);
-  if (auto* headers = body.present("headers"))
-    draft.fields.headers = read_headers(*headers, body.at("headers"), found);
   draft.key = read_secret(body);
   if (draft.key && draft.key->plain() && !takes_plain_secret(draft.fields))
     body.fail("secret", "bad_secret", std::string{only_v1_secret});

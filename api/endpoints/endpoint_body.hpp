@@ -20,6 +20,8 @@ struct endpoint_draft {
   std::string uid;
   endpoint_fields fields;
   std::optional<signing_key> key;
+  /// What a portal token's fields are compared with.
+  endpoint_values defaults = {};
 };
 
 /// What a merge patch (RFC 7396) says: `null` is the default again.

@@ -5,6 +5,7 @@
 #include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/filter_body.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/endpoints/retry_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "config/nearest.hpp"
@@ -12,7 +13,6 @@
 #include "core/crypto/signature_scheme.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/ordering/ordering_key.hpp"
-#include "core/profile.hpp"
 #include "core/retry/retry_statuses.hpp"
 #include "core/text_encoding.hpp"
 
@@ -167,18 +167,15 @@ endpoint_fields read_given_fields(object_reader& body,
       static_assert(std::is_same_v<T, std::vector<header>>);
   };
   for_each_endpoint_field(read, fields);
+  if (fields.profile)
+    fields.profile = ascii_lower(*fields.profile);
+  if (fields.profile == no_profile || body.is_null("profile"))
+    fields.profile = "";
   if (const auto named =
           policies.health.find(fields.health_policy.value_or(""));
       named != policies.health.end())
     fields.health_rules = named->second;
   read_access(body, guard, fields, found);
-  return fields;
-}
-
-endpoint_fields read_fields(object_reader& body, const address_guard& guard,
-                            faults& found, const named_policies& policies) {
-  auto fields = read_given_fields(body, guard, found, policies);
-  apply_profile(fields);
   return fields;
 }
 

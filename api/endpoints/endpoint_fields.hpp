@@ -8,13 +8,9 @@
 namespace postrider::api {
 
 /// Reads the members that a new endpoint and a patch have in common, but for
-/// `headers`. Absent and `null` ones stay unset.
+/// `headers`. Absent and `null` ones stay unset, except a null `profile`.
 endpoint_fields read_given_fields(object_reader& body,
                                   const address_guard& guard, faults& found,
                                   const named_policies& policies = {});
-
-/// The same, with the values of `profile` for those that are unset.
-endpoint_fields read_fields(object_reader& body, const address_guard& guard,
-                            faults& found, const named_policies& policies = {});
 
 } // namespace postrider::api

@@ -10,12 +10,12 @@
 #include "api/endpoints/endpoint_query.hpp"
 #include "api/endpoints/endpoint_schemas.hpp"
 #include "api/endpoints/health_body.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "core/destination.hpp"
-#include "core/profile.hpp"
 
 namespace postrider::api {
 
@@ -113,7 +113,8 @@ struct change {
 std::variant<change, problem> plan(store::catalog& db, const uuid& id,
                                    const endpoint_patch& patch,
                                    std::optional<std::int64_t> wanted,
-                                   bool by_portal) {
+                                   bool by_portal,
+                                   const named_policies& policies) {
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
   const bool profiled = patch.fields.profile || patch.fields.ordering;
@@ -132,7 +133,8 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   check_read_only(patch, *row, found);
   if (patch.fields.target)
     result.fields.target = merged_target(row->target, patch);
-  if (redirected)
+  apply_profile_change(result.fields, *row, policies, found);
+  if (redirected || result.fields.target)
     check_destination(patch.fields.url.value_or(row->url),
                       result.fields.target.value_or(row->target),
                       patch.fields.auth.value_or(row->auth), found);
@@ -142,15 +144,15 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
         parse_batch(row->batch).value_or(batch_limits{}), found);
   check_batching(result.fields.batch.value_or(row->batch),
                  patch.fields.url.value_or(row->url),
-                 patch.fields.format.value_or(row->format), found);
+                 result.fields.format.value_or(row->format), found);
   if (!found.empty())
     return invalid_body(found);
-  apply_profile(result.fields, row->profile, row->ordering);
   if (masks)
     if (auto refused = drop_masked(result.fields, *row))
       return *std::move(refused);
   if (!patch.headers.empty())
-    result.fields.headers = merged(row->headers, patch);
+    result.fields.headers =
+        merged(result.fields.headers.value_or(row->headers), patch);
   if (result.fields.headers && result.fields.headers->size() > most_headers)
     return too_many_headers();
   if (by_portal)
@@ -173,7 +175,8 @@ void apply(call& request, store::catalog& db, const uuid& id,
       return answer(request,
                     bad_query("`tenant` is not the endpoint's tenant"));
   for (int round = 0; round < most_rounds; ++round) {
-    auto planned = plan(db, id, patch, wanted, request.who.portal.has_value());
+    auto planned = plan(db, id, patch, wanted, request.who.portal.has_value(),
+                        request.on->options.policies);
     if (auto* refused = std::get_if<problem>(&planned))
       return answer(request, std::move(*refused));
     const auto& [fields, expected] = std::get<change>(planned);

@@ -123,10 +123,11 @@ std::optional<problem> refuse_portal_draft(const endpoint_draft& draft) {
   if (!draft.uid.empty())
     add_closed_field("uid", found);
   // Named first, since the other fields may only hold the profile's values.
-  if (!draft.fields.profile.value_or("").empty())
+  if (draft.fields.profile.value_or("") != draft.defaults.profile
+      && kind_of_url(draft.fields.url.value_or("")) == target_kind::http)
     add_closed_field("profile", found);
   else
-    check_closed_fields(draft.fields, {}, found);
+    check_closed_fields(draft.fields, draft.defaults, found);
   return forbidden_fields(found);
 }
 

@@ -36,7 +36,7 @@ endpoint_draft read_members(object_reader& body, body_use use,
                             const api_options& options, faults& found) {
   endpoint_draft out;
   // `url` and `description` have the names that they have under `/v1`.
-  out.fields = read_fields(body, options.guard, found);
+  out.fields = read_given_fields(body, options.guard, found);
   if (kind_of_url(out.fields.url.value_or("")) != target_kind::http)
     body.fail(
         "url", "bad_url",

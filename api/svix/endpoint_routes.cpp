@@ -1,5 +1,6 @@
 #include "api/common/names.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
 #include "api/svix/channel_filter.hpp"
@@ -18,11 +19,33 @@ problem contradictory_types() {
                        "contradicts filterTypes: send only one of them");
 }
 
+/// Applies the default profile, and adds the channels to its filter.
+faults complete_new_endpoint(endpoint_draft& draft,
+                             const named_policies& policies) {
+  auto& fields = draft.fields;
+  // These stand for omitted fields, which a PUT resets.
+  if (fields.rate == 0)
+    fields.rate.reset();
+  if (fields.description.value_or("").empty())
+    fields.description.reset();
+  faults found;
+  apply_profile_or_default(fields, policies, found);
+  if (draft.channels && !draft.channels->empty()) {
+    fields.filter = with_channels(fields.filter.value_or(""), *draft.channels);
+    if (!fields.filter)
+      found.add("/channels", "bad_filter",
+                "do not fit into the profile's filter");
+  }
+  return found;
+}
+
 void create(call& request, store::catalog& db, endpoint_draft draft) {
   if (draft.other_types)
     return answer_invalid(request, contradictory_types());
-  if (draft.channels)
-    draft.fields.filter = with_channels("", *draft.channels);
+  if (const auto found =
+          complete_new_endpoint(draft, request.on->options.policies);
+      !found.empty())
+    return answer_invalid(request, invalid_body(found));
   auto made = make_endpoint(
       db, std::string{request.parameter}, draft.fields.uid.value_or(""),
       draft.fields, draft.key ? *draft.key : make_secret(),

@@ -109,9 +109,9 @@ void check_delivery_options(const invocation& call) {
   if (call.mentions("--ordering", "none"))
     call.ignores({"--ordering-key", "--order-group"},
                  "on order with --ordering none");
-  if (call.has("--ordering") ? !call.mentions("--ordering", "strict")
-                             : call.path() == "endpoints create"
-                                   && !call.mentions("--profile", "relay"))
+  if (call.has("--ordering")
+          ? !call.mentions("--ordering", "strict")
+          : call.path() == "endpoints create" && !call.mentions("--profile"))
     call.ignores({"--gap-timeout"}, "without --ordering strict");
 }
 

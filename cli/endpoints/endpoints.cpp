@@ -75,6 +75,7 @@ void add_endpoints(CLI::App& root, action& chosen) {
   add_endpoint_secret(*noun, chosen);
   add_endpoint_sample(*noun, chosen);
   add_endpoint_match(*noun, chosen);
+  add_endpoint_profiles(*noun, chosen);
   auto [removing, remove_given] = add_client_command<delete_options>(
       *noun, chosen, "delete",
       "Delete endpoints and cancel their pending deliveries",

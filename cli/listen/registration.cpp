@@ -21,6 +21,7 @@ registration::registration(const client_options& options,
   out.key("tenant").string(tenant);
   out.key("url").string(url);
   out.key("description").string("postrider listen --register");
+  out.key("signature").string("v1"); // the default profile may have another
   out.key("types").begin_array();
   for (const auto& one : types)
     out.string(one);

@@ -6,8 +6,8 @@ std::string_view resources_manual() {
   return R"md(## Resources
 
 The file and its includes can declare up to 2,000 tenants, endpoints, event types,
-policies and webhook sources. [config/examples](../config/examples) has a file for
-each profile. A `[[source]]` for an outbox has [its own page](sources.md).
+profiles, policies and webhook sources. [config/examples](../config/examples) has
+complete files. A `[[source]]` for an outbox has [its own page](sources.md).
 
 ```toml
 [[tenant]]
@@ -30,7 +30,8 @@ auth = { type = "bearer", token_env = "ORDERS_TOKEN" }
 | Table | Identified by | Other keys |
 |---|---|---|
 | `[[tenant]]` | `id` | those of `PUT /v1/tenants/{id}` |
-| `[[endpoint]]` | `tenant`, `uid` | those of `POST /v1/endpoints` |
+| `[[endpoint]]` | `tenant`, `uid` | those of `POST /v1/endpoints`; `filter` and `template` are tables or JSON text |
+| [`[[profile]]`](profiles.md) | `name` | those of `[[endpoint]]`, without ids, URL, secret and credentials |
 | `[[event_type]]` | `name` | those of `PUT /v1/event-types/{id}`; `schema` and `sample` are tables or JSON text |
 | `[[source]]` with a `provider` | `name` | those of [`PUT /v1/sources/{id}`](incoming.md#settings) |
 | `[[retry_policy]]` | `name` | `waits`, `max_attempts`, `jitter`, `max_age` |
@@ -42,7 +43,7 @@ API of a node that has the file. Its rules are copied into the endpoint, so they
 on every node. A later change to the policy reaches only the file's endpoints.
 
 `KEY_file` or `KEY_env` reads any string from a file (up to 64 KiB; 1 MiB for
-`schema` and `sample`) or an environment variable, also inside `auth`, `headers`
+JSON text) or an environment variable, also inside `auth`, `headers`
 and `client_certificate`. A changed `secret` is rotated, and the old one also signs
 for 24 hours. Without `secret`, a new endpoint gets a random one and an existing
 one keeps its own.

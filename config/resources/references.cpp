@@ -47,8 +47,7 @@ public:
     for (const auto& field : body.items()) {
       const auto& name = field.key();
       auto& content = field.value();
-      if (in_.kind == resource_kind::endpoint && content.is_object()
-          && !holds_json(name))
+      if (has_endpoint_fields() && content.is_object() && !holds_json(name))
         resolve_table(content, api::pointer_to("", name));
       in_.fields[name] = holds_json(name) && content.is_string()
                              ? checked_json(name, content.get<std::string>())
@@ -58,9 +57,14 @@ public:
   }
 
 private:
+  bool has_endpoint_fields() const {
+    return in_.kind == resource_kind::endpoint
+           || in_.kind == resource_kind::profile;
+  }
+
   bool holds_json(std::string_view name) const {
-    if (in_.kind == resource_kind::endpoint)
-      return name == "filter";
+    if (has_endpoint_fields())
+      return name == "filter" || name == "template";
     return in_.kind == resource_kind::event_type
            && (name == "schema" || name == "sample");
   }

@@ -16,13 +16,14 @@ namespace postrider::config {
 enum class resource_kind : std::uint8_t {
   retry_policy,
   health_policy,
+  profile,
   tenant,
   event_type,
   endpoint,
   source, ///< an outbox stays in the node's configuration
 };
-inline constexpr std::array<std::string_view, 6> resource_kind_names{
-    "retry_policy", "health_policy", "tenant",
+inline constexpr std::array<std::string_view, 7> resource_kind_names{
+    "retry_policy", "health_policy", "profile", "tenant",
     "event_type",   "endpoint",      "source"};
 
 std::string_view to_string(resource_kind kind);

@@ -67,7 +67,8 @@ nlohmann::json convert_value(const toml::node& node, const std::string& pointer,
 bool has_too_many_keys(const toml::table& table) {
   for (const auto& [name, member] : table)
     if (member.is_table() && member.as_table()->size() > max_resource_keys
-        && name != "schema" && name != "sample" && name != "filter")
+        && name != "schema" && name != "sample" && name != "filter"
+        && name != "template")
       return true;
   return table.size() > max_resource_keys;
 }

@@ -1,9 +1,14 @@
 #include "node/resources/named_policies.hpp"
 
+#include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
+#include "api/endpoints/access_body.hpp"
+#include "api/endpoints/profile_body.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/endpoints/retry_body.hpp"
 #include "config/resources/health_settings.hpp"
 #include "core/retry/retry.hpp"
+#include "core/text/text_decoder.hpp"
 #include "node/engine_settings.hpp"
 #include "store/catalog/endpoints/health_rules.hpp"
 
@@ -37,45 +42,89 @@ health_policy read_health_resource(const config::resource& from,
   return live_options(settings).health;
 }
 
+endpoint_fields read_profile_resource(config::resource from,
+                                      const api::named_policies& policies,
+                                      std::string_view header_prefix,
+                                      std::vector<config::fault>& errors) {
+  from.fields.erase("name");
+  const auto json = from.body();
+  api::faults found;
+  auto fields =
+      api::read_profile({api::json_kind::object, json}, policies, found);
+  api::refuse_prefix(fields.headers.value_or(std::vector<header>{}),
+                     header_prefix, "/headers", found);
+  api::refuse_signature_under(header_prefix, fields, found);
+  for (const auto& one : found.listed())
+    errors.push_back(from.error(one.pointer, one.detail));
+  return found.empty() ? fields : endpoint_fields{};
+}
+
 /// What is wrong with the name, or nothing.
-std::string_view policy_name_error(const std::string& name, bool is_retry) {
+std::string_view policy_name_error(const std::string& name,
+                                   config::resource_kind kind) {
   if (name.empty())
     return "is missing or not a string";
   // A retry text that starts with a digit is a delay.
-  if (!is_id(name) || name.size() > max_policy_name || name[0] < 'a')
+  if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_-")
+          != std::string::npos
+      || name.size() > max_policy_name || name[0] < 'a')
     return "must start with a letter and have up to 64 characters from a-z "
            "0-9 _ -";
-  if (is_retry ? find_retry_policy(name) != nullptr
-               : find_health_policy(name) != nullptr)
+  if (kind == config::resource_kind::profile)
+    return built_in_profiles().contains(name)
+               ? "is the name of a built-in profile"
+           : name == api::no_profile ? "is reserved: it means no profile"
+                                     : "";
+  if (kind == config::resource_kind::retry_policy
+          ? find_retry_policy(name) != nullptr
+          : find_health_policy(name) != nullptr)
     return "is the name of a built-in policy";
   return {};
+}
+
+/// The resources of one kind that have a valid, unique name.
+std::map<std::string, const config::resource*>
+named_resources(const std::vector<config::resource>& resources,
+                config::resource_kind kind,
+                std::vector<config::fault>& errors) {
+  std::map<std::string, const config::resource*> out;
+  for (const auto& one : resources) {
+    if (one.kind != kind)
+      continue;
+    const auto name = api::ascii_lower(one.text("name"));
+    if (const auto cause = policy_name_error(name, kind); !cause.empty())
+      errors.push_back(one.error("/name", cause));
+    else if (const auto [first, is_new] = out.emplace(name, &one); !is_new)
+      errors.push_back(
+          one.error("/name", name + " is already declared at "
+                                 + first->second->locations.at("")));
+  }
+  return out;
 }
 
 } // namespace
 
 api::named_policies
 read_policies(const std::vector<config::resource>& resources,
+              const config::config& settings,
               std::vector<config::fault>& errors) {
+  using kind = config::resource_kind;
   api::named_policies out;
-  std::map<std::pair<bool, std::string>, std::string> first_seen;
-  for (const auto& one : resources) {
-    const bool is_retry = one.kind == config::resource_kind::retry_policy;
-    if (!is_retry && one.kind != config::resource_kind::health_policy)
-      continue;
-    const auto name = api::ascii_lower(one.text("name"));
-    const auto [first, is_new] =
-        first_seen.emplace(std::pair{is_retry, name}, one.locations.at(""));
-    if (const auto cause = policy_name_error(name, is_retry); !cause.empty())
-      errors.push_back(one.error("/name", cause));
-    else if (!is_new)
-      errors.push_back(one.error("/name", name + " is already declared at "
-                                              + first->second));
-    else if (is_retry)
-      out.retry[name] = read_retry_resource(one, errors);
-    else
-      out.health[name] =
-          store::format_health_rules(read_health_resource(one, errors));
-  }
+  for (const auto& [name, one] :
+       named_resources(resources, kind::retry_policy, errors))
+    out.retry[name] = read_retry_resource(*one, errors);
+  for (const auto& [name, one] :
+       named_resources(resources, kind::health_policy, errors))
+    out.health[name] =
+        store::format_health_rules(read_health_resource(*one, errors));
+  for (const auto& [name, one] :
+       named_resources(resources, kind::profile, errors))
+    out.profiles[name] = read_profile_resource(
+        *one, out, settings.delivery.header_prefix, errors);
+  out.default_profile =
+      api::ascii_lower(trim_whitespace(settings.api.default_profile));
+  if (out.default_profile == api::no_profile)
+    out.default_profile.clear();
   return out;
 }
 

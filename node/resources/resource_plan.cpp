@@ -2,8 +2,10 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
+#include "api/common/views.hpp"
 #include "api/endpoints/access_body.hpp"
 #include "api/endpoints/endpoint_body.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/events/event_type_body.hpp"
 #include "api/sources/webhook_body.hpp"
 #include "api/tenants/tenant_body.hpp"
@@ -76,7 +78,11 @@ public:
                    const config::config& settings)
       : settings_{settings},
         guard_{make_guard(settings)},
-        policies_{read_policies(resources, plan_.errors)} {}
+        policies_{read_policies(resources, settings, plan_.errors)} {
+    // Every run applies the whole definition, so a default would change
+    // endpoints that exist.
+    policies_.default_profile.clear();
+  }
 
   void add(const config::resource& from) {
     api::faults found;
@@ -162,7 +168,7 @@ private:
     return out;
   }
 
-  /// Appends the policies that the endpoint names to `definition`.
+  /// Appends the policies and profile that the endpoint names to `definition`.
   store::declared_endpoint read_endpoint(const config::resource& from,
                                          std::string& definition,
                                          api::faults& found) const {
@@ -182,6 +188,14 @@ private:
     if (policies_.retry.contains(api::ascii_lower(from.text("retry"))))
       definition += draft.fields.retry.value_or("");
     definition += draft.fields.health_rules.value_or("");
+    if (const auto profile =
+            policies_.profiles.find(draft.fields.profile.value_or(""));
+        profile != policies_.profiles.end()
+        && !built_in_profiles().contains(profile->first)) {
+      api::json_writer out;
+      api::write_profile_fields(out, profile->second);
+      definition += out.take();
+    }
     fill_endpoint_defaults(draft.fields);
     return {draft.tenant, draft.uid, std::move(draft.fields), draft.key};
   }
@@ -192,6 +206,8 @@ private:
     if (pointer == "/retry")
       return config::did_you_mean(from.text("retry"),
                                   names_in(policies_.retry));
+    if (pointer == "/profile")
+      return "; declare others with [[profile]]";
     return pointer == "/health_policy"
                ? "; declare others with [[health_policy]]"
                : "";
@@ -237,6 +253,21 @@ void validate_resources(config::reading& read,
                        plan.warnings.end());
 }
 
+void check_default_profile(config::reading& read) {
+  const auto policies = read_policies(read.resources, read.whole, read.faults);
+  const auto& name = policies.default_profile;
+  if (name.empty())
+    return;
+  const auto profile = policies.profiles.find(name);
+  if (profile == policies.profiles.end())
+    read.faults.push_back(read.about("api.default_profile",
+                                     api::unknown_profile(name, policies)));
+  else if (!profile->second.target.value_or("").empty())
+    read.faults.push_back(read.about(
+        "api.default_profile",
+        "applies to HTTP endpoints, but this profile has a broker's `target`"));
+}
+
 } // namespace
 
 void load_resources(config::reading& read,
@@ -246,6 +277,8 @@ void load_resources(config::reading& read,
   config::load_sources(read, variables);
   if (!read.resources.empty())
     validate_resources(read, variables);
+  if (read.faults.empty())
+    check_default_profile(read);
   config::limit_faults(read.faults);
   config::limit_faults(read.warnings);
 }

@@ -1,5 +1,7 @@
 #include "targets/http/rejections.hpp"
 
+#include "core/profile.hpp"
+
 #include <algorithm>
 
 namespace postrider {
@@ -17,7 +19,7 @@ bool is_profile(const retry_policy& policy) {
 
 bool retries_rejection(int status, const endpoint& to, const delivery& row,
                        bool probe) {
-  if (!to.profile.empty())
+  if (is_legacy_profile(to.profile))
     return false;
   const bool auth = status == 401 || status == 403;
   if (probe)

@@ -11,7 +11,7 @@ namespace postrider {
 /// - a delivery's first 401 or 403, unless the endpoint has `retry_statuses` or
 ///   one of the retry policies that reproduce another system.
 ///
-/// Never for an endpoint with a `profile`.
+/// Never for an endpoint with a legacy profile.
 bool retries_rejection(int status, const endpoint& to, const delivery& row,
                        bool probe);
 

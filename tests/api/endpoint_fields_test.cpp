@@ -30,6 +30,8 @@ field_case text_case(const endpoint_field& field, const std::string& initial) {
   };
   if (!field.choices.empty())
     syntax(field.choices.at(field.choices[0] == initial), "unknown_value");
+  if (field.name == "profile")
+    syntax("shop", "unknown_value");
   if (field.kind == text_kind::retry)
     syntax("5s 1m", "bad_retry");
   if (field.kind == text_kind::statuses)

@@ -96,6 +96,7 @@ protected:
         {"GET /v1/sources/{id}/failures", {"sources", "failures", "x"}},
         {"POST /v1/sources/{id}/retry", {"sources", "retry", "x", "--all"}},
         {"POST /v1/sources/{id}/discard", {"sources", "discard", "x", "17"}},
+        {"GET /v1/profiles", {"endpoints", "profiles"}},
         {"GET /v1/nodes", {"nodes"}},
         {"POST /v1/nodes/{id}/drain", {"drain", "--node", "x", "--no-wait"}},
         {"POST /v1/nodes/{id}/undrain", {"drain", "--node", "x", "--undo"}},

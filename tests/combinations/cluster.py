@@ -29,6 +29,14 @@ degraded_after = 3
 cooldowns = ["1s", "1s", "2s"]
 ramp_start = 50
 """
+PROFILE = """
+[[profile]]
+name = "declared"
+retry_statuses = "4xx,5xx"
+health_policy = "fixed"
+rate = 200
+headers = { X-Profile = "declared" }
+"""
 LEASE_LOSS = "lost partition|releasing all leases|heartbeat failed"
 
 
@@ -52,7 +60,8 @@ class Node:
         self.config |= config
         self.file.write_text("".join(
             f"{key} = {json.dumps(value)}\n"
-            for key, value in self.config.items()) + FIXED_PROBE_SCHEDULE)
+            for key, value in self.config.items())
+            + FIXED_PROBE_SCHEDULE + PROFILE)
 
     def stop(self, gracefully):
         process = self.api.process

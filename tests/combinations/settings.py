@@ -26,7 +26,7 @@ ENDPOINT_FIELDS = {
         {"max_events": 50, "max_bytes": 65536, "max_wait_ms": 200},
         {"max_events": 20, "max_bytes": 1024, "max_wait_ms": 20}],
     "profile": [None] * 15 + ["shop", "relay", "railhook-out", "railhook-in",
-                              "messages"],
+                              "messages", "svix", "declared", "declared"],
     "retry": ["500ms attempts=100", "200ms 1s attempts=50 jitter=20%",
               "1s attempts=30", "100ms attempts=3", "1s attempts=1",
               "300ms 1h attempts=4", "500ms attempts=6 max_age=5s"],

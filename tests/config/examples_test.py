@@ -80,6 +80,13 @@ class Examples(DeclaredTest):
         self.assertEqual(headers["X-Forward-Attempt"], "1")
         self.assertEqual(headers["X-Incoming-Request-Id"], "1")
 
+    def test_home_made(self):
+        with self.example("home-made"):
+            webhook = self.deliver()
+        self.assertEqual(webhook.headers["X-Acme-Signature"],
+                         "sha256=" + hex_mac(webhook.body))
+        self.assertEqual(webhook.headers["X-Acme-Version"], "2")
+
     def test_messages(self):
         with self.example("messages") as api:
             self.assertEqual(self.deliver("app").path, "/events")

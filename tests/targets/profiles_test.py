@@ -5,9 +5,10 @@ import hmac
 import json
 import unittest
 
-from harness import migrated_database, node, receiver
+from harness import migrated_database, node, poll, receiver, sql
 
 SECRET = "the-receivers-existing-secret"
+FAILURES = 302, 400, 401, 403, 404, 410, 422, 429, 500, 501
 
 
 def digest(message):
@@ -17,10 +18,10 @@ def digest(message):
 class Profiles(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(migrated_database())
-        cls.origin, cls.received = cls.enterClassContext(receiver(
-            {f"/{status}": status for status in (302, 401, 403, 404)}))
-        cls.api, _ = cls.enterClassContext(node(db))
+        cls.db = db = cls.enterClassContext(migrated_database())
+        cls.statuses = {f"/{status}": status for status in FAILURES}
+        cls.origin, cls.received = cls.enterClassContext(receiver(cls.statuses))
+        cls.api, _ = cls.enterClassContext(node(db, "health.min_outage=1s"))
         cls.api.call("PUT", "/v1/tenants/t", {})
 
     def create(self, profile, path="/", **fields):
@@ -132,6 +133,44 @@ class Profiles(unittest.TestCase):
                     self.patch(made, retry_statuses=None)
                     self.assertEqual(self.publish()["outcome"], "failed")
                     self.assertEqual(len(self.received), 1)
+
+    def test_svix_request_and_settings(self):
+        made = self.create("svix")
+        self.assert_has(made, ordering="none", timeout_seconds=30,
+                        retry="5s 5m 30m 2h 5h 10h 10h jitter=20%")
+        self.assertEqual(sql(self.db, """
+            select distinct max_age = '96h' from postrider.endpoint
+            where retry = %s""", made["retry"]), [(True,)])
+        self.publish()
+        got, = self.received
+        newest = self.api.call("GET", "/api/v1/app/t/msg")["data"][0]
+        self.assertEqual(got.headers["svix-id"], newest["id"])
+        self.assertRegex(got.headers["svix-signature"], "^v1,")
+        self.assertRegex(got.headers["webhook-signature"], "^v1,")
+
+    def test_svix_retries_every_failure(self):
+        for status in FAILURES:
+            with self.subTest(status=status):
+                self.create("svix", f"/{status}", retry="10ms attempts=4")
+                path = self.api.only_delivery(self.publish()["id"])
+                self.assertEqual(len(self.received), 4)
+                self.assertEqual(self.api.call("GET", path)["reason"],
+                                 "exhausted")
+
+    def test_an_open_circuit_loses_no_svix_delivery(self):
+        for status in 401, 410:
+            self.statuses["/outage"] = status
+            made = self.create("svix", "/outage", retry="300ms attempts=100")
+            for _ in range(20):
+                self.api.call("POST", "/v1/events", {
+                    "tenant": "t", "type": self.type, "payload": {}})
+            self.assertTrue(poll(lambda id=made["id"]: self.api.call(
+                "GET", f"/v1/endpoints/{id}")["health"]["state"] == "degraded"))
+            del self.statuses["/outage"]
+            self.assertTrue(poll(lambda id=made["id"]: [
+                one["state"] for one in self.api.call(
+                    "GET", f"/v1/deliveries?endpoint={id}")["data"]
+            ] == ["succeeded"] * 20))
 
     def test_each_system_retries_its_own_statuses(self):
         for profile, attempts in ("shop", 2), ("railhook-out", 1):

@@ -51,7 +51,12 @@ std::optional<resource_change> reconcile(catalog& db, transaction& work,
   const auto secrets =
       row ? read_stored_secrets(db, work, *row) : stored_secrets{};
   auto [patch, fields] = compare_endpoint(stored, secrets, wanted.fields);
-  const bool has_patch = !fields.empty();
+  if (const auto supplied = wanted.fields.profile_fields.value_or("");
+      supplied != stored.profile_fields) {
+    patch.profile = wanted.fields.profile;
+    patch.profile_fields = supplied;
+  }
+  const bool has_patch = !fields.empty() || patch.profile_fields;
   const auto secret = wanted.secret ? wanted.secret->text() : secrets.signing;
   compare_hidden(fields, "secret", secrets.signing, secret);
   const auto rules = wanted.fields.health_rules.value_or("");

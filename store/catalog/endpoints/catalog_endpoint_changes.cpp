@@ -6,6 +6,7 @@
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
 #include "store/catalog/fresh_id.hpp"
+#include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/secrets/endpoint_access.hpp"
@@ -68,6 +69,9 @@ milliseconds max_age_of(const std::string& retry) {
 void write_fields(const sealing_place& at, const endpoint_fields& to) {
   auto& work = at.work;
   const auto key = at.endpoint;
+  if (!to.profile_fields.value_or("").empty())
+    require_feature(work, "profiles",
+                    "profile `" + to.profile.value_or("") + "`");
   require_capable_nodes(work, to);
   change_ordering(work, key, to);
   write_access(at, to);
@@ -98,6 +102,7 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
            value);
   };
   assign_derived("health_rules", to.health_rules);
+  assign_derived("profile_fields", to.profile_fields);
   if (to.filter) {
     const auto compiled = filter::compile(*to.filter);
     if (!compiled)

@@ -23,7 +23,7 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
        (select json_agg(s.pattern order by s.pattern)
         from postrider.subscription s where s.endpoint = e.id) as types,
        e.headers, e.version, e.auth, e.certificate, e.managed, e.health_rules,
-       coalesce(e.metadata, '{}') as metadata,
+       coalesce(e.metadata, '{}') as metadata, e.profile_fields,
        postrider.epoch_ms(e.created_at) as created_at,
        postrider.epoch_ms(e.updated_at) as updated_at,
        h.state, h.cause, h.origin, h.note, h.rung, h.paused, h.pause_note,
@@ -159,6 +159,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.metadata = text_of(row["metadata"]);
   out.managed = row["managed"].as<bool>();
   out.health_rules = text_of(row["health_rules"]);
+  out.profile_fields = text_of(row["profile_fields"]);
   out.version = row["version"].as<std::int64_t>();
   out.created_at = time_of(row["created_at"]);
   out.updated_at = time_of(row["updated_at"]);

@@ -28,6 +28,7 @@ struct endpoint_row : endpoint_values {
   std::string metadata = "{}"; ///< a JSON object, for Svix clients
   bool managed = false;        ///< by a configuration file
   std::string health_rules = {}; ///< see health_rules.hpp; may be empty
+  std::string profile_fields = {}; ///< as in `endpoint_fields`
 };
 
 /// Of a new endpoint.
