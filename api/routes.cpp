@@ -69,6 +69,25 @@ bool match(std::string_view path, std::string_view pattern,
   return path == pattern;
 }
 
+/// An event type may span segments, since some clients do not encode its `/`
+/// and some proxies decode it. Any other route takes precedence.
+bool match_spanning_type(std::string_view path, std::string_view pattern,
+                         path_parameters& found) {
+  if (pattern != "/v1/event-types/{id}"
+      && pattern != "/api/v1/event-type/{name}")
+    return false;
+  const auto prefix = pattern.substr(0, pattern.find('{'));
+  const auto is_other_route = [path](const route& entry) {
+    path_parameters unused;
+    return match(path, entry.path, unused);
+  };
+  if (!path.starts_with(prefix) || path.find("//") != path.npos
+      || std::ranges::any_of(routes_near(path), is_other_route))
+    return false;
+  found = {path.substr(prefix.size())};
+  return true;
+}
+
 bool has_placeholder(const route& entry) {
   return entry.path.find('{') != entry.path.npos;
 }
@@ -131,12 +150,12 @@ void dispatch(call_ptr request) {
   const route* chosen = nullptr;
   for (const auto& entry : routes_near(request->path)) {
     path_parameters found;
-    if (!match(request->path, entry.path, found))
+    if (!match(request->path, entry.path, found)
+        && !match_spanning_type(request->path, entry.path, found))
       continue;
     if (serves(entry, request->request.method)) {
       chosen = &entry;
-      request->parameter = found[0];
-      request->below = {found[1], found[2]};
+      set_parameters(*request, found);
       if (!has_placeholder(entry))
         break; // an exact match wins
     }

@@ -25,13 +25,22 @@ bool is_lower_hex(std::string_view text) {
 } // namespace
 
 bool is_id(std::string_view text) {
+  if (text.empty() || text.size() > max_id_size || text == "." || text == "..")
+    return false;
+  return all_chars(text, [](char c) {
+    return is_letter_or_digit(c) || c == '_' || c == '-' || c == '.'
+           || c == ':';
+  });
+}
+
+bool is_plain_id(std::string_view text) {
   return !text.empty() && text.size() <= 128 && all_chars(text, [](char c) {
     return is_letter_or_digit(c) || c == '_' || c == '-';
   });
 }
 
 bool is_key(std::string_view text) {
-  return !text.empty() && text.size() <= 255
+  return !text.empty() && text.size() <= max_id_size
          && all_chars(text, [](char c) { return c > 0x20 && c < 0x7f; });
 }
 
@@ -40,8 +49,16 @@ bool is_event_type(std::string_view text) {
       || text.back() == '.' || text.find("..") != text.npos)
     return false;
   return all_chars(text, [](char c) {
-    return is_letter_or_digit(c) || c == '_' || c == '.';
+    return is_plain_type_character(c) || c == '-' || c == '/' || c == ':';
   });
+}
+
+bool is_plain_type_character(char c) {
+  return is_letter_or_digit(c) || c == '_' || c == '.';
+}
+
+bool is_plain_type(std::string_view text) {
+  return text.find_first_of("-/:") == text.npos;
 }
 
 bool is_traceparent(std::string_view text) {

@@ -49,13 +49,17 @@ sorted judge_all(const known_types& types, std::vector<new_event> events) {
       result.what = status::deferred;
       continue;
     }
-    if (const auto type = types.find(event.type); type != types.end())
+    for (const auto* name : {&event.type, &event.original_type}) {
+      const auto type = types.find(*name);
+      if (type == types.end() || result.what == status::schema_mismatch)
+        continue;
       if (auto found = judge(type->second, event)) {
         result.mismatch =
             std::make_shared<const schema_mismatch>(*std::move(found));
         if (type->second.validate == store::validation::reject)
           result.what = status::schema_mismatch;
       }
+    }
     if (result.what != status::schema_mismatch)
       out.taken.push_back(std::move(event));
   }
@@ -93,7 +97,7 @@ private:
   void pass_on(const known_types* types, std::vector<new_event> events,
                ingest_callback done) {
     const auto concerned = [&](const new_event& one) {
-      return types->contains(one.type);
+      return types->contains(one.type) || types->contains(one.original_type);
     };
     if (!types || std::ranges::none_of(events, concerned))
       return ingest_(std::move(events), std::move(done));

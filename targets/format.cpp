@@ -2,6 +2,7 @@
 
 #include "core/cloud_event.hpp"
 #include "core/crypto/base64.hpp"
+#include "core/event_key.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/header_text.hpp"
 #include "core/http/percent_encoding.hpp"
@@ -185,7 +186,7 @@ std::string producer_event_id(const event_content& event) {
 
 event_content in_format(const endpoint& to, const event_content& event) {
   auto out = event;
-  out.key = producer_event_id(event);
+  out.key = key_of_id(producer_event_id(event));
   // They would describe the new body as the event's data.
   std::erase_if(out.headers, [](const header& field) {
     return has_header_prefix(field.name, attribute_prefix);

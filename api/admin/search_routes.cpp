@@ -1,11 +1,10 @@
 #include "api/common/list.hpp"
 #include "api/common/names.hpp"
 #include "api/routes.hpp"
-#include "api/svix/views.hpp"
-
 #include "core/cloud_event.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/event_key.hpp"
 #include "core/text_encoding.hpp"
 #include "store/catalog/search.hpp"
 
@@ -45,7 +44,9 @@ std::string_view without_quotes(std::string_view text) {
 
 /// The keys under which an event with this producer's id may be stored.
 std::vector<std::string> stored_keys(const std::string& text) {
-  std::vector<std::string> out{text, std::string{svix::header_key} + text};
+  std::vector<std::string> out{text, std::string{svix_key_prefix} + text};
+  if (auto escaped = key_of_id(text); escaped != text)
+    out.push_back(std::move(escaped));
   // A CloudEvent is identified by `SOURCE ID`.
   if (const auto space = text.find(' '); space != std::string::npos)
     out.push_back(std::string{cloud_key_prefix}

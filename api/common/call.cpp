@@ -5,6 +5,8 @@
 #include "api/routes.hpp"
 #include "core/ascii.hpp"
 #include "core/http/client_address.hpp"
+#include "core/http/percent_encoding.hpp"
+#include "core/names.hpp"
 #include "core/public_id.hpp"
 #include "store/catalog/access/portal_refusal.hpp"
 #include "store/catalog/endpoints/order_group_conflict.hpp"
@@ -74,6 +76,19 @@ void answer(call& to, net::server_response response) {
   add_common_headers(response, to.id);
   to.body_reservation.reset();
   to.respond(std::move(response));
+}
+
+void set_parameters(call& request, const std::array<std::string_view, 3>& raw) {
+  const auto decode = [&](std::size_t i) -> std::string_view {
+    if (raw[i].find('%') == std::string_view::npos)
+      return raw[i];
+    auto& text = request.decoded[i];
+    text = percent_decode(raw[i]).value_or("");
+    return is_id(text) || is_event_type(text) ? std::string_view{text} : raw[i];
+  };
+  request.raw_parameter = raw[0];
+  request.parameter = decode(0);
+  request.below = {decode(1), decode(2)};
 }
 
 void answer(call& to, problem what) {

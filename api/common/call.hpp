@@ -53,6 +53,8 @@ struct call : std::enable_shared_from_this<call> {
   std::string_view parameter; ///< what stands for `{id}` in the path
   /// For the placeholders behind the first.
   std::array<std::string_view, 2> below;
+  std::string_view raw_parameter;     ///< `parameter` before percent-decoding
+  std::array<std::string, 3> decoded; ///< storage for `parameter` and `below`
   const route* chosen = nullptr;
   access who;               ///< what its key is good for
   std::vector<header> also; ///< of its answer, whatever that is
@@ -64,6 +66,11 @@ struct call : std::enable_shared_from_this<call> {
       std::chrono::steady_clock::now();
 };
 using call_ptr = std::shared_ptr<call>;
+
+/// Sets `parameter` and `below` from parts of the path. A part is
+/// percent-decoded if that gives an id or an event type, so no other bytes
+/// enter this way.
+void set_parameters(call& request, const std::array<std::string_view, 3>& raw);
 
 /// Answers with what every answer carries beside its own headers.
 void answer(call& to, net::server_response response);

@@ -9,6 +9,8 @@ namespace postrider::api {
 bool is_type_pattern(std::string_view text) {
   if (text.ends_with(".*"))
     text.remove_suffix(2);
+  else if (text.ends_with("/*") || text.ends_with(":*"))
+    text.remove_suffix(1);
   else if (text == "*")
     return true;
   return is_event_type(text);

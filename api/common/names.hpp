@@ -8,9 +8,11 @@
 
 namespace postrider::api {
 
-/// What an endpoint may subscribe to: an event type, one that ends in `.*`, or
-/// `*`.
+/// What an endpoint may subscribe to: an event type, one that ends in `.*`,
+/// `/*` or `:*`, or `*`.
 bool is_type_pattern(std::string_view text);
+inline constexpr const char* type_pattern_rule =
+    "must be an event type, a pattern ending in .*, /* or :*, or *";
 
 /// A media type with optional parameters, visible ASCII and spaces.
 bool is_media_type(std::string_view text);

@@ -90,7 +90,7 @@ void object_reader::fail(std::string_view name, std::string_view code,
 
 void object_reader::check_id(std::string_view name, std::string_view id) {
   if (!id.empty() && !is_id(id))
-    fail(name, "bad_id", "must be 1 to 128 characters from A-Z a-z 0-9 _ -");
+    fail(name, "bad_id", id_rule);
 }
 
 void object_reader::wrong_type(std::string_view name,

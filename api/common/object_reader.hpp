@@ -4,6 +4,7 @@
 #include "core/http/header.hpp"
 #include "core/json/faults.hpp"
 #include "core/json/json_text.hpp"
+#include "core/names.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -44,7 +45,7 @@ public:
   std::optional<std::string> keyword(std::string_view name);
   /// A `token`, or an integer as its decimal text.
   std::optional<std::string> id(std::string_view name,
-                                std::size_t longest = 255);
+                                std::size_t longest = max_id_size);
   /// A `free_text`, or an integer as its decimal text. Empty if absent.
   std::string label(std::string_view name);
   /// Any form of core/timestamp.hpp.

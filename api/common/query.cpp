@@ -195,7 +195,7 @@ std::optional<problem> read_type_pattern(const query_values& query,
                                          std::optional<std::string>& into) {
   into = query.find("type");
   if (into && !is_type_pattern(*into))
-    return bad_query("type must be an event type or a pattern ending in .*");
+    return bad_query(std::string{"type "} + type_pattern_rule);
   return std::nullopt;
 }
 

@@ -26,7 +26,7 @@ std::optional<std::string> read_call_key(const call& request) {
 problem bad_key() {
   return invalid_field(
       "", "bad_key",
-      "Idempotency-Key must be given once, with 1 to 255 visible ASCII "
+      "Idempotency-Key must be given once, with 1 to 256 visible ASCII "
       "characters");
 }
 

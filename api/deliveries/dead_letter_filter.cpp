@@ -39,8 +39,7 @@ store::dead_letter_filter read_dead_letter_filter(object_reader& body) {
       body.fail("reason", "unknown_reason", std::move(fault));
   filter.type = body.token("type");
   if (filter.type && !is_type_pattern(*filter.type))
-    body.fail("type", "bad_type",
-              "must be an event type or a pattern ending in .*");
+    body.fail("type", "bad_type", type_pattern_rule);
   if (const auto code = body.whole("code", 100, 599))
     filter.status = {*code, *code};
   if (const auto text = body.keyword("code_class")) {

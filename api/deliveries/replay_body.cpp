@@ -54,8 +54,7 @@ store::replay_filter read_replay_filter(const json_value& value,
     read_endpoint(*endpoint, body.at("endpoint"), out.endpoints, found);
   out.type = body.token("type");
   if (out.type && !is_type_pattern(*out.type))
-    body.fail("type", "bad_type",
-              "must be an event type or a pattern ending in .*");
+    body.fail("type", "bad_type", type_pattern_rule);
   read_status(body, out);
   out.error = body.keyword("error");
   if (out.error)

@@ -6,6 +6,7 @@
 #include "core/cloud_event.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/http/header_names.hpp"
+#include "core/original_type.hpp"
 #include "core/schedule.hpp"
 #include "core/text_encoding.hpp"
 #include "core/timestamp.hpp"
@@ -26,11 +27,7 @@ constexpr std::size_t max_label = 255;
 std::string subscription_type(std::string_view type) {
   std::string out{trim_pasted(type)};
   std::ranges::replace_if(
-      out,
-      [](const char& c) {
-        return c != '.' && !is_event_type({&c, 1});
-      },
-      '_');
+      out, [](char c) { return !is_plain_type_character(c); }, '_');
   return out;
 }
 
@@ -129,6 +126,7 @@ private:
                 + digest_text(require("source") + '\n' + id);
     const auto type = require("type");
     event.type = subscription_type(type);
+    keep_original_type(event, trim_pasted(type));
     if (!type.empty() && !is_event_type(event.type))
       fail("type", "bad_type",
            "must be at most 255 bytes, with no empty segment between dots");
@@ -142,7 +140,7 @@ private:
       fail("tenant", "required",
            "is missing: set this extension, or use a tenant-scoped API key");
     else if (!is_id(event.tenant))
-      fail("tenant", "bad_id", "must be 1 to 128 of A-Z a-z 0-9 _ -");
+      fail("tenant", "bad_id", id_rule);
   }
 
   void read_time(new_event& event) {

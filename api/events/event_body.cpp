@@ -7,6 +7,7 @@
 #include "api/openapi/bodies.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/event_key.hpp"
 #include "core/schedule.hpp"
 #include "core/text_encoding.hpp"
 
@@ -119,8 +120,7 @@ new_event read_sample(const json_value& value, std::size_t max_payload,
   if (auto type = body.token("type")) {
     event.type = std::move(*type);
     if (!is_event_type(event.type))
-      body.fail("type", "bad_type",
-                "must be dot-separated segments of A-Z a-z 0-9 _");
+      body.fail("type", "bad_type", event_type_rule);
   }
   if (body.find("payload") || body.present("payload_base64"))
     read_payload(body, max_payload, event, found);
@@ -146,10 +146,10 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   body.require("type");
   event.type = body.token("type").value_or("");
   if (!event.type.empty() && !is_event_type(event.type))
-    body.fail("type", "bad_type",
-              "must be dot-separated segments of A-Z a-z 0-9 _");
-  event.key = body.id("id").value_or("");
-  body.check_id("id", event.key);
+    body.fail("type", "bad_type", event_type_rule);
+  const auto id = body.id("id").value_or("");
+  body.check_id("id", id);
+  event.key = key_of_id(id);
   read_payload(body, max_payload, event, found);
   read_content_type(body, event);
   read_kind(body, event);
@@ -171,10 +171,11 @@ const shape new_event_body{
     "`payload_base64`.",
     {{"tenant", an_own_id, "The tenant that owns the event.", always},
      {"type",
-      R"({"type":"string","pattern":"^[A-Za-z0-9_]+(\\.[A-Za-z0-9_]+)*$",)"
+      R"({"type":"string",)"
+      R"("pattern":"^[A-Za-z0-9_/:-]+(\\.[A-Za-z0-9_/:-]+)*$",)"
       R"("maxLength":255})",
       "Event type, matched against subscriptions: dot-separated segments of "
-      "A-Z a-z 0-9 _.",
+      "`A-Z a-z 0-9 _ - / :`.",
       always},
      {"payload", anything,
       "Any JSON value. It is stored, signed and sent byte for byte as "

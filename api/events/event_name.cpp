@@ -19,7 +19,7 @@ std::variant<event_name, problem> read_event_name(const call& request) {
     return not_found(
         "event not found; to look up a client-assigned id, add ?tenant=");
   name.tenant = std::move(*tenant);
-  name.key = request.parameter;
+  name.key = request.raw_parameter;
   return name;
 }
 

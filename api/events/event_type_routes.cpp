@@ -5,6 +5,7 @@
 #include "api/openapi/bodies.hpp"
 #include "api/openapi/components.hpp"
 #include "api/routes.hpp"
+#include "core/http/header_text.hpp"
 #include "store/error.hpp"
 
 namespace postrider::api {
@@ -47,7 +48,8 @@ void answer_event_type(call& to, int status, const store::event_type_row& row,
   write_event_type(out, row, warnings);
   std::vector<header> headers{{"ETag", etag_of(row.version)}};
   if (status == 201)
-    headers.push_back({"Location", "/v1/event-types/" + row.name});
+    headers.push_back(
+        {"Location", "/v1/event-types/" + percent_encode(row.name, "/")});
   answer_json(to, status, std::move(out), std::move(headers));
 }
 
@@ -63,9 +65,8 @@ void put_event_type(call_ptr request) {
     return answer(*request, malformed_json(*fault));
   faults found;
   if (!is_event_type(request->parameter))
-    found.add(
-        "", "bad_type",
-        "the name in the path must be dot-separated segments of A-Z a-z 0-9 _");
+    found.add("", "bad_type",
+              std::string{"the name in the path "} + event_type_rule);
   std::vector<fault> warnings;
   auto fields = read_event_type(std::get<json_value>(text), found, &warnings,
                                 request->parameter);

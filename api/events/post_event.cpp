@@ -10,6 +10,7 @@
 #include "api/openapi/bodies.hpp"
 #include "api/openapi/components.hpp"
 #include "api/routes.hpp"
+#include "core/event_key.hpp"
 #include "core/public_id.hpp"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ key_source read_key(const call& request, new_event& event, faults& found) {
       continue;
     if (given || !is_key(value)) {
       found.add("", "bad_key",
-                "Idempotency-Key must be given once, with 1 to 255 visible "
+                "Idempotency-Key must be given once, with 1 to 256 visible "
                 "ASCII characters");
       return key_source::header;
     }
@@ -34,15 +35,16 @@ key_source read_key(const call& request, new_event& event, faults& found) {
   }
   if (!given)
     return event.key.empty() ? key_source::none : key_source::id;
-  if (!event.key.empty() && event.key != *given) {
+  if (!event.key.empty() && unescaped_key(event.key) != *given) {
     found.add(
         "/id", "key_mismatch",
         "differs from the Idempotency-Key header; provide only one of them");
     return key_source::id;
   }
-  auto source = event.key.empty() ? key_source::header : key_source::id;
+  if (!event.key.empty())
+    return key_source::id;
   event.key = *given;
-  return source;
+  return key_source::header;
 }
 
 void finish(const call_ptr& request, const ingest_answer& said,
@@ -142,7 +144,7 @@ void post_event(call_ptr request) {
       return answer(*request, std::move(*refused));
     wait = std::get<0>(asked);
   }
-  auto key = event.key;
+  std::string key{unescaped_key(event.key)};
   std::vector<new_event> events;
   events.push_back(std::move(event));
   std::string{}.swap(request->request.body); // clear() would keep the memory

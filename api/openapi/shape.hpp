@@ -62,7 +62,7 @@ inline constexpr const char* a_flag = R"({"type":"boolean"})";
 inline constexpr const char* anything = "{}";
 /// An id that callers give.
 inline constexpr const char* an_own_id =
-    R"({"type":"string","pattern":"^[A-Za-z0-9_-]{1,128}$"})";
+    R"({"type":"string","pattern":"^[A-Za-z0-9_.:-]{1,256}$"})";
 inline constexpr const char* some_headers =
     R"({"type":"object","additionalProperties":{"type":"string"}})";
 

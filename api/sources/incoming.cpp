@@ -225,10 +225,11 @@ private:
 } // namespace
 
 void receive_webhook(call_ptr request) {
-  auto& id = request->parameter = request->path.substr(incoming_prefix.size());
+  auto id = request->path.substr(incoming_prefix.size());
   if (id.ends_with('/'))
     id.remove_suffix(1);
-  if (!is_id(id))
+  set_parameters(*request, {id});
+  if (!is_id(request->parameter))
     return reject_unknown_source(*request);
   if (request->request.method != "POST")
     return finish_incoming(*request,

@@ -42,10 +42,7 @@ void put_source(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
   if (!is_id(request->parameter))
-    return answer(
-        *request,
-        invalid_field("/id", "bad_id",
-                      "must be 1 to 128 characters of A-Z a-z 0-9 _ -"));
+    return answer(*request, invalid_field("/id", "bad_id", id_rule));
   auto read = read_object(*request, webhook_source_body().names(),
                           [&](object_reader& body, faults& found) {
                             if (!request->who.tenant)

@@ -210,8 +210,7 @@ webhook::settings read_webhook_settings(object_reader& body, faults& found) {
   if (!out.type_prefix.empty()
       && (!is_event_type(out.type_prefix) || out.type_prefix.size() > 100))
     body.fail("type_prefix", "bad_type",
-              "must be dot-separated segments of A-Z a-z 0-9 _, at most 100 "
-              "bytes");
+              std::string{event_type_rule} + ", at most 100 bytes");
   if (!out.public_url.empty())
     check_public_url(body, out.public_url);
   check_header_settings(body, out);

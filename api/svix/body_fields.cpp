@@ -22,9 +22,6 @@ bool is_empty(const json_value& value) {
   }
 }
 
-constexpr const char* type_syntax =
-    "must be dot-separated segments of A-Z a-z 0-9 _";
-
 } // namespace
 
 void answer_invalid(call& to, problem what) {
@@ -87,7 +84,7 @@ read_type_list(object_reader& body, std::string_view name, faults& found) {
   for (std::size_t i = 0; i < types.size(); ++i)
     if (!is_type_pattern(types[i]))
       found.add(pointer_to(body.at(name), std::to_string(i)), "bad_type",
-                type_syntax);
+                event_type_rule);
   std::ranges::sort(types);
   return types;
 }
@@ -96,7 +93,7 @@ std::string read_type_name(object_reader& body, std::string_view name) {
   body.require(name);
   const auto type = body.token(name);
   if (type && !is_event_type(*type))
-    body.fail(name, "bad_type", type_syntax);
+    body.fail(name, "bad_type", event_type_rule);
   return type.value_or("");
 }
 

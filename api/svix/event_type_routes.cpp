@@ -60,8 +60,7 @@ void write_type(call_ptr request) {
         if (use == body_use::create)
           name = read_type_name(body, "name");
         else if (!is_event_type(name))
-          body.fail("name", "bad_type",
-                    "must be dot-separated segments of A-Z a-z 0-9 _");
+          body.fail("name", "bad_type", event_type_rule);
         else
           body.require_unchanged("name", name);
         return read_type_fields(body, use, found);

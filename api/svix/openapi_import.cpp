@@ -101,8 +101,11 @@ json event_type_of(const json& document, const std::string& key,
                    const json& webhook) {
   const auto& post = dereference(document, webhook).at("post");
   const auto& body = dereference(document, child(post, "requestBody"));
+  // A key such as `order-paid` or `/orders` yields to the operationId.
   json out{
-      {"name", is_event_type(key) ? key : post.value("operationId", key)},
+      {"name", is_event_type(key) && is_plain_type(key)
+                   ? key
+                   : post.value("operationId", key)},
       {"description", post.value("description", post.value("summary", ""))},
       {"deprecated", post.value("deprecated", false)},
       {"groupName", child(post, "x-svix-group-name")},

@@ -8,6 +8,7 @@
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
+#include "core/event_key.hpp"
 #include "core/http/header_names.hpp"
 #include "core/schedule.hpp"
 
@@ -73,8 +74,9 @@ message_draft read_message(object_reader& body, const call& request,
   auto& event = out.event;
   event.tenant = request.parameter;
   event.type = read_type_name(body, "eventType");
-  event.key = body.id("eventId").value_or("");
-  body.check_id("eventId", event.key);
+  const auto id = body.id("eventId").value_or("");
+  body.check_id("eventId", id);
+  event.key = key_of_id(id);
   if (const auto* payload = body.find("payload"))
     event.payload = payload->text;
   else
@@ -108,12 +110,12 @@ std::optional<problem> read_key(const call& request, new_event& event) {
   const auto key = request.request.find("idempotency-key");
   if (!key || !event.key.empty())
     return std::nullopt;
-  event.key = std::string{header_key}.append(*key);
+  event.key = std::string{svix_key_prefix}.append(*key);
   if (is_key(*key) && is_key(event.key))
     return std::nullopt;
   return invalid_field(
       "", "bad_key",
-      "Idempotency-Key must be 1 to 239 visible ASCII characters");
+      "Idempotency-Key must be 1 to 240 visible ASCII characters");
 }
 
 void finish(call& request, const ingest_answer& said, key_source source,

@@ -6,6 +6,7 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/destination.hpp"
+#include "core/event_key.hpp"
 #include "core/json/json_text.hpp"
 #include "core/public_id.hpp"
 
@@ -81,7 +82,9 @@ void write_message_fields(json_writer& out, const store::event_row& row,
                           const std::optional<std::string>& payload) {
   out.note_owner(row.tenant);
   out.key("id").string(event_public_id(row.id));
-  write_text(out, "eventId", row.key.starts_with(header_key) ? "" : row.key);
+  write_text(out, "eventId",
+             row.key.starts_with(svix_key_prefix) ? ""
+                                                  : unescaped_key(row.key));
   out.key("eventType").string(row.type);
   write_channels(out, channels_of(row.headers));
   out.key("tags").null();

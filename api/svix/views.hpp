@@ -12,10 +12,6 @@
 
 namespace postrider::api::svix {
 
-/// A message without an id of the caller's may still have a key, from the
-/// header `Idempotency-Key`. No id can begin like this.
-inline constexpr std::string_view header_key = "idempotency-key:";
-
 /// Each appends one object, as the clients of Svix read it.
 void show_app(json_writer& out, const store::tenant_row& row);
 void show_endpoint(json_writer& out, const store::endpoint_row& row);

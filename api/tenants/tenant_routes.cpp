@@ -42,11 +42,8 @@ void put_tenant(call_ptr request) {
   if (auto refused = refuse_media_type(*request, {"application/json"}))
     return answer(*request, std::move(*refused));
   if (!is_id(request->parameter))
-    return answer(
-        *request,
-        problem{
-            422, "validation_failed",
-            "a tenant id must be 1 to 128 characters from A-Z a-z 0-9 _ -"});
+    return answer(*request, problem{422, "validation_failed",
+                                    std::string{"a tenant id "} + id_rule});
   if (request->parameter == store::operators_tenant)
     return answer(*request, reserved());
   auto body = read_tenant(*request);

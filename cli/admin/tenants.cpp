@@ -107,7 +107,7 @@ void add_tenants(CLI::App& root, action& chosen) {
   auto [making, make_given] = add_client_command<tenant_options>(
       *noun, chosen, "create", "Create or replace a tenant",
       "  postrider tenants create acme --name 'Acme Inc.' --rate 100", create);
-  add_id(*making, make_given->id, "Tenant ID: letters, digits, _ and -");
+  add_id(*making, make_given->id, "Tenant ID: letters, digits and _ - . :");
   add_members(*making, *make_given);
   auto [changing, change_given] = add_client_command<tenant_options>(
       *noun, chosen, "update", "Update only the specified fields",

@@ -131,7 +131,7 @@ void add_webhook_source_commands(CLI::App& sources, action& chosen) {
       "    --secret-file github.secret",
       put_webhook_source);
   putting->alias("create");
-  add_id(*putting, put_given->id, "Source name: letters, digits, _ and -");
+  add_id(*putting, put_given->id, "Source name: letters, digits and _ - . :");
   add_webhook_options(*putting, *put_given);
   auto [listing, list_given] = add_client_command<rejection_list_options>(
       sources, chosen, "rejections",

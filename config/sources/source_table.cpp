@@ -79,7 +79,7 @@ private:
     out_.name = text("name").value_or("");
     if (!body_.contains("name"))
       fail("/name", "is missing");
-    else if (!is_id(out_.name) || out_.name.size() > max_source_name)
+    else if (!is_plain_id(out_.name) || out_.name.size() > max_source_name)
       fail("/name", fmt::format("must be 1 to {} characters of A-Z a-z 0-9 _ -",
                                 max_source_name));
   }
@@ -159,7 +159,7 @@ private:
     const auto tenant = text("tenant");
     out_.tenant = tenant.value_or("");
     if (tenant && !is_id(*tenant))
-      fail("/tenant", "must be 1 to 128 characters of A-Z a-z 0-9 _ -");
+      fail("/tenant", id_rule);
     else if (!body_.contains("tenant") && out_.columns.tenant.empty())
       fail("/tenant", "is missing (set it, or name a column in "
                       "columns.tenant)");
@@ -193,7 +193,8 @@ private:
     }
     auto normal = fold_case(given.value_or("postrider_" + out_.name));
     std::ranges::replace(normal, '-', '_');
-    if (given && (*given != normal || !is_id(normal) || normal.size() > 63))
+    if (given
+        && (*given != normal || !is_plain_id(normal) || normal.size() > 63))
       fail("/" + key, "must be 1 to 63 characters of a-z 0-9 _");
     return normal;
   }

@@ -49,7 +49,7 @@ struct row_converter {
 
   std::string read_id() {
     if (!is_key(row.id))
-      return "the id must be 1 to 255 visible ASCII characters";
+      return "the id must be 1 to 256 visible ASCII characters";
     event.key = is_globally_unique(row.id) ? row.id
                                            : std::string{outbox_key_prefix}
                                                  + source.name + ':' + row.id;
@@ -63,8 +63,7 @@ struct row_converter {
     if (event.tenant.empty())
       return "the row has no tenant, and the source has no default";
     if (!is_id(event.tenant))
-      return "the tenant " + in_quotes(event.tenant)
-             + " must be 1 to 128 characters of A-Z a-z 0-9 _ -";
+      return "the tenant " + in_quotes(event.tenant) + ' ' + id_rule;
     return {};
   }
 
@@ -72,14 +71,14 @@ struct row_converter {
     const auto name = unpadded(row.type);
     event.type = name.substr(name.starts_with('\\') ? 1 : 0);
     std::ranges::replace(event.type, '\\', '.');
+    const auto dotted = event.type;
     std::ranges::replace_if(
         event.type, [](char c) { return c == '-' || c == ':' || c == '/'; },
         '_');
     if (!is_event_type(event.type))
-      return "the type " + in_quotes(name)
-             + " must be dot-separated segments of A-Z a-z 0-9 _ - : /, at "
-               "most 255 "
-               "bytes";
+      return "the type " + in_quotes(name) + ' ' + event_type_rule
+             + ", at most 255 bytes";
+    keep_original_type(event, dotted);
     if (event.type != name && !has_header(original_type_header))
       event.headers.push_back(
           {std::string{original_type_header}, std::string{name}});

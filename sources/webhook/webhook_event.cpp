@@ -4,6 +4,7 @@
 #include "core/crypto/signature.hpp"
 #include "core/json/json_text.hpp"
 #include "core/names.hpp"
+#include "core/original_type.hpp"
 #include "sources/webhook/identity.hpp"
 
 #include <algorithm>
@@ -87,7 +88,7 @@ std::string to_event_type(std::string_view prefix, std::string_view name) {
   std::string type;
   for (const char c : name.substr(0, max_name_size)) {
     if (c != '.' && c != '/' && c != '\\')
-      type += is_event_type({&c, 1}) ? c : '_';
+      type += is_plain_type_character(c) ? c : '_';
     else if (!type.empty() && type.back() != '.')
       type += '.';
   }
@@ -106,6 +107,8 @@ new_event to_event(const std::string& source_id, const settings& source,
   const auto [id, type] = identify(source, in);
   new_event out;
   out.type = to_event_type(source.type_prefix, type);
+  keep_original_type(
+      out, source.type_prefix.empty() ? type : source.type_prefix + '.' + type);
   if (!id.empty()) {
     // Providers change the body of a resend, so the id alone decides.
     static const auto any_content = sha256("webhook");

@@ -1,5 +1,6 @@
 #include "store/catalog/older_node.hpp"
 
+#include "core/names.hpp"
 #include "store/pg/transaction.hpp"
 
 namespace postrider::store {
@@ -17,6 +18,16 @@ void require_feature(transaction& work, const std::string& feature,
                      const std::string& label) {
   if (const auto node = older_node(work, feature))
     throw older_node_running{label, *node};
+}
+
+void require_id_support(transaction& work, const std::string& id) {
+  if (!id.empty() && !is_plain_id(id))
+    require_feature(work, "names", "an id with . or : or over 128 characters");
+}
+
+void require_type_support(transaction& work, const std::string& type) {
+  if (!is_plain_type(type))
+    require_feature(work, "names", "an event type with - or / or :");
 }
 
 } // namespace postrider::store

@@ -29,4 +29,10 @@ std::optional<std::string> older_node(transaction& work,
 void require_feature(transaction& work, const std::string& feature,
                      const std::string& label);
 
+/// `require_feature` for an id that releases before 0.3.0 reject. May be empty.
+void require_id_support(transaction& work, const std::string& id);
+
+/// The same for an event type or a pattern.
+void require_type_support(transaction& work, const std::string& type);
+
 } // namespace postrider::store

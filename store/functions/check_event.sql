@@ -8,11 +8,11 @@ begin
     perform refuse(label || 'tenant', 'is null', 'pass the tenant ID');
   end if;
   if type is null or type = '' or length(type) > 255
-     or type ~ '[^A-Za-z0-9_.]' or '.' || type || '.' like '%..%' then
+     or type ~ '[^A-Za-z0-9_./:-]' or '.' || type || '.' like '%..%' then
     perform refuse(label || 'type', coalesce(quote_literal(left(type, 64))
                                              || ' is not a valid event type',
                                              'is null'),
-                   'use letters, digits and underscores, separated by '
+                   'use letters, digits and _ - / :, separated by '
                    'dots, such as order.created; at most 255 characters');
   end if;
   if kind is null or kind not in ('event', 'command') then
@@ -20,9 +20,9 @@ begin
                                              'null') || ' is not a valid kind',
                    'use event or command');
   end if;
-  if key = '' or length(key) > 255 or key ~ '[^\x21-\x7e]' then
+  if key = '' or length(key) > 256 or key ~ '[^\x21-\x7e]' then
     perform refuse(label || 'key', 'invalid idempotency key',
-                   'use 1 to 255 visible ASCII characters without spaces');
+                   'use 1 to 256 visible ASCII characters without spaces');
   end if;
   if content_type = 'application/json' then
     null; -- the usual one

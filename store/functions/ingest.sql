@@ -1,3 +1,4 @@
+-- A type may be followed by its original name, as for `patterns_of`.
 create or replace function postrider.ingest(
   tenants text[], types text[], kinds text[], payloads bytea[], keys text[],
   fingerprints bytea[], content_types text[], headers jsonb[],
@@ -31,6 +32,7 @@ declare
   leaders int[];
   first_routes int[];
   last_routes int[];
+  original_types text[];
   verdicts text[];
   ids uuid[];
   counts int[];
@@ -93,6 +95,13 @@ begin
   cancel_reasons := routes.cancel_reasons;
   predicates := routes.predicates;
   filtered := routes.filtered;
+
+  if strpos(array_to_string(types, '') collate "C", ' ') > 0 then
+    for i in 1 .. n loop
+      original_types[i] := nullif(split_part(types[i], ' ', 2), '');
+      types[i] := split_part(types[i], ' ', 1);
+    end loop;
+  end if;
 
   for i in 1 .. n loop
     if leaders[i] = i then
@@ -212,11 +221,12 @@ begin
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
-    first_delivery, last_delivery, deliveries, payload)
+    first_delivery, last_delivery, deliveries, payload, original_type)
   select ids[o], tenant, coalesce(kind, 'event'), type, key,
          coalesce(content_type, 'application/json'), headers[o], ordering_key,
          correlation_id, producer, schema_version, traceparent, occurred_ats[o],
-         first_deliveries[o], last_deliveries[o], counts[o], payload
+         first_deliveries[o], last_deliveries[o], counts[o], payload,
+         original_types[o]
   /*plain*/
   from (select o, tenants[o], kinds[o], types[o], keys[o], content_types[o],
                ordering_keys[o], correlation_ids[o], producers[o],

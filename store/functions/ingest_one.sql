@@ -1,3 +1,4 @@
+-- The type may be followed by its original name, as for `patterns_of`.
 create or replace function postrider.ingest_one(
   tenant text, type text, kind text, payload bytea, key text,
   fingerprint bytea, content_type text, headers jsonb, ordering_key text,
@@ -32,7 +33,9 @@ declare
   last bigint;
   known bytea;
   won boolean := false;
+  names text := type;
 begin
+  type := split_part(names, ' ', 1);
   if to_regclass('event_' || day) is null then
     perform make_partition('event', day::date);
   end if;
@@ -49,7 +52,7 @@ begin
          array_agg(r.max_age), array_agg(r.intake), array_agg(r.predicate),
          count(r.predicate) > 0
   into endpoints, partitions, by_event, ages, intakes, predicates, filtered
-  from (select * from routes_of(tenant, type) order by endpoint) as r;
+  from (select * from routes_of(tenant, names) order by endpoint) as r;
   deliveries := coalesce(cardinality(endpoints), 0);
   if filtered then
     foreach skipped in array filtered_out(endpoints, predicates, type, headers,
@@ -139,10 +142,11 @@ begin
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
-    first_delivery, last_delivery, deliveries, payload)
+    first_delivery, last_delivery, deliveries, payload, original_type)
   values (id, tenant, kind, type, key, content_type, headers, ordering_key,
           correlation_id, producer, schema_version, traceparent, occurred_at,
-          first, last, deliveries, payload);
+          first, last, deliveries, payload,
+          nullif(split_part(names, ' ', 2), ''));
   /*citus: perform finish_publishing(); */
   status := 'accepted';
   event := id;

@@ -32,7 +32,8 @@ begin
                   producers, schema_versions, traceparents, occurred_ats, tell);
       foreach o in array array_positions(statuses, 'key_conflict') loop
         if exists (select 1 from event as e
-                   where e.id = ids[o] and e.type = types[o]
+                   where e.id = ids[o]
+                     and e.type = split_part(types[o], ' ', 1)
                      and same_payload(e.payload, payloads[o])) then
           statuses[o] := 'duplicate';
         end if;

@@ -31,6 +31,23 @@ array texts(std::span<const new_event> batch, Field field,
   return out;
 }
 
+// In the form that the SQL function `patterns_of` takes.
+array type_names_of(std::span<const new_event> batch) {
+  std::size_t bytes = 0;
+  for (const auto& each : batch)
+    bytes += each.type.size();
+  array out{type::text};
+  out.reserve(batch.size(), bytes);
+  for (const auto& each : batch)
+    if (each.type.empty())
+      out.null();
+    else if (each.original_type.empty())
+      out.bytes(each.type);
+    else
+      out.bytes(each.type + ' ' + each.original_type);
+  return out;
+}
+
 // An empty one is a payload like others.
 array payloads_of(std::span<const new_event> batch) {
   std::size_t bytes = 0;
@@ -60,7 +77,7 @@ pg::params ingest_parameters(std::span<const new_event> batch) {
     return texts(batch, field, element);
   };
   pg::params out;
-  out.add(column(&new_event::tenant)).add(column(&new_event::type));
+  out.add(column(&new_event::tenant)).add(type_names_of(batch));
   out.add(std::move(kinds)).add(payloads_of(batch));
   out.add(column(&new_event::key));
   out.add(column(&new_event::fingerprint, type::bytea));

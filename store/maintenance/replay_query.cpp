@@ -187,8 +187,9 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   if (of.tenant)
     wanted += " and tenant = " + bind(*of.tenant);
   if (of.type)
-    wanted += fmt::format(" and {} = any(postrider.patterns_of(type))",
-                          bind(*of.type));
+    wanted += fmt::format(
+        " and {} = any(postrider.patterns_of(split_part(type, ' ', 1)))",
+        bind(*of.type));
   if (of.which == replay_choice::missing)
     missing = R"(
     and not exists (select from postrider.event_deliveries(
@@ -221,7 +222,8 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   parts_ = fmt::format(
       R"(
 with looked as materialized (
-  select v.id, {} as tenant, v.type, v.kind, v.ordering_key, v.expires_at,
+  select v.id, {} as tenant, v.kind, v.ordering_key, v.expires_at,
+         v.type || coalesce(' ' || v.original_type, '') as type,
          octet_length(v.payload) as size, v.first_delivery, v.last_delivery
   from postrider.event v
   where v.id > {}::uuid and v.erased_at is null

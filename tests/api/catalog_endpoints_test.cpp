@@ -13,7 +13,7 @@ TEST_F(api_catalog_endpoints, MakesTenantsAndShowsThem) {
   EXPECT_EQ(json_of(put("/v1/tenants/t-1", R"({"name":"B"})")).at("name"), "B");
   EXPECT_EQ(json_of(get("/v1/tenants/t-1")).at("id"), "t-1");
   EXPECT_EQ(get("/v1/tenants/none").status, 404);
-  EXPECT_EQ(put("/v1/tenants/a.b", "{}").status, 422);
+  EXPECT_EQ(put("/v1/tenants/a+b", "{}").status, 422);
   EXPECT_EQ(put("/v1/tenants/t-2", R"({"nam":"x"})").status, 422);
   EXPECT_EQ(call("PUT", "/v1/tenants/t-2").status, 201);
 }

@@ -64,7 +64,7 @@ TEST_F(api_repeats, KeepRefusalsButNoFaultsOfOurs) {
 
 TEST_F(api_repeats, NeedAKeyThatIsOne) {
   for (const auto& key :
-       {with_key(""), with_key("a b\x80"), with_key(std::string(256, 'a')),
+       {with_key(""), with_key("a b\x80"), with_key(std::string(257, 'a')),
         with_key("a") + with_key("a")}) {
     const auto answer = post("/v1/endpoints", endpoint, key);
     EXPECT_EQ(answer.status, 422) << key;

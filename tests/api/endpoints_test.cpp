@@ -119,7 +119,7 @@ TEST_F(api_endpoints, JudgesEveryMember) {
     const char* pointer;
     const char* code;
   } cases[] = {
-      {R"("uid":"a.b")", "/uid", "bad_id"},
+      {R"("uid":"a/b")", "/uid", "bad_id"},
       {R"("ordering":"sorted")", "/ordering", "unknown_value"},
       {R"("ordering_key":"x")", "/ordering_key", "unknown_value"},
       {R"("retry":"soon")", "/retry", "bad_retry"},

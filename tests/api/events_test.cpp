@@ -151,7 +151,7 @@ TEST_F(api_events, NamesWhatIsWrongWithTheEnvelope) {
     const char* code;
   } cases[] = {
       {R"(,"kind":"x")", "/kind", "unknown_value"},
-      {R"(,"id":"a.b")", "/id", "bad_id"},
+      {R"(,"id":"a/b")", "/id", "bad_id"},
       {R"(,"id":7.5)", "/id", "wrong_type"},
       {R"(,"producer":"a\u0000")", "/producer", "bad_text"},
       {R"(,"producer":"\ud800")", "/producer", "bad_text"},
@@ -164,7 +164,7 @@ TEST_F(api_events, NamesWhatIsWrongWithTheEnvelope) {
   };
   for (const auto& [more, pointer, code] : cases)
     expect_fault(post(event_with("1", more)), 422, pointer, code);
-  for (auto type : {"a..b", ".a", "a.", "a b", "a-b", ""})
+  for (auto type : {"a..b", ".a", "a.", "a b", "a+b", ""})
     EXPECT_EQ(
         post(R"({"tenant":"acme","payload":1,"type":")"s + type + "\"}").status,
         422)

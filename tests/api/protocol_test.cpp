@@ -162,7 +162,7 @@ TEST_F(api_protocol, SaysWhenTheDatabaseIsAway) {
 TEST_F(api_protocol, KnowsNoIdOfAnotherKind) {
   for (auto path : {"/v1/endpoints/x", "/v1/endpoints/evt_x",
                     "/v1/deliveries/x", "/v1/deliveries/dlv_x/attempts",
-                    "/v1/events/own-id", "/v1/tenants/a.b"})
+                    "/v1/events/own-id", "/v1/tenants/a+b"})
     EXPECT_EQ(call("GET", path).status, 404) << path;
 }
 

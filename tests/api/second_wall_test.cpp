@@ -68,8 +68,7 @@ protected:
                               const std::array<std::string, 3>& ids) {
     net::server_response out;
     auto made = call_of(tenant, what, out);
-    made->parameter = ids[0];
-    made->below = {ids[1], ids[2]};
+    api::set_parameters(*made, {ids[0], ids[1], ids[2]});
     if (what.method != "GET")
       made->request.body =
           what.method == "PATCH" ? R"({"description":"mine now"})" : "{}";

@@ -48,6 +48,8 @@ CORRECTIONS = (
     Correction("0.2.0", "ignores a query that cannot widen it",
                r"^queries: \w+ /v1/endpoints/\S+\?(tenant=queries|"
                r"dry_run=false|format=|token=|reason=)", RESPONSE),
+    Correction("0.2.0", "state the wider rules for names",
+               r'"(type|uid)": "a b"', r"/body/errors/\d+/detail"),
     Correction("0.2.0", "another tenant's id still gets 400",
                r"^queries: PATCH \S+\?tenant=other", "/body/detail"),
     Correction("0.2.0", "`rateLimit` and `throttleRate` can be repeated",

@@ -226,7 +226,7 @@ class Apply(DeclaredTest):
                  " is an unknown field (did you mean max_in_flight?)"),
                 (base.replace('["*"]', '["*",\n  "a b"]'),
                  "6:3: error: endpoint.types.1: must be an event type"),
-                (base.replace("*", "order-paid"), "write _ in place of -"),
+                (base.replace("*", "order paid"), "must be an event type"),
                 (base.replace('uid = "a"', ""), "1:1: error: endpoint.uid: is"),
                 (base.replace("127.0.0.1", "10.1.2.3"), "4:1: error: "
                  "endpoint.url: 10.1.2.3 is blocked by SSRF protection"),

@@ -145,7 +145,7 @@ TEST_F(BadInput, EachMemberOfAnEventIsNamedWhenItIsWrong) {
        "/payload_base64"},
       {with("\"kind\":\"letter\""), "/kind"},
       {with("\"kind\":1"), "/kind"},
-      {with("\"id\":\"a.b\""), "/id"},
+      {with("\"id\":\"a/b\""), "/id"},
       {with("\"ordering_key\":1.5"), "/ordering_key"},
       {with("\"ordering_key\":\"a\\u0000\""), "/ordering_key"},
       {with("\"ordering_key\":[]"), "/ordering_key"},
@@ -186,7 +186,7 @@ TEST_F(BadInput, EachMemberOfAnEventIsNamedWhenItIsWrong) {
 TEST_F(BadInput, AKeyThatIsWrongOrUsedForAnotherEventIsRefused) {
   const std::string good =
       "{\"tenant\":\"acme\",\"type\":\"a.b\",\"payload\":{}}";
-  for (const auto& key : {std::string{"a b"}, std::string(256, 'k')})
+  for (const auto& key : {std::string{"a b"}, std::string(257, 'k')})
     refused(here_.call("POST", "/v1/events", good, {{"Idempotency-Key", key}}),
             {400, 422});
   const auto first =

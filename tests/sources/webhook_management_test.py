@@ -33,7 +33,7 @@ class Management(WebhookCase):
                 ({"forward_headers": ["X-Gitlab-Token"]}, "forward_headers/0"),
                 ({"forward_headers": ["X-Signature"]}, "forward_headers/0"),
                 ({"id_header": "X-Gitlab-Token"}, "id_header"),
-                ({"type_prefix": "a-b"}, "type_prefix"),
+                ({"type_prefix": "a+b"}, "type_prefix"),
                 ({"provider": "twilio", "public_url": "x"}, "public_url"),
                 ({"provider": "hmac", "signed_content": "{id}"},
                  "signed_content"),

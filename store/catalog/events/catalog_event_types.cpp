@@ -116,6 +116,7 @@ event_type_change put_event_type(catalog& db, transaction& work,
                                  const std::string& name,
                                  const event_type_fields& fields,
                                  std::optional<std::int64_t> expected) {
+  require_type_support(work, name);
   event_type_change out;
   const auto was = hold_type(work, name, expected);
   out.made = !was || (was->fields.archived && !fields.archived);

@@ -1,3 +1,4 @@
+#include "core/event_key.hpp"
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
@@ -121,16 +122,17 @@ std::optional<event_row> find_event(catalog& db, const uuid& id) {
 std::optional<event_row> find_event_by_key(catalog& db,
                                            const std::string& tenant,
                                            const std::string& key) {
-  return db.state().link.run([&](transaction& work)
-                                 -> std::optional<event_row> {
-    const auto rows = work.exec_params(
-        "select event from postrider.event_key where tenant = $1 and key = $2",
-        tenant, key);
-    if (rows.empty())
-      return std::nullopt;
-    auto found = find_event(work, text_of(rows[0][0]));
-    return found && found->tenant == tenant ? found : std::nullopt;
-  });
+  return db.state().link.run(
+      [&](transaction& work) -> std::optional<event_row> {
+        const auto rows = work.exec_params(
+            "select event from postrider.event_key "
+            "where tenant = $1 and key in ($2, $3) order by key = $2 desc",
+            tenant, key_of_id(key), key);
+        if (rows.empty())
+          return std::nullopt;
+        auto found = find_event(work, text_of(rows[0][0]));
+        return found && found->tenant == tenant ? found : std::nullopt;
+      });
 }
 
 std::optional<payload_row> find_payload(catalog& db, const uuid& id) {

@@ -92,6 +92,7 @@ std::string claim_webhook_id(transaction& work, const author& by,
     throw webhook_source_conflict{conflict_cause::id_taken,
                                   "name: " + wanted.id + " is already in use"};
   require_feature(work, "webhook_sources", "a webhook source");
+  require_id_support(work, wanted.id);
   if (by.tenant && rows.empty()
       && work.exec_params1("select count(*) from postrider.webhook_source "
                            "where tenant = $1",
@@ -131,6 +132,7 @@ put_webhook_source(catalog& db, transaction& work,
   auto sealed = claim_webhook_id(work, db.state().by, wanted);
   webhook_source_write out{select_webhook_source(work, wanted.id), {}};
   const auto settings = nlohmann::json::parse(wanted.settings);
+  require_type_support(work, settings.value("type_prefix", ""));
   const auto stored =
       nlohmann::json::parse(out.before ? out.before->settings : "{}");
   const bool keeps_provider =

@@ -3,6 +3,7 @@
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
+#include "store/catalog/older_node.hpp"
 #include "store/catalog/sources/catalog_webhook_sources.hpp"
 #include "store/error.hpp"
 
@@ -138,6 +139,8 @@ bool put_tenant(catalog& db, transaction& work, const std::string& id,
   const auto was = hold(work, id, expected);
   if (expected && !was)
     throw error{error::kind::conflict, "tenant not found"};
+  if (!was)
+    require_id_support(work, id);
   // A row that this statement has inserted has no updater yet.
   const bool made =
       work.exec_params1("insert into postrider.tenant "
@@ -169,6 +172,7 @@ bool put_tenant(catalog& db, const std::string& id, const std::string& name,
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits, const std::string& metadata) {
   return db.state().link.run([&](transaction& work) {
+    require_id_support(work, id);
     if (work.exec_params("insert into postrider.tenant "
                          "(id, name, max_in_flight, rate, ingest_rate, "
                          "daily_bytes, metadata) values ($1, $2, $3::int4, "

@@ -39,14 +39,14 @@ TEST_F(PublishRefusal, NamesTheFieldAndWhatIsWrong) {
   refused("'nobody', 'a', '{}'", "tenant", "23503");
   refused("'t', null, '{}'", "type");
   for (const auto* type :
-       {"", ".", "a.", ".a", "a..b", "a b", "a-b", "a.*", "*", "ä", "a\n"})
+       {"", ".", "a.", ".a", "a..b", "a b", "a+b", "a.*", "*", "ä", "a\n"})
     refused(fmt::format("'t', E'{}', '{{}}'", type), "type");
   refused("'t', repeat('a', 256), '{}'", "type");
   refused("'t', 'a', null::text", "payload");
   refused("'t', 'a', null::bytea", "payload");
   refused("'t', 'a', '{}', kind => 'query'", "kind");
   refused("'t', 'a', '{}', kind => null", "kind");
-  for (const auto* key : {"''", "'a b'", "'ä'", "repeat('k', 256)", "E'a\\n'"})
+  for (const auto* key : {"''", "'a b'", "'ä'", "repeat('k', 257)", "E'a\\n'"})
     refused(fmt::format("'t', 'a', '{{}}', key => {}", key), "key");
   refused("'t', 'a', '{}', content_type => 'json'", "content_type");
   refused("'t', 'a', '{}', content_type => E'a/b\\r\\nx: y'", "content_type");

@@ -15,8 +15,8 @@ import { ManagedNotice, NotAllowed, useManagesPlatform } from "../parts";
 import { type EventType, validationLabels } from "./types";
 
 const nameRule = {
-  pattern: /^(?=.{1,255}$)\w+(\.\w+)*$/,
-  text: "Use up to 255 letters, digits and _, in parts separated by dots.",
+  pattern: /^(?=.{1,255}$)[\w/:-]+(\.[\w/:-]+)*$/,
+  text: "Use up to 255 letters, digits and _ - / : in parts separated by dots.",
 };
 
 const fieldsOf = (values: Values, isNew: boolean): Field[] => [

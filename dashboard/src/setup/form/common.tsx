@@ -41,8 +41,8 @@ export const graceField: Field = {
 };
 
 export const idRule = {
-  pattern: /^[\w-]{1,128}$/,
-  text: "Use up to 128 letters, digits, - and _.",
+  pattern: /^(?!\.\.?$)[\w.:-]{1,256}$/,
+  text: "Use up to 256 letters, digits and _ - . : but not just one or two dots.",
 };
 
 /**
