@@ -22,7 +22,7 @@ resource publish_routes, batch_routes, event_routes, event_type_routes,
     node_routes, key_routes, audit_routes, config_routes, tenant_routes,
     source_routes, webhook_routes, filter_routes, session_routes,
     portal_link_routes, overview_routes, search_routes, health_history_routes,
-    attempt_request_routes;
+    attempt_request_routes, profile_routes;
 
 namespace {
 
@@ -37,7 +37,7 @@ constexpr resource* resources[] = {
     source_routes,     webhook_routes,        filter_routes,
     session_routes,    portal_link_routes,    overview_routes,
     search_routes,     health_history_routes, attempt_request_routes,
-    svix::routes};
+    profile_routes,    svix::routes};
 
 bool is_native(std::string_view path) {
   return !path.starts_with("/api/");
