@@ -2,6 +2,7 @@
 
 #include "core/attempt.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/template/request_template.hpp"
 
 #include <algorithm>
 #include <array>
@@ -26,6 +27,8 @@ struct built_in_profile {
   std::string_view format = "raw";
   std::optional<std::string_view> signature = {};
   std::optional<int> max_in_flight = {};
+  /// Applies by the profile's name, besides the endpoint's own template.
+  std::string_view header_template = "{}";
 };
 
 constexpr auto profile_table = std::to_array<built_in_profile>({
@@ -36,7 +39,11 @@ constexpr auto profile_table = std::to_array<built_in_profile>({
      .health_policy = "shop",
      .timeout = 20s,
      .connect_timeout = 10s,
-     .signature = "shop"},
+     .signature = "shop",
+     .header_template = R"({"headers": {
+       "X-Shopware-Event-Id": "${event_id}",
+       "X-Shopware-Sequence": "${sequence}",
+       "X-Shopware-Attempt": "${attempt}"}})"},
     {.name = "relay",
      .legacy = true,
      .retry = "1s 2s 5s 10s 30s 1m 5m attempts=100",
@@ -53,14 +60,25 @@ constexpr auto profile_table = std::to_array<built_in_profile>({
      .timeout = 30s,
      .ordering = "none",
      .signature = "v1 header=X-Signature stamp=ms",
-     .max_in_flight = 5},
+     .max_in_flight = 5,
+     .header_template = R"({"headers": {
+       "X-Timestamp": "${timestamp_ms}",
+       "X-Event-Id": "${event_id}",
+       "X-Delivery-Id": "${delivery_id}",
+       "X-Sequence-Number": "${stream_sequence}",
+       "Idempotency-Key": "${event_id}-${endpoint_id}"}})"},
     {.name = "railhook-in",
      .legacy = true,
      .retry = "railhook-in",
      .retry_statuses = "408,429,500-599",
      .timeout = 30s,
      .ordering = "none",
-     .max_in_flight = 5},
+     .max_in_flight = 5,
+     .header_template = R"({"headers": {
+       "X-Incoming-Event-Id": "${event_id}",
+       "X-Incoming-Request-Id": "${correlation_id | optional}",
+       "X-Forward-Attempt": "${attempt_number}",
+       "Idempotency-Key": "${event_id}-${endpoint_id}"}})"},
     {.name = "messages",
      .legacy = true,
      .retry = "1s attempts=6",
@@ -144,6 +162,20 @@ const profile_map& built_in_profiles() {
     return out;
   }();
   return all;
+}
+
+const templates::request_template*
+legacy_header_template(std::string_view name) {
+  static const auto all = [] {
+    std::array<templates::request_template, profile_table.size()> out;
+    std::ranges::transform(profile_table, out.begin(), templates::compile,
+                           &built_in_profile::header_template);
+    return out;
+  }();
+  const auto* row = find_built_in_profile(name);
+  return row && row->legacy
+             ? &all[static_cast<std::size_t>(row - profile_table.data())]
+             : nullptr;
 }
 
 bool is_legacy_profile(std::string_view name) {

@@ -11,6 +11,10 @@
 // endpoint when it gets the profile.
 namespace postrider {
 
+namespace templates {
+struct request_template;
+}
+
 /// By lowercase name.
 using profile_map = std::map<std::string, endpoint_fields, std::less<>>;
 
@@ -19,6 +23,10 @@ const profile_map& built_in_profiles();
 /// Whether it is one of the five profiles of 0.2.0, whose name has effects
 /// besides its fields.
 bool is_legacy_profile(std::string_view name);
+
+/// The headers that such a profile adds; null for any other name.
+const templates::request_template*
+legacy_header_template(std::string_view name);
 
 /// Fills the unset fields from `preset`, the profile that `fields.profile`
 /// names, and adds its other headers. Sets `profile_fields`.

@@ -4,10 +4,11 @@
 #include "core/endpoint_extras.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/header_text.hpp"
+#include "core/profile.hpp"
 #include "core/public_id.hpp"
 #include "core/retry/reset.hpp"
+#include "core/template/evaluator.hpp"
 #include "targets/format.hpp"
-#include "targets/http/profile_headers.hpp"
 
 namespace postrider {
 
@@ -41,6 +42,21 @@ void add_text(header_lines& out, std::string_view prefix, std::string_view name,
     out.add_valid(prefix, name, header_text(text));
 }
 
+void add_profile_headers(header_lines& out, const templates::inputs& in) {
+  const auto* from = legacy_header_template(in.to.profile);
+  if (!from)
+    return;
+  templates::evaluator values{in};
+  std::string text;
+  for (const auto& field : from->headers) {
+    text.clear();
+    // The prefix, the signature or the endpoint's template may use the name.
+    if (values.append_text(text, field.text, templates::escaping::header)
+        && out.find(field.name).empty())
+      out.add_valid(field.name, {}, text);
+  }
+}
+
 bool has_header(std::span<const header> headers, std::string_view name) {
   for (const auto& field : headers)
     if (same_header_name(field.name, name))
@@ -60,7 +76,10 @@ void add_custom_headers(header_lines& out, const endpoint& to,
                         std::span<const header> templated = {}) {
   bool has_accept =
       is_taken(to.extras.get(), "accept") || has_header(templated, "accept");
-  const auto ours = to.profile.empty() ? header_lines{} : out;
+  const auto ours =
+      to.profile.empty() || (event.headers.empty() && to.headers.empty())
+          ? header_lines{}
+          : out;
   const auto add = [&](const header& field) {
     if (has_header_prefix(field.name, prefix)
         || is_taken(to.extras.get(), field.name)
@@ -113,7 +132,7 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
         && format_allows(to, name))
       out.add_valid(name, {}, value);
   if (!to.profile.empty())
-    add_profile_headers(out, to, event, of, now);
+    add_profile_headers(out, {to, event, of, now});
   if (!event.traceparent.empty())
     out.add("traceparent", event.traceparent);
   if (!has_header(templated, "user-agent"))
