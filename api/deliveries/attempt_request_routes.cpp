@@ -1,4 +1,5 @@
 #include "api/common/list.hpp"
+#include "api/common/shown_headers.hpp"
 #include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "core/crypto/redaction.hpp"
@@ -13,18 +14,6 @@ namespace postrider::api {
 
 namespace {
 
-std::vector<header> fields_of(const header_lines& lines) {
-  std::vector<header> out;
-  for (auto rest = lines.text(); !rest.empty();) {
-    const auto line = rest.substr(0, rest.find('\r'));
-    rest.remove_prefix(line.size() + 2);
-    const auto colon = line.find(':');
-    out.push_back({std::string{line.substr(0, colon)},
-                   std::string{line.substr(colon + 2)}});
-  }
-  return out;
-}
-
 std::vector<header> encoded_headers(const store::attempt_inputs& in,
                                     time_ms started_at,
                                     const wire_options& wire) {
@@ -38,7 +27,7 @@ std::vector<header> encoded_headers(const store::attempt_inputs& in,
       out.push_back({std::string{name}, std::string{value}});
     return out;
   }
-  out = fields_of(sent.headers);
+  out = split_header_lines(sent.headers);
   // The HTTP client adds the OAuth 2 token.
   if (to.extras && to.extras->token)
     out.push_back({"authorization", ""});
@@ -67,25 +56,16 @@ bool must_mask(const store::attempt_inputs& in, std::string_view name) {
              || std::ranges::any_of(in.event->headers, is, &header::name));
 }
 
-/// Masks secrets, and joins the values of a repeated name as HTTP does.
 std::vector<header> shown_headers(const store::attempt_inputs& in,
                                   std::vector<header> sent) {
-  std::vector<header> out;
   for (auto& field : sent) {
     if (must_mask(in, field.name))
       field.value = masked_value;
     for (const auto& secret : in.to->hidden)
       if (field.value.find(secret) != std::string::npos)
         redact(field.value, secret);
-    const auto earlier = std::ranges::find_if(out, [&](const header& other) {
-      return same_header_name(other.name, field.name);
-    });
-    if (earlier == out.end())
-      out.push_back(std::move(field));
-    else
-      earlier->value += ", " + field.value;
   }
-  return out;
+  return sent;
 }
 
 void write_request(json_writer& out, const store::attempt_row& attempt,
@@ -99,11 +79,8 @@ void write_request(json_writer& out, const store::attempt_row& attempt,
   kind_of_url(url) == target_kind::http ? out.string(in.to->method)
                                         : out.null();
   out.key("url").string(url);
-  out.key("headers").begin_object();
-  for (const auto& [name, value] :
-       shown_headers(in, encoded_headers(in, attempt.started_at, wire)))
-    out.key(name).string(value);
-  out.end_object();
+  write_request_headers(
+      out, shown_headers(in, encoded_headers(in, attempt.started_at, wire)));
   out.key("endpoint_changed").boolean(in.endpoint_changed);
 }
 
@@ -142,9 +119,7 @@ void mask_inputs(store::attempt_inputs& in, bool mask_all) {
     to->compiled_template =
         masked_header_template(*to->compiled_template, mask_all);
     auto event = std::make_shared<event_content>(*in.event);
-    for (auto& field : event->headers)
-      if (is_secret_header(field.name))
-        field.value = masked_value;
+    event->headers = with_secrets_masked(std::move(event->headers));
     in.event = std::move(event);
   }
   in.to = std::move(to);

@@ -1,7 +1,9 @@
 #include "api/endpoints/access_body.hpp"
 
+#include "api/common/header_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "core/http/header_names.hpp"
+#include "core/template/header_values.hpp"
 
 #include <algorithm>
 
@@ -121,6 +123,8 @@ void read_access(object_reader& body, const address_guard& guard,
 
 void refuse_signature_under(std::string_view prefix,
                             const endpoint_fields& fields, faults& found) {
+  refuse_prefix(templates::headers_of(fields.request_template.value_or("")),
+                prefix, "/template/headers", found);
   if (!fields.signature)
     return;
   const auto read = parse_signature_scheme(*fields.signature);

@@ -7,6 +7,7 @@
 #include "api/endpoints/endpoint_fields.hpp"
 #include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/endpoints/template_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/public_id.hpp"
@@ -101,6 +102,7 @@ endpoint_draft read_endpoint(const json_value& value,
                       value_or_zero(draft.fields.auth), found);
   check_batching(draft.fields.batch.value_or(""), draft.fields.url.value_or(""),
                  draft.fields.format.value_or(""), found);
+  check_request_shape(draft.fields, {}, found);
   apply_broker_defaults(draft.fields);
   draft.key = read_secret(body);
   if (draft.key && draft.key->plain() && !takes_plain_secret(draft.fields))

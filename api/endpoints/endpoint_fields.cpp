@@ -8,6 +8,7 @@
 #include "api/endpoints/profiles.hpp"
 #include "api/endpoints/retry_body.hpp"
 #include "api/endpoints/target_url.hpp"
+#include "api/endpoints/template_body.hpp"
 #include "config/nearest.hpp"
 #include "core/ascii.hpp"
 #include "core/crypto/signature_scheme.hpp"
@@ -107,6 +108,8 @@ std::optional<std::string> read_text_field(object_reader& body,
     return value ? std::optional{read_batch_limits(*value, {}, found)}
                  : std::nullopt;
   }
+  if (field.kind == text_kind::request_template)
+    return read_template(body, found);
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
   auto text = field.kind == text_kind::statuses || field.kind == text_kind::name
@@ -116,6 +119,9 @@ std::optional<std::string> read_text_field(object_reader& body,
     return {};
   if (!field.choices.empty())
     text = ascii_lower(*text);
+  for (const auto choice : field.choices)
+    if (ascii_lower(choice) == *text)
+      text = choice;
   if (field.kind == text_kind::signature)
     lowercase_signature(*text);
   const auto errors_before = found.count();

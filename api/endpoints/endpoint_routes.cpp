@@ -12,6 +12,7 @@
 #include "api/endpoints/health_body.hpp"
 #include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/endpoints/template_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
@@ -118,11 +119,12 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
   const bool profiled = patch.fields.profile || patch.fields.ordering;
+  const bool reshaped = patch.fields.batch || patch.fields.method
+                        || patch.fields.request_template;
   const bool redirected =
       patch.fields.url || patch.fields.target || patch.fields.auth;
   if (!by_portal && patch.headers.empty() && !masks && patch.echo.empty()
-      && !profiled && !redirected && !patch.fields.batch
-      && !patch.fields.format)
+      && !profiled && !redirected && !reshaped && !patch.fields.format)
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)
@@ -145,6 +147,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   check_batching(result.fields.batch.value_or(row->batch),
                  patch.fields.url.value_or(row->url),
                  result.fields.format.value_or(row->format), found);
+  check_request_shape(result.fields, *row, found);
   if (!found.empty())
     return invalid_body(found);
   if (masks)
@@ -155,13 +158,15 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
         merged(result.fields.headers.value_or(row->headers), patch);
   if (result.fields.headers && result.fields.headers->size() > most_headers)
     return too_many_headers();
-  if (by_portal)
+  if (by_portal) {
     if (auto refused = refuse_portal_patch(patch, result.fields, *row))
       return *std::move(refused);
+    drop_template_credentials(result.fields, *row, policies);
+  }
   // Concurrent changes of `ordering` alone need not conflict.
   if (by_portal || !patch.headers.empty() || masks || !patch.echo.empty()
       || patch.fields.profile || !row->profile.empty() || patch.fields.target
-      || patch.fields.batch || !row->batch.empty()
+      || reshaped || !row->batch.empty()
       || kind_of_url(row->url) != target_kind::http)
     result.expected = row->version;
   return result;

@@ -3,6 +3,7 @@
 #include "api/common/header_body.hpp"
 #include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
+#include "api/endpoints/template_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "core/http/header_names.hpp"
 #include "core/template/header_values.hpp"
@@ -43,6 +44,7 @@ endpoint_fields read_profile(const json_value& object,
   if (const auto* headers = body.present("headers"))
     fields.headers = read_headers(*headers, body.at("headers"), found);
   refuse_credential_headers(fields, found);
+  check_request_shape(fields, {}, found);
   check_batching(fields.batch.value_or(""), "", fields.format.value_or(""),
                  found);
   return fields;

@@ -4,6 +4,7 @@
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
+#include "core/template/header_values.hpp"
 
 #include <algorithm>
 
@@ -146,14 +147,40 @@ std::optional<problem> refuse_portal_patch(const endpoint_patch& patch,
   return forbidden_fields(found);
 }
 
+void drop_template_credentials(endpoint_fields& planned,
+                               const store::endpoint_row& current,
+                               const named_policies& policies) {
+  if (!planned.url || same_origin(*planned.url, current.url))
+    return;
+  const auto profile = policies.profiles.find(current.profile);
+  const auto common = templates::headers_of(
+      profile == policies.profiles.end()
+          ? ""
+          : profile->second.request_template.value_or(""));
+  auto headers = templates::headers_of(current.request_template);
+  const auto may_be_credential = [&](const header& field) {
+    return templates::has_fixed_text(field)
+           && !same_header_name(field.name, "user-agent")
+           && std::ranges::count(common, field) == 0;
+  };
+  if (std::erase_if(headers, may_be_credential) > 0)
+    planned.request_template =
+        templates::with_headers(current.request_template, headers);
+}
+
 bool hides_header_values(const access& who, const store::endpoint_row& row) {
   return who.portal && (who.portal->read_only || refuse_operator_endpoint(row));
 }
 
 store::endpoint_row visible_to(const access& who, store::endpoint_row row) {
-  if (hides_header_values(who, row))
-    for (auto& one : row.headers)
+  if (!hides_header_values(who, row))
+    return row;
+  auto templated = templates::headers_of(row.request_template);
+  for (auto* headers : {&row.headers, &templated})
+    for (auto& one : *headers)
       one.value = masked_value;
+  row.request_template =
+      templates::with_headers(row.request_template, templated);
   return row;
 }
 

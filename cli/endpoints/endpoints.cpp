@@ -1,5 +1,6 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
+#include "cli/endpoints/endpoint_preview.hpp"
 
 namespace postrider::app {
 
@@ -75,6 +76,7 @@ void add_endpoints(CLI::App& root, action& chosen) {
   add_endpoint_secret(*noun, chosen);
   add_endpoint_sample(*noun, chosen);
   add_endpoint_match(*noun, chosen);
+  add_endpoint_preview(*noun, chosen);
   add_endpoint_profiles(*noun, chosen);
   auto [removing, remove_given] = add_client_command<delete_options>(
       *noun, chosen, "delete",

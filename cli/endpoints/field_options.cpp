@@ -96,8 +96,9 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
   if constexpr (std::is_arithmetic_v<T>)
     return option->check(number_or_none())->type_name("N");
   if (field.kind == text_kind::choice) {
-    std::vector<std::string> choices{field.choices.begin(),
-                                     field.choices.end()};
+    std::vector<std::string> choices;
+    for (const auto choice : field.choices)
+      choices.push_back(fold_case(choice));
     if (field.nullable())
       choices.emplace_back("none");
     option->check(one_of(choices));

@@ -204,6 +204,7 @@ TEST_F(api_audit, HoldsEveryChangeWithItsAuthorAndOrigin) {
       "POST /v1/events",
       "POST /v1/events/batch",
       "POST /v1/events/{id}/match",
+      "POST /v1/events/{id}/preview",
       "POST /api/v1/app/{app}/msg",
       "POST /v1/endpoints/{id}/test",
       "POST /api/v1/app/{app}/endpoint/{endpoint}/send-example",

@@ -15,6 +15,7 @@ const std::map<std::string, std::string, std::less<>> bodies{
     {"PUT /api/v1/app/{app}/endpoint/{endpoint}",
      R"({"url":"https://h.example/"})"},
     {"POST /v1/events/{id}/match", R"({"filter":{}})"},
+    {"POST /v1/events/{id}/preview", R"({"template":{}})"},
     {"POST /api/v1/app/{app}/endpoint", R"({"url":"https://h.example/"})"},
     {"POST /api/v1/app/{app}/msg", R"({"eventType":"a.b","payload":{}})"},
     {"POST /api/v1/app/{app}/endpoint/{endpoint}/recover",

@@ -39,6 +39,8 @@ protected:
         {"DELETE /v1/events/{id}/payload", {"events", "erase", "evt_x"}},
         {"POST /v1/events/{id}/match",
          {"endpoints", "try-filter", "evt_x", "--filter", "{}"}},
+        {"POST /v1/events/{id}/preview",
+         {"endpoints", "preview", "evt_x", "--template", "{}"}},
         {"POST /v1/events/{id}/replay", {"events", "replay", "evt_x"}},
         {"POST /v1/endpoints",
          {"endpoints", "create", "https://r.example/", "--types", "*",

@@ -93,9 +93,10 @@ set(sources
   targets/rabbitmq/frame_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)
-file(GLOB schema_sources CONFIGURE_DEPENDS
+file(GLOB whole_folders CONFIGURE_DEPENDS
+  "${CMAKE_SOURCE_DIR}/core/template/*.cpp"
   "${CMAKE_SOURCE_DIR}/core/schema/*.cpp" "${CMAKE_SOURCE_DIR}/ingest/schema/*.cpp")
-add_library(fuzzed STATIC ${sources} ${schema_sources})
+add_library(fuzzed STATIC ${sources} ${whole_folders})
 target_include_directories(fuzzed PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_options(fuzzed PUBLIC
   -fsanitize=${sanitizers} -fno-sanitize-recover=all)

@@ -59,6 +59,21 @@ class DrainToTest(unittest.TestCase):
     def numbers(self):
         return [int(body) for _, _, body in self.broker.take(self.queue)]
 
+    def test_applies_templates_without_their_credentials(self):
+        self.broker.declare(self.queue)
+        with node(self.db) as (api, _):
+            self.create(api, template={"body": ["${payload}"], "headers": {
+                "X-Api-Key": "for-the-receiver", "X-Topic": "${type}"}})
+            self.create(api, "unfit", template={"body": ["${payload.a}"]})
+        self.publish(1, 1, tenant="unfit")
+        self.publish(2, 2)
+        self.assertIn("template_failure", str(self.drain(code=7)))
+        (_, properties, body), = self.broker.take(self.queue)
+        self.assertEqual((body, properties.headers["X-Topic"]),
+                         (b"[2]", "order.paid"))
+        self.assertNotIn("X-Api-Key", properties.headers)
+        self.assertEqual(self.open_count(), 1)
+
     def test_keeps_ids_and_sequence_numbers_but_no_credentials(self):
         self.broker.declare(self.queue)
         with node(self.db) as (api, _):

@@ -66,7 +66,7 @@ milliseconds max_age_of(const std::string& retry) {
   return std::get<retry_policy>(read).max_age;
 }
 
-void write_fields(const sealing_place& at, const endpoint_fields& to) {
+void write_fields(const sealing_place& at, endpoint_fields to) {
   auto& work = at.work;
   const auto key = at.endpoint;
   if (!to.profile_fields.value_or("").empty())
@@ -75,6 +75,8 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
   require_capable_nodes(work, to);
   change_ordering(work, key, to);
   write_access(at, to);
+  if (to.request_template)
+    to.request_template = seal_template(at, *to.request_template);
   const auto max_age = text_if(to.retry, [](const std::string& retry) {
     return column_text(max_age_of(retry));
   });
