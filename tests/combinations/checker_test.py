@@ -14,6 +14,7 @@ SETTINGS = {
     "stream_sequence": False, "format": "raw", "batch": None, "headers": {},
     "retry": "100ms attempts=3", "retry_statuses": None, "signature": "v1",
     "http2": True, "auth": None, "client_certificate": None,
+    "method": "POST", "template": None,
     "health_policy": "default", "max_in_flight": 32}
 
 

@@ -97,12 +97,15 @@ def erased(facts):
 def traits_of(settings):
     """What a request under these settings shows of them."""
     target, batch = settings["target"], bool(settings["batch"])
+    template = settings["template"]
     return {
         "address": target["routing_key"] if target
         else settings["url"].rpartition("/")[2],
         "format": "standard" if batch and settings["format"] == "raw"
         else settings["format"],
         "batch": batch, "label": settings["headers"].get("X-Label"),
+        "method": settings["method"],
+        "template": template["headers"]["X-Template"] if template else "",
         "auth": "" if target else (settings["auth"] or {}).get("type", ""),
         "ed25519": "v1a" in settings["signature"],
         "certificate": bool(settings["client_certificate"])}

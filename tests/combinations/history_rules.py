@@ -29,7 +29,8 @@ def requests_are_recorded(facts):
             continue
         requests = facts.requests[delivery.id]
         recorded = Counter(response_of(attempt) for attempt in delivery.attempts
-                           if attempt.sent)
+                           if attempt.sent
+                           and attempt.error != "template_failure")
         unanswered = recorded.pop(None, 0)
         # reliability.md, "Duplicates": an attempt that saw no response explains
         # one request. Without nginx or a broker on the way, only a timeout can
@@ -109,6 +110,10 @@ def has_cause(facts, delivery, attempt, since):
             return attempt.status == 302
         case "gone":
             return attempt.status == 410
+        case "unusable":
+            return (attempt.error == "template_failure" and not event.is_json
+                    and any("set" in (settings["template"] or {})
+                            for settings in versions))
     return False
 
 

@@ -77,7 +77,8 @@ class Handler(socketserver.StreamRequestHandler):
         body = self.rfile.read(length)
         if not lines or len(body) < length:
             return False
-        request = decode(lines[0].split()[1][1:], headers, body)
+        method, path, _ = lines[0].split()
+        request = decode(path[1:], headers, body, method)
         request.is_direct = "x-protocol" not in headers
         mode = self.server.modes.get(request.endpoint, "healthy")
         request.status, extra = response_to(mode, body)

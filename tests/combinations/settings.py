@@ -39,6 +39,12 @@ ENDPOINT_FIELDS = {
     "timeout_seconds": [None, MIN_TIMEOUT, MAX_TIMEOUT],
     "connect_timeout_seconds": [None, MIN_TIMEOUT],
     "http2": [True, True, False],
+    "method": ["POST", "POST", "PUT", "PATCH"],
+    # `set` writes what the payload has, and fails if it is not JSON.
+    "template": [None] * 4 + [
+        {"headers": {"X-Template": "plain ${delivery_id}"}},
+        {"headers": {"X-Template": "set ${delivery_id}", "X-Token": "test"},
+         "set": {"total": "${payload.total}"}}],
     "auth": [None, None, {"type": "bearer", "token": "test-token"},
              {"type": "basic", "username": "user", "password": "test"}],
     "client_certificate": [None, None, True],

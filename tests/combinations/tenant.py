@@ -41,9 +41,12 @@ class Tenant:
             "target": None, "client_certificate": None}
         if fields["format"] == "cloudevents-binary":
             body["batch"] = None
+        if body["batch"] and scheme != "amqp":
+            body["template"] = None
         if scheme == "amqp":
             return body | {
                 "url": self.broker.url, "auth": AUTH, "batch": None,
+                "method": "POST",
                 "target": fields.get("target", {}) | {
                     "exchange": self.broker.exchange, "routing_key": address}}
         if scheme == "https" and fields.get("client_certificate"):

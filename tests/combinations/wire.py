@@ -53,7 +53,7 @@ def is_authentic(headers, body):
             in headers.get("webhook-signature", "").split())
 
 
-def decode(address, headers, body):
+def decode(address, headers, body, method="POST"):
     """`address` is the path or routing key: ENDPOINT.REVISION."""
     arrived = time.time()
     endpoint = address.partition(".")[0]
@@ -65,6 +65,9 @@ def decode(address, headers, body):
             is_authentic=is_authentic(headers, body), traits={
                 "address": address, "format": format_of(headers, body),
                 "batch": "x-postrider-batch-size" in headers,
+                "method": method,
+                "template": headers.get("x-template", "").replace(
+                    headers["webhook-id"], "${delivery_id}"),
                 "label": headers.get("x-label"),
                 "auth": headers.get("authorization", "").split(" ")[0].lower(),
                 "ed25519": "v1a," in headers.get("webhook-signature", ""),
