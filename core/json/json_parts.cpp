@@ -3,6 +3,11 @@
 #include <simdjson.h>
 
 #include <algorithm>
+#include <bit>
+
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
 
 namespace postrider::api {
 
@@ -50,26 +55,45 @@ private:
     at_ = from;
   }
 
-  void skip_nested() {
-    std::size_t depth = 0;
-    do {
-      switch (text_[at_]) {
-      case '"':
-        skip_string();
-        continue;
-      case '{':
-      case '[':
-        ++depth;
-        break;
-      case '}':
-      case ']':
-        --depth;
-        break;
-      default:
-        break;
+  /// Skips to about the next bracket or backslash, and notes the quotes passed.
+  void skip_plain([[maybe_unused]] bool& in_string) {
+#ifdef __SSE2__
+    while (at_ + 16 <= text_.size()) {
+      const auto block =
+          _mm_loadu_si128(reinterpret_cast<const __m128i*>(text_.data() + at_));
+      const auto find = [](__m128i in, char c) {
+        return static_cast<unsigned>(
+            _mm_movemask_epi8(_mm_cmpeq_epi8(in, _mm_set1_epi8(c))));
+      };
+      const auto folded = _mm_or_si128(block, _mm_set1_epi8('{' - '['));
+      const auto stops =
+          find(folded, '{') | find(folded, '}') | find(block, '\\');
+      in_string ^=
+          __builtin_parity(find(block, '"') & (stops - 1) & ~stops) != 0;
+      if (stops != 0) {
+        at_ += static_cast<std::size_t>(std::countr_zero(stops));
+        return;
       }
-      ++at_;
-    } while (depth != 0);
+      at_ += 16;
+    }
+#endif
+  }
+
+  void skip_nested() {
+    bool in_string = false;
+    ++at_;
+    for (std::size_t depth = 1; depth != 0;) {
+      skip_plain(in_string);
+      const char c = text_[at_++];
+      if (c == '\\')
+        ++at_;
+      else if (c == '"')
+        in_string = !in_string;
+      else if (!in_string && (c == '{' || c == '['))
+        ++depth;
+      else if (!in_string && (c == '}' || c == ']'))
+        --depth;
+    }
   }
 
   std::string_view text_;

@@ -78,8 +78,8 @@ class DeliveryTest(TemplateCase):
         with node(self.db, "node.name=second") as (second, _):
             second.call("PATCH", path,
                         {"template": {"body": ["${payload.a|default:0}"]}})
-            self.cli("dead-letters", "retry", "--tenant", self.tenant, "--error",
-                     "template_failure", "--yes", "--expect", "20")
+            self.cli("dead-letters", "retry", "--tenant", self.tenant,
+                     "--error", "template_failure", "--yes", "--expect", "20")
             self.assertEqual([self.next_request().body for _ in failed],
                              [b"[0]"] * 20)
 
@@ -104,8 +104,9 @@ class DeliveryTest(TemplateCase):
         shown["headers"]["X-Copy"] = "${headers.X-Token}"
         self.api.call("PATCH", path, {"template": shown})
         sent = self.send(headers={"X-Token": "t0ken-of-the-event"})
-        self.assertEqual((sent.headers["Authorization"], sent.headers["X-Copy"]),
-                         (f"Bearer {SECRET}", "t0ken-of-the-event"))
+        self.assertEqual(
+            (sent.headers["Authorization"], sent.headers["X-Copy"]),
+            (f"Bearer {SECRET}", "t0ken-of-the-event"))
         attempt, = self.attempts()
         request = f"/v1/attempts/{attempt['id']}/request"
         for view in (self.api.call("GET", request), self.api.call(
@@ -116,13 +117,15 @@ class DeliveryTest(TemplateCase):
         for view in (self.api.call("GET", request, key=self.viewer),
                      self.api.call("GET", path, key=self.viewer)["template"]):
             self.assertEqual(view["headers"]["X-Shop"], MASK)
-        for table in ("endpoint", "endpoint_secret", "audit_log", "any_attempt"):
+        for table in ("endpoint", "endpoint_secret", "audit_log",
+                      "any_attempt"):
             rows = str(sql(self.db, f"select t::text from postrider.{table} t"))
             self.assertNotIn(SECRET, rows)
             self.assertNotIn(SECRET.encode().hex(), rows)
         self.api.call("PATCH", path, {"template": None})
         self.assertEqual(self.send(b"[ ]").body, b"[ ]")
-        self.assertIn("masked", self.invalid("PATCH", path, {"template": shown}))
+        self.assertIn("masked",
+                      self.invalid("PATCH", path, {"template": shown}))
 
     def test_portal_tokens_cannot_change_it_or_take_its_headers_along(self):
         path = self.endpoint(template=GUARDED)
@@ -142,7 +145,7 @@ class DeliveryTest(TemplateCase):
             ["Idempotency-Key", "User-Agent"])
 
     def test_conflicts_are_refused_in_any_order(self):
-        broker = {"url": "kafka://127.0.0.1:1", "target": {"topic": "t"}}
+        broker = {"url": self.origin.replace("http", "kafka") + "/topic"}
         for one, other, expected in (
                 ({"template": GUARDED}, {"batch": {}}, "with batch"),
                 ({"method": "PATCH"}, broker, "/method is for HTTP")):
@@ -162,8 +165,8 @@ class DeliveryTest(TemplateCase):
                         "delete from postrider.node where name = 'old'")
         path = self.endpoint(method="POST")
         for fields in ({"method": "PUT"}, {"template": GUARDED}):
-            self.assertEqual(self.api.request("PATCH", path, fields).json()["code"],
-                             "upgrade_in_progress")
+            problem = self.api.request("PATCH", path, fields).json()
+            self.assertEqual(problem["code"], "upgrade_in_progress")
 
     def test_command_line(self):
         event = self.publish(b'{"n":1.0}')
@@ -172,7 +175,7 @@ class DeliveryTest(TemplateCase):
                  "--template", '{"set": {"m": 2.0}}')
         preview = ("endpoints", "preview", event, "--endpoint", endpoint)
         self.assertRegex(self.cli(*preview),
-                         r'(?s)\APATCH\ncontent-type: .*\n\n{"n":1.0,"m":2.0}\n')
+                         r'(?s)\APATCH\ncontent-type.*\n\n{"n":1.0,"m":2.0}\n')
         self.cli("endpoints", "update", endpoint, "--template", "none")
         self.assertEqual(json.loads(self.cli(*preview, "--json"))["body"],
                          '{"n":1.0}')

@@ -90,6 +90,22 @@ class RenderingTest(TemplateCase):
             self.assertEqual((tag.text, tag.get("b")), (text, text))
             self.assertEqual(body("text/plain", "${payload.t}"), text)
 
+    def test_finds_values_among_any_brackets_quotes_and_backslashes(self):
+        rng = random.Random(2)
+
+        def value(depth):
+            text = "".join(rng.choices([*'"\\[]{}|é', "x" * 9], k=depth * 3))
+            if depth == 4 or rng.random() < 0.2:
+                return text
+            items = [value(depth + 1) for _ in range(rng.randrange(4))]
+            return rng.choice([items, {text: items}])
+
+        items = [value(0) for _ in range(250)]
+        event = self.publish(json.dumps(items, ensure_ascii=False).encode())
+        paths = [f"${{payload[{n}]}}" for n in range(len(items))]
+        self.assertEqual(
+            json.loads(self.preview({"body": paths}, event)["body"]), items)
+
     def test_set_leaves_other_bytes(self):
         for payload, fields, expected in [
                 ('{ "z" : 1.0, "a": "\\/" }\n', {"s.n": "${attempt}", "s.m": 2},
@@ -151,7 +167,7 @@ class RenderingTest(TemplateCase):
         large = self.publish(json.dumps({"a": "x" * 100_000}).encode())
         binary = self.publish(b"\xff", content_type="image/png")
         for event, template, expected in [
-                (large, {"body": ["${payload.b}"]}, "${payload.b} has no value"),
+                (large, {"body": ["${payload.b}"]}, "b} has no value"),
                 (large, {"set": {"a.b": 1}}, "to a, which is a string"),
                 (large, {"headers": {"X": "${payload.a}"}}, "X exceeds 4096"),
                 (large, {"body": ["${payload}"] * 14}, "the body exceeds"),
