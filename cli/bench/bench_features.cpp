@@ -93,19 +93,23 @@ void add_scheduled(CLI::App& bench, action& chosen) {
   run_with(*command, chosen, options, bench_scheduled);
 }
 
+void add_overhead_options(CLI::App& command, auto& own) {
+  add_count(command, "--events", own.events, 10'000'000, "Events per round");
+  add_count(command, "--rounds", own.rounds, 99,
+            "Pairs of runs; the median ratio is reported");
+  add_percent(command, "--max-overhead", own.most_overhead, 1000,
+              "Fail above this much more CPU time");
+}
+
 void add_tracing(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
       "tracing", "Measure what OpenTelemetry tracing costs in CPU time");
   auto options = std::make_shared<given<tracing_options>>();
   auto& own = options->own;
   own.events = 50'000;
-  add_count(*command, "--events", own.events, 10'000'000, "Events per round");
-  add_count(*command, "--rounds", own.rounds, 99,
-            "Pairs of runs; the median ratio is reported");
+  add_overhead_options(*command, own);
   add_percent(*command, "--sample", own.sample, 100,
               "Share of events to trace");
-  add_percent(*command, "--max-overhead", own.most_overhead, 1000,
-              "Fail above this much more CPU time");
   add_bench_options(*command, options->all);
   command->footer(
       "Publishes over HTTP and delivers, with tracing off and on in turns.\n"
@@ -116,6 +120,21 @@ void add_tracing(CLI::App& bench, action& chosen) {
   run_with(*command, chosen, options, bench_tracing);
 }
 
+void add_templates(CLI::App& bench, action& chosen) {
+  auto* command = bench.add_subcommand(
+      "templates", "Measure what a request template costs in CPU time");
+  auto options = std::make_shared<given<templates_options>>();
+  add_overhead_options(*command, options->own);
+  add_bench_options(*command, options->all);
+  command->footer(
+      "Delivers backlogs in turns without and with a template of two headers\n"
+      "and five payload values, and compares the node's CPU time.\n\n"
+      "EXAMPLES\n"
+      "  postrider bench templates\n"
+      "  postrider bench templates --rounds 3");
+  run_with(*command, chosen, options, bench_templates);
+}
+
 } // namespace
 
 void add_bench_features(CLI::App& bench, action& chosen) {
@@ -124,6 +143,7 @@ void add_bench_features(CLI::App& bench, action& chosen) {
   add_batches(bench, chosen);
   add_scheduled(bench, chosen);
   add_tracing(bench, chosen);
+  add_templates(bench, chosen);
 }
 
 } // namespace postrider::app

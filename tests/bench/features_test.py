@@ -36,6 +36,12 @@ class FeatureBenchmarksTest(BenchTest):
                         *SMALL),
             {"nothing scheduled": 200, "beside scheduled deliveries": 200})
 
+    def test_templates(self):
+        self.assertEqual(
+            self.counts("templates", "--events", "200", "--rounds", "1",
+                        "--endpoints", "8", "--max-overhead", "1000"),
+            {"no template": 200, "template": 200})
+
     def test_tracing(self):
         self.assertEqual(
             self.counts("tracing", "--events", "200", "--rounds", "1",

@@ -54,4 +54,14 @@ struct tracing_options : ingest_options {
 /// Compares the CPU time of ingest and delivery with and without tracing.
 bench_report bench_tracing(bench_stage& stage, const tracing_options& options);
 
+struct templates_options {
+  std::uint64_t events = 50'000;
+  std::size_t rounds = 9;
+  double most_overhead = 15; ///< percent
+};
+
+/// Compares the node's CPU time for a backlog with and without a template.
+bench_report bench_templates(bench_stage& stage,
+                             const templates_options& options);
+
 } // namespace postrider::app

@@ -1,11 +1,10 @@
 #include "bench/load/measured_work.hpp"
-#include "bench/load/scenarios/features/features.hpp"
+#include "bench/load/scenarios/features/overhead.hpp"
 #include "bench/load/scenarios/ingest_phase.hpp"
 #include "net/sink.hpp"
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <atomic>
 
 namespace postrider::app {
@@ -22,34 +21,6 @@ std::vector<std::string> tracing_variables(std::uint16_t port, double percent) {
           fmt::format("OTEL_TRACES_SAMPLER_ARG={}", percent / 100),
           // So that exporting happens within the measurement.
           "OTEL_BSP_SCHEDULE_DELAY=250"};
-}
-
-double total_cpu(const bench_phase& of) {
-  double seconds = 0;
-  for (const auto& part : of.used.parts)
-    if (part.name == "node" || part.name == "postgresql")
-      seconds += part.cpu;
-  return of.each(seconds);
-}
-
-double node_cpu(const bench_phase& of) {
-  return of.each(of.used.parts.at(0).cpu);
-}
-
-struct tracing_round {
-  bench_phase off;
-  bench_phase on;
-
-  double percent(double (*cost)(const bench_phase&)) const {
-    return 100 * cost(on) / std::max(cost(off), 1e-9);
-  }
-};
-
-tracing_round median_by(std::vector<tracing_round> rounds,
-                        double (*cost)(const bench_phase&)) {
-  std::ranges::sort(rounds, {},
-                    [cost](const auto& one) { return one.percent(cost); });
-  return rounds.at(rounds.size() / 2);
 }
 
 } // namespace
@@ -85,24 +56,7 @@ bench_report bench_tracing(bench_stage& stage, const tracing_options& options) {
     phase.facts.emplace_back("exported_bytes", exported.exchange(0));
     return phase;
   };
-  std::vector<tracing_round> rounds(options.rounds);
-  bool traced = false; // off, on, on, off: a drift favours neither
-  for (auto& round : rounds) {
-    (traced ? round.on : round.off) = measure(traced);
-    traced = !traced;
-    (traced ? round.on : round.off) = measure(traced);
-  }
-  const auto median = median_by(rounds, total_cpu);
-  report.phases = {median.off, median.on};
-  const auto most = 100 + options.most_overhead;
-  const auto compare = [&](const char* whose, auto cost, bool required) {
-    const auto percent = median_by(rounds, cost).percent(cost);
-    report.verdicts.push_back(
-        {fmt::format("{} CPU <= {:g} % of tracing off", whose, most),
-         median.on.name, percent, percent <= most, required});
-  };
-  compare("node and PostgreSQL", total_cpu, true);
-  compare("node", node_cpu, false);
+  compare_cpu(options.rounds, {options.most_overhead}, measure, report);
   const auto stored = stage.receiver().totals().unique;
   if (stored != sent)
     report.faults.push_back(
