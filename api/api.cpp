@@ -9,6 +9,7 @@
 #include "api/routes.hpp"
 #include "api/sources/incoming.hpp"
 #include "api/sources/webhook_directory.hpp"
+#include "api/svix/app_directory.hpp"
 #include "api/ui/pages.hpp"
 #include "core/crypto/signature.hpp"
 #include "sources/webhook/rejection_log.hpp"
@@ -112,6 +113,7 @@ live_api::live_api(api_options options, ports engine)
     : state_{std::make_shared<state>()} {
   service base;
   base.keys = std::make_shared<key_directory>();
+  base.apps = std::make_shared<svix::app_directory>();
   base.strangers = std::make_shared<stranger_watch>();
   base.room = std::make_shared<waiting_room>(engine);
   base.webhooks = std::make_shared<webhook_directory>(engine.query);

@@ -1,5 +1,6 @@
 #include "api/api_client.hpp"
 
+#include "core/retry/outcome.hpp"
 #include "core/version.hpp"
 
 #include <fmt/format.h>
@@ -39,6 +40,15 @@ url parse_base(const std::string& text) {
   return base;
 }
 
+std::chrono::milliseconds retry_after_in(const attempt_result& result) {
+  const auto value = find_header(result.headers, "retry-after");
+  if (!value)
+    return {};
+  const auto now = std::chrono::floor<std::chrono::seconds>(
+      std::chrono::system_clock::now());
+  return parse_retry_after(*value, now).value_or(std::chrono::seconds{0});
+}
+
 } // namespace
 
 api_client::api_client(const std::string& base, std::string token,
@@ -68,7 +78,8 @@ void api_client::send(std::string_view method, const std::string& path,
   client_.send(std::move(request),
                [done = std::move(done)](const attempt_result& result) {
                  done({result.status.value_or(0), result.body_excerpt,
-                       std::string{to_string(result.error)}, result.detail});
+                       std::string{to_string(result.error)}, result.detail,
+                       retry_after_in(result)});
                });
 }
 

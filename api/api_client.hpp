@@ -15,6 +15,7 @@ struct api_answer {
   std::string body;
   std::string fault;
   std::string detail = {}; ///< more about `fault`, if known
+  std::chrono::milliseconds retry_after{0};
 };
 
 /// How to verify an HTTPS node.

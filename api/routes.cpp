@@ -5,6 +5,7 @@
 #include "api/common/repeats.hpp"
 #include "api/portal/allowlist.hpp"
 #include "api/receive_body.hpp"
+#include "api/svix/app_directory.hpp"
 #include "api/svix/routes.hpp"
 #include "api/svix/unsupported.hpp"
 
@@ -22,22 +23,43 @@ resource publish_routes, batch_routes, event_routes, event_type_routes,
     node_routes, key_routes, audit_routes, config_routes, tenant_routes,
     source_routes, webhook_routes, filter_routes, preview_routes,
     session_routes, portal_link_routes, overview_routes, search_routes,
-    health_history_routes, attempt_request_routes, profile_routes;
+    health_history_routes, attempt_request_routes, profile_routes,
+    import_routes;
 
 namespace {
 
 // Publishing comes first, since routes are matched in order, and Svix last.
-constexpr resource* resources[] = {
-    publish_routes,         batch_routes,    event_routes,
-    event_type_routes,      endpoint_routes, secret_routes,
-    health_routes,          stats_routes,    sample_routes,
-    delivery_routes,        attempt_routes,  dead_letter_routes,
-    operation_routes,       node_routes,     key_routes,
-    audit_routes,           config_routes,   tenant_routes,
-    source_routes,          webhook_routes,  filter_routes,
-    preview_routes,         session_routes,  portal_link_routes,
-    overview_routes,        search_routes,   health_history_routes,
-    attempt_request_routes, profile_routes,  svix::routes};
+constexpr resource* resources[] = {publish_routes,
+                                   batch_routes,
+                                   event_routes,
+                                   event_type_routes,
+                                   endpoint_routes,
+                                   secret_routes,
+                                   health_routes,
+                                   stats_routes,
+                                   sample_routes,
+                                   delivery_routes,
+                                   attempt_routes,
+                                   dead_letter_routes,
+                                   operation_routes,
+                                   node_routes,
+                                   key_routes,
+                                   audit_routes,
+                                   config_routes,
+                                   tenant_routes,
+                                   source_routes,
+                                   webhook_routes,
+                                   filter_routes,
+                                   preview_routes,
+                                   session_routes,
+                                   portal_link_routes,
+                                   overview_routes,
+                                   search_routes,
+                                   health_history_routes,
+                                   attempt_request_routes,
+                                   profile_routes,
+                                   import_routes,
+                                   svix::routes};
 
 bool is_native(std::string_view path) {
   return !path.starts_with("/api/");
@@ -108,9 +130,11 @@ void enter(call_ptr request) {
     convert_to_utf8(request->request.body);
   if (auto refused = refuse_misplaced_option(*request))
     return answer(*request, *std::move(refused));
-  const auto* chosen = request->chosen;
-  return request->who.tenant ? enter_as_tenant(std::move(request))
-                             : chosen->handle(std::move(request));
+  svix::resolve_app(std::move(request), [](call_ptr resolved) {
+    const auto* chosen = resolved->chosen;
+    return resolved->who.tenant ? enter_as_tenant(std::move(resolved))
+                                : chosen->handle(std::move(resolved));
+  });
 }
 
 std::optional<problem> refuse_caller(const access& who, const route& wanted) {

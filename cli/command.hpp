@@ -26,6 +26,7 @@ void add_bench(CLI::App& root, action& chosen);
 void add_config(CLI::App& root, action& chosen);
 void add_check_config(CLI::App& root, action& chosen);
 void add_endpoints(CLI::App& root, action& chosen);
+void add_import(CLI::App& root, action& chosen);
 void add_events(CLI::App& root, action& chosen);
 void add_deliveries(CLI::App& root, action& chosen);
 void add_attempts(CLI::App& root, action& chosen);

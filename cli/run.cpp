@@ -52,6 +52,7 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_config(root, chosen);
   add_check_config(root, chosen);
   add_endpoints(root, chosen);
+  add_import(root, chosen);
   add_event_types(root, chosen);
   add_events(root, chosen);
   add_deliveries(root, chosen);

@@ -23,6 +23,9 @@ class rejection_log;
 
 namespace postrider::api {
 
+namespace svix {
+class app_directory;
+}
 class key_directory;
 class stranger_watch;
 class waiting_room;
@@ -38,6 +41,7 @@ struct service {
   std::shared_ptr<waiting_room> room; ///< for outcomes
   std::shared_ptr<webhook_directory> webhooks;
   std::shared_ptr<webhook::rejection_log> rejections;
+  std::shared_ptr<svix::app_directory> apps;
 };
 
 struct route;

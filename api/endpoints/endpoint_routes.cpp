@@ -7,6 +7,7 @@
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/endpoint_body.hpp"
+#include "api/endpoints/endpoint_checks.hpp"
 #include "api/endpoints/endpoint_query.hpp"
 #include "api/endpoints/endpoint_schemas.hpp"
 #include "api/endpoints/health_body.hpp"
@@ -43,16 +44,8 @@ void post_endpoint(call_ptr request) {
   if (auto* fault = std::get_if<json_fault>(&text))
     return answer(*request, malformed_json(*fault));
   faults found;
-  auto draft =
-      read_endpoint(std::get<json_value>(text), request->on->options.guard,
-                    found, request->on->options.policies);
-  refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
-                request->on->options.header_prefix, "/headers", found);
-  refuse_signature_under(request->on->options.header_prefix, draft.fields,
-                         found);
-  if (has_masks(draft.fields))
-    found.add("", "masked",
-              "contains a masked placeholder; provide the actual value");
+  auto draft = read_new_endpoint(std::get<json_value>(text),
+                                 request->on->options, found);
   if (!found.empty())
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, draft.tenant))
@@ -136,18 +129,11 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   if (patch.fields.target)
     result.fields.target = merged_target(row->target, patch);
   apply_profile_change(result.fields, *row, policies, found);
-  if (redirected || result.fields.target)
-    check_destination(patch.fields.url.value_or(row->url),
-                      result.fields.target.value_or(row->target),
-                      patch.fields.auth.value_or(row->auth), found);
   if (!patch.batch.empty())
     result.fields.batch = read_batch_limits(
         {json_kind::object, patch.batch},
         parse_batch(row->batch).value_or(batch_limits{}), found);
-  check_batching(result.fields.batch.value_or(row->batch),
-                 patch.fields.url.value_or(row->url),
-                 result.fields.format.value_or(row->format), found);
-  check_request_shape(result.fields, *row, found);
+  check_changed_endpoint(result.fields, *row, found);
   if (!found.empty())
     return invalid_body(found);
   if (masks)

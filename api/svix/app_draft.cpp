@@ -2,6 +2,7 @@
 
 #include "api/svix/views.hpp"
 #include "api/tenants/tenant_lifecycle.hpp"
+#include "core/svix_id.hpp"
 
 namespace postrider::api::svix {
 
@@ -23,10 +24,16 @@ app_draft read_app(object_reader& body, body_use use, std::string_view id,
   out.uid = body.id("uid").value_or(std::string{id});
   body.check_id("uid", out.uid);
   const bool removes_uid = use == body_use::change && body.is_null("uid")
-                           && !is_generated_app_id(id);
+                           && !is_generated_app_id(id)
+                           && !is_svix_id("app_", id);
   if (!id.empty() && (out.uid != id || removes_uid))
     body.fail("uid", "immutable",
               "is the application's id and cannot be changed");
+  // An imported application is shown with its id from Svix.
+  const auto* shown = body.present("id");
+  if (!id.empty() && shown && shown->kind == json_kind::string
+      && is_svix_id("app_", unescape(*shown).value_or("")))
+    return out;
   if (!id.empty())
     body.require_unchanged("id", id);
   else if (body.id("id").value_or(out.uid) != out.uid)

@@ -62,11 +62,15 @@ void answer_attempts(call& to, store::catalog& db, const attempt_query& query) {
     std::ranges::transform(found.rows, ids.begin(), &store::attempt_row::event);
     events = store::list_events(db, ids);
   }
+  std::vector<uuid> endpoints(found.rows.size());
+  std::ranges::transform(found.rows, endpoints.begin(),
+                         &store::attempt_row::endpoint);
+  const auto svix_ids = store::svix_endpoint_ids(db, endpoints);
   answer_rows(to, query.page, found.rows, found.next,
               [&](json_writer& out, const store::attempt_row& row) {
                 const auto event =
                     std::ranges::find(events, row.event, &store::event_row::id);
-                show_attempt(out, row, query.view,
+                show_attempt(out, row, svix_ids, query.view,
                              event == events.end() ? nullptr : &*event);
               });
 }
@@ -118,9 +122,9 @@ void get_attempt(call_ptr request) {
   const view_options view{true, query.flag("expanded_statuses", true)};
   if (query.refused())
     return;
-  with_attempt(std::move(request), [=](call& of, auto&, const auto& row) {
+  with_attempt(std::move(request), [=](call& of, auto& db, const auto& row) {
     json_writer out;
-    show_attempt(out, row, view);
+    show_attempt(out, row, store::svix_endpoint_ids(db, {row.endpoint}), view);
     answer_json(of, 200, std::move(out));
   });
 }

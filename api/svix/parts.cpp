@@ -1,7 +1,9 @@
 #include "api/svix/parts.hpp"
 
 #include "core/public_id.hpp"
+#include "core/svix_id.hpp"
 #include "store/catalog/foreign.hpp"
+#include "store/catalog/imports/svix_ids.hpp"
 
 namespace postrider::api::svix {
 
@@ -10,6 +12,8 @@ endpoint_named(const call& request, store::catalog& db, std::string_view name) {
   const std::string app{request.parameter};
   const auto id = parse_endpoint_id(name);
   auto row = id ? store::find_endpoint(db, *id) : std::nullopt;
+  if (is_svix_id("ep_", name))
+    row = store::find_imported_endpoint(db, app, std::string{name});
   if (row && row->tenant == app)
     return row;
   return store::find_endpoint_by_uid(db, app, std::string{name});

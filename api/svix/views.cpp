@@ -9,6 +9,7 @@
 #include "core/event_key.hpp"
 #include "core/json/json_text.hpp"
 #include "core/public_id.hpp"
+#include "core/svix_id.hpp"
 
 #include <cmath>
 
@@ -53,7 +54,9 @@ void write_delivery_fields(json_writer& out, const store::delivery_row& row,
 
 void write_endpoint_fields(json_writer& out, const store::endpoint_row& row) {
   out.note_owner(row.tenant);
-  out.key("id").string(endpoint_public_id(row.id));
+  out.key("id").string(is_svix_id("ep_", row.import_key)
+                           ? row.import_key
+                           : endpoint_public_id(row.id));
   write_text(out, "uid", row.uid);
   out.key("url").string(row.url);
   out.key("description").string(row.description);
@@ -105,8 +108,10 @@ void write_message_fields(json_writer& out, const store::event_row& row,
 void show_app(json_writer& out, const store::tenant_row& row) {
   out.note_owner(row.id);
   out.begin_object();
-  out.key("id").string(row.id);
-  write_text(out, "uid", is_generated_app_id(row.id) ? "" : row.id);
+  out.key("id").string(row.svix_id.empty() ? row.id : row.svix_id);
+  write_text(out, "uid",
+             is_generated_app_id(row.id) || row.id == row.svix_id ? ""
+                                                                  : row.id);
   out.key("name").string(row.name);
   write_rate(out, row.limits.rate);
   out.key("metadata").raw(row.metadata);
@@ -143,11 +148,15 @@ void show_attempted_message(json_writer& out,
 }
 
 void show_attempt(json_writer& out, const store::attempt_row& row,
+                  const std::map<uuid, std::string>& svix_ids,
                   view_options options, const store::event_row* message) {
   out.note_owner(row.tenant);
   out.begin_object();
   out.key("id").string(attempt_public_id(row.delivery, row.number));
-  out.key("endpointId").string(endpoint_public_id(row.endpoint));
+  const auto imported = svix_ids.find(row.endpoint);
+  out.key("endpointId")
+      .string(imported != svix_ids.end() ? imported->second
+                                         : endpoint_public_id(row.endpoint));
   out.key("msgId").string(event_public_id(row.event));
   out.key("url").string(origin_of(row.url));
   out.key("response").string(options.with_content ? row.response : "");

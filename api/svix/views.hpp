@@ -5,6 +5,7 @@
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/events/events.hpp"
 #include "store/catalog/history.hpp"
+#include "store/catalog/imports/svix_ids.hpp"
 #include "store/catalog/tenants/tenants.hpp"
 
 #include <optional>
@@ -25,6 +26,7 @@ struct view_options {
   bool expanded_statuses = true;
 };
 void show_attempt(json_writer& out, const store::attempt_row& row,
+                  const std::map<uuid, std::string>& svix_ids,
                   view_options options,
                   const store::event_row* message = nullptr);
 /// An endpoint or a message, with the state of one of its deliveries.

@@ -2,6 +2,7 @@
 
 #include "api/auth/key_directory.hpp"
 #include "api/sources/webhook_directory.hpp"
+#include "api/svix/app_directory.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/catalog/tenants/tenants.hpp"
 
@@ -26,6 +27,7 @@ std::optional<problem> prepare_tenant_id(const call& request,
 
 void forget_tenant(const call& request, const std::string& id) {
   request.on->keys->forget();
+  request.on->apps->clear();
   request.on->webhooks->invalidate();
   request.on->engine.ingest->forget_tenant(id);
   request.on->engine.changed();

@@ -185,19 +185,19 @@ void for_each_row(std::string_view body,
   throw unexpected_response(200, body);
 }
 
-std::string read_token(const std::string& file) {
+std::string read_token(const std::string& file, std::string_view option) {
   const auto content =
       config::read_secret_file(file, config::process_environment());
   std::string token;
   if (!content.fault.empty())
-    throw failure{exit_usage, fmt::format("--token-file {}", content.fault)};
+    throw failure{exit_usage, fmt::format("{} {}", option, content.fault)};
   if (const auto wrong = config::read_line(content.text, token))
-    throw failure{exit_usage, fmt::format("--token-file: {} {}", file, *wrong)};
+    throw failure{exit_usage, fmt::format("{}: {} {}", option, file, *wrong)};
   if (std::ranges::any_of(token, [](char c) { return c <= ' ' || c > '~'; }))
     throw failure{exit_usage,
-                  fmt::format("--token-file: {} must contain only the key, "
+                  fmt::format("{}: {} must contain only the key, "
                               "without spaces or non-ASCII characters",
-                              file)};
+                              option, file)};
   return token;
 }
 

@@ -67,7 +67,8 @@ void for_each_row(std::string_view body,
                   const std::function<void(std::string_view row)>& take);
 
 /// The key in a file of one line; `failure` when it can't be read.
-std::string read_token(const std::string& file);
+std::string read_token(const std::string& file,
+                       std::string_view option = "--token-file");
 
 /// `?name=value&…`, percent-encoded; what is empty is left out.
 class query_text {

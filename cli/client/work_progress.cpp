@@ -27,8 +27,13 @@ work_progress::work_progress(const client_options& options, std::string what,
       next_{begun_ + (bar_ ? 200ms : 10'000ms)} {}
 
 work_progress::~work_progress() {
+  clear();
+}
+
+void work_progress::clear() {
   if (drawn_ && bar_)
     std::fputs("\r\x1b[K", stderr);
+  drawn_ = false;
 }
 
 void work_progress::advance_to(std::uint64_t done) {

@@ -22,6 +22,8 @@ public:
   work_progress& operator=(const work_progress&) = delete;
 
   void advance_to(std::uint64_t done);
+  /// Removes the bar until its next update, to make room for other output.
+  void clear();
 
 private:
   using clock = std::chrono::steady_clock;

@@ -24,6 +24,8 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
         from postrider.subscription s where s.endpoint = e.id) as types,
        e.headers, e.version, e.auth, e.certificate, e.managed, e.health_rules,
        coalesce(e.metadata, '{}') as metadata, e.profile_fields,
+       (select i.key from postrider.imported_endpoint i
+        where i.endpoint = e.id) as import_key,
        postrider.epoch_ms(e.created_at) as created_at,
        postrider.epoch_ms(e.updated_at) as updated_at,
        h.state, h.cause, h.origin, h.note, h.rung, h.paused, h.pause_note,
@@ -157,6 +159,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.auth = parse_members(row["auth"].c_str());
   out.certificate = text_of(row["certificate"]);
   out.metadata = text_of(row["metadata"]);
+  out.import_key = text_of(row["import_key"]);
   out.managed = row["managed"].as<bool>();
   out.health_rules = text_of(row["health_rules"]);
   out.profile_fields = text_of(row["profile_fields"]);

@@ -29,6 +29,7 @@ struct endpoint_row : endpoint_values {
   bool managed = false;        ///< by a configuration file
   std::string health_rules = {}; ///< see health_rules.hpp; may be empty
   std::string profile_fields = {}; ///< as in `endpoint_fields`
+  std::string import_key = {};     ///< what it was imported as; may be empty
 };
 
 /// Of a new endpoint.

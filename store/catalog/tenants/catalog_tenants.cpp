@@ -17,7 +17,9 @@ constexpr const char* select_tenant =
     "select id, name, postrider.epoch_ms(created_at), "
     "max_in_flight, rate, version, ingest_rate, daily_bytes, "
     "postrider.epoch_ms(updated_at), "
-    "coalesce(metadata, '{}'), managed from postrider.tenant ";
+    "coalesce(metadata, '{}'), managed, "
+    "(select a.id from postrider.imported_application a "
+    "where a.tenant = tenant.id) as svix_id from postrider.tenant ";
 
 // Nodes read API keys, sources and limits again within 5 s.
 constexpr const char* note_cached_sql = R"(
@@ -62,6 +64,7 @@ tenant_row read_tenant(const pqxx::row& row) {
   out.updated_at = time_of(row[8]);
   out.metadata = text_of(row[9]);
   out.managed = row[10].as<bool>();
+  out.svix_id = text_of(row["svix_id"]);
   return out;
 }
 
@@ -169,22 +172,28 @@ bool put_tenant(catalog& db, const std::string& id, const std::string& name,
   });
 }
 
+bool add_tenant(catalog& db, transaction& work, const std::string& id,
+                const std::string& name, const tenant_limits& limits,
+                const std::string& metadata) {
+  require_id_support(work, id);
+  if (work.exec_params("insert into postrider.tenant "
+                       "(id, name, max_in_flight, rate, ingest_rate, "
+                       "daily_bytes, metadata) values ($1, $2, $3::int4, "
+                       "$4::float8, $5::float8, $6::int8, $7::jsonb) "
+                       "on conflict (id) do nothing",
+                       id, name, limits.max_in_flight, limits.rate,
+                       limits.ingest_rate, limits.daily_bytes, metadata)
+          .affected_rows()
+      == 0)
+    return false;
+  note_tenant(work, db.state().by, {}, find_tenant(work, id));
+  return true;
+}
+
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits, const std::string& metadata) {
   return db.state().link.run([&](transaction& work) {
-    require_id_support(work, id);
-    if (work.exec_params("insert into postrider.tenant "
-                         "(id, name, max_in_flight, rate, ingest_rate, "
-                         "daily_bytes, metadata) values ($1, $2, $3::int4, "
-                         "$4::float8, $5::float8, $6::int8, $7::jsonb) "
-                         "on conflict (id) do nothing",
-                         id, name, limits.max_in_flight, limits.rate,
-                         limits.ingest_rate, limits.daily_bytes, metadata)
-            .affected_rows()
-        == 0)
-      return false;
-    note_tenant(work, db.state().by, {}, find_tenant(work, id));
-    return true;
+    return add_tenant(db, work, id, name, limits, metadata);
   });
 }
 

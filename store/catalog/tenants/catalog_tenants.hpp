@@ -14,6 +14,9 @@ std::optional<tenant_row> find_tenant(transaction& work, const std::string& id,
 bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
                 std::optional<std::int64_t> expected = {});
+bool add_tenant(catalog& db, transaction& work, const std::string& id,
+                const std::string& name = "", const tenant_limits& limits = {},
+                const std::string& metadata = "{}");
 /// Never deletes endpoints.
 removal delete_tenant(catalog& db, transaction& work, const std::string& id);
 

@@ -32,6 +32,7 @@ struct tenant_row {
   time_ms updated_at = {};
   std::string metadata = "{}"; ///< a JSON object, for Svix clients
   bool managed = false;        ///< by a configuration file
+  std::string svix_id = {};    ///< if it was imported from Svix
 };
 
 /// A change of a tenant: what is absent stays, and 0 is the configuration's.

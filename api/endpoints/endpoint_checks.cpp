@@ -1,0 +1,34 @@
+#include "api/endpoints/endpoint_checks.hpp"
+
+#include "api/common/header_body.hpp"
+#include "api/endpoints/access_body.hpp"
+#include "api/endpoints/batch_body.hpp"
+#include "api/endpoints/broker_fields.hpp"
+#include "api/endpoints/template_body.hpp"
+
+namespace postrider::api {
+
+endpoint_draft read_new_endpoint(const json_value& body,
+                                 const api_options& options, faults& found) {
+  auto draft = read_endpoint(body, options.guard, found, options.policies);
+  refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
+                options.header_prefix, "/headers", found);
+  refuse_signature_under(options.header_prefix, draft.fields, found);
+  if (has_masks(draft.fields))
+    found.add("", "masked",
+              "contains a masked placeholder; provide the actual value");
+  return draft;
+}
+
+void check_changed_endpoint(const endpoint_fields& change,
+                            const store::endpoint_row& row, faults& found) {
+  const auto url = change.url.value_or(row.url);
+  if (change.url || change.target || change.auth)
+    check_destination(url, change.target.value_or(row.target),
+                      change.auth.value_or(row.auth), found);
+  check_batching(change.batch.value_or(row.batch), url,
+                 change.format.value_or(row.format), found);
+  check_request_shape(change, row, found);
+}
+
+} // namespace postrider::api

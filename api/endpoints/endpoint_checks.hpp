@@ -1,0 +1,16 @@
+#pragma once
+
+#include "api/api.hpp"
+#include "api/endpoints/endpoint_body.hpp"
+
+namespace postrider::api {
+
+/// `read_endpoint`, with every check that depends on this node's options.
+endpoint_draft read_new_endpoint(const json_value& body,
+                                 const api_options& options, faults& found);
+
+/// Checks that the changed fields fit those that `row` keeps.
+void check_changed_endpoint(const endpoint_fields& change,
+                            const store::endpoint_row& row, faults& found);
+
+} // namespace postrider::api

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "core/text/row_reader.hpp"
+
+#include <stdexcept>
+
+namespace postrider::app {
+
+enum class cell_type : std::uint8_t {
+  free_text,
+  text,
+  text_or_json,
+  id,
+  number,
+  flag,
+  list,
+  object,
+  headers,
+  state,         ///< a state's name, or whether the endpoint is enabled
+  disabled_flag, ///< becomes a state too
+};
+
+/// Never quotes the value, which may be a secret.
+struct bad_cell : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// The JSON for a value as exports spell it. The server validates the result.
+std::string cell_json(const row_field& field, cell_type type);
+
+} // namespace postrider::app

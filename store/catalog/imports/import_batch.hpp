@@ -1,0 +1,45 @@
+#pragma once
+
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/imports/imports.hpp"
+#include "store/error.hpp"
+
+#include <map>
+
+namespace postrider::store {
+
+/// What the items of one transaction share.
+struct import_batch {
+  catalog& db;
+  transaction& work;
+  import_mode mode;
+  int endpoint_quota = 0; ///< 0: none
+  /// The items' tenants that exist, which are locked, with the number of their
+  /// endpoints once it has been needed.
+  std::map<std::string, std::optional<int>> tenants = {};
+
+  /// Sets the outcome for something that exists. True if it is to be written.
+  bool overwrites(import_result& result) const {
+    if (result.differences.empty())
+      return false;
+    result.outcome = mode.update ? "updated" : "differs";
+    return mode.update;
+  }
+};
+
+/// Rejects the current item.
+[[noreturn]] inline void reject_import(const std::string& cause) {
+  throw error{error::kind::conflict, cause};
+}
+
+/// Layout and the order of members do not matter.
+bool same_json(std::string_view a, std::string_view b);
+
+void import_one(import_batch& batch, const endpoint_import& wanted,
+                import_result& result);
+void import_one(import_batch& batch, const application_import& wanted,
+                import_result& result);
+void import_one(import_batch& batch, const event_type_import& wanted,
+                import_result& result);
+
+} // namespace postrider::store

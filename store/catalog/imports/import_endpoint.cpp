@@ -1,0 +1,283 @@
+#include "core/crypto/base64.hpp"
+#include "core/endpoint_field_table.hpp"
+#include "core/http/header_names.hpp"
+#include "core/public_id.hpp"
+#include "core/svix_id.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/declared/endpoint_difference.hpp"
+#include "store/catalog/endpoints/catalog_endpoints.hpp"
+#include "store/catalog/endpoints/catalog_secrets.hpp"
+#include "store/catalog/endpoints/endpoint_ordering.hpp"
+#include "store/catalog/imports/import_batch.hpp"
+#include "store/catalog/older_node.hpp"
+#include "store/catalog/tenants/catalog_tenants.hpp"
+
+#include <fmt/format.h>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr std::chrono::hours imported_secret_grace{24};
+
+// By its key, its uid, or its URL if it was imported without an id.
+constexpr const char* match_import_sql = R"(
+select public_id, tenant from postrider.endpoint where id = coalesce(
+  (select endpoint from postrider.imported_endpoint
+   where tenant = $1 and key = $2),
+  (select id from postrider.endpoint
+   where tenant = $1 and uid = $3 and deleted_at is null),
+  (select endpoint from postrider.imported_endpoint
+   where tenant = $1 and key = $4)))";
+
+constexpr const char* link_import_sql = R"(
+insert into postrider.imported_endpoint (tenant, key, endpoint)
+select tenant, $2, id from postrider.endpoint where public_id = $1::uuid
+on conflict (key, tenant) do update set endpoint = excluded.endpoint)";
+
+constexpr const char* count_endpoints_sql = R"(
+select count(*) from postrider.endpoint
+where tenant = $1 and deleted_at is null)";
+
+constexpr const char* count_group_sql = R"(
+select count(*) from postrider.endpoint
+where tenant = $1 and order_group = $2 and deleted_at is null)";
+
+class endpoint_importer {
+public:
+  endpoint_importer(import_batch& batch, const endpoint_import& wanted,
+                    import_result& result)
+      : batch_{batch},
+        work_{batch.work},
+        wanted_{wanted},
+        result_{result},
+        url_key_{"url " + encode_hex(sha256(wanted.fields.url.value_or("")))},
+        key_{wanted.id.empty() ? url_key_ : wanted.id} {}
+
+  void run() {
+    result_.tenant = wanted_.tenant;
+    if (!batch_.tenants.contains(wanted_.tenant)) {
+      result_.tenant_created = add_tenant(batch_.db, work_, wanted_.tenant);
+      if (result_.tenant_created)
+        return create();
+    }
+    const auto match = work_.exec_params(match_import_sql, wanted_.tenant, key_,
+                                         wanted_.uid, url_key_);
+    // A deleted tenant's endpoints are renamed when its id is used again.
+    const bool known = !match.empty() && text_of(match[0][1]) == wanted_.tenant;
+    if (!known)
+      return create();
+    if (const auto row = find_endpoint(work_, id_of(match[0][0])))
+      return compare_with(*row);
+    result_.differences.emplace_back("it was deleted in Postrider");
+    if (batch_.overwrites(result_))
+      create();
+  }
+
+private:
+  void use_limit(import_limit limit) {
+    if (limit.free <= 0)
+      reject_import(limit.detail);
+    result_.limits.push_back(std::move(limit));
+  }
+
+  void use_quota() {
+    const int most = batch_.endpoint_quota;
+    if (most == 0)
+      return;
+    int used = 0;
+    if (!result_.tenant_created) {
+      auto& count = batch_.tenants[wanted_.tenant];
+      if (!count)
+        count = work_.exec_params1(count_endpoints_sql, wanted_.tenant)[0]
+                    .as<int>();
+      used = count.value_or(0);
+    }
+    use_limit({"tenant " + wanted_.tenant, most - used,
+               fmt::format("{} (limits.tenant_endpoints)",
+                           quota_reached{most, "endpoints"}.what())});
+  }
+
+  void use_group(const endpoint_fields& fields) {
+    const auto group = fields.order_group.value_or("");
+    if (group.empty())
+      return;
+    const auto used =
+        work_.exec_params1(count_group_sql, wanted_.tenant, group);
+    use_limit({fmt::format("group {} {}", wanted_.tenant, group),
+               max_group_members - used[0].as<int>(),
+               fmt::format("order_group: `{}` already has {} endpoints", group,
+                           max_group_members)});
+  }
+
+  /// Returns the stored values of the hidden headers, and reports the rest.
+  std::vector<header> hidden_headers_in(const std::vector<header>& stored) {
+    std::vector<header> out;
+    for (const auto& name : wanted_.hidden_headers) {
+      const auto found = std::ranges::find_if(stored, [&](const header& one) {
+        return same_header_name(one.name, name);
+      });
+      if (found != stored.end())
+        out.push_back(*found);
+      else
+        result_.omitted.push_back(
+            fmt::format("header {}: its value is hidden, so set it", name));
+    }
+    return out;
+  }
+
+  void link(const uuid& id) {
+    if (is_svix_id("ep_", key_))
+      require_feature(work_, "svix_ids", "an id from Svix");
+    work_.exec_params0(link_import_sql, to_string(id), key_);
+  }
+
+  void operate(const uuid& id, health_action action, const char* audit_action,
+               const std::string& why = "") {
+    const auto key = work_.exec_params1(
+        "select id from postrider.endpoint where public_id = $1::uuid",
+        to_string(id));
+    operate_endpoint(work_, key[0].as<std::int64_t>(), id, action, why);
+    note(work_, batch_.db.state().by, audit_action, endpoint_public_id(id),
+         wanted_.tenant, {});
+  }
+
+  void create() {
+    use_quota();
+    use_group(wanted_.fields);
+    const auto secret = wanted_.secret
+                            ? wanted_.secret
+                            : signing_key::from_bytes(random_bytes(32));
+    const auto row =
+        create_endpoint(batch_.db, work_, wanted_.tenant, wanted_.uid,
+                        wanted_.fields, {secret.value()},
+                        wanted_.state == "disabled" ? first_state::disabled
+                                                    : first_state::enabled);
+    if (!row)
+      reject_import("tenant: was deleted during the import");
+    link(row->id);
+    hidden_headers_in(row->headers);
+    result_.outcome = "created";
+    result_.secret_generated = !wanted_.secret;
+    result_.held = wanted_.hold || !result_.omitted.empty();
+    if (result_.held || wanted_.state == "paused")
+      operate(row->id, health_action::pause, "endpoint.paused",
+              result_.held ? "a setting could not be imported" : "");
+  }
+
+  /// The stated fields that differ.
+  endpoint_fields changed_fields(const endpoint_row& row,
+                                 const stored_secrets& secrets) {
+    auto stated = wanted_.stated;
+    for (auto& kept : hidden_headers_in(secrets.headers))
+      if (stated.headers && !find_header(*stated.headers, kept.name))
+        stated.headers->push_back(std::move(kept));
+    auto patch = compare_endpoint(row, secrets, stated).patch;
+    if (!stated.certificate)
+      patch.certificate.reset();
+    if (patch.health_policy)
+      patch.health_rules = wanted_.fields.health_rules;
+    if (stated.metadata && !same_json(*stated.metadata, row.metadata))
+      patch.metadata = stated.metadata;
+    if (stated.uid != row.uid)
+      patch.uid = stated.uid;
+    for_each_endpoint_field(
+        [this](const endpoint_field& field, const auto& value) {
+          differs_if(value.has_value(), field.name);
+        },
+        patch);
+    differs_if(patch.auth.has_value(), "auth");
+    differs_if(patch.certificate.has_value(), "client_certificate");
+    differs_if(patch.metadata.has_value(), "metadata");
+    differs_if(patch.uid.has_value(), "uid");
+    return patch;
+  }
+
+  bool differs_if(bool condition, std::string_view name) {
+    if (condition)
+      result_.differences.emplace_back(name);
+    return condition;
+  }
+
+  bool has_other_state(const health_view& health) const {
+    const auto& state = wanted_.state;
+    return !state.empty()
+           && ((state == "disabled") != (health.state == health_state::disabled)
+               || (state == "paused" && !health.paused));
+  }
+
+  void change_state(const endpoint_row& row) {
+    if (wanted_.state == "paused")
+      operate(row.id, health_action::pause, "endpoint.paused");
+    if (wanted_.state == "disabled")
+      operate(row.id, health_action::disable, "endpoint.disabled");
+    else if (row.health.state == health_state::disabled)
+      operate(row.id, health_action::enable, "endpoint.enabled");
+  }
+
+  void change_fields(const endpoint_row& row, endpoint_fields patch) {
+    if (patch.uid && find_endpoint_by_uid(work_, row.tenant, *patch.uid))
+      reject_import("uid: is used by another endpoint of this tenant");
+    if (const auto errors = wanted_.check_change(row, patch); !errors.empty())
+      reject_import(fmt::format("{}", fmt::join(errors, "; ")));
+    use_group(patch);
+    change_endpoint(batch_.db, work_, row.id, patch, {});
+  }
+
+  void change_secret(const uuid& id, const signing_key& secret) {
+    const auto verdict =
+        rotate_secret(batch_.db, work_, id, secret, imported_secret_grace, {})
+            .what;
+    if (verdict == secret_rotation::verdict::too_many)
+      reject_import("secret: the endpoint has too many unexpired secrets");
+    if (verdict != secret_rotation::verdict::rotated)
+      reject_import("secret: does not fit the endpoint's signature");
+  }
+
+  void compare_with(const endpoint_row& row) {
+    const bool by_url = row.import_key.starts_with("url ");
+    const bool new_key =
+        differs_if(row.import_key != key_ && (by_url || key_ != row.uid), "id");
+    if (new_key && !by_url && !row.import_key.empty()
+        && row.import_key != row.uid)
+      reject_import("uid: belongs to the imported endpoint " + row.import_key);
+    const auto secrets = read_stored_secrets(batch_.db, work_, row);
+    auto patch = changed_fields(row, secrets);
+    const bool new_fields = !result_.differences.empty();
+    const bool new_secret = differs_if(
+        wanted_.secret && wanted_.secret->text() != secrets.signing, "secret");
+    const bool new_state = differs_if(has_other_state(row.health), "state");
+    if (!batch_.overwrites(result_))
+      return;
+    if (row.managed)
+      reject_import("it is managed by a configuration file");
+    if (new_key) {
+      work_.exec_params0("delete from postrider.imported_endpoint "
+                         "where tenant = $1 and key = $2",
+                         row.tenant, row.import_key);
+      link(row.id);
+    }
+    if (new_fields)
+      change_fields(row, std::move(patch));
+    if (new_secret && wanted_.secret)
+      change_secret(row.id, *wanted_.secret);
+    if (new_state)
+      change_state(row);
+  }
+
+  import_batch& batch_;
+  transaction& work_;
+  const endpoint_import& wanted_;
+  import_result& result_;
+  std::string url_key_;
+  std::string key_;
+};
+
+} // namespace
+
+void import_one(import_batch& batch, const endpoint_import& wanted,
+                import_result& result) {
+  endpoint_importer{batch, wanted, result}.run();
+}
+
+} // namespace postrider::store
