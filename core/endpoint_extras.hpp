@@ -27,7 +27,6 @@ struct token_source {
 struct endpoint_extras {
   signature_scheme scheme;
   std::vector<ed25519_key> asymmetric; ///< for `v1a`, newest first
-  std::vector<signing_key> spelled;    ///< for `scheme.other`, newest first
   std::string authorization;           ///< the header's value; may be empty
   std::shared_ptr<const token_source> token;
   std::shared_ptr<const client_identity> identity;

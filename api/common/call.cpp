@@ -12,6 +12,7 @@
 #include "store/catalog/endpoints/order_group_conflict.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/older_node.hpp"
+#include "store/secrets/unsuitable_secret.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -153,6 +154,8 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
           answer(*of, problem{409, "upgrade_in_progress", older.what()});
         } catch (const store::order_group_conflict& cause) {
           answer(*of, problem{409, "order_group_conflict", cause.what()});
+        } catch (const store::unsuitable_secret& cause) {
+          answer(*of, invalid_field("/signature", "bad_secret", cause.what()));
         } catch (const store::broker_change& cause) {
           answer(*of, problem{403, "forbidden", cause.what()});
         } catch (const store::portal_refusal& cause) {

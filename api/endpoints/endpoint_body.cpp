@@ -104,9 +104,7 @@ endpoint_draft read_endpoint(const json_value& value,
                  draft.fields.format.value_or(""), found);
   check_request_shape(draft.fields, {}, found);
   apply_broker_defaults(draft.fields);
-  draft.key = read_secret(body);
-  if (draft.key && draft.key->plain() && !takes_plain_secret(draft.fields))
-    body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  draft.key = read_secret(body, draft.fields);
   return draft;
 }
 

@@ -70,18 +70,6 @@ void check_choice(object_reader& body, const endpoint_field& field,
                 : "must be " + list);
 }
 
-/// Lowercases all but the values of `header=` and `prefix=`, which are sent.
-void lowercase_signature(std::string& text) {
-  std::size_t start = 0;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    const auto word = std::string_view{text}.substr(start, at - start);
-    if (text[at] == ' ')
-      start = at + 1;
-    else if (!word.starts_with("header=") && !word.starts_with("prefix="))
-      text[at] = postrider::ascii_lower(text[at]);
-  }
-}
-
 std::optional<std::string> read_text_field(object_reader& body,
                                            const endpoint_field& field,
                                            const address_guard& guard,
@@ -123,7 +111,7 @@ std::optional<std::string> read_text_field(object_reader& body,
     if (ascii_lower(choice) == *text)
       text = choice;
   if (field.kind == text_kind::signature)
-    lowercase_signature(*text);
+    text = canonical_signature(*text);
   const auto errors_before = found.count();
   const auto check = [&](std::string_view code, const auto& parsed) {
     if (const auto* error = std::get_if<std::string>(&parsed))

@@ -10,6 +10,18 @@ namespace {
 constexpr std::size_t secret_size = 32;
 constexpr int longest_grace = 30 * 24 * 3600;
 
+std::optional<signing_key> read_any_secret(object_reader& body) {
+  const auto text = body.token("secret", 256);
+  if (!text)
+    return std::nullopt;
+  auto key = signing_key::parse(*text);
+  if (!key)
+    key = signing_key::from_plain(*text);
+  if (!key)
+    body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  return key;
+}
+
 /// A fresh key of the scheme that is named, or the caller's.
 std::optional<store::any_signing_key> read_fresh(object_reader& body) {
   const auto scheme = body.keyword("scheme").value_or("v1");
@@ -19,7 +31,7 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
   if (!body.present("secret"))
     return pair ? store::any_signing_key{ed25519_key::make()} : make_secret();
   if (!pair)
-    return read_secret(body);
+    return read_any_secret(body);
   const auto text = body.token("secret");
   if (!text)
     return std::nullopt;
@@ -35,21 +47,25 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
 } // namespace
 
 std::optional<signing_key> read_secret(object_reader& body) {
-  const auto text = body.token("secret", 256);
-  if (!text)
-    return std::nullopt;
-  auto key = signing_key::parse(*text);
-  if (!key)
-    key = signing_key::from_plain(*text);
-  if (!key)
-    body.fail("secret", "bad_secret", std::string{only_v1_secret});
-  return key;
+  auto key = read_any_secret(body);
+  if (!key || !key->needs_feature())
+    return key;
+  body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  return std::nullopt;
 }
 
-bool takes_plain_secret(const endpoint_fields& of) {
+std::optional<signing_key> read_secret(object_reader& body,
+                                       const endpoint_fields& of) {
+  const auto key = read_any_secret(body);
+  if (!key)
+    return std::nullopt;
   const auto read = parse_signature_scheme(of.signature.value_or("v1"));
   const auto* scheme = std::get_if<signature_scheme>(&read);
-  return scheme && scheme->takes_plain_secret();
+  const auto adopted = scheme ? scheme->adopt(*key) : *key;
+  if (const auto* usable = std::get_if<signing_key>(&adopted))
+    return *usable;
+  body.fail("secret", "bad_secret", std::get<std::string>(adopted));
+  return std::nullopt;
 }
 
 problem locked_secret() {

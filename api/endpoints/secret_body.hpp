@@ -2,7 +2,7 @@
 
 #include "api/common/call.hpp"
 #include "api/common/object_reader.hpp"
-#include "core/crypto/signature.hpp"
+#include "core/crypto/signature_scheme.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 
@@ -13,16 +13,12 @@
 
 namespace postrider::api {
 
-/// What is wrong with a secret that an endpoint can't sign with.
-inline constexpr std::string_view only_v1_secret =
-    "must be whsec_ followed by 24 to 64 base64-encoded bytes or, if signature "
-    "uses a custom header, any text of 16 to 256 visible characters";
-
 /// The member `secret`; nothing when it is absent, or wrong and noted.
 std::optional<signing_key> read_secret(object_reader& body);
 
-/// Whether a new endpoint has a use for a secret that is a text of its own.
-bool takes_plain_secret(const endpoint_fields& of);
+/// The same for a new endpoint, whose `signature` may allow more forms.
+std::optional<signing_key> read_secret(object_reader& body,
+                                       const endpoint_fields& of);
 
 /// A secret that nobody has had before, of 32 bytes.
 signing_key make_secret();

@@ -18,10 +18,6 @@ problem too_many_secrets() {
           "to expire, or expire them all with grace_seconds 0"};
 }
 
-problem no_text_secret() {
-  return invalid_field("/secret", "bad_secret", std::string{only_v1_secret});
-}
-
 problem no_pair() {
   return not_found("the endpoint does not use v1a signatures: set its "
                    "signature to \"v1 v1a\"");
@@ -45,10 +41,9 @@ shown(const store::any_signing_key& key) {
   return {"secret", std::get<signing_key>(key).text()};
 }
 
-void answer_rotated(call& to, const store::secret_rotation& done,
-                    const store::any_signing_key& fresh) {
+void answer_rotated(call& to, const store::secret_rotation& done) {
   json_writer out;
-  const auto [name, text] = shown(fresh);
+  const auto [name, text] = shown(done.stored);
   out.begin_object();
   out.key(name).string(text);
   out.key("secrets").begin_array();
@@ -131,12 +126,13 @@ void rotate_secret(call_ptr request) {
               case verdict::too_many:
                 return answer(of, too_many_secrets());
               case verdict::no_room_for_text:
-                return answer(of, no_text_secret());
+                return answer(
+                    of, invalid_field("/secret", "bad_secret", done.refusal));
               case verdict::rotated:
                 break;
               }
               of.on->engine.changed();
-              answer_rotated(of, done, to.fresh);
+              answer_rotated(of, done);
             });
 }
 
@@ -198,7 +194,8 @@ std::vector<route> secret_routes() {
            .may_be_empty = true,
            .answer = &rotated_secret,
            .versioned = true,
-           .refusals = {{409, "too_many_secrets"}}}},
+           .refusals = {{409, "too_many_secrets"},
+                        {409, "upgrade_in_progress"}}}},
   };
 }
 

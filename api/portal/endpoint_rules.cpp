@@ -1,6 +1,7 @@
 #include "api/portal/endpoint_rules.hpp"
 
 #include "core/batch_limits.hpp"
+#include "core/crypto/signature_scheme.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
@@ -46,6 +47,20 @@ bool same_setting(const endpoint_field& field, const T& wanted,
   return wanted == stored;
 }
 
+/// A signature's headers take the place of the template's.
+void check_signature_headers(const std::string& signature,
+                             const endpoint_values& stored, faults& found) {
+  const auto read = parse_signature_scheme(signature);
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  if (!scheme || signature == stored.signature)
+    return;
+  for (const auto& field : templates::headers_of(stored.request_template))
+    if (scheme->writes(field.name))
+      found.add("/signature", "not_allowed",
+                "cannot replace the template's header " + field.name
+                    + " with a portal link");
+}
+
 void check_closed_fields(const endpoint_fields& wanted,
                          const endpoint_values& stored, faults& found) {
   if (wanted.url && kind_of_url(*wanted.url) != target_kind::http)
@@ -58,6 +73,8 @@ void check_closed_fields(const endpoint_fields& wanted,
       add_closed_field(field.name, found);
   };
   for_each_endpoint_field(check, wanted, stored);
+  if (wanted.signature)
+    check_signature_headers(*wanted.signature, stored, found);
 }
 
 bool same_origin(std::string_view first, std::string_view second) {

@@ -70,10 +70,13 @@ store::webhook_source_definition read_webhook_source(object_reader& body,
   write_webhook_settings(stored.begin_object(), settings);
   out.settings = stored.end_object().take();
   out.secret = body.token("secret", max_secret_size);
-  if (out.secret)
+  if (out.secret) {
     if (const auto error = webhook::secret_error(settings.from, *out.secret);
         !error.empty())
       body.fail("secret", "bad_secret", std::string{error});
+    else if (const auto why = settings.scheme.key_error(*out.secret))
+      body.fail("secret", "bad_secret", *why);
+  }
   if (const auto grace = body.whole_seconds("grace_seconds", max_grace_seconds))
     out.grace = std::chrono::seconds{*grace};
   return out;

@@ -6,6 +6,7 @@
 #include "core/http/url.hpp"
 #include "core/names.hpp"
 #include "core/text_encoding.hpp"
+#include "sources/webhook/described_signature.hpp"
 #include "sources/webhook/header_values.hpp"
 
 #include <fmt/format.h>
@@ -43,7 +44,17 @@ std::string_view provider_name(provider from) {
   return webhook::provider_names.at(static_cast<std::size_t>(from));
 }
 
+bool signs_url(const webhook::settings& source) {
+  return source.from == provider::twilio
+         || std::ranges::any_of(source.scheme.headers, [](const auto& how) {
+              return how.content.has(signature_field::url);
+            });
+}
+
 bool signs_timestamp(const webhook::settings& source) {
+  for (const auto& how : source.scheme.headers)
+    if (how.content.has(how.time_field))
+      return true;
   return source.from == provider::hmac ? !source.timestamp_header.empty()
                                        : source.from != provider::github
                                              && source.from != provider::shopify
@@ -56,7 +67,8 @@ bool authenticates(const webhook::settings& source, const std::string& name) {
   return lower.find("signature") != lower.npos
          || lower.find("hmac") != lower.npos || lower == "x-gitlab-token"
          || lower == "authorization"
-         || same_header_name(name, source.signature_header);
+         || same_header_name(name, source.signature_header)
+         || source.scheme.signs_in(name);
 }
 
 void read_forward_headers(object_reader& body, faults& found,
@@ -123,7 +135,22 @@ std::string_view signed_content_error(const webhook::settings& source) {
   return {};
 }
 
+void read_source_scheme(object_reader& body, webhook::settings& out) {
+  for (const auto* name : {"algorithm", "signature_header", "signature_prefix",
+                           "timestamp_header", "signed_content"})
+    if (body.present(name))
+      body.fail(name, "ambiguous", "cannot be combined with signature");
+  out.signature = canonical_signature(out.signature);
+  auto read = webhook::parse_incoming_scheme(out.signature);
+  if (auto* scheme = std::get_if<signature_scheme>(&read))
+    out.scheme = std::move(*scheme);
+  else
+    body.fail("signature", "bad_signature", std::get<std::string>(read));
+}
+
 void complete_hmac(object_reader& body, webhook::settings& out) {
+  if (!out.signature.empty())
+    return read_source_scheme(body, out);
   if (out.signature_header.empty())
     out.signature_header = "X-Signature";
   if (out.signed_content.empty())
@@ -163,7 +190,7 @@ std::vector<member> webhook_setting_members() {
       {"algorithm", choice(webhook::digest_names),
        "For `hmac`: the hash function; by default `sha256`."}};
   for (const auto& setting : webhook::text_settings)
-    out.push_back({std::string{setting.name}, text_up_to(255),
+    out.push_back({std::string{setting.name}, text_up_to(setting.max_size),
                    setting.only_for.empty()
                        ? fmt::format("{}.", setting.help)
                        : fmt::format("{}. For `{}` only.", setting.help,
@@ -186,7 +213,9 @@ webhook::settings read_webhook_settings(object_reader& body, faults& found) {
   };
   for (const auto& setting : webhook::text_settings) {
     restrict_to(setting.name, setting.only_for);
-    out.*setting.value = body.token(setting.name).value_or("");
+    out.*setting.value =
+        body.token(setting.name, static_cast<std::size_t>(setting.max_size))
+            .value_or("");
   }
   restrict_to("algorithm", "hmac");
   out.algorithm =
@@ -211,7 +240,11 @@ webhook::settings read_webhook_settings(object_reader& body, faults& found) {
       && (!is_event_type(out.type_prefix) || out.type_prefix.size() > 100))
     body.fail("type_prefix", "bad_type",
               std::string{event_type_rule} + ", at most 100 bytes");
-  if (!out.public_url.empty())
+  if (!out.public_url.empty() && !signs_url(out))
+    body.fail(
+        "public_url", "not_for_provider",
+        "applies only to the provider twilio, or to a signature with ${url}");
+  else if (!out.public_url.empty())
     check_public_url(body, out.public_url);
   check_header_settings(body, out);
   read_forward_headers(body, found, out);
@@ -226,7 +259,7 @@ void write_webhook_settings(json_writer& out, const webhook::settings& from) {
     out.key("max_body_bytes").number(from.max_body_bytes);
   if (from.rate > 0)
     out.key("rate").decimal(from.rate);
-  if (from.from == provider::hmac)
+  if (from.from == provider::hmac && from.signature.empty())
     out.key("algorithm")
         .string(
             webhook::digest_names.at(static_cast<std::size_t>(from.algorithm)));

@@ -3,6 +3,7 @@
 #include "cli/listen/forwarder.hpp"
 #include "cli/listen/receiver.hpp"
 #include "cli/listen/registration.hpp"
+#include "cli/listen/scheme_verifier.hpp"
 #include "cli/listen/signing_secret.hpp"
 #include "config/assign.hpp"
 #include "node/process/stop_signals.hpp"
@@ -18,6 +19,7 @@ namespace {
 struct listen_options : client_options {
   std::string address = "127.0.0.1:9000";
   std::string secret_file;
+  std::string signature;
   std::string print = "none";
   std::string forward;
   receiver_rules rules;
@@ -81,7 +83,11 @@ int listen(const listen_options& options) {
   check(options);
   const auto where = place_of(options);
   auto rules = options.rules;
-  if (!options.secret_file.empty())
+  if (!options.signature.empty())
+    rules.verify =
+        scheme_verifier(options.signature,
+                        read_secret_line("--secret-file", options.secret_file));
+  else if (!options.secret_file.empty())
     rules.key = read_signing_key("--secret-file", options.secret_file);
   stop_signals signals;
   display shown{options.json ? "json" : options.print, options.count};
@@ -154,6 +160,10 @@ void add_listen(CLI::App& root, action& chosen) {
                    "Verify signatures with the secret in this file; exit code "
                    "8 if any is invalid")
       ->type_name("FILE");
+  verb->add_option("--signature", given->signature,
+                   "The endpoint's signature scheme, if it is not v1")
+      ->needs("--secret-file")
+      ->type_name("SCHEME");
   verb->add_option("--print", given->print, "What to print for each request")
       ->check(one_of({"headers", "body", "json", "none"}))
       ->type_name("WHAT")

@@ -20,8 +20,11 @@ Number number_of(const std::string& text) {
   return fault == std::errc{} && stop == end ? value : Number{-1};
 }
 
-signature_check check(const std::optional<signing_key>& key,
+signature_check check(const receiver_rules& rules,
                       const net::server_request& request) {
+  if (rules.verify)
+    return rules.verify(request) ? signature_check::good : signature_check::bad;
+  const auto& key = rules.key;
   if (!key)
     return signature_check::unchecked;
   const auto now = std::chrono::time_point_cast<std::chrono::seconds>(
@@ -94,7 +97,7 @@ void receiver::handle(const net::server_request& request,
       number_of<std::int64_t>(text_of(request, prefix_ + "Sequence"));
   here.attempt = number_of<int>(text_of(request, prefix_ + "Attempt"));
   const auto rules = rules_for(here.path);
-  here.signature = check(rules.key, request);
+  here.signature = check(rules, request);
   here.status = rules.status;
   if (here.signature == signature_check::bad)
     here.status = 400;

@@ -33,6 +33,8 @@ struct receiver_rules {
   /// is answered, on any thread. The request lives until then.
   std::function<void(const net::server_request&, std::function<void(int)>)>
       forward = {};
+  /// Checks signatures instead of `key`.
+  std::function<bool(const net::server_request&)> verify = {};
 };
 
 enum class signature_check { good, bad, unchecked };

@@ -1,5 +1,7 @@
 #include "core/crypto/base64.hpp"
 
+#include "core/ascii.hpp"
+
 #include <array>
 #include <cstdint>
 
@@ -81,6 +83,20 @@ std::string encode_hex(std::string_view bytes) {
     text += digits[value & 0x0F];
   }
   return text;
+}
+
+std::optional<std::string> decode_hex(std::string_view text) {
+  if (text.size() % 2 != 0)
+    return std::nullopt;
+  std::string out(text.size() / 2, '\0');
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    const int high = hex_value(text[2 * i]);
+    const int low = hex_value(text[2 * i + 1]);
+    if (high < 0 || low < 0)
+      return std::nullopt;
+    out[i] = static_cast<char>(high * 16 + low);
+  }
+  return out;
 }
 
 } // namespace postrider

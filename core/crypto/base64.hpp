@@ -16,4 +16,7 @@ std::optional<std::string> decode_base64(std::string_view text);
 /// Lower-case hexadecimal.
 std::string encode_hex(std::string_view bytes);
 
+/// In either case.
+std::optional<std::string> decode_hex(std::string_view text);
+
 } // namespace postrider

@@ -114,4 +114,16 @@ std::array<char, 20> hmac_sha1(std::string_view key, std::string_view head,
   return finish<20>(context.get(), head, body);
 }
 
+std::string hmac_with(hmac_digest algorithm, std::string_view key,
+                      std::string_view head, std::string_view body) {
+  const auto bytes = [](const auto& mac) {
+    return std::string{mac.data(), mac.size()};
+  };
+  if (algorithm == hmac_digest::sha1)
+    return bytes(hmac_sha1(key, head, body));
+  if (algorithm == hmac_digest::sha512)
+    return bytes(hmac_sha512(key, head, body));
+  return bytes(hmac_sha256(key, head, body));
+}
+
 } // namespace postrider

@@ -2,6 +2,7 @@
 
 #include "core/crypto/base64.hpp"
 #include "core/crypto/hmac.hpp"
+#include "core/http/header_names.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
@@ -42,11 +43,17 @@ std::optional<std::chrono::sys_seconds> parse_timestamp(std::string_view text) {
 
 } // namespace
 
-std::optional<signing_key> signing_key::parse(std::string_view text) {
-  if (!text.starts_with(key_prefix))
+std::optional<std::string> decode_whsec(std::string_view text) {
+  if (!text.starts_with(key_prefix) || text == key_prefix)
     return std::nullopt;
-  auto bytes = decode_base64(text.substr(key_prefix.size()));
-  return bytes ? from_bytes(*bytes) : std::nullopt;
+  return decode_base64(text.substr(key_prefix.size()));
+}
+
+std::optional<signing_key> signing_key::parse(std::string_view text) {
+  auto key = from_bytes(decode_whsec(text).value_or(""));
+  if (key && key->text() != text)
+    key->typed_ = text;
+  return key;
 }
 
 std::optional<signing_key> signing_key::from_bytes(std::string_view bytes) {
@@ -58,25 +65,33 @@ std::optional<signing_key> signing_key::from_bytes(std::string_view bytes) {
 }
 
 std::optional<signing_key> signing_key::from_plain(std::string_view text) {
-  if (text.size() < least_plain || text.size() > longest_plain
-      || text.starts_with("whs")
-      || !std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; }))
+  const auto is_control = [](unsigned char c) { return c < ' ' || c == 0x7f; };
+  if (text.empty() || text.size() > longest_plain || text == masked_value
+      || text.starts_with("whsk_") || text.starts_with("whpk_")
+      || std::ranges::any_of(text, is_control))
     return std::nullopt;
   signing_key key;
-  key.bytes_ = text;
+  key.typed_ = text;
+  key.bytes_ = decode_whsec(text).value_or(key.typed_);
   key.plain_ = true;
   return key;
 }
 
 std::string signing_key::text() const {
-  return plain_ ? bytes_ : std::string{key_prefix} + encode_base64(bytes_);
+  return plain_ ? typed_ : std::string{key_prefix} + encode_base64(bytes_);
 }
 
-signing_key signing_key::spelled() const {
+signing_key signing_key::as_typed() const {
   auto out = *this;
-  out.bytes_ = text();
-  out.plain_ = true;
+  out.plain_ = !typed_.empty();
   return out;
+}
+
+bool signing_key::needs_feature() const {
+  const auto is_visible = [](char c) { return c > ' ' && c <= '~'; };
+  return plain_
+         && (typed_.size() < least_plain || typed_.starts_with("whs")
+             || !std::ranges::all_of(typed_, is_visible));
 }
 
 std::string signing_key::sign(std::string_view id,

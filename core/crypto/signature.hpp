@@ -20,8 +20,9 @@ public:
   /// From raw bytes of the right length.
   static std::optional<signing_key> from_bytes(std::string_view bytes);
 
-  /// A secret that is a text of its own, as other senders share it: 16 to 256
-  /// visible characters that don't begin as a key of Standard Webhooks does.
+  /// A secret that is a text of its own, as other senders share it: one line
+  /// of up to 256 bytes that is neither the mask nor an Ed25519 key. `v1` still
+  /// decodes it if it is `whsec_` and base64.
   static std::optional<signing_key> from_plain(std::string_view text);
 
   /// The raw bytes. Never log them.
@@ -29,8 +30,12 @@ public:
   /// `whsec_` and padded base64, or the text that it was made of.
   std::string text() const;
   bool plain() const noexcept { return plain_; }
-  /// The key of receivers that take the text as it stands.
-  signing_key spelled() const;
+  /// The same key, whose `text` lacks the padding if the parsed text did.
+  signing_key as_typed() const;
+  /// The argument of `from_plain` or `from_bytes` that restores it.
+  std::string_view stored() const noexcept { return plain_ ? typed_ : bytes_; }
+  /// Whether nodes without the feature `signatures` cannot load it.
+  bool needs_feature() const;
 
   /// `v1,` and the padded base64 of HMAC-SHA256 over `id.timestamp.body`.
   /// Thread-safe.
@@ -45,9 +50,13 @@ public:
 
 private:
   std::string bytes_;
+  std::string typed_;
   bool plain_ = false;
   std::chrono::sys_seconds expires_at_ = std::chrono::sys_seconds::max();
 };
+
+/// The bytes of `whsec_` and base64, of any length but 0.
+std::optional<std::string> decode_whsec(std::string_view text);
 
 /// The value of `webhook-signature`: one entry for each key that is live at
 /// `timestamp`, newest first, joined by single spaces (SIG-04, SIG-05).

@@ -1,170 +1,207 @@
 #include "core/crypto/signature_scheme.hpp"
 
-#include "core/crypto/base64.hpp"
-#include "core/crypto/hmac.hpp"
+#include "core/ascii.hpp"
+#include "core/crypto/signature_options.hpp"
 #include "core/http/header.hpp"
 #include "core/http/header_names.hpp"
 
 #include <algorithm>
-#include <set>
+#include <utility>
 
 namespace postrider {
 
 namespace {
 
-constexpr std::size_t longest_prefix = 64;
-constexpr std::string_view shop_header = "shopware-shop-signature";
+struct signature_preset {
+  std::string_view name;
+  std::string_view words;
+};
 
-/// What stands behind `name=`, if the word begins so.
-std::optional<std::string_view> value_of(std::string_view word,
-                                         std::string_view name) {
-  if (!word.starts_with(name))
+constexpr auto signature_presets = std::to_array<signature_preset>({
+    {"github", "header=X-Hub-Signature-256 value=sha256=${signature}"},
+    {"shop", "header=shopware-shop-signature"},
+    {"shopify", "header=X-Shopify-Hmac-Sha256 base64"},
+    {"slack", "header=X-Slack-Signature signed=v0:${timestamp}:${body} "
+              "value=v0=${signature} "
+              "timestamp_header=X-Slack-Request-Timestamp"},
+    {"stripe", "header=Stripe-Signature signed=${timestamp}.${body} "
+               "value=t=${timestamp},v1=${signature} separator=,"},
+    {svix_preset, "header=svix-signature base64 key=standard "
+                  "signed=${event_id}.${timestamp}.${body} "
+                  "value=v1,${signature} separator=' ' "
+                  "timestamp_header=svix-timestamp id_header=svix-id"},
+});
+
+/// What nodes without the feature `signatures` read, for one header.
+constexpr auto original_signature_words = std::to_array<std::string_view>(
+    {"v1", "v1a", "shop", "header=", "sha256", "sha512", "hex", "base64",
+     "prefix=", "stamp="});
+
+std::string scheme_choices() {
+  std::string out = "v1, v1a";
+  for (const auto& preset : signature_presets)
+    out.append(", ").append(preset.name);
+  return out + " or header=NAME";
+}
+
+struct described_header {
+  std::string_view preset;
+  signature_options options;
+};
+
+std::optional<std::string> read_word(const signature_word& word,
+                                     signature_scheme& into,
+                                     std::vector<described_header>& headers) {
+  if (word.name == "v1" || word.name == "v1a") {
+    if (std::exchange(word.name == "v1" ? into.v1 : into.v1a, true))
+      return "specifies " + std::string{word.name} + " twice";
     return std::nullopt;
-  return word.substr(name.size());
-}
-
-std::optional<std::string> name_header(std::string_view name,
-                                       signature_scheme& into) {
-  if (into.other)
-    return "can have only one header= or shop";
-  if (auto why = refuse_header({std::string{name}, ""}))
-    return why;
-  into.other.emplace().name = name;
-  return std::nullopt;
-}
-
-/// A word that says more about the header; false when it is none.
-bool read_detail(std::string_view word, header_signature& into) {
-  using enum header_signature::stamp;
-  if (word == "sha512")
-    into.sha512 = true;
-  else if (word == "base64")
-    into.base64 = true;
-  else if (word == "stamp=s")
-    into.form = seconds;
-  else if (word == "stamp=ms")
-    into.form = milliseconds;
-  else if (const auto prefix = value_of(word, "prefix="))
-    into.prefix = *prefix;
-  else
-    return word == "sha256" || word == "hex";
-  return true;
-}
-
-/// What excludes each other, by a common name.
-std::string_view kind_of(std::string_view word) {
-  if (word == "sha256" || word == "sha512")
-    return "digest";
-  if (word == "hex" || word == "base64")
-    return "encoding";
-  return word.substr(0, word.find('='));
-}
-
-std::optional<std::string> read_word(std::string_view word,
-                                     signature_scheme& into) {
-  if (word == "v1")
-    into.v1 = true;
-  else if (word == "v1a")
-    into.v1a = true;
-  else if (word == "svix")
-    into.svix = true;
-  else if (word == "shop")
-    return name_header(shop_header, into);
-  else if (const auto name = value_of(word, "header="))
-    return name_header(*name, into);
-  else if (!into.other)
-    return "has an unexpected option `" + std::string{word}
-           + "`: use v1, v1a, shop or header=NAME, optionally followed by "
-             "sha512, base64, prefix=TEXT, stamp=s or stamp=ms";
-  else if (!read_detail(word, *into.other))
-    return "has an unexpected option `" + std::string{word}
-           + "`: header=NAME may be followed by sha256, sha512, hex, base64, "
-             "prefix=TEXT, stamp=s and stamp=ms";
-  return std::nullopt;
-}
-
-std::string digest_of(const header_signature& how, std::string_view key,
-                      std::string_view head, std::string_view body) {
-  const auto spelled = [&](std::string_view digest) {
-    return how.base64 ? encode_base64(digest) : encode_hex(digest);
-  };
-  if (how.sha512) {
-    const auto digest = hmac_sha512(key, head, body);
-    return spelled({digest.data(), digest.size()});
   }
-  const auto digest = hmac_sha256(key, head, body);
-  return spelled({digest.data(), digest.size()});
+  if (const auto* preset = std::ranges::find(signature_presets, word.name,
+                                             &signature_preset::name);
+      preset != signature_presets.end()) {
+    headers.push_back({preset->name, signature_options{preset->words}});
+    return std::nullopt;
+  }
+  if (word.name == "header=")
+    headers.push_back({{}, signature_options{}});
+  // Like v1, svix is fixed: with v1a it carries Ed25519 signatures.
+  if (headers.empty() || headers.back().preset == svix_preset)
+    return "has an unexpected option `" + std::string{word.name}
+           + std::string{word.value} + "`: use " + scheme_choices()
+           + ". Options follow their header; v1, v1a and svix have none";
+  return headers.back().options.add(word);
+}
+
+/// Signatures may share a header for the same form of time or id.
+std::optional<std::string> find_header_conflict(const signature_scheme& of) {
+  using use = std::pair<std::string_view, signature_field>;
+  std::vector<use> seen;
+  for (const auto& how : of.headers)
+    for (const auto& [name, field] : {use{how.name, signature_field::signature},
+                                      use{how.timestamp_header, how.time_field},
+                                      use{how.id_header, how.id_field}}) {
+      for (const auto& other : seen)
+        if (same_header_name(name, other.first)
+            && (field != other.second || field == signature_field::signature))
+          return "uses the header " + std::string{name} + " twice";
+      if (!name.empty())
+        seen.emplace_back(name, field);
+    }
+  return std::nullopt;
+}
+
+bool has_header_as(const signature_scheme& scheme,
+                   std::string header_signature::*role, std::string_view name) {
+  return std::ranges::any_of(scheme.headers, [&](const auto& how) {
+    return same_header_name(name, how.*role);
+  });
 }
 
 } // namespace
 
 std::variant<signature_scheme, std::string>
 parse_signature_scheme(std::string_view text) {
-  signature_scheme out;
-  std::set<std::string_view> seen;
   if (!std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; }))
-    return "must be visible ASCII and spaces";
-  while (true) {
-    const auto begin = text.find_first_not_of(' ');
-    if (begin == std::string_view::npos)
-      break;
-    const auto end = std::min(text.find(' ', begin), text.size());
-    const auto word = text.substr(begin, end - begin);
-    text.remove_prefix(end);
-    if (!seen.insert(kind_of(word)).second)
-      return "specifies " + std::string{kind_of(word)} + " twice";
-    if (auto why = read_word(word, out))
+    return "must be visible ASCII and spaces; in signed=, write a line feed as "
+           "a backslash and n";
+  signature_scheme out;
+  std::vector<described_header> headers;
+  for (const auto& word : split_signature_words(text)) {
+    if (auto why = read_word(word, out, headers))
       return *std::move(why);
+    const bool is_quoted = word.value.begin() != word.name.end();
+    out.needs_feature |=
+        is_quoted || headers.size() > 1
+        || std::ranges::count(original_signature_words, word.name) == 0;
   }
-  if (!out.v1 && !out.v1a && !out.svix && !out.other)
-    return "must include v1, v1a, shop or header=NAME";
-  if (out.svix && out.names_header_under("svix-"))
-    return "cannot have both svix and a header= under svix-";
-  if (out.other && out.other->prefix.size() > longest_prefix)
-    return "has a prefix= of more than 64 bytes";
-  if (out.other && !out.other->prefix.empty()
-      && out.other->form != header_signature::stamp::none)
-    return "can have prefix= or stamp=, not both";
+  if (!out.v1 && !out.v1a && headers.empty())
+    return "must include " + scheme_choices();
+  if (headers.size() > signature_scheme::max_headers)
+    return "can have at most 4 signatures besides v1 and v1a";
+  for (auto& [preset, options] : headers) {
+    auto built = std::move(options).build();
+    if (auto* why = std::get_if<std::string>(&built))
+      return std::move(*why);
+    out.headers.push_back(std::get<header_signature>(std::move(built)));
+    out.headers.back().preset = preset;
+  }
+  if (auto why = find_header_conflict(out))
+    return *std::move(why);
   return out;
+}
+
+std::string canonical_signature(std::string_view text) {
+  std::string out{text};
+  const auto lowercase = [&](std::string_view part) {
+    auto* place = out.data() + (part.data() - text.data());
+    std::ranges::transform(part, place, [](char c) { return ascii_lower(c); });
+    return std::string_view{place, part.size()};
+  };
+  for (const auto& word : split_signature_words(text))
+    if (const auto name = lowercase(word.name);
+        name == "stamp=" || name == "key=" || name == "rotation=")
+      lowercase(word.value);
+  return out;
+}
+
+header_signature standard_webhooks_signature() {
+  auto out = std::get<signature_scheme>(parse_signature_scheme(svix_preset))
+                 .headers.front();
+  out.name = "webhook-signature";
+  out.timestamp_header = "webhook-timestamp";
+  out.id_header = "webhook-id";
+  return out;
+}
+
+bool signature_scheme::takes_plain_secret() const {
+  return std::ranges::any_of(
+      headers, [](const auto& how) { return how.preset != svix_preset; });
+}
+
+std::optional<std::string>
+signature_scheme::key_error(std::string_view secret) const {
+  for (const auto& how : headers)
+    if (!how.key_of(secret))
+      return how.key == key_encoding::hex
+                 ? "must be hexadecimal, because signature has key=hex"
+                 : "must be base64, because signature has key=base64";
+  return std::nullopt;
+}
+
+std::variant<signing_key, std::string>
+signature_scheme::adopt(const signing_key& secret) const {
+  // Svix allows longer keys than Standard Webhooks.
+  const bool suits_svix =
+      !headers.empty() && decode_whsec(secret.text()).value_or("").size() > 64;
+  if (secret.plain() && !takes_plain_secret() && !suits_svix)
+    return std::string{only_v1_secret};
+  if (auto why = key_error(secret.text()))
+    return *std::move(why);
+  // The original words add missing base64 padding, which changes a text key.
+  return needs_feature && takes_plain_secret() ? secret.as_typed() : secret;
 }
 
 bool signature_scheme::writes(std::string_view header) const {
   return signs_in(header) || has_id_in(header)
-         || (svix && same_header_name(header, "svix-timestamp"));
+         || has_header_as(*this, &header_signature::timestamp_header, header);
 }
 
 bool signature_scheme::signs_in(std::string_view header) const {
-  return (svix && same_header_name(header, "svix-signature"))
-         || (other && same_header_name(header, other->name));
+  return has_header_as(*this, &header_signature::name, header);
 }
 
 bool signature_scheme::has_id_in(std::string_view header) const {
-  return svix && same_header_name(header, "svix-id");
+  return has_header_as(*this, &header_signature::id_header, header);
 }
 
 bool signature_scheme::names_header_under(std::string_view prefix) const {
-  return other && has_header_prefix(other->name, prefix);
-}
-
-std::string
-header_signature::sign(std::span<const signing_key> keys,
-                       std::chrono::sys_time<std::chrono::milliseconds> now,
-                       std::string_view body) const {
-  const auto today = std::chrono::floor<std::chrono::seconds>(now);
-  if (form == stamp::none) {
-    for (const auto& key : keys)
-      if (key.live(today))
-        return prefix + digest_of(*this, key.bytes(), {}, body);
-    return {};
-  }
-  const auto time =
-      std::to_string(form == stamp::seconds ? today.time_since_epoch().count()
-                                            : now.time_since_epoch().count());
-  std::string out;
-  for (const auto& key : keys)
-    if (key.live(today))
-      out += ",v1=" + digest_of(*this, key.bytes(), time + ".", body);
-  return out.empty() ? out : "t=" + time + out;
+  return std::ranges::any_of(headers, [&](const auto& how) {
+    return how.preset != svix_preset
+           && (has_header_prefix(how.name, prefix)
+               || has_header_prefix(how.timestamp_header, prefix)
+               || has_header_prefix(how.id_header, prefix));
+  });
 }
 
 } // namespace postrider

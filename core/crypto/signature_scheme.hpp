@@ -1,75 +1,63 @@
 #pragma once
 
-#include "core/crypto/signature.hpp"
+#include "core/crypto/header_signature.hpp"
 
-#include <chrono>
-#include <cstdint>
-#include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 namespace postrider {
 
-/// An HMAC in a header of its own, as receivers of other senders verify it.
-struct header_signature {
-  enum class stamp : std::uint8_t {
-    none,         ///< the digest of the body
-    seconds,      ///< `t=…,v1=…` over the time, a dot and the body
-    milliseconds, ///< the same with the time in milliseconds
-  };
-
-  std::string name;
-  std::string prefix; ///< before the digest
-  bool sha512 = false;
-  bool base64 = false; ///< else hexadecimal
-  stamp form = stamp::none;
-
-  /// Its value at `now`. Keys as receivers spell them, newest first: with a
-  /// stamp each that is live signs, else the newest alone, as there is room
-  /// for one. Empty when none is live.
-  std::string sign(std::span<const signing_key> keys,
-                   std::chrono::sys_time<std::chrono::milliseconds> now,
-                   std::string_view body) const;
-};
-
 /// How the requests of an endpoint are signed.
 struct signature_scheme {
+  static constexpr std::size_t max_headers = 4;
+
   bool v1 = false;  ///< Standard Webhooks, HMAC-SHA256
   bool v1a = false; ///< Standard Webhooks, ed25519
-  bool svix = false; ///< the same in `svix-*`, over the event's id
-  std::optional<header_signature> other;
+  std::vector<header_signature> headers;
+  /// Whether nodes without the feature `signatures` would misread its text.
+  bool needs_feature = false;
 
   /// What an endpoint has that names none.
-  bool usual() const { return v1 && !v1a && !svix && !other; }
-  /// Whether it needs the feature `signatures`.
-  bool needs_feature() const { return svix; }
+  bool usual() const { return v1 && !v1a && headers.empty(); }
   /// Whether it signs with the endpoint's shared secrets.
-  bool uses_secret() const { return v1 || other || !v1a; }
+  bool uses_secret() const { return v1 || !v1a || takes_plain_secret(); }
   /// Whether a secret that is not `whsec_…` is of use to its receivers.
-  bool takes_plain_secret() const { return other.has_value(); }
+  bool takes_plain_secret() const;
+  /// Why a header cannot get its key from the secret. Never quotes it.
+  std::optional<std::string> key_error(std::string_view secret) const;
+  /// A new secret as it is to be stored, or why it does not suit the scheme.
+  std::variant<signing_key, std::string> adopt(const signing_key& secret) const;
+
   /// Whether it sets this header, apart from the reserved `webhook-*`.
   bool writes(std::string_view header) const;
   /// Whether this header, apart from `webhook-signature`, holds a signature.
   bool signs_in(std::string_view header) const;
   /// Whether this header, apart from `webhook-id`, holds the signed id.
   bool has_id_in(std::string_view header) const;
-  /// Whether a header that the user named starts with `prefix`.
+  /// Whether one of its headers, apart from Svix's, starts with `prefix`.
   bool names_header_under(std::string_view prefix) const;
 };
 
-/// Reads words such as `v1 v1a` or `v1 header=X-Hub-Signature-256
-/// prefix=sha256=`; says what is wrong and what would be right.
-///
-///     v1, v1a      Standard Webhooks, each in `webhook-signature`
-///     header=NAME  an HMAC of the body in this header; with it
-///       sha256, sha512, hex, base64   (sha256, hex without them)
-///       prefix=TEXT                   before the digest
-///       stamp=s, stamp=ms             `t=…,v1=…`, over the time and the body
-///     svix         `svix-id`, `svix-timestamp` and `svix-signature`
-///     shop         header=shopware-shop-signature
+inline constexpr std::string_view svix_preset = "svix";
+
+/// What is wrong with a secret that an endpoint can't sign with.
+inline constexpr std::string_view only_v1_secret =
+    "must be whsec_ followed by 24 to 64 base64-encoded bytes or, if signature "
+    "uses a custom header, one line of up to 256 bytes that is not a mask or "
+    "an Ed25519 key";
+
+/// Reads words such as `v1 v1a`, `stripe` or `v1 header=X-Hub-Signature sha1
+/// prefix=sha1=`, as docs/signatures.md describes them. The error follows the
+/// field's name.
 std::variant<signature_scheme, std::string>
 parse_signature_scheme(std::string_view text);
+
+/// Lowercases all but the values that are sent or signed.
+std::string canonical_signature(std::string_view text);
+
+/// `v1` as a description, to verify it like any other.
+header_signature standard_webhooks_signature();
 
 } // namespace postrider

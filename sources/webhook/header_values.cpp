@@ -23,20 +23,6 @@ tagged_values(std::string_view list, char separator, std::string_view tag) {
   return out;
 }
 
-std::optional<std::string> decode_hex(std::string_view text) {
-  if (text.size() % 2 != 0)
-    return std::nullopt;
-  std::string out(text.size() / 2, '\0');
-  for (std::size_t i = 0; i < out.size(); ++i) {
-    const int high = hex_value(text[2 * i]);
-    const int low = hex_value(text[2 * i + 1]);
-    if (high < 0 || low < 0)
-      return std::nullopt;
-    out[i] = static_cast<char>(high * 16 + low);
-  }
-  return out;
-}
-
 std::optional<std::chrono::sys_seconds> parse_unix_time(std::string_view text) {
   if (text.empty() || text.size() > 14 || !std::ranges::all_of(text, is_digit))
     return std::nullopt;

@@ -18,9 +18,6 @@ std::string_view take_until(std::string_view& text, char separator);
 std::vector<std::string_view>
 tagged_values(std::string_view list, char separator, std::string_view tag);
 
-/// In either case.
-std::optional<std::string> decode_hex(std::string_view text);
-
 /// Digits only: seconds, or milliseconds if there are more than eleven.
 std::optional<std::chrono::sys_seconds> parse_unix_time(std::string_view text);
 

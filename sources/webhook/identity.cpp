@@ -3,6 +3,7 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "sources/webhook/body_fields.hpp"
+#include "sources/webhook/described_signature.hpp"
 
 #include <algorithm>
 
@@ -86,6 +87,8 @@ identity identify_by_provider(provider from, const request& in,
 identity identify(const settings& source, const request& in) {
   body_fields body{in.body, in.is_form()};
   auto out = identify_by_provider(source.from, in, body);
+  if (const auto found = read_signature(source.scheme, in))
+    out.id = found->values[found->how->id_field];
   const auto configured = [&](std::string& value, const std::string& name,
                               const std::string& field) {
     if (!name.empty())

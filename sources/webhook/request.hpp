@@ -13,6 +13,7 @@ struct request {
   std::string_view target; ///< path and query
   std::span<const header> headers;
   std::string_view body;
+  std::string_view method = "POST";
 
   /// The value of the first header with this name; empty if there is none.
   std::string_view find(std::string_view name) const {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/crypto/signature_scheme.hpp"
+
 #include <array>
 #include <chrono>
 #include <cstdint>
@@ -23,9 +25,8 @@ inline constexpr std::array<std::string_view, 8> provider_names{
     "github", "gitlab", "stripe",   "shopify",
     "slack",  "twilio", "standard", "hmac"};
 
-enum class digest : std::uint8_t { sha256, sha1, sha512 };
-inline constexpr std::array<std::string_view, 3> digest_names{"sha256", "sha1",
-                                                              "sha512"};
+using digest = hmac_digest;
+using postrider::digest_names;
 
 /// A webhook source without its id, tenant and secrets. An empty text or a zero
 /// is not set.
@@ -42,7 +43,7 @@ struct settings {
   std::string id_header = {};
   std::string id_field = {};
 
-  std::string public_url = {}; ///< for `twilio`
+  std::string public_url = {}; ///< if the URL is signed
 
   // For `hmac`.
   digest algorithm = digest::sha256;
@@ -50,6 +51,10 @@ struct settings {
   std::string signature_prefix = {};
   std::string timestamp_header = {};
   std::string signed_content = {}; ///< ends with `{body}`
+
+  // For `hmac`, instead of the above.
+  std::string signature = {};
+  signature_scheme scheme = {}; ///< from `parse_incoming_scheme(signature)`
 };
 
 /// Drives validation, JSON, OpenAPI and CLI options.
@@ -58,8 +63,9 @@ struct text_setting {
   std::string settings::*value;
   std::string_view only_for; ///< a provider's name; empty: all
   std::string_view help;
+  int max_size = 255;
 };
-inline constexpr std::array<text_setting, 10> text_settings{{
+inline constexpr std::array<text_setting, 11> text_settings{{
     {"type_prefix", &settings::type_prefix, "",
      "Put in front of each event type, with a dot"},
     {"type_header", &settings::type_header, "",
@@ -70,8 +76,10 @@ inline constexpr std::array<text_setting, 10> text_settings{{
      "Header with the id to deduplicate on, instead of the provider's"},
     {"id_field", &settings::id_field, "",
      "Form field or JSON path with the id to deduplicate on"},
-    {"public_url", &settings::public_url, "twilio",
-     "URL that Twilio calls, if a proxy changes the host or path"},
+    {"public_url", &settings::public_url, "",
+     "URL that the provider signs, if a proxy changes the host or path"},
+    {"signature", &settings::signature, "hmac",
+     "Scheme as for an endpoint, such as \"header=X-Signature stamp=s\"", 1024},
     {"signature_header", &settings::signature_header, "hmac",
      "Header with the hex or base64 HMAC (default X-Signature)"},
     {"signature_prefix", &settings::signature_prefix, "hmac",

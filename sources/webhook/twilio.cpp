@@ -1,5 +1,6 @@
 #include "sources/webhook/twilio.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "sources/webhook/form.hpp"
 #include "sources/webhook/header_values.hpp"

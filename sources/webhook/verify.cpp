@@ -3,16 +3,27 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/hmac.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/timestamp.hpp"
+#include "sources/webhook/described_signature.hpp"
 #include "sources/webhook/header_values.hpp"
 #include "sources/webhook/twilio.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace postrider::webhook {
 
 namespace {
 
+bool contains_mac(const std::vector<std::string>& macs,
+                  std::string_view expected) {
+  return std::ranges::any_of(macs, [&](const std::string& mac) {
+    return equal_in_constant_time(mac, expected);
+  });
+}
+
 /// A request's claim that one of `macs` is the HMAC of `prefix` and the body.
+/// For the schemes that a `header_signature` cannot describe.
 struct claim {
   std::string_view signature_header;
   std::vector<std::string> macs = {};
@@ -26,61 +37,37 @@ struct claim {
   }
 
   bool is_signed_by(std::string_view key, std::string_view body) const {
-    const auto is_claimed = [this](const auto& expected) {
-      return std::ranges::any_of(macs, [&](const std::string& mac) {
-        return equal_in_constant_time(mac, {expected.data(), expected.size()});
-      });
-    };
-    if (macs.empty())
-      return false;
-    if (algorithm == digest::sha1)
-      return is_claimed(hmac_sha1(key, prefix, body));
-    if (algorithm == digest::sha512)
-      return is_claimed(hmac_sha512(key, prefix, body));
-    return is_claimed(hmac_sha256(key, prefix, body));
+    return !macs.empty()
+           && contains_mac(macs, hmac_with(algorithm, key, prefix, body));
   }
 };
 
-claim github_claim(const request& in) {
-  claim out{in.find("x-hub-signature-256")};
-  for (const auto mac : tagged_values(out.signature_header, ',', "sha256="))
-    out.add(decode_hex(mac));
-  return out;
+/// Not for `twilio` and `hmac`.
+const signature_scheme& provider_scheme(provider from) {
+  const auto parse = [](std::string_view text) {
+    auto out = std::get<signature_scheme>(parse_incoming_scheme(text));
+    for (auto& how : out.headers)
+      how.key = key_encoding::text; // `keys_of` has decoded the secret
+    return out;
+  };
+  static const std::map<provider, signature_scheme> all{
+      {provider::github, parse("github separator=,")},
+      {provider::gitlab, parse("v1")},
+      {provider::stripe, parse("stripe")},
+      {provider::shopify, parse("shopify")},
+      {provider::slack, parse("slack separator=,")},
+      {provider::standard, parse("v1 svix")}};
+  return all.at(from);
 }
 
-claim shopify_claim(const request& in) {
-  claim out{in.find("x-shopify-hmac-sha256")};
-  out.add(decode_base64(out.signature_header));
-  return out;
-}
-
-claim stripe_claim(const request& in) {
-  claim out{in.find("stripe-signature")};
-  for (const auto mac : tagged_values(out.signature_header, ',', "v1="))
-    out.add(decode_hex(mac));
-  const auto times = tagged_values(out.signature_header, ',', "t=");
-  out.timestamp = times.empty() ? "" : times.front();
-  out.prefix.append(*out.timestamp).append(".");
-  return out;
-}
-
-claim slack_claim(const request& in) {
-  claim out{in.find("x-slack-signature")};
-  for (const auto mac : tagged_values(out.signature_header, ',', "v0="))
-    out.add(decode_hex(mac));
-  out.timestamp = in.find("x-slack-request-timestamp");
-  out.prefix.append("v0:").append(*out.timestamp).append(":");
-  return out;
-}
-
-claim standard_claim(const request& in, const std::string& family) {
-  claim out{in.find(family + "signature")};
-  for (const auto mac : tagged_values(out.signature_header, ' ', "v1,"))
-    out.add(decode_base64(mac));
-  out.timestamp = in.find(family + "timestamp");
-  out.prefix.append(in.find(family + "id")).append(".");
-  out.prefix.append(*out.timestamp).append(".");
-  return out;
+std::optional<std::chrono::sys_seconds>
+signed_time(const received_signature& found) {
+  const auto text = found.values[found.how->time_field];
+  if (found.how->time_field != signature_field::sent_at)
+    return parse_unix_time(text);
+  if (const auto time = parse_time(text))
+    return std::chrono::floor<std::chrono::seconds>(*time);
+  return std::nullopt;
 }
 
 /// Fills in the placeholders that come before `{body}`.
@@ -138,15 +125,41 @@ struct verifier {
       return rejection::bad_signature;
     if (!what.timestamp)
       return std::nullopt;
-    const auto sent = parse_unix_time(*what.timestamp);
+    return check_time(parse_unix_time(*what.timestamp));
+  }
+
+  std::optional<rejection>
+  check_time(std::optional<std::chrono::sys_seconds> sent) const {
     if (!sent || std::chrono::abs(now - *sent) > source.tolerance)
       return rejection::stale_timestamp;
     return std::nullopt;
   }
 
-  std::optional<rejection> check_standard() const {
-    const bool is_svix = in.find("webhook-signature").empty();
-    return check(standard_claim(in, is_svix ? "svix-" : "webhook-"));
+  bool is_signed(const received_signature& found) const {
+    const auto& how = *found.how;
+    const auto is_signed_for = [&](std::string_view url) {
+      auto values = found.values;
+      values[signature_field::url] = url;
+      return std::ranges::any_of(keys, [&](const std::string& secret) {
+        const auto key = how.key_of(secret);
+        return key && contains_mac(found.macs, how.mac(*key, values));
+      });
+    };
+    if (!how.content.has(signature_field::url))
+      return is_signed_for({});
+    return std::ranges::any_of(twilio_urls(in, source.public_url),
+                               is_signed_for);
+  }
+
+  std::optional<rejection> check(const signature_scheme& scheme) const {
+    const auto found = read_signature(scheme, in);
+    if (!found)
+      return rejection::missing_signature;
+    if (found->macs.empty() || !is_signed(*found))
+      return rejection::bad_signature;
+    if (!found->how->content.has(found->how->time_field))
+      return std::nullopt;
+    return check_time(signed_time(*found));
   }
 
   /// A hook can have a secret token, a signing token or both.
@@ -158,7 +171,7 @@ struct verifier {
     };
     if (!token.empty() && std::ranges::any_of(keys, is_token))
       return std::nullopt;
-    const auto result = check(standard_claim(in, "webhook-"));
+    const auto result = check(provider_scheme(provider::gitlab));
     return result == rejection::missing_signature && !token.empty()
                ? rejection::bad_signature
                : result;
@@ -188,24 +201,17 @@ std::optional<rejection> verify(const settings& source,
                                 std::chrono::sys_seconds now) {
   const verifier with{source, keys, in, now};
   switch (source.from) {
-  case provider::github:
-    return with.check(github_claim(in));
   case provider::gitlab:
     return with.check_gitlab();
-  case provider::stripe:
-    return with.check(stripe_claim(in));
-  case provider::shopify:
-    return with.check(shopify_claim(in));
-  case provider::slack:
-    return with.check(slack_claim(in));
   case provider::twilio:
     return with.check_twilio();
-  case provider::standard:
-    return with.check_standard();
   case provider::hmac:
-    return with.check(configured_claim(source, in));
+    return source.scheme.headers.empty()
+               ? with.check(configured_claim(source, in))
+               : with.check(source.scheme);
+  default:
+    return with.check(provider_scheme(source.from));
   }
-  return rejection::bad_signature;
 }
 
 } // namespace postrider::webhook

@@ -5,6 +5,7 @@
 #include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
+#include "store/secrets/signature_change.hpp"
 
 #include <algorithm>
 #include <ranges>
@@ -73,6 +74,9 @@ const char* given(const std::optional<std::string>& text) {
 } // namespace
 
 void add_signing_key(const sealing_place& at, const any_signing_key& key) {
+  if (const auto* shared = std::get_if<signing_key>(&key);
+      shared && shared->needs_feature())
+    require_feature(at.work, "signatures", "a secret of this form");
   const auto [kind, bytes] = keep(key);
   add_kept(at, kind, bytes);
 }
@@ -95,14 +99,7 @@ void write_access(const sealing_place& at, const endpoint_fields& to) {
                        given(shown_auth), given(shown_certificate));
   if (!to.signature)
     return;
-  const auto read = parse_signature_scheme(*to.signature);
-  const auto* scheme = std::get_if<signature_scheme>(&read);
-  if (!scheme)
-    throw error{error::kind::conflict,
-                "signature: it " + std::get<std::string>(read)};
-  if (scheme->needs_feature())
-    require_feature(at.work, "signatures", "signature `" + *to.signature + "`");
-  if (scheme->v1a
+  if (check_new_signature(at, *to.signature).v1a
       && at.work.exec_params1(lacks_key_sql, at.endpoint)[0].as<bool>())
     add_signing_key(at, ed25519_key::make());
 }

@@ -139,9 +139,8 @@ bool endpoint_secrets::choose(std::string_view signature) {
     of_->keys.clear();
     had_keys_ = false;
   }
-  if (scheme->other)
-    for (const auto& key : of_->keys)
-      extras_->spelled.push_back(key.spelled());
+  if (!of_->keys.empty() && scheme->key_error(of_->keys.front().text()))
+    return false;
   extras_->scheme = std::move(*scheme);
   return !extras_->scheme.v1a || !extras_->asymmetric.empty();
 }

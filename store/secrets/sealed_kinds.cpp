@@ -19,7 +19,7 @@ kept_key keep(const any_signing_key& key) {
   if (const auto* pair = std::get_if<ed25519_key>(&key))
     return {kinds::v1a, pair->seed()};
   const auto& shared = std::get<signing_key>(key);
-  return {shared.plain() ? kinds::text : kinds::v1, shared.bytes()};
+  return {shared.plain() ? kinds::text : kinds::v1, shared.stored()};
 }
 
 std::optional<any_signing_key> signing_key_of(std::string_view kind,

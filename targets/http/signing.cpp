@@ -18,7 +18,7 @@ std::string standard_signatures(const endpoint& to, std::string_view id,
                                 const message_to_sign& message) {
   const auto& scheme = to.extras->scheme;
   std::string out;
-  if (scheme.v1 || !scheme.v1a)
+  if (scheme.v1)
     out = sign_all(to.keys, id, message.now, message.body);
   if (scheme.v1a)
     for (const auto& key : to.extras->asymmetric)
@@ -26,6 +26,41 @@ std::string standard_signatures(const endpoint& to, std::string_view id,
         out.append(out.empty() ? "" : " ")
             .append(key.sign(id, message.now, message.body));
   return out;
+}
+
+/// As the receiver rebuilds it from the request.
+std::string url_to_sign(const url& target) {
+  return (target.tls ? "https://" : "http://") + target.authority()
+         + target.target;
+}
+
+void add_described(header_lines& out, const endpoint& to,
+                   const header_signature& how,
+                   const message_to_sign& message) {
+  using field = signature_field;
+  const auto time = how.time_text(message.now);
+  signature_values values;
+  values[field::body] = message.body;
+  values[field::delivery_id] = message.delivery_id;
+  values[field::event_id] = message.event_id;
+  values[how.time_field] = time;
+  std::string address;
+  if (to.target && !to.broker) {
+    if (how.content.has(field::url))
+      address = url_to_sign(*to.target);
+    values[field::url] = address;
+    values[field::path] = to.target->target;
+    values[field::method] = to.method;
+  }
+  out.add(how.name, how.preset == svix_preset && to.extras->scheme.v1a
+                        ? standard_signatures(to, message.event_id, message)
+                        : how.sign(to.keys, message.now, values));
+  const auto add_once = [&out](std::string_view name, std::string_view value) {
+    if (!name.empty() && out.find(name).empty())
+      out.add(name, value);
+  };
+  add_once(how.id_header, values[how.id_field]);
+  add_once(how.timestamp_header, time);
 }
 
 } // namespace
@@ -49,14 +84,8 @@ void add_signatures(header_lines& out, const endpoint& to,
   if (scheme.v1 || scheme.v1a)
     if (const auto value = standard_signatures(to, id, message); !value.empty())
       out.add("webhook-signature", value);
-  if (scheme.svix) {
-    out.add("svix-signature", standard_signatures(to, event_id, message));
-    out.add("svix-id", event_id);
-    out.add("svix-", "timestamp", now.time_since_epoch().count());
-  }
-  if (scheme.other)
-    out.add(scheme.other->name,
-            scheme.other->sign(to.extras->spelled, now, body));
+  for (const auto& how : scheme.headers)
+    add_described(out, to, how, message);
 }
 
 } // namespace postrider

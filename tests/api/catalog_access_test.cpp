@@ -103,7 +103,7 @@ TEST_F(api_catalog_access, TakesATextAsTheSecretOfAHeaderOfItsOwn) {
   const auto path =
       add_endpoint(R"(,"signature":"shop","secret":")" + own + "\"");
   EXPECT_EQ(json_of(get(path + "/secret")).at("secret"), own);
-  EXPECT_EQ(last()->extras->spelled.at(0).bytes(), own);
+  EXPECT_EQ(last()->keys.at(0).bytes(), own);
   EXPECT_FALSE(is_stored(own));
   const auto plain = add_endpoint();
   EXPECT_EQ(

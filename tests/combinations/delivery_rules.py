@@ -107,6 +107,8 @@ def traits_of(settings):
         "method": settings["method"],
         "template": template["headers"]["X-Template"] if template else "",
         "auth": "" if target else (settings["auth"] or {}).get("type", ""),
+        "svix": "svix" in settings["signature"],
+        "slack": "slack" in settings["signature"],
         "ed25519": "v1a" in settings["signature"],
         "certificate": bool(settings["client_certificate"])}
 

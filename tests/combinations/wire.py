@@ -46,11 +46,17 @@ def items_of(headers, body):
             for item, payload in zip(json.loads(body), payloads, strict=True)]
 
 
-def is_authentic(headers, body):
-    signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}."
+def is_authentic(headers, body, family="webhook"):
+    signed = f"{headers[family + '-id']}.{headers[family + '-timestamp']}."
     digest = hmac.digest(SIGNING_KEY, signed.encode() + body, "sha256")
     return ("v1," + base64.b64encode(digest).decode()
-            in headers.get("webhook-signature", "").split())
+            in headers.get(family + "-signature", "").split())
+
+
+def has_slack_signature(headers, body):
+    signed = f"v0:{headers.get('x-slack-request-timestamp')}:".encode() + body
+    digest = hmac.digest(SECRET.encode(), signed, "sha1")
+    return headers.get("x-slack-signature") == "v0=" + digest.hex()
 
 
 def decode(address, headers, body, method="POST"):
@@ -70,6 +76,9 @@ def decode(address, headers, body, method="POST"):
                     headers["webhook-id"], "${delivery_id}"),
                 "label": headers.get("x-label"),
                 "auth": headers.get("authorization", "").split(" ")[0].lower(),
+                "svix": "svix-id" in headers
+                and is_authentic(headers, body, "svix"),
+                "slack": has_slack_signature(headers, body),
                 "ed25519": "v1a," in headers.get("webhook-signature", ""),
                 "http2": headers.get("x-protocol") == "HTTP/2.0",
                 "certificate": "x-certificate" in headers})

@@ -28,9 +28,13 @@ set(sources
   core/attempt.cpp
   core/cloud_event.cpp
   core/crypto/base64.cpp
+  core/crypto/header_signature.cpp
   core/crypto/hmac.cpp
   core/crypto/pem.cpp
   core/crypto/signature.cpp
+  core/crypto/signature_options.cpp
+  core/crypto/signature_pattern.cpp
+  core/crypto/signature_scheme.cpp
   core/destination.cpp
   core/filter/conditions.cpp
   core/filter/filter.cpp
@@ -78,6 +82,7 @@ set(sources
   net/server/head_rules.cpp
   net/server/request_reader.cpp
   sources/webhook/body_fields.cpp
+  sources/webhook/described_signature.cpp
   sources/webhook/form.cpp
   sources/webhook/header_values.cpp
   sources/webhook/identity.cpp

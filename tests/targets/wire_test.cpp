@@ -1,5 +1,6 @@
 #include "targets/http/wire.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "core/endpoint_extras.hpp"
 #include "core/public_id.hpp"
 
@@ -149,14 +150,15 @@ TEST_F(Wire, AddsTheOtherSignaturesThatAreAskedFor) {
   extras->scheme = std::get<signature_scheme>(
       parse_signature_scheme("v1 v1a header=X-Sign prefix=sha256="));
   extras->asymmetric = {ed25519_key::make()};
-  extras->spelled = {to_.keys[0].spelled()};
   to_.extras = extras;
   EXPECT_EQ(
       find("webhook-signature"),
       usual + " "
           + extras->asymmetric[0].sign(webhook_id(row_), sent_at, *event_.payload));
   EXPECT_EQ(find("X-Sign"),
-            extras->scheme.other->sign(extras->spelled, sent_at, *event_.payload));
+            "sha256="
+                + encode_hex(hmac_with(hmac_digest::sha256, to_.keys[0].text(),
+                                       {}, *event_.payload)));
   // What a customer says in its place would be taken for it.
   to_.headers = {{"x-sign", "forged"}, {"x-plain", "1"}};
   EXPECT_EQ(find("x-sign"), "(absent)");

@@ -59,11 +59,12 @@ std::optional<any_signing_key> open_key(const secret_box& box, const uuid& id,
   return bytes ? signing_key_of(kind, *bytes) : std::nullopt;
 }
 
-/// Whether an endpoint that signs so has a use for a key that is a text.
-bool takes_plain(const std::string& signature) {
+/// A signature that this release cannot read counts as `v1`.
+std::variant<signing_key, std::string>
+adopt_secret(const std::string& signature, const signing_key& secret) {
   const auto read = parse_signature_scheme(signature);
   const auto* scheme = std::get_if<signature_scheme>(&read);
-  return scheme && scheme->takes_plain_secret();
+  return (scheme ? *scheme : signature_scheme{}).adopt(secret);
 }
 
 } // namespace
@@ -110,9 +111,15 @@ secret_rotation rotate_secret(catalog& db, transaction& work, const uuid& id,
     out.what = verdict::other_version;
     return out;
   }
-  if (kind == kinds::text && !takes_plain(text_of(found[0]["signature"]))) {
-    out.what = verdict::no_room_for_text;
-    return out;
+  out.stored = fresh;
+  if (const auto* shared = std::get_if<signing_key>(&fresh)) {
+    const auto adopted = adopt_secret(text_of(found[0]["signature"]), *shared);
+    if (const auto* why = std::get_if<std::string>(&adopted)) {
+      out.what = verdict::no_room_for_text;
+      out.refusal = *why;
+      return out;
+    }
+    out.stored = std::get<signing_key>(adopted);
   }
   work.exec_params0(forget_secrets_sql, key, grace.count(), all);
   const auto before = work.exec_params(live_sql, key, all);
@@ -121,7 +128,7 @@ secret_rotation rotate_secret(catalog& db, transaction& work, const uuid& id,
     return out;
   }
   work.exec_params0(end_sql, key, grace.count(), all);
-  add_signing_key({work, db.state().keys, key, id}, fresh);
+  add_signing_key({work, db.state().keys, key, id}, out.stored);
   out.version = work.exec_params1(touch_sql, key)[0].as<std::int64_t>();
   note(work, db.state().by, "endpoint.secret_rotated", endpoint_public_id(id),
        text_of(found[0]["tenant"]),

@@ -36,12 +36,14 @@ struct secret_rotation {
     no_endpoint,
     other_version,
     too_many,
-    no_room_for_text, ///< a plain key needs a signature in a header of its own
+    no_room_for_text, ///< the signature cannot use this plain key
   };
 
   verdict what = verdict::rotated;
   std::int64_t version = 0;     ///< of the endpoint, afterwards
   std::vector<secret_row> live; ///< newest first
+  any_signing_key stored;       ///< the new key
+  std::string refusal;          ///< explains `no_room_for_text`
 };
 
 /// Gives it a newest secret; those before it sign for `grace` more, or no

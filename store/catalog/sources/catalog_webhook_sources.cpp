@@ -1,7 +1,9 @@
 #include "store/catalog/sources/catalog_webhook_sources.hpp"
 
+#include "core/crypto/signature_scheme.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/older_node.hpp"
+#include "store/secrets/unsuitable_secret.hpp"
 #include "store/secrets/webhook_secrets.hpp"
 
 #include <nlohmann/json.hpp>
@@ -103,6 +105,13 @@ std::string claim_webhook_id(transaction& work, const author& by,
   return {};
 }
 
+void check_kept_secret(const std::string& signature, std::string_view secret) {
+  const auto read = parse_signature_scheme(signature);
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  if (const auto why = scheme ? scheme->key_error(secret) : std::nullopt)
+    throw unsuitable_secret{*why};
+}
+
 void note_webhook_source(transaction& work, const author& by,
                          const webhook_source_write& change) {
   const auto& [before, after, has_new_secret] = change;
@@ -135,6 +144,8 @@ put_webhook_source(catalog& db, transaction& work,
   require_type_support(work, settings.value("type_prefix", ""));
   const auto stored =
       nlohmann::json::parse(out.before ? out.before->settings : "{}");
+  if (settings.contains("signature") && !stored.contains("signature"))
+    require_feature(work, "signatures", "a source's signature");
   const bool keeps_provider =
       stored.contains("provider") && stored["provider"] == settings["provider"];
   if (!wanted.secret && !keeps_provider)
@@ -144,6 +155,8 @@ put_webhook_source(catalog& db, transaction& work,
   const auto box = box_in_force(db.state().keys);
   const auto current =
       open_webhook_secrets(*box, wanted.id, wanted.tenant, sealed).current;
+  if (!wanted.secret)
+    check_kept_secret(settings.value("signature", ""), current);
   out.has_new_secret = wanted.secret && *wanted.secret != current;
   const bool overlaps = out.has_new_secret && keeps_provider && !current.empty()
                         && wanted.grace != std::chrono::seconds{0};

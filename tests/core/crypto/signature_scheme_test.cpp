@@ -29,17 +29,27 @@ const std::vector<signing_key> two_secrets{
     *signing_key::from_plain("an-older-secret-of-it")};
 const std::chrono::sys_seconds signed_at{1'767'225'600s};
 
+std::string header_value(std::string_view text,
+                         std::span<const signing_key> keys,
+                         std::string_view body) {
+  const auto how = scheme_of(text).headers.at(0);
+  const auto time = how.time_text(signed_at);
+  signature_values values;
+  values[signature_field::body] = body;
+  values[how.time_field] = time;
+  return how.sign(keys, signed_at, values);
+}
+
 TEST(SignatureScheme, ReadsWhatAnEndpointSays) {
   EXPECT_TRUE(scheme_of("v1").usual());
   EXPECT_TRUE(scheme_of("  v1 ").usual());
   EXPECT_FALSE(scheme_of("v1 v1a").usual());
   const auto hub = scheme_of("v1 header=X-Hub-Signature-256 prefix=sha256=");
-  ASSERT_TRUE(hub.other);
+  ASSERT_EQ(hub.headers.size(), 1U);
   EXPECT_TRUE(hub.v1);
-  EXPECT_EQ(hub.other->name, "X-Hub-Signature-256");
-  EXPECT_EQ(hub.other->prefix, "sha256=");
+  EXPECT_EQ(hub.headers[0].name, "X-Hub-Signature-256");
   EXPECT_FALSE(scheme_of("shop").v1);
-  EXPECT_EQ(scheme_of("shop").other->name, "shopware-shop-signature");
+  EXPECT_TRUE(scheme_of("shop").signs_in("shopware-shop-signature"));
 }
 
 TEST(SignatureScheme, RefusesWhatCantBeMeant) {
@@ -54,8 +64,8 @@ TEST(SignatureScheme, RefusesWhatCantBeMeant) {
                            "header=webhook-signature",
                            "header=X-Postrider-Sign",
                            "header=a:b",
-                           "shop header=X-A",
-                           "header=X-A header=X-B",
+                           "shop shop",
+                           "header=X-A header=x-a",
                            "header=X-A hex base64",
                            "header=X-A sha256 sha512",
                            "header=X-A stamp=m",
@@ -74,7 +84,7 @@ TEST(SignatureScheme, RefusesWhatCantBeMeant) {
 TEST(SignatureScheme, SignsTheBodyInEachForm) {
   const std::string body = R"({"a":1})";
   const auto of = [&](std::string_view text) {
-    return scheme_of(text).other->sign(two_secrets, signed_at, body);
+    return header_value(text, two_secrets, body);
   };
   EXPECT_EQ(of("shop"),
             "c38a8bfdda7983deca861923491b8421ba289e6abcec4e946a49a126ffffe893");
@@ -102,15 +112,61 @@ TEST(SignatureScheme, LeavesOutWhatHasExpired) {
   auto some = two_secrets;
   some[0].expire(signed_at);
   const auto of = [&](std::string_view text) {
-    return scheme_of(text).other->sign(some, signed_at, "{}");
+    return header_value(text, some, "{}");
   };
-  EXPECT_EQ(of("shop"), scheme_of("shop").other->sign({&two_secrets[1], 1},
-                                                      signed_at, "{}"));
+  EXPECT_EQ(of("shop"), header_value("shop", {&two_secrets[1], 1}, "{}"));
   const auto stamped = of("header=X-A stamp=s");
   EXPECT_EQ(stamped.find(",v1="), stamped.rfind(",v1="));
   some[1].expire(signed_at);
   EXPECT_EQ(of("shop"), "");
   EXPECT_EQ(of("header=X-A stamp=s"), "");
+}
+
+TEST(SignatureScheme, NamesTheMistakeInADescription) {
+  for (const auto& [text, cause] :
+       std::vector<std::pair<std::string, std::string>>{
+           {"signed=${timestamp}", "needs ${body}"},
+           {"signed=${body}${body}", "${body} twice"},
+           {"signed=${body}${signature}", "cannot have ${signature}"},
+           {"signed=${payload}", "unknown placeholder ${payload}"},
+           {"signed=${body", "closing }"},
+           {"signed='${body}", "closing quote"},
+           {"signed=${body}" + std::string(250, '.'), "256 bytes"},
+           {"value=x", "needs ${signature}"},
+           {"value=HMAC ${signature}", "Quote"},
+           {"value=${signature}${body}", "cannot have ${body}"},
+           {"value=${signature}\\nX:", "line feed"},
+           {"value=${signature} prefix=a", "not both"},
+           {"stamp=ms signed=${timestamp}${body}", "cannot use both"},
+           {"stamp=s rotation=oldest", "every secret"},
+           {"separator=a", "separator="},
+           {"timestamp_header=Host", "set by Postrider"},
+           {"id_header=x-a", "twice"},
+           {"svix sha1", "svix have none"},
+           {"github slack shop stripe", "at most 4"}}) {
+    const auto refusal = scheme_refusal("header=X-A " + text);
+    EXPECT_NE(refusal.find(cause), refusal.npos) << text << ": " << refusal;
+  }
+}
+
+TEST(SignatureScheme, APrefixIsNotAPattern) {
+  EXPECT_EQ(header_value(R"(shop prefix="${body}\n)", two_secrets, ""),
+            R"("${body}\n)" + header_value("shop", two_secrets, ""));
+}
+
+TEST(SignatureScheme, KnowsWhatOlderNodesRead) {
+  for (const auto* text : {"v1 v1a", "shop sha512 base64 prefix='",
+                           "header=A v1 hex sha256 prefix= stamp=ms"})
+    EXPECT_FALSE(scheme_of(text).needs_feature) << text;
+  for (const auto* text : {"svix", "github", "shop sha1", "shop header=A",
+                           "shop stamp='s'", "shop key=text"})
+    EXPECT_TRUE(scheme_of(text).needs_feature) << text;
+}
+
+TEST(SignatureScheme, KeepsTheCaseOfWhatIsSent) {
+  EXPECT_EQ(
+      canonical_signature("V1 Header=X-A KEY=Hex Value='A B${signature}'"),
+      "v1 header=X-A key=hex value='A B${signature}'");
 }
 
 RC_GTEST_PROP(SignatureScheme, SurvivesAnyText, (const std::string& text)) {

@@ -73,6 +73,10 @@ const advancedFields = [
   ),
 ];
 
+const signsUrl = ({ provider, signature = "" }: Values): boolean =>
+  provider === "twilio" ||
+  (provider === "hmac" && signature.includes("${url}"));
+
 const providerFields = (values: Values, stored?: string): Field[] => [
   { name: "provider", label: "Provider", kind: "cards", options: providers },
   ...when(values.provider !== stored, {
@@ -82,11 +86,16 @@ const providerFields = (values: Values, stored?: string): Field[] => [
     required: true,
     hint: "The one that the provider signs with. It is encrypted and never shown again.",
   }),
-  ...when(values.provider === "hmac", ...hmacFields),
-  ...when(values.provider === "twilio", {
+  ...when(values.provider === "hmac", {
+    name: "signature",
+    label: "Scheme",
+    hint: "Optional, as for an endpoint: header=X-Signature stamp=s. It replaces the separate settings.",
+  }),
+  ...when(values.provider === "hmac" && !values.signature, ...hmacFields),
+  ...when(signsUrl(values), {
     name: "public_url",
     label: "Public URL",
-    hint: "The URL that Twilio calls, if a proxy changes the host or path.",
+    hint: "The URL that the provider calls, if a proxy changes the host or path.",
   }),
 ];
 
