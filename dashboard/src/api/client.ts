@@ -28,6 +28,8 @@ export interface RequestOptions {
   body?: unknown;
   headers?: Record<string, string>;
   signal?: AbortSignal;
+  /** How `api` reads numbers; see parseJson. */
+  exact?: boolean;
 }
 
 export const token = new Signal<string | null>(null);
@@ -101,5 +103,5 @@ export async function api<T>(
   options?: RequestOptions,
 ): Promise<T> {
   const text = await (await send(method, path, options)).text();
-  return (text ? parseJson(text) : null) as T;
+  return (text ? parseJson(text, options?.exact) : null) as T;
 }

@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Signal } from "../lib/signal";
-import { api, type ApiError, toApiError } from "./client";
+import { api, type ApiError, type RequestOptions, toApiError } from "./client";
 
 export interface Resource<T> {
   /** Kept when a later refresh fails. */
@@ -90,8 +90,13 @@ export function useLoader<T>(
 export const useResource = <T>(
   path: string | null,
   refreshMs = 0,
+  options?: RequestOptions,
 ): Resource<T> =>
-  useLoader(path, (signal) => api<T>("GET", path ?? "", { signal }), refreshMs);
+  useLoader(
+    path,
+    (signal) => api<T>("GET", path ?? "", { ...options, signal }),
+    refreshMs,
+  );
 
 export interface Action {
   /** Resolves to whether `work` succeeded, and then refreshes the page. */

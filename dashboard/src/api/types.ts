@@ -104,6 +104,9 @@ export interface Endpoint {
   description: string;
   types: string[];
   filter: object | null;
+  profile: string | null;
+  method: string;
+  template: object | null;
   ordering: string;
   ordering_key: string;
   retry: string;

@@ -3,19 +3,25 @@
 // JSON.rawJSON and the reviver's source text are not in TypeScript's library.
 const native = JSON as JSON & { rawJSON?: (text: string) => unknown };
 
-function keepDigits(_: string, value: unknown, context?: { source?: string }) {
-  const source = context?.source;
+function keepDigits(
+  value: unknown,
+  source: string | undefined,
+  exact: boolean,
+) {
   if (typeof value !== "number" || !source || !native.rawJSON) return value;
-  const fits = source.length <= 15 && !/e.?\d{3}/i.test(source);
+  const fits = !exact && source.length <= 15 && !/e.?\d{3}/i.test(source);
   return fits || String(value) === source ? value : native.rawJSON(source);
 }
 
 /**
  * Like JSON.parse, but a number that a double could round becomes an opaque
- * value, which JSON.stringify writes back unchanged.
+ * value, which JSON.stringify writes back unchanged. With `exact`, so does one
+ * that would be written differently, such as 19.90.
  */
-export const parseJson = (text: string): unknown =>
-  JSON.parse(text, keepDigits);
+export const parseJson = (text: string, exact = false): unknown =>
+  JSON.parse(text, (_, value: unknown, context?: { source?: string }) =>
+    keepDigits(value, context?.source, exact),
+  );
 
 export interface Token {
   kind: "key" | "string" | "number" | "literal" | "plain";

@@ -89,6 +89,9 @@ function Settings({ endpoint }: { endpoint: Endpoint }): VNode {
             "Ordering",
             ordering === "none" ? "None" : `${ordering}, per ${key}`,
           ],
+          ["Profile", endpoint.profile],
+          ["Method", endpoint.method !== "POST" && endpoint.method],
+          ["Request", endpoint.template && "Built from a template"],
           ["Retries", endpoint.retry],
           ["Concurrency", endpoint.max_in_flight],
           [

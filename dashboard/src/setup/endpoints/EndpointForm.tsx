@@ -21,7 +21,14 @@ import {
   type TargetKind,
   targets,
 } from "./model";
+import {
+  type Profile,
+  profileDefaults,
+  profileField,
+  useProfiles,
+} from "./profiles";
 import { createEndpoint, updateEndpoint } from "./save";
+import { TemplatePreview } from "./TemplatePreview";
 import { TypePicker } from "./TypePicker";
 
 const kindField: Field = {
@@ -34,7 +41,22 @@ const kindField: Field = {
   ),
 };
 
-function useEndpointForm(start: Values, isNew: boolean): Form {
+const templateField = (values: Values): Field => ({
+  name: "template",
+  label: "Request template",
+  kind: "json",
+  section: "Template",
+  placeholder:
+    '{"headers": {"X-Topic": "${type}"}, "body": {"text": "Order ${payload.id} paid"}}',
+  hint: "JSON with headers, and either body or set. Placeholders include ${payload.path}, ${type}, ${tenant} and ${event_id}. A masked header keeps its value.",
+  extra: <TemplatePreview values={values} />,
+});
+
+function useEndpointForm(
+  start: Values,
+  isNew: boolean,
+  profiles: Profile[],
+): Form {
   const { tenant, endpoint_fields: allowed } = useSession();
   const tenantField = useTenantField(isNew);
   return useForm(start, (values, set) => {
@@ -79,6 +101,8 @@ function useEndpointForm(start: Values, isNew: boolean): Form {
         ),
       },
       ...advancedFields(kind, values, isNew),
+      templateField(values),
+      profileField(profiles, values),
     ];
     return fields.filter(
       ({ name }) => allowed?.includes(memberOf(name)) ?? true,
@@ -90,7 +114,12 @@ function CreateForm(): VNode {
   const { tenant } = useSession();
   const { query } = useLocation();
   const start = { ...defaults, tenant: tenant ?? query.tenant ?? "" };
-  const form = useEndpointForm(start, true);
+  const profiles = useProfiles();
+  const form = useEndpointForm(start, true, profiles);
+  useLayoutEffect(
+    () => form.rebase({ ...start, ...profileDefaults(profiles, form.values) }),
+    [profiles.length, form.values.kind, form.values.profile],
+  );
   const pasted = kindOfUrl(form.values.url ?? "");
   useLayoutEffect(() => {
     if (pasted !== "http" && !tenant) form.set({ kind: pasted });
@@ -134,7 +163,11 @@ export function NewEndpointPage(): VNode {
 
 function EditForm({ endpoint }: { endpoint: EndpointDetails }): VNode {
   const { portal } = useSession();
-  const form = useEndpointForm(valuesOfEndpoint(endpoint), false);
+  const form = useEndpointForm(
+    valuesOfEndpoint(endpoint),
+    false,
+    useProfiles(),
+  );
   const seen = useRef(endpoint);
   const page = path`/endpoints/${endpoint.id}`;
   const save = async () => {
@@ -157,7 +190,9 @@ function EditForm({ endpoint }: { endpoint: EndpointDetails }): VNode {
 
 export function EditEndpointPage({ id }: { id: string }): VNode {
   const session = useSession();
-  const resource = useResource<EndpointDetails>(path`/v1/endpoints/${id}`);
+  const resource = useResource<EndpointDetails>(path`/v1/endpoints/${id}`, 0, {
+    exact: true,
+  });
   return (
     <Page
       title="Edit endpoint"

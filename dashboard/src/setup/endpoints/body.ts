@@ -19,20 +19,25 @@ import {
   targets,
 } from "./model";
 
-export function valuesOfEndpoint(endpoint: EndpointDetails): Values {
-  const { filter, headers, ...plain } = endpoint;
+export function valuesOfSettings(settings: Partial<EndpointDetails>): Values {
+  const { filter, template, headers = {}, ...plain } = settings;
   return {
     ...defaults,
     ...valuesOf(plain),
-    kind: kindOfUrl(endpoint.url),
     filter: jsonText(filter ?? undefined),
+    template: jsonText(template ?? undefined),
     headers: Object.entries(headers)
       .map((pair) => pair.join(": "))
       .join("\n"),
-    http2: endpoint.http2 ? "true" : "",
-    "batch/on": endpoint.batch ? "true" : "",
+    http2: settings.http2 === false ? "" : "true",
+    "batch/on": settings.batch ? "true" : "",
   };
 }
+
+export const valuesOfEndpoint = (endpoint: EndpointDetails): Values => ({
+  ...valuesOfSettings(endpoint),
+  kind: kindOfUrl(endpoint.url),
+});
 
 /** By name in lower case. */
 function parseHeaders(text = ""): Map<string, [string, string]> {

@@ -13,11 +13,12 @@ export const sections = {
   Filter: "Deliver only events whose content matches",
   Authentication: "Credentials and a client certificate",
   Message: "Body format, headers and signature",
+  Template: "Method, and headers and body built from the event",
   Ordering: "Which events wait for each other",
   Retries: "Schedule and circuit breaker",
   Limits: "Rate, concurrency and timeouts",
   Batches: "Several events in one request",
-  Migration: "Your own id, and behaving like another system",
+  Migration: "Your own id, and a profile of settings",
 };
 
 /** What the server uses for a new endpoint, as far as a control shows it. */
@@ -25,6 +26,7 @@ export const defaults: Values = {
   kind: "http",
   types: "*",
   format: "raw",
+  method: "POST",
   ordering: "fifo",
   http2: "true",
   "target/message_id": "delivery",
@@ -141,7 +143,16 @@ const message = (isNew: boolean): Field[] => [
   }),
   shortField("signature", "Signature", {
     placeholder: "v1",
-    suggestions: ["v1", "v1 v1a", "header=X-Hub-Signature-256 prefix=sha256="],
+    suggestions: [
+      "v1",
+      "v1 v1a",
+      "v1 svix",
+      "github",
+      "stripe",
+      "shopify",
+      "slack",
+      "header=X-Signature prefix=sha256=",
+    ],
     hint: "v1 is the Standard Webhooks HMAC, and v1a adds Ed25519.",
   }),
   {
@@ -252,25 +263,13 @@ const batches = (values: Values): Field[] => [
   ),
 ];
 
-const migration = (isNew: boolean): Field[] => [
-  ...when(
-    isNew,
-    shortField("uid", "Your id", { hint: "Unique within the tenant." }),
-  ),
-  shortField("profile", "Profile", {
-    options: {
-      "": "None",
-      shop: "Shopware",
-      "railhook-out": "Railhook deliveries",
-      "railhook-in": "Railhook forwarding",
-      relay: "Outbox relay",
-      messages: "Gember outbox",
-    },
-    hint: "Adds that system's headers, and its defaults for the settings that you leave unchanged.",
-  }),
-];
+const uid: Field = {
+  name: "uid",
+  label: "Your id",
+  hint: "Unique within the tenant.",
+};
 
-/** Everything in the folded sections but the filter. */
+/** Everything in the folded sections but the filter, template and profile. */
 export const advancedFields = (
   kind: TargetKind,
   values: Values,
@@ -278,9 +277,16 @@ export const advancedFields = (
 ): Field[] => [
   ...inSection("Authentication", ...authentication(kind, values)),
   ...inSection("Message", ...message(isNew)),
+  ...when(
+    kind === "http",
+    shortField("method", "HTTP method", {
+      section: "Template",
+      options: { POST: "POST", PUT: "PUT", PATCH: "PATCH" },
+    }),
+  ),
   ...inSection("Ordering", ...ordering(values)),
   ...inSection("Retries", ...retries(kind)),
   ...inSection("Limits", ...limits(kind)),
   ...inSection("Batches", ...when(kind === "http", ...batches(values))),
-  ...inSection("Migration", ...migration(isNew)),
+  ...inSection("Migration", ...when(isNew, uid)),
 ];

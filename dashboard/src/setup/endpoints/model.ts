@@ -16,7 +16,7 @@ export const targets = {
     label: "HTTP",
     scheme: "https",
     example: "https://example.com/webhooks",
-    hint: "Each event is sent here as a signed POST request.",
+    hint: "Each event is sent here as a signed request.",
   },
   amqp: {
     label: "RabbitMQ",

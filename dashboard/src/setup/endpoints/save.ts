@@ -32,7 +32,9 @@ export async function updateEndpoint(
   if (!Object.keys(body).length) return;
   const target = path`/v1/endpoints/${seen.current.id}`;
   const before = valuesOfEndpoint(seen.current);
-  const latest = (seen.current = await api<EndpointDetails>("GET", target));
+  const latest = (seen.current = await api<EndpointDetails>("GET", target, {
+    exact: true,
+  }));
   // A changed URL always counts, since it decides who gets the credentials.
   const conflicts = [
     ...changedMembers(before, valuesOfEndpoint(latest)),

@@ -109,7 +109,7 @@ export function readJson(text: string): unknown {
   if (long && !("rawJSON" in JSON))
     throw new Error("has a number that this browser would round; update it");
   try {
-    return parseJson(text);
+    return parseJson(text, true);
   } catch (cause) {
     throw new Error(`is not valid JSON: ${(cause as Error).message}`);
   }

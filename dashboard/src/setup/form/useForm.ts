@@ -9,6 +9,8 @@ export interface Form {
   initial: Values;
   values: Values;
   set: (changes: Values) => void;
+  /** Replaces `initial`, and the values that were never `set`. */
+  rebase: (initial: Values) => void;
   /** The fields that these values call for. */
   fields: Field[];
   /** See bodyOf. */
@@ -45,16 +47,18 @@ export function useForm(
   start: Values,
   fieldsOf: (values: Values, set: Form["set"]) => Field[],
 ): Form {
-  const [initial] = useState(start);
-  const [values, setValues] = useState(initial);
+  const [initial, rebase] = useState(start);
+  const [edits, setEdits] = useState<Values>({});
+  const values = { ...initial, ...edits };
   const [submitted, setSubmitted] = useState(initial);
   const { run, busy, error } = useAction();
-  const set = (changes: Values) => setValues((old) => ({ ...old, ...changes }));
+  const set = (changes: Values) => setEdits((old) => ({ ...old, ...changes }));
   const fields = fieldsOf(values, set);
   return {
     initial,
     values,
     set,
+    rebase,
     fields,
     busy,
     error,

@@ -1,0 +1,60 @@
+import { useResource } from "../../api/resource";
+import { useSession } from "../../api/session";
+import type { List } from "../../api/types";
+import { Code } from "../../components/Code";
+import type { Field, Values } from "../form/fields";
+import { valuesOfSettings } from "./body";
+import type { EndpointDetails } from "./model";
+
+export interface Profile {
+  name: string;
+  default: boolean;
+  fields: Partial<EndpointDetails>;
+}
+
+const systems = new Map([
+  ["svix", "Svix"],
+  ["shop", "Shopware"],
+  ["railhook-out", "Railhook deliveries"],
+  ["railhook-in", "Railhook forwarding"],
+  ["relay", "Outbox relay"],
+  ["messages", "Gember outbox"],
+]);
+
+/** Empty while they load, and in the portal, which cannot choose one. */
+export function useProfiles(): Profile[] {
+  const target = useSession().portal ? null : "/v1/profiles";
+  return (
+    useResource<List<Profile>>(target, 0, { exact: true }).data?.data ?? []
+  );
+}
+
+export function profileField(profiles: Profile[], values: Values): Field {
+  const chosen = profiles.find(({ name }) => name === values.profile);
+  return {
+    name: "profile",
+    label: "Profile",
+    section: "Migration",
+    options: {
+      "": "None",
+      ...Object.fromEntries(
+        profiles.map(({ name }) => [name, systems.get(name) ?? name]),
+      ),
+    },
+    hint: "Choosing a profile fills in the settings that you leave unchanged, and adds its headers.",
+    extra: chosen && (
+      <Code text={JSON.stringify(chosen.fields)} label="Profile settings" />
+    ),
+  };
+}
+
+/** What the server fills in for a new endpoint of this kind and profile. */
+export function profileDefaults(profiles: Profile[], values: Values): Values {
+  const chosen = profiles.find(({ name }) => name === values.profile);
+  const preset = profiles.find((one) => one.default && values.kind === "http");
+  return {
+    // The server adds the profile's headers to those of the form.
+    ...valuesOfSettings({ ...chosen?.fields, headers: {} }),
+    profile: preset?.name ?? "",
+  };
+}
