@@ -1,6 +1,8 @@
 #include "core/profile.hpp"
 
 #include "core/attempt.hpp"
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/template/request_template.hpp"
 
@@ -112,7 +114,12 @@ endpoint_fields fields_of_profile(const built_in_profile& row) {
   return out;
 }
 
-/// The `profile_fields` of an endpoint: where it has the values of `preset`.
+std::string template_digest(std::string_view text) {
+  return "template/" + encode_base64(sha256(text));
+}
+
+/// The `profile_fields` of an endpoint: where it has the values of `preset`,
+/// and the digest of that profile's template.
 std::string supplied_fields(const endpoint_fields& fields,
                             const endpoint_fields& preset) {
   std::string out = "profile";
@@ -123,6 +130,8 @@ std::string supplied_fields(const endpoint_fields& fields,
       out.append(" ").append(field.name);
   };
   for_each_endpoint_field(note, fields, preset);
+  if (preset.request_template)
+    out.append(" ").append(template_digest(*preset.request_template));
   const auto headers = value_or_zero(fields.headers);
   for (const auto& one : value_or_zero(preset.headers))
     if (find_header(headers, one.name) == one.value)
@@ -222,6 +231,12 @@ void switch_profile(endpoint_fields& change, const endpoint_fields& preset,
       value = value_or_zero(initial);
   };
   for_each_endpoint_field(reset, change, endpoint_values{});
+}
+
+bool has_profile_template(const endpoint_values& current,
+                          std::string_view profile_fields) {
+  return was_supplied(profile_fields,
+                      template_digest(current.request_template));
 }
 
 void number_if_ordered(endpoint_fields& fields, std::string_view profile) {

@@ -40,6 +40,11 @@ void switch_profile(endpoint_fields& change, const endpoint_fields& preset,
                     const endpoint_values& current,
                     std::string_view profile_fields);
 
+/// Whether the endpoint's template is still the one that its profile supplied,
+/// whatever has become of that profile since.
+bool has_profile_template(const endpoint_values& current,
+                          std::string_view profile_fields);
+
 /// Under `railhook-out`, `stream_sequence` follows `ordering` unless it is set.
 void number_if_ordered(endpoint_fields& fields, std::string_view profile);
 

@@ -89,7 +89,7 @@ endpoint_draft read_endpoint(const json_value& value,
   draft.fields = read_given_fields(body, guard, found, policies);
   if (auto* headers = body.present("headers"))
     draft.fields.headers = read_headers(*headers, body.at("headers"), found);
-  apply_profile_or_default(draft.fields, policies, found);
+  apply_profile_or_default(draft.fields, policies, found, &body);
   draft.defaults = default_endpoint(policies);
   const auto require = [&](const endpoint_field& field, const auto& read) {
     if (field.required && !read && !body.present(field.name))

@@ -2,6 +2,7 @@
 
 #include "api/openapi/bodies.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/profile.hpp"
 
 namespace postrider::api {
 
@@ -58,6 +59,15 @@ constexpr const char* pattern_list =
     R"("maxItems":100,"items":{"type":"string",)"
     R"("minLength":1,"maxLength":255}})";
 
+/// A built-in name, or a declared one.
+std::string profile_schema(int max_length) {
+  std::vector<std::string_view> names;
+  names.reserve(built_in_profiles().size());
+  for (const auto& entry : built_in_profiles())
+    names.emplace_back(entry.first);
+  return R"({"anyOf":[)" + one_of(names) + "," + text_up_to(max_length) + "]}";
+}
+
 template <class T>
 member request_field(const endpoint_field& field) {
   const auto max = static_cast<int>(field.max);
@@ -76,6 +86,8 @@ member request_field(const endpoint_field& field) {
   else if (field.kind == text_kind::policy) // or a declared one
     out.schema =
         R"({"anyOf":[)" + one_of(field.choices) + "," + text_up_to(max) + "]}";
+  else if (field.name == "profile")
+    out.schema = or_null(profile_schema(max));
   else if (!field.choices.empty())
     out.schema = one_of(field.choices);
   else if (field.kind == text_kind::plain)
@@ -110,6 +122,8 @@ member response_field(const endpoint_field& field) {
     out.schema = object_schema(field.kind);
   else if (field.kind == text_kind::ordering_key)
     out.schema = ordering_key_text;
+  else if (field.name == "profile")
+    out.schema = profile_schema(static_cast<int>(field.max));
   else if (std::is_same_v<T, std::string>)
     out.schema =
         field.kind == text_kind::choice ? one_of(field.choices) : a_text;

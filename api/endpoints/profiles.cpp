@@ -37,13 +37,22 @@ std::string unknown_profile(const std::string& name,
 }
 
 void apply_profile_or_default(endpoint_fields& fields,
-                              const named_policies& policies, faults& found) {
+                              const named_policies& policies, faults& found,
+                              const object_reader* body) {
   if (!fields.profile && !policies.default_profile.empty()
       && kind_of_url(fields.url.value_or("")) == target_kind::http)
     fields.profile = policies.default_profile;
   if (!fields.profile)
     return;
-  apply_profile(fields, profile_named(*fields.profile, policies, found));
+  const auto& preset = profile_named(*fields.profile, policies, found);
+  const auto reset_if_null = [&](const endpoint_field& field, auto& value,
+                                 const auto& offered, const auto& initial) {
+    if (offered && !field.required && body->is_null(field.name))
+      value = value_or_zero(initial);
+  };
+  if (body && !is_legacy_profile(*fields.profile))
+    for_each_endpoint_field(reset_if_null, fields, preset, endpoint_values{});
+  apply_profile(fields, preset);
   if (fields.headers && fields.headers->size() > most_headers)
     found.add("/headers", "too_many",
               "must contain at most 50 headers, including the profile's");

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "api/common/object_reader.hpp"
 #include "api/endpoints/named_policies.hpp"
 #include "core/json/faults.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
@@ -17,9 +18,11 @@ std::string unknown_profile(const std::string& name,
                             const named_policies& policies);
 
 /// Completes a new endpoint from its profile. An HTTP endpoint whose `profile`
-/// is unset gets the default one.
+/// is unset gets the default one. Fields that are `null` in `body` get their
+/// built-in default, except under a legacy profile.
 void apply_profile_or_default(endpoint_fields& fields,
-                              const named_policies& policies, faults& found);
+                              const named_policies& policies, faults& found,
+                              const object_reader* body = nullptr);
 
 /// Completes an update. An unchanged profile is not applied again, and need not
 /// be known to this node.

@@ -167,7 +167,8 @@ std::optional<problem> refuse_portal_patch(const endpoint_patch& patch,
 void drop_template_credentials(endpoint_fields& planned,
                                const store::endpoint_row& current,
                                const named_policies& policies) {
-  if (!planned.url || same_origin(*planned.url, current.url))
+  if (!planned.url || same_origin(*planned.url, current.url)
+      || has_profile_template(current, current.profile_fields))
     return;
   const auto profile = policies.profiles.find(current.profile);
   const auto common = templates::headers_of(

@@ -14,8 +14,9 @@ ordering = "none"
 rate = 500
 retry = "quick"
 health_policy = "calm"
-signature = "header=X-House"
+signature = "header=X-House signed=${timestamp}.${body}"
 headers = { X-Version = "1", X-Region = "eu" }
+template.headers = { Idempotency-Key = "${event_id}", X-Topic = "a/${type}" }
 filter = '{"payload": {"order": [17]}}'
 
 [[profile]]
@@ -23,6 +24,10 @@ name = "bulk"
 batch = { max_events = 5 }
 types = ["order.*"]
 headers = { x-version = "2" }
+
+[[profile]]
+name = "put"
+method = "PUT"
 
 [[profile]]
 name = "empty"
@@ -85,9 +90,10 @@ class Profiles(DeclaredTest):
         self.assert_refused(
             other.request("POST", "/v1/endpoints", self.draft(profile="house")),
             422, "must be one of messages, ")
-        self.assertEqual(
-            settings(other.call("PATCH", path_of(made), settings(made))),
-            settings(made))
+        echo = settings(made)
+        del echo["health_policy"]  # a node takes only policies that it has
+        self.assertEqual(settings(other.call("PATCH", path_of(made), echo)),
+                         settings(made))
         self.assertEqual(
             settings(other.call("PATCH", path_of(made), {"profile": None})),
             settings(self.create(other, headers={"x-region": "us"})))
@@ -97,7 +103,7 @@ class Profiles(DeclaredTest):
         own = {"description": "mine", "headers": {"X-Token": "secret"}}
         keeping = {None, "shop", "relay", "railhook-out"}
         for pair in itertools.permutations(
-                [*keeping, "house", "bulk", "empty", "svix"], 2):
+                [*keeping, "house", "bulk", "put", "svix"], 2):
             if keeping.issuperset(pair):
                 continue
             with self.subTest(pair=pair):
@@ -119,6 +125,7 @@ class Profiles(DeclaredTest):
         api = self.serve(PROFILES)
         for fields, cause in (
                 (AMQP, "/batch"), ({"format": "cloudevents-binary"}, "/batch"),
+                ({"template": {"body": "${payload}"}}, "batch"),
                 ({"headers": {f"X-{n}": "1" for n in range(50)}}, "most 50")):
             self.assert_refused(api.request("POST", "/v1/endpoints", self.draft(
                 profile="bulk", **fields)), 422, cause)
@@ -130,6 +137,30 @@ class Profiles(DeclaredTest):
         self.assert_refused(
             api.request("PATCH", path_of(made), {"profile": "hause"}), 422,
             "did you mean")
+
+    def test_null_overrides_the_profile_of_a_new_endpoint(self):
+        made = self.create(self.serve(DEFAULT), template=None, ordering=None)
+        self.assertEqual((made["template"], made["ordering"], made["rate"]),
+                         (None, "fifo", 500))
+
+    def test_placeholders_are_not_variables_in_any_form_of_template(self):
+        self.variables = {"type": "wrong", "HOOK": "wrong"}
+        text = '{"body": {"a_env": "HOOK", "b": "${type}"}}'
+        file = self.write(text + "\r\n", "template.json", "utf-8-sig")
+        config = TENANT
+        for n, line in enumerate((
+                'template.body = { a_env = "HOOK", b = "${type}" }',
+                f"template = '{text}'", f'template_file = "{file}"')):
+            config += (f'[[profile]]\nname = "p{n}"\n{line}\n'
+                       + self.endpoint(f"via{n}", f'profile = "p{n}"')
+                       + self.endpoint(f"own{n}", line))
+        self.assertNotIn("not expanded", self.apply(config))
+        api = self.serve(config)
+        self.assertEqual(self.reload(api, config).json()["changes"], [])
+        self.deliver()
+        self.assertTrue(harness.poll(lambda: len(self.received) == 6))
+        self.assertEqual({each.body for each in self.received},
+                         {b'{"a_env":"HOOK","b":"order.paid"}'})
 
     def test_its_name_does_not_change_what_is_retried(self):
         api = self.serve(PROFILES)
@@ -179,12 +210,17 @@ class Profiles(DeclaredTest):
         for uid, *options in ("cli",), ("cli-none", "--profile", "none"):
             harness.postrider("endpoints", "create", url, "--tenant", "acme",
                               "--types", "a", "--uid", uid, *options, *node)
+        rows = self.write(f"uid,url,profile\nrow,{url}a,\nrow-none,{url}b,none",
+                          "rows.csv")
+        harness.postrider("import", "endpoints", str(rows), "--tenant", "acme",
+                          "--types", "a", *node)
         self.assertEqual(self.endpoints("profile"), {
             "named": "empty",
-            **dict.fromkeys(("native", "svix", "put", "cli"), "house"),
+            **dict.fromkeys(("native", "svix", "put", "cli", "row"), "house"),
             **dict.fromkeys(("file", "before", "null", "none", "broker",
-                             "cli-none"))})
-        self.assertEqual(self.endpoints("signature")["svix"], "header=X-House")
+                             "cli-none", "row-none"))})
+        self.assertEqual(self.endpoints("signature")["svix"],
+                         "header=X-House signed=${timestamp}.${body}")
         listed = json.loads(harness.postrider("endpoints", "profiles", *node))
         self.assertEqual([(one["name"], one["built_in"], one["fields"]["rate"])
                           for one in listed["data"] if one["default"]],
@@ -197,11 +233,24 @@ class Profiles(DeclaredTest):
         self.assertEqual(settings(made), settings(self.create(api)))
         api.call("PATCH", path_of(made), settings(made), key=token)
         for name, value in (("profile", None), ("profile", "none"),
-                            ("profile", "empty"), ("ordering", "fifo")):
+                            ("profile", "empty"), ("ordering", "fifo"),
+                            ("template", None), ("rate", None)):
             for request in (
                     ("POST", "/v1/endpoints", self.draft(**{name: value})),
                     ("PATCH", path_of(made), {name: value})):
                 self.assert_refused(api.request(*request, key=token), 403, name)
+
+    def test_a_portal_move_keeps_the_template_of_a_removed_profile(self):
+        api = self.serve(DEFAULT)
+        token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
+        plain, edited = self.create(api), self.create(api)
+        api.call("PATCH", path_of(edited),
+                 {"template": {"headers": {"X-Pin": "1234"}}})
+        self.reload(api, TENANT)
+        move = {"url": self.origin.replace("https", "http"), "headers": None}
+        for made, expected in (plain, plain["template"]), (edited, None):
+            moved = api.call("PATCH", path_of(made), move, key=token)
+            self.assertEqual(moved["template"], expected)
 
     def test_new_profiles_wait_for_older_nodes(self):
         api = self.serve(PROFILES)
@@ -225,6 +274,11 @@ class Profiles(DeclaredTest):
                 (head + 'headers.Authorization = "hunter2"', "is a credential"),
                 (head + 'headers.X-Api-Key_env = "HOOK"', "is a credential"),
                 (head + 'headers.X-Postrider-A = "1"', "set by Postrider"),
+                (head + 'template.headers.Authorization = "hunter2 ${type}"',
+                 "template.headers.Authorization: is a credential"),
+                (head + 'template.headers.X-Postrider-A = "1"', "by Postrider"),
+                (head + 'template.body.a = "${typo}"', "template.body.a: "),
+                (head + 'template.body.a = 1\nbatch = {}', "batch"),
                 (head + "rate = -1", ":3:1: error: profile.rate"),
                 (head + 'orderin = "none"', "did you mean"),
                 (head + head, "already declared"),

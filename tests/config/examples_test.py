@@ -86,6 +86,8 @@ class Examples(DeclaredTest):
         self.assertEqual(webhook.headers["X-Acme-Signature"],
                          "sha256=" + hex_mac(webhook.body))
         self.assertEqual(webhook.headers["X-Acme-Version"], "2")
+        self.assertEqual(webhook.headers["X-Acme-Topic"], "order.paid")
+        self.assertEqual(json.loads(webhook.body)["data"], {"order": 17})
 
     def test_messages(self):
         with self.example("messages") as api:
