@@ -6,6 +6,7 @@
 #include "cli/import/import_run.hpp"
 #include "cli/options.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/names.hpp"
 #include "core/text/input_file.hpp"
 
 #include <fmt/format.h>
@@ -84,6 +85,22 @@ private:
   std::unordered_map<std::string, std::size_t> lines_;
 };
 
+/// Warns of tenants such as `acme` and `Acme.`, which may be meant as one.
+class similar_tenants {
+public:
+  void check(const std::string& tenant, const import_place& place) {
+    auto key = fold_case(tenant);
+    key.erase(key.find_last_not_of('.') + 1);
+    auto& first = spellings_.try_emplace(key, tenant).first->second;
+    if (!first.empty() && first != tenant)
+      print_warning(fmt::format("{}: {} and {} are separate tenants",
+                                place.label, tenant, std::exchange(first, "")));
+  }
+
+private:
+  std::unordered_map<std::string, std::string> spellings_; ///< empty: reported
+};
+
 import_place place_of_row(const file_row& row) {
   return {row.line == row.last_line
               ? fmt::format("line {}", row.line)
@@ -94,6 +111,7 @@ import_place place_of_row(const file_row& row) {
 void add_file_rows(row_reader& rows, const file_columns& columns,
                    import_run& run) {
   duplicate_rows duplicates;
+  similar_tenants tenants;
   std::set<std::string> unknown;
   while (const auto row = rows.next()) {
     auto converted = columns.convert(row->fields);
@@ -105,6 +123,9 @@ void add_file_rows(row_reader& rows, const file_columns& columns,
     if (entry.errors.empty())
       if (auto error = duplicates.check(converted.endpoint, row->line))
         entry.errors.push_back(*std::move(error));
+    if (const auto tenant = json_member(converted.endpoint, "tenant");
+        is_id(tenant))
+      tenants.check(tenant, entry.place);
     for (const auto& column : converted.unknown_columns)
       if (const auto name = column.substr(0, 100); unknown.insert(name).second)
         run.report().problem(

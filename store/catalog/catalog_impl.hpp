@@ -3,6 +3,7 @@
 #include "store/catalog/access/audit.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
+#include "store/catalog/imports/endpoint_counts.hpp"
 #include "store/pg/session.hpp"
 
 #include <optional>
@@ -22,6 +23,7 @@ public:
   int calls_begun = 0;  ///< with an Idempotency-Key
   author by;
   tenant_quota quota;
+  endpoint_counts counts; ///< for imports
 };
 
 /// Milliseconds since 1970, as the statements of the catalog give times.

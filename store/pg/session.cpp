@@ -48,6 +48,8 @@ public:
   /// Valid after `begin`.
   bool distributed() const { return raw_.distributed; }
 
+  statement_cache& statements() { return statements_; }
+
   bool end() { return guard_.end(); }
 
   /// Whether what was told as committed may be not.
@@ -60,6 +62,7 @@ public:
     guard_.watch(-1);
     link_.reset();
     raw_ = {};
+    statements_ = {};
   }
 
 private:
@@ -78,6 +81,7 @@ private:
   link raw_;
   std::unique_ptr<adopted> link_; ///< whose base has no virtual destructor
   socket_guard guard_;
+  statement_cache statements_;
 };
 
 session::session(database where, std::string application_name)
@@ -88,7 +92,7 @@ session::~session() = default;
 
 transaction session::begin() {
   auto& opened = impl_->begin();
-  return {opened, impl_->distributed()};
+  return {opened, impl_->distributed(), impl_->statements()};
 }
 
 pqxx::result session::execute(const std::string& sql) {

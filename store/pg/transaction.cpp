@@ -16,6 +16,18 @@ std::string transaction::quote(const std::string& text) const {
   return out;
 }
 
+void transaction::reuse_plans() {
+  reuses_plans_ = !distributed_;
+  // Earlier plans may be for much smaller tables.
+  if (reuses_plans_)
+    work_.exec("set local plan_cache_mode = force_generic_plan; discard plans");
+}
+
+const std::string* transaction::prepared_name(std::string_view sql) {
+  return reuses_plans_ ? statements_.name_of(work_.conn(), adapt(sql))
+                       : nullptr;
+}
+
 std::string transaction::adapt(std::string_view sql) const {
   return distributed_ ? citus::expand(sql) : std::string{sql};
 }

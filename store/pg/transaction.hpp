@@ -1,5 +1,7 @@
 #pragma once
 
+#include "store/pg/statement_cache.hpp"
+
 #include <pqxx/pqxx>
 #include <string>
 #include <string_view>
@@ -11,11 +13,17 @@ namespace postrider::store {
 /// `pqxx::work`. Rolls back unless committed.
 class transaction {
 public:
-  transaction(pqxx::connection_base& link, bool distributed)
-      : work_{link}, distributed_{distributed} {}
+  transaction(pqxx::connection_base& link, bool distributed,
+              statement_cache& statements)
+      : work_{link}, distributed_{distributed}, statements_{statements} {}
 
   /// Whether the database is distributed with Citus.
   bool distributed() const { return distributed_; }
+
+  /// For a transaction that repeats its statements: from here on, those with
+  /// parameters are prepared, and planned once. Has no effect on Citus, which
+  /// cannot plan every statement without its values.
+  void reuse_plans();
 
   pqxx::result exec(std::string_view sql) { return work_.exec(adapt(sql)); }
   pqxx::result exec0(std::string_view sql) { return work_.exec0(adapt(sql)); }
@@ -23,14 +31,20 @@ public:
 
   template <class... Args>
   pqxx::result exec_params(std::string_view sql, Args&&... args) {
+    if (const auto* name = prepared_name(sql))
+      return work_.exec_prepared(*name, std::forward<Args>(args)...);
     return work_.exec_params(adapt(sql), std::forward<Args>(args)...);
   }
   template <class... Args>
   pqxx::result exec_params0(std::string_view sql, Args&&... args) {
+    if (const auto* name = prepared_name(sql))
+      return work_.exec_prepared0(*name, std::forward<Args>(args)...);
     return work_.exec_params0(adapt(sql), std::forward<Args>(args)...);
   }
   template <class... Args>
   pqxx::row exec_params1(std::string_view sql, Args&&... args) {
+    if (const auto* name = prepared_name(sql))
+      return work_.exec_prepared1(*name, std::forward<Args>(args)...);
     return work_.exec_params1(adapt(sql), std::forward<Args>(args)...);
   }
 
@@ -41,9 +55,12 @@ public:
 
 private:
   std::string adapt(std::string_view sql) const;
+  const std::string* prepared_name(std::string_view sql);
 
   pqxx::work work_;
   bool distributed_;
+  statement_cache& statements_;
+  bool reuses_plans_ = false;
 };
 
 } // namespace postrider::store

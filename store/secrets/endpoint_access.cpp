@@ -95,8 +95,10 @@ void write_access(const sealing_place& at, const endpoint_fields& to) {
     shown_certificate = to.certificate->chain;
     replace_kept(at, kinds::certificate, to.certificate->key);
   }
-  at.work.exec_params0(set_access_sql, at.endpoint, given(to.signature),
-                       given(shown_auth), given(shown_certificate));
+  // The caller writes `signature` too, and an update of this row is costly.
+  if (to.auth || to.certificate)
+    at.work.exec_params0(set_access_sql, at.endpoint, given(to.signature),
+                         given(shown_auth), given(shown_certificate));
   if (!to.signature)
     return;
   if (check_new_signature(at, *to.signature).v1a

@@ -157,6 +157,8 @@ class FileImport(ImportCase):
         self.assertEqual((one["auth"]["type"], one["headers"], one["health"]["paused"]),
                          ("bearer", {"X-Shop": "7"}, True))
         self.assertEqual(self.load(data, *words, "--ignore-column=descripton"), {"unchanged": 1})
+        self.load(f"tenant,url,types\nb,{URL},*\nB.,{URL},*")
+        self.assertIn("line 3: B. and b are separate tenants", self.text)
         self.load(data, "--column=a=b", code=2)
         key = self.api.call("POST", "/v1/api-keys", {"tenant": "a", "scopes": ["manage"]})
         self.assertEqual(
@@ -168,6 +170,8 @@ class FileImport(ImportCase):
             f"t0,x{n},{URL},*,{'g' if n < 101 else ''}\n" for n in range(105))
         self.dry_then_real(lambda *w: self.load(data, *w, code=7))
         self.assert_problems(("line 102", "already has 100"), ("line 106", "quota of 105"))
+        self.api.call("DELETE", f"/v1/endpoints/{self.endpoints('t0')[0]['id']}")
+        self.assertEqual(self.load(data, code=7), {"unchanged": 103, "created": 1, "rejected": 1})
 
     def test_only_update_overwrites(self):
         self.load(CLEAN)

@@ -110,11 +110,13 @@ void import_items(catalog& db, std::vector<import_item>& items,
                   import_mode mode) {
   const suspended_quota quota{db.state().quota.endpoints};
   db.state().link.run([&](transaction& work) {
-    import_batch batch{db, work, mode, quota.value()};
+    import_batch batch{db, work, mode, quota.value(),
+                       static_cast<int>(items.size())};
     work.exec(begin_import_sql);
     for (const auto& row :
          work.exec_params(lock_tenants_sql, tenant_array(items)))
       batch.tenants.try_emplace(text_of(row[0]));
+    work.reuse_plans();
     work.exec("savepoint item");
     for (auto& item : items)
       if (item.result.errors.empty())

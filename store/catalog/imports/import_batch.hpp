@@ -14,6 +14,7 @@ struct import_batch {
   transaction& work;
   import_mode mode;
   int endpoint_quota = 0; ///< 0: none
+  int size = 0;           ///< the number of items
   /// The items' tenants that exist, which are locked, with the number of their
   /// endpoints once it has been needed.
   std::map<std::string, std::optional<int>> tenants = {};

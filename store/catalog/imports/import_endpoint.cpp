@@ -20,13 +20,15 @@ namespace {
 
 constexpr std::chrono::hours imported_secret_grace{24};
 
-// By its key, its uid, or its URL if it was imported without an id.
+// By its key, its uid, or its URL if it was imported without an id. The range
+// selects the index on uids even if the table has no statistics yet.
 constexpr const char* match_import_sql = R"(
 select public_id, tenant from postrider.endpoint where id = coalesce(
   (select endpoint from postrider.imported_endpoint
    where tenant = $1 and key = $2),
   (select id from postrider.endpoint
-   where tenant = $1 and uid = $3 and deleted_at is null),
+   where tenant = $1 and uid between $3 and $3 and deleted_at is null
+   order by uid limit 1),
   (select endpoint from postrider.imported_endpoint
    where tenant = $1 and key = $4)))";
 
@@ -34,10 +36,6 @@ constexpr const char* link_import_sql = R"(
 insert into postrider.imported_endpoint (tenant, key, endpoint)
 select tenant, $2, id from postrider.endpoint where public_id = $1::uuid
 on conflict (key, tenant) do update set endpoint = excluded.endpoint)";
-
-constexpr const char* count_endpoints_sql = R"(
-select count(*) from postrider.endpoint
-where tenant = $1 and deleted_at is null)";
 
 constexpr const char* count_group_sql = R"(
 select count(*) from postrider.endpoint
@@ -89,8 +87,9 @@ private:
     if (!result_.tenant_created) {
       auto& count = batch_.tenants[wanted_.tenant];
       if (!count)
-        count = work_.exec_params1(count_endpoints_sql, wanted_.tenant)[0]
-                    .as<int>();
+        count = batch_.db.state().counts.count(
+            work_, wanted_.tenant,
+            batch_.mode.dry_run ? 0 : most - batch_.size);
       used = count.value_or(0);
     }
     use_limit({"tenant " + wanted_.tenant, most - used,
