@@ -33,7 +33,7 @@ class Examples(DeclaredTest):
             yield api
 
     def test_every_example_has_a_test(self):
-        for file in EXAMPLES.iterdir():
+        for file in EXAMPLES.glob("*.toml"):
             name = file.stem.replace("-", "_")
             relay = Path(__file__).parents[1] / f"sources/{name}_test.py"
             self.assertTrue(relay.exists() or f"test_{name}" in dir(self), name)
