@@ -18,7 +18,9 @@ CLOSED = {
     "ordering_key": ("event", "header:x"), "gap_timeout_seconds": (5, 0),
     "order_group": ("a", "b"), "profile": ("shop", "relay"),
     "health_policy": ("shop", "default"), "commit_order": (True, False),
-    "stream_sequence": (True, False), "http2": (False, True)}
+    "stream_sequence": (True, False), "http2": (False, True),
+    "method": ("PUT", "PATCH"),
+    "template": ({"body": {"a": "${type}"}}, {"body": {"b": 1}})}
 CERTIFICATE = {"certificate": TLS_CERT.read_text(), "key": TLS_KEY.read_text()}
 
 
