@@ -6,10 +6,12 @@
 #include "api/common/call.hpp"
 #include "api/events/waiting_room.hpp"
 #include "api/openapi/operation.hpp"
+#include "api/portal/cors.hpp"
 #include "api/routes.hpp"
 #include "api/sources/incoming.hpp"
 #include "api/sources/webhook_directory.hpp"
 #include "api/svix/app_directory.hpp"
+#include "api/svix/open_routes.hpp"
 #include "api/ui/pages.hpp"
 #include "core/crypto/signature.hpp"
 #include "sources/webhook/rejection_log.hpp"
@@ -149,6 +151,10 @@ net::http_server::handler live_api::handler() const {
       return answer_document(*made);
     if (is_ui_path(made->path))
       return serve_ui(*made);
+    if (auto response = svix::open_response(*made))
+      return answer(*made, *std::move(response));
+    if (is_portal_preflight(*made))
+      return answer_preflight(*made);
     authenticate(std::move(made), begin);
   };
 }

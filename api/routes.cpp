@@ -167,6 +167,18 @@ std::span<const route> routes() {
   return native;
 }
 
+const route* find_route(std::string_view method, std::string_view path) {
+  if (path.ends_with('/'))
+    path.remove_suffix(1);
+  for (const auto& entry : routes_near(path))
+    if (path_parameters found;
+        serves(entry, method)
+        && (match(path, entry.path, found)
+            || match_spanning_type(path, entry.path, found)))
+      return &entry;
+  return nullptr;
+}
+
 void dispatch(call_ptr request) {
   if (request->path.size() > 1 && request->path.ends_with('/'))
     request->path.remove_suffix(1);

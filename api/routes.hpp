@@ -28,6 +28,9 @@ std::span<const route> routes();
 /// And behind them those that the clients of Svix call: `api/svix`.
 std::span<const route> all_routes();
 
+/// The first route that serves this request; null if there is none.
+const route* find_route(std::string_view method, std::string_view path);
+
 /// Finds the route of a call and runs it, or answers 404, 405 with Allow, or
 /// 403 when the key is not good for it.
 void dispatch(call_ptr request);

@@ -2,6 +2,7 @@
 
 #include "api/auth/key_directory.hpp"
 #include "api/auth/stranger_watch.hpp"
+#include "api/portal/cors.hpp"
 #include "api/portal/links.hpp"
 #include "core/ascii.hpp"
 #include "core/crypto/base64.hpp"
@@ -106,6 +107,7 @@ void wait_for_keys(call_ptr request, std::string digest,
 void look_up_portal_token(call_ptr request, std::string digest,
                           void (*then)(call_ptr)) {
   request->who.portal.emplace(); // for `asker_of`
+  allow_cross_origin(*request);
   ask_store(request, [request, digest = std::move(digest),
                       then](call&, store::catalog& db) {
     const auto link = store::find_portal_token(db, digest);

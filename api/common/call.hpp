@@ -59,6 +59,7 @@ struct call : std::enable_shared_from_this<call> {
   std::array<std::string_view, 2> below;
   std::string_view raw_parameter;     ///< `parameter` before percent-decoding
   std::array<std::string, 3> decoded; ///< storage for `parameter` and `below`
+  std::string app_alias; ///< the Svix name that `parameter` was resolved from
   const route* chosen = nullptr;
   access who;               ///< what its key is good for
   std::vector<header> also; ///< of its answer, whatever that is

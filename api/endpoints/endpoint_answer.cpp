@@ -3,6 +3,7 @@
 #include "api/common/etag.hpp"
 #include "api/common/views.hpp"
 #include "api/portal/endpoint_rules.hpp"
+#include "store/catalog/endpoints/current_key.hpp"
 
 namespace postrider::api {
 
@@ -20,9 +21,9 @@ void answer_endpoint(call& to, int status, const store::endpoint_row& row,
 std::variant<std::optional<store::endpoint_row>, problem>
 make_endpoint(store::catalog& db, const std::string& tenant,
               const std::string& uid, const endpoint_fields& fields,
-              const signing_key& key, store::first_state state) {
+              const store::any_signing_key& key, store::first_state state) {
   try {
-    return store::create_endpoint(db, tenant, uid, fields, {key}, state);
+    return store::create_endpoint_with_key(db, tenant, uid, fields, key, state);
   } catch (const store::quota_reached&) {
     throw;
   } catch (const store::error& error) {

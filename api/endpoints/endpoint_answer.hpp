@@ -3,6 +3,7 @@
 #include "api/common/call.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
+#include "store/secrets/sealed_kinds.hpp"
 
 #include <optional>
 #include <string>
@@ -21,7 +22,7 @@ void answer_endpoint(call& to, int status, const store::endpoint_row& row,
 std::variant<std::optional<store::endpoint_row>, problem>
 make_endpoint(store::catalog& db, const std::string& tenant,
               const std::string& uid, const endpoint_fields& fields,
-              const signing_key& key,
+              const store::any_signing_key& key,
               store::first_state state = store::first_state::enabled);
 
 } // namespace postrider::api

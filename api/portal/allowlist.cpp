@@ -59,6 +59,38 @@ constexpr auto portal_allowlist = std::to_array<std::string_view>({
     "GET /v1/endpoints/{id}/public-key",
     "GET /v1/endpoints/{id}/secret",
     "POST /v1/endpoints/{id}/secret/rotate",
+
+    "GET /api/v1/event-type",
+    "GET /api/v1/event-type/{name}",
+    "GET /api/v1/background-task",
+    "GET /api/v1/background-task/{task}",
+
+    "GET /api/v1/app/{app}/msg",
+    "GET /api/v1/app/{app}/msg/{msg}",
+    "GET /api/v1/app/{app}/msg/{msg}/endpoint",
+    "GET /api/v1/app/{app}/msg/{msg}/attempt/{attempt}",
+    "GET /api/v1/app/{app}/attempt/msg/{msg}",
+    "GET /api/v1/app/{app}/attempt/endpoint/{endpoint}",
+    "POST /api/v1/app/{app}/msg/{msg}/endpoint/{endpoint}/resend",
+
+    "GET /api/v1/app/{app}/endpoint",
+    "POST /api/v1/app/{app}/endpoint",
+    "GET /api/v1/app/{app}/endpoint/{endpoint}",
+    "PUT /api/v1/app/{app}/endpoint/{endpoint}",
+    "PATCH /api/v1/app/{app}/endpoint/{endpoint}",
+    "DELETE /api/v1/app/{app}/endpoint/{endpoint}",
+    "GET /api/v1/app/{app}/endpoint/{endpoint}/headers",
+    "PUT /api/v1/app/{app}/endpoint/{endpoint}/headers",
+    "PATCH /api/v1/app/{app}/endpoint/{endpoint}/headers",
+    "GET /api/v1/app/{app}/endpoint/{endpoint}/msg",
+    "GET /api/v1/app/{app}/endpoint/{endpoint}/stats",
+    "GET /api/v1/app/{app}/endpoint/{endpoint}/attempt-stats",
+    "GET /api/v1/app/{app}/endpoint/{endpoint}/secret",
+    "POST /api/v1/app/{app}/endpoint/{endpoint}/secret/rotate",
+    "POST /api/v1/app/{app}/endpoint/{endpoint}/send-example",
+    "POST /api/v1/app/{app}/endpoint/{endpoint}/recover",
+    "POST /api/v1/app/{app}/endpoint/{endpoint}/replay-missing",
+    "POST /api/v1/app/{app}/endpoint/{endpoint}/bulk-replay",
 });
 
 } // namespace

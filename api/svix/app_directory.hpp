@@ -29,8 +29,11 @@ private:
   std::unordered_map<std::string, entry> entries_;
 };
 
-/// Replaces an imported application's id in `{app}` with its tenant's, and
-/// calls `then`.
+/// If `{app}` is an imported id or a changed uid, replaces it with the tenant's
+/// id and returns true. That happens at most once per request.
+bool follow_app_alias(call& request, store::catalog& db);
+
+/// Does that where a route needs it in advance, and calls `then`.
 void resolve_app(call_ptr request, void (*then)(call_ptr));
 
 } // namespace postrider::api::svix

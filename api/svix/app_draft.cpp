@@ -1,6 +1,5 @@
 #include "api/svix/app_draft.hpp"
 
-#include "api/svix/views.hpp"
 #include "api/tenants/tenant_lifecycle.hpp"
 #include "core/svix_id.hpp"
 
@@ -13,7 +12,7 @@ const std::vector<std::string> app_fields{
     "throttleRate", "id",  "createdAt", "updatedAt"};
 
 app_draft read_app(object_reader& body, body_use use, std::string_view id,
-                   faults& found) {
+                   faults& found, std::string_view alias) {
   app_draft out;
   if (sets_field(body, "name", use))
     body.require("name");
@@ -23,12 +22,13 @@ app_draft read_app(object_reader& body, body_use use, std::string_view id,
   out.fields.metadata = read_metadata(body, use, found);
   out.uid = body.id("uid").value_or(std::string{id});
   body.check_id("uid", out.uid);
-  const bool removes_uid = use == body_use::change && body.is_null("uid")
-                           && !is_generated_app_id(id)
-                           && !is_svix_id("app_", id);
-  if (!id.empty() && (out.uid != id || removes_uid))
-    body.fail("uid", "immutable",
-              "is the application's id and cannot be changed");
+  if (body.present("uid"))
+    out.fields.svix_uid = out.uid;
+  else if (use == body_use::change && body.is_null("uid"))
+    out.fields.svix_uid = "";
+  if (use == body_use::create && !id.empty() && out.uid != id
+      && out.uid != alias)
+    body.fail("uid", "immutable", "must match the application in the path");
   // An imported application is shown with its id from Svix.
   const auto* shown = body.present("id");
   if (!id.empty() && shown && shown->kind == json_kind::string

@@ -13,9 +13,10 @@ struct app_draft {
 
 extern const std::vector<std::string> app_fields;
 
-/// `id` is the application in the path, if any; a `uid` has to agree with it.
+/// `id` is the application in the path, if any. On creation, a `uid` has to
+/// agree with it or its `alias`.
 app_draft read_app(object_reader& body, body_use use, std::string_view id,
-                   faults& found);
+                   faults& found, std::string_view alias = {});
 
 /// False if the application exists. Nothing if an error response was sent.
 std::optional<bool> create_app(call& request, store::catalog& db,

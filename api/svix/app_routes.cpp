@@ -5,6 +5,8 @@
 #include "api/svix/views.hpp"
 #include "api/tenants/tenant_lifecycle.hpp"
 #include "api/tenants/tenant_list.hpp"
+#include "core/svix_id.hpp"
+#include "store/catalog/imports/svix_ids.hpp"
 
 namespace postrider::api::svix {
 
@@ -39,7 +41,10 @@ void post_app(call_ptr request) {
   if (!draft)
     return;
   ask_store(std::move(request), [=](call& of, store::catalog& db) {
-    const auto id = draft->uid.empty() ? generate_app_id() : draft->uid;
+    const auto id =
+        draft->uid.empty()
+            ? generate_app_id()
+            : store::tenant_of_application(db, draft->uid).value_or(draft->uid);
     const auto made = create_app(of, db, id, *draft);
     if (!made)
       return;
@@ -78,32 +83,60 @@ void get_app(call_ptr request) {
   });
 }
 
+void change_app(call& request, store::catalog& db, const app_draft& draft) {
+  const auto was = store::find_tenant(db, std::string{request.parameter});
+  if (!was)
+    return answer(request, no_tenant());
+  if (auto refused =
+          draft.rate.contradiction(was->limits.rate, was->updated_at))
+    return answer_invalid(request, *std::move(refused));
+  auto fields = draft.fields;
+  fields.rate = draft.rate.changed_from(was->limits.rate);
+  if (fields.svix_uid == uid_of(*was)
+      || (fields.svix_uid == was->id && !was->svix_uid))
+    fields.svix_uid.reset();
+  if (is_svix_id("app_", fields.svix_uid.value_or("")))
+    return answer_invalid(
+        request,
+        invalid_field("/uid", "bad_id",
+                      "must not have the form of an application's id"));
+  try {
+    store::change_tenant(db, was->id, fields);
+  } catch (const store::error& error) {
+    if (!error.is_expected_conflict())
+      throw;
+    return answer(request,
+                  problem{409,
+                          "uid_taken",
+                          "another application has this uid",
+                          {{"/uid", "uid_taken", "is already in use"}}});
+  }
+  request.on->engine.changed();
+  answer_app(request, db, was->id, 200);
+}
+
 template <body_use use>
 void update_app(call_ptr request) {
   const auto draft = read_app_body(*request, use);
   if (!draft)
     return;
-  if (draft->uid == store::operators_tenant)
+  if (request->parameter == store::operators_tenant)
     return answer(*request, is_the_operators());
   ask_store(std::move(request), [=](call& of, store::catalog& db) {
-    const auto& id = draft->uid;
-    if (use == body_use::replace) {
+    const std::string id{of.parameter};
+    if (use == body_use::replace && !store::find_tenant(db, id)) {
+      if (draft->uid != id)
+        return answer_invalid(
+            of, invalid_field(
+                    "/uid", "immutable",
+                    "must match the path when the application is created"));
       const auto made = create_app(of, db, id, *draft);
       if (!made)
         return;
       if (*made)
         return answer_app(of, db, id, 201);
     }
-    auto fields = draft->fields;
-    if (const auto was = store::find_tenant(db, id)) {
-      if (auto refused =
-              draft->rate.contradiction(was->limits.rate, was->updated_at))
-        return answer_invalid(of, *std::move(refused));
-      fields.rate = draft->rate.changed_from(was->limits.rate);
-    }
-    store::change_tenant(db, id, fields);
-    of.on->engine.changed();
-    answer_app(of, db, id, 200);
+    change_app(of, db, *draft);
   });
 }
 

@@ -25,8 +25,8 @@ std::optional<attempt_query> read_attempt_query(call& request, const char* list,
                                                 const char* extra) {
   query_reader query{request,
                      {"limit", "iterator", "status", "status_code_class",
-                      "event_types", "after", "before", "with_content",
-                      "expanded_statuses", extra}};
+                      "event_types", "channel", "after", "before",
+                      "with_content", "expanded_statuses", extra}};
   attempt_query out;
   out.page = query.page(list, 3);
   const auto status = query.status();
@@ -42,6 +42,7 @@ std::optional<attempt_query> read_attempt_query(call& request, const char* list,
                                       {"0", "100", "200", "300", "400", "500"}))
     out.filter.status = {*digit * 100, *digit * 100 + 99};
   out.filter.type = query.event_types();
+  out.filter.channel = query.channel();
   query.span("after", out.filter.since, "before", out.filter.until);
   out.endpoint = query.text("endpoint_id");
   out.view = {query.flag("with_content", true),

@@ -17,14 +17,6 @@ constexpr std::string_view header_name = "svix-channels";
 constexpr std::size_t max_endpoint_channels = 10;
 constexpr std::size_t max_message_channels = 5;
 
-bool is_valid_channel(std::string_view name) {
-  return !name.empty() && name.size() <= 128
-         && std::ranges::all_of(name, [](char c) {
-              return std::isalnum(static_cast<unsigned char>(c)) != 0
-                     || std::string_view{"-_.:+"}.find(c) != std::string::npos;
-            });
-}
-
 json_value member_named(const json_value& object, std::string_view name) {
   if (object.kind == json_kind::object)
     for (const auto& [key, value] : members_of(object))
@@ -73,6 +65,14 @@ channel_list read_channels(object_reader& body, std::size_t max_count,
 }
 
 } // namespace
+
+bool is_valid_channel(std::string_view name) {
+  return !name.empty() && name.size() <= 128
+         && std::ranges::all_of(name, [](char c) {
+              return std::isalnum(static_cast<unsigned char>(c)) != 0
+                     || std::string_view{"-_.:+"}.find(c) != std::string::npos;
+            });
+}
 
 channel_list read_endpoint_channels(object_reader& body, faults& found) {
   return read_channels(body, max_endpoint_channels, found);

@@ -13,6 +13,8 @@ namespace postrider::api::svix {
 
 using channel_list = std::vector<std::string>;
 
+bool is_valid_channel(std::string_view name);
+
 /// An endpoint's `channels`: up to 10 names.
 channel_list read_endpoint_channels(object_reader& body, faults& found);
 

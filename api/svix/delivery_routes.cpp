@@ -1,5 +1,6 @@
 #include "api/deliveries/begin_operation.hpp"
 #include "api/deliveries/retry_answers.hpp"
+#include "api/portal/svix_rules.hpp"
 #include "api/routes.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
@@ -52,8 +53,8 @@ store::delivery_page deliveries_with(store::catalog& db, message_status status,
 
 void get_attempted_messages(call_ptr request) {
   query_reader query{*request,
-                     {"limit", "iterator", "status", "event_types", "after",
-                      "before", "with_content", "expanded_statuses"}};
+                     {"limit", "iterator", "status", "event_types", "channel",
+                      "after", "before", "with_content", "expanded_statuses"}};
   const auto page = query.page("svix-attempted-messages", 1);
   const auto status = query.status();
   const view_options view{query.flag("with_content", true),
@@ -62,6 +63,7 @@ void get_attempted_messages(call_ptr request) {
   filter.replayed = false;
   filter.with_event = true;
   filter.type = query.event_types();
+  filter.channel = query.channel();
   query.span("after", filter.since, "before", filter.until);
   if (query.refused())
     return;
@@ -97,7 +99,7 @@ void get_destinations(call_ptr request) {
     answer_rows(of, page, found.rows, key_after(found.next),
                 [&](json_writer& out, const store::delivery_row& row) {
                   if (const auto to = store::find_endpoint(db, row.endpoint))
-                    show_destination(out, *to, row);
+                    show_destination(out, visible_in_svix(of.who, *to), row);
                 });
   });
 }

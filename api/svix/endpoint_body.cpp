@@ -32,8 +32,26 @@ void read_subscriptions(object_reader& body, body_use use, endpoint_draft& out,
     types = {"*"};
 }
 
+std::optional<store::any_signing_key> read_endpoint_key(object_reader& body,
+                                                        body_use use) {
+  const auto text = body.token("secret", 256);
+  if (!text)
+    return std::nullopt;
+  if (text->starts_with(private_key_prefix))
+    return read_private_key(body, "secret", *text);
+  auto key = parse_secret(*text);
+  if (!key)
+    key = read_secret(body);
+  if (key && key->plain() && use != body_use::create)
+    body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  return key;
+}
+
 endpoint_draft read_members(object_reader& body, body_use use,
-                            const api_options& options, faults& found) {
+                            const call& request, faults& found) {
+  const auto& options = request.on->options;
+  // A portal token's PUT does not reset the fields that are closed to it.
+  const auto closed_use = request.who.portal ? body_use::change : use;
   endpoint_draft out;
   // `url` and `description` have the names that they have under `/v1`.
   out.fields = read_given_fields(body, options.guard, found);
@@ -50,23 +68,19 @@ endpoint_draft read_members(object_reader& body, body_use use,
   if (use == body_use::change && body.is_null("uid"))
     out.fields.uid = "";
   read_subscriptions(body, use, out, found);
-  out.rate = read_rate(body, use, 100'000);
+  out.rate = read_rate(body, closed_use, 100'000);
   out.fields.rate = out.rate.value;
   out.fields.metadata = read_metadata(body, use, found);
-  if (sets_field(body, "disabled", use))
+  if (request.who.portal && out.fields.metadata == "{}")
+    out.fields.metadata.reset(); // that is what it was shown
+  if (sets_field(body, "disabled", closed_use))
     out.disabled = body.flag("disabled").value_or(false);
   if (const auto* headers = body.present("headers")) {
     out.fields.headers = read_headers(*headers, body.at("headers"), found);
     refuse_prefix(*out.fields.headers, options.header_prefix, "/headers",
                   found);
   }
-  if (const auto secret = body.token("secret", 256)) {
-    out.key = parse_secret(*secret);
-    if (!out.key)
-      out.key = read_secret(body);
-  }
-  if (out.key && out.key->plain() && use != body_use::create)
-    body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  out.key = read_endpoint_key(body, use);
   if (sets_field(body, "channels", use))
     out.channels = read_endpoint_channels(body, found);
   return out;
@@ -74,10 +88,21 @@ endpoint_draft read_members(object_reader& body, body_use use,
 
 } // namespace
 
+std::optional<ed25519_key> read_private_key(object_reader& body,
+                                            std::string_view name,
+                                            const std::string& text) {
+  auto key = ed25519_key::parse(text);
+  if (!key)
+    body.fail(name, "bad_secret",
+              "must be whsk_ followed by the base64 of an Ed25519 private key "
+              "(32 bytes), or of that and its public key");
+  return key;
+}
+
 std::optional<endpoint_draft> read_endpoint(call& request, body_use use) {
   return read_body(request, endpoint_members,
                    [&](object_reader& body, faults& found) {
-                     return read_members(body, use, request.on->options, found);
+                     return read_members(body, use, request, found);
                    });
 }
 

@@ -2,13 +2,18 @@
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
+#include "api/portal/svix_rules.hpp"
 #include "api/routes.hpp"
 #include "api/svix/channel_filter.hpp"
 #include "api/svix/endpoint_body.hpp"
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
-#include "store/catalog/endpoints/secrets.hpp"
+#include "core/http/header_names.hpp"
+#include "store/catalog/endpoints/current_key.hpp"
+#include "store/catalog/older_node.hpp"
+
+#include <algorithm>
 
 namespace postrider::api::svix {
 
@@ -39,6 +44,42 @@ faults complete_new_endpoint(endpoint_draft& draft,
   return found;
 }
 
+void answer_visible(call& to, int status, const store::endpoint_row& row) {
+  answer_json(to, status, render(show_endpoint, visible_in_svix(to.who, row)));
+}
+
+/// Not if they would override a profile or a custom header.
+bool gets_svix_headers(const endpoint_fields& fields) {
+  return !fields.profile
+         && std::ranges::none_of(
+             fields.headers.value_or(std::vector<header>{}),
+             [](const header& one) {
+               return same_header_name(one.name, "svix-id")
+                      || same_header_name(one.name, "svix-timestamp")
+                      || same_header_name(one.name, "svix-signature");
+             });
+}
+
+auto store_new_endpoint(store::catalog& db, const std::string& app,
+                        const endpoint_draft& draft) {
+  const auto store_with = [&](const endpoint_fields& fields) {
+    return make_endpoint(db, app, fields.uid.value_or(""), fields,
+                         draft.key.value_or(make_secret()),
+                         draft.disabled.value_or(false)
+                             ? store::first_state::disabled
+                             : store::first_state::enabled);
+  };
+  if (!gets_svix_headers(draft.fields))
+    return store_with(draft.fields);
+  try {
+    auto fields = draft.fields;
+    fields.signature = "v1 svix";
+    return store_with(fields);
+  } catch (const store::older_node_running&) {
+    return store_with(draft.fields);
+  }
+}
+
 void create(call& request, store::catalog& db, endpoint_draft draft) {
   if (draft.other_types)
     return answer_invalid(request, contradictory_types());
@@ -46,18 +87,16 @@ void create(call& request, store::catalog& db, endpoint_draft draft) {
           complete_new_endpoint(draft, request.on->options.policies);
       !found.empty())
     return answer_invalid(request, invalid_body(found));
-  auto made = make_endpoint(
-      db, std::string{request.parameter}, draft.fields.uid.value_or(""),
-      draft.fields, draft.key ? *draft.key : make_secret(),
-      draft.disabled.value_or(false) ? store::first_state::disabled
-                                     : store::first_state::enabled);
+  if (auto refused = refuse_svix_draft(request, draft))
+    return answer(request, *std::move(refused));
+  auto made = store_new_endpoint(db, std::string{request.parameter}, draft);
   if (auto* refused = std::get_if<problem>(&made))
     return answer(request, std::move(*refused));
   const auto& row = std::get<0>(made);
   if (!row)
     return answer(request, no_tenant());
   request.on->engine.changed();
-  answer_json(request, 201, render(show_endpoint, *row));
+  answer_visible(request, 201, *row);
 }
 
 /// A PUT to an unknown name, which becomes the uid.
@@ -99,11 +138,15 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
                                  "do not fit into the endpoint's filter"));
     expected = was.version;
   }
+  if (auto refused = restrict_svix_change(request, draft, was))
+    return answer(request, *std::move(refused));
+  if (request.who.portal)
+    expected = was.version;
   auto row = store::change_endpoint(db, was.id, draft.fields, expected);
   if (row && draft.key)
-    store::rotate_secret(db, was.id, *draft.key, std::chrono::seconds{0}, {});
+    store::replace_current_key(db, was.id, *draft.key, std::chrono::seconds{0});
   if (row && draft.disabled
-      && *draft.disabled != (row->health.state == health_state::disabled))
+      && *draft.disabled != (was.health.state == health_state::disabled))
     row =
         store::operate_endpoint(db, was.id,
                                 *draft.disabled ? store::health_action::disable
@@ -112,7 +155,7 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
   if (!row)
     return answer(request, no_endpoint());
   request.on->engine.changed();
-  answer_json(request, 200, render(show_endpoint, *row));
+  answer_visible(request, 200, *row);
 }
 
 template <body_use use>
@@ -149,13 +192,16 @@ void get_endpoints(call_ptr request) {
         page.descending
             ? store::list_endpoints(db, app.id, at)
             : store::list_oldest_endpoints(db, app.id, at.before, at.limit);
-    answer_rows(of, page, found.rows, key_after(found.next), show_endpoint);
+    answer_rows(of, page, found.rows, key_after(found.next),
+                [&](json_writer& out, const store::endpoint_row& row) {
+                  show_endpoint(out, visible_in_svix(of.who, row));
+                });
   });
 }
 
 void get_endpoint(call_ptr request) {
   with_endpoint(std::move(request), [](call& of, auto&, const auto& row) {
-    answer_json(of, 200, render(show_endpoint, row));
+    answer_visible(of, 200, row);
   });
 }
 

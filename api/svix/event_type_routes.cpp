@@ -76,7 +76,7 @@ void write_type(call_ptr request) {
 void get_type(call_ptr request) {
   ask_store(std::move(request), [](call& of, store::catalog& db) {
     const auto row =
-        store::find_event_type(db, std::string{of.parameter}, true);
+        store::find_event_type(db, std::string{of.parameter}, !of.who.portal);
     row ? answer_type(of, 200, *row) : answer(of, no_event_type());
   });
 }
@@ -130,7 +130,8 @@ void get_types(call_ptr request) {
       *request,
       {"limit", "iterator", "order", "include_archived", "with_content"}};
   const auto page = query.page("svix-event-types", 0, false);
-  const bool archived = query.flag("include_archived", false);
+  const bool archived =
+      query.flag("include_archived", false) && !request->who.portal;
   const bool with_schemas = query.flag("with_content", false);
   if (query.refused())
     return;

@@ -1,4 +1,5 @@
 #include "api/common/header_body.hpp"
+#include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "api/svix/body_fields.hpp"
 #include "api/svix/parts.hpp"
@@ -91,15 +92,17 @@ void update_headers(call_ptr request) {
 // sending the response back does not delete them.
 void get_headers(call_ptr request) {
   with_endpoint(std::move(request), [](call& of, auto&, const auto& row) {
+    const auto is_sensitive = [&](const header& one) {
+      return is_secret_header(one.name) || hides_header_values(of.who, row);
+    };
     json_writer out;
     out.note_owner(row.tenant);
     out.begin_object().key("headers").begin_object();
     for (const header& one : row.headers)
-      out.key(one.name).string(is_secret_header(one.name) ? masked_value
-                                                          : one.value);
+      out.key(one.name).string(is_sensitive(one) ? masked_value : one.value);
     out.end_object().key("sensitive").begin_array();
     for (const header& one : row.headers)
-      if (is_secret_header(one.name))
+      if (is_sensitive(one))
         out.string(one.name);
     out.end_array().end_object();
     answer_json(of, 200, std::move(out));

@@ -12,14 +12,15 @@ namespace postrider::api::svix {
 namespace {
 
 void get_messages(call_ptr request) {
-  query_reader query{
-      *request,
-      {"limit", "iterator", "event_types", "after", "before", "with_content"}};
+  query_reader query{*request,
+                     {"limit", "iterator", "event_types", "channel", "after",
+                      "before", "with_content"}};
   const auto page = query.page("svix-messages", 0);
   const bool with_content = query.flag("with_content", true);
   store::event_filter filter;
   filter.tenant = request->parameter;
   filter.type = query.event_types();
+  filter.channel = query.channel();
   query.span("after", filter.since, "before", filter.until);
   if (query.refused())
     return;

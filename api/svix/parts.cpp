@@ -1,7 +1,10 @@
 #include "api/svix/parts.hpp"
 
+#include "api/portal/endpoint_rules.hpp"
+#include "api/routes.hpp"
 #include "core/public_id.hpp"
 #include "core/svix_id.hpp"
+#include "store/catalog/access/portal_refusal.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/imports/svix_ids.hpp"
 
@@ -14,9 +17,12 @@ endpoint_named(const call& request, store::catalog& db, std::string_view name) {
   auto row = id ? store::find_endpoint(db, *id) : std::nullopt;
   if (is_svix_id("ep_", name))
     row = store::find_imported_endpoint(db, app, std::string{name});
-  if (row && row->tenant == app)
-    return row;
-  return store::find_endpoint_by_uid(db, app, std::string{name});
+  if (!row || row->tenant != app)
+    row = store::find_endpoint_by_uid(db, app, std::string{name});
+  if (row && request.who.portal && request.chosen->needs != scope::read)
+    if (const auto refused = refuse_operator_endpoint(*row))
+      throw store::portal_refusal{refused->detail};
+  return row;
 }
 
 std::optional<store::event_row>

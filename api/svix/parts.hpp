@@ -12,7 +12,8 @@
 namespace postrider::api::svix {
 
 /// An endpoint or message of the request's application, by Postrider's id or
-/// the client's own.
+/// the client's own. Throws `portal_refusal` if the route needs more of the
+/// endpoint than the caller's portal token allows.
 std::optional<store::endpoint_row>
 endpoint_named(const call& request, store::catalog& db, std::string_view name);
 std::optional<store::event_row>

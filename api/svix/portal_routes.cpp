@@ -55,7 +55,8 @@ std::optional<portal_access_draft> read_portal_access(call& request) {
         if (const auto* app = object_field(body, "application")) {
           object_reader fields{*app, app_fields, found, body.at("application")};
           out.application =
-              read_app(fields, body_use::create, request.parameter, found);
+              read_app(fields, body_use::create, request.parameter, found,
+                       request.app_alias);
         }
         return out;
       });

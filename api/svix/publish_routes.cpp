@@ -3,6 +3,7 @@
 #include "api/events/event_body.hpp"
 #include "api/events/ingest_answers.hpp"
 #include "api/routes.hpp"
+#include "api/svix/app_directory.hpp"
 #include "api/svix/app_draft.hpp"
 #include "api/svix/channel_filter.hpp"
 #include "api/svix/parts.hpp"
@@ -91,7 +92,8 @@ message_draft read_message(object_reader& body, const call& request,
   if (const auto* app = object_field(body, "application");
       app && !members_of(*app).empty()) {
     object_reader fields{*app, app_fields, found, "/application"};
-    out.app = read_app(fields, body_use::create, event.tenant, found);
+    out.app = read_app(fields, body_use::create, request.parameter, found,
+                       request.app_alias);
   }
   // Clients send these by default, but `retention.events` is what applies.
   for (const auto* name : {"payloadRetentionHours", "payloadRetentionPeriod"})
@@ -118,13 +120,23 @@ std::optional<problem> read_key(const call& request, new_event& event) {
       "Idempotency-Key must be 1 to 240 visible ASCII characters");
 }
 
+void post_message(call_ptr request);
+
+void post_again_by_alias(call& request) {
+  ask_store(request.shared_from_this(), [](call& of, store::catalog& db) {
+    follow_app_alias(of, db) ? post_message(of.shared_from_this())
+                             : answer(of, no_tenant());
+  });
+}
+
 void finish(call& request, const ingest_answer& said, key_source source,
             store::event_row row, const std::optional<std::string>& payload) {
   if (auto refused = refusal_of(said))
     return answer(request, std::move(*refused));
   const auto& result = said.results.front();
   if (result.what == ingest_result::status::unknown_tenant)
-    return answer(request, no_tenant());
+    return is_id(request.parameter) ? post_again_by_alias(request)
+                                    : answer(request, no_tenant());
   if (auto refused = refusal_of(result, source))
     return answer(request, std::move(*refused));
   request.on->options.meters->stored(event_source::api, result,
@@ -182,6 +194,8 @@ void post_message(call_ptr request) {
                                     call& of, store::catalog& db) {
     const auto& id = draft.event.tenant;
     if (!store::find_tenant(db, id)) {
+      if (follow_app_alias(of, db))
+        return post_message(of.shared_from_this());
       if (of.who.tenant || !of.who.may.allow(scope::manage))
         return answer(of, problem{403, "forbidden",
                                   "creating the application needs a key with "

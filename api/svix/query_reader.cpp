@@ -1,6 +1,7 @@
 #include "api/svix/query_reader.hpp"
 
 #include "api/common/names.hpp"
+#include "api/svix/channel_filter.hpp"
 #include "api/svix/unsupported.hpp"
 #include "core/ascii.hpp"
 
@@ -11,13 +12,16 @@ namespace postrider::api::svix {
 
 query_reader::query_reader(call& request, std::vector<std::string> names)
     : request_{request} {
-  names.insert(names.end(), {"channel", "tag"});
+  std::vector<std::string> unsupported{"tag"};
+  if (std::ranges::count(names, "channel") == 0)
+    unsupported.emplace_back("channel");
+  names.insert(names.end(), unsupported.begin(), unsupported.end());
   auto read = read_parameters(request, names, {"event_types"});
   if (auto* error = std::get_if<problem>(&read))
     fail(std::move(*error));
   else
     values_ = std::get<query_values>(std::move(read));
-  for (const char* name : {"channel", "tag"})
+  for (const auto& name : unsupported)
     if (text(name))
       fail(not_supported(std::string{"filtering by "} + name));
 }
@@ -71,6 +75,13 @@ std::optional<std::string> query_reader::event_types() {
     out.append(out.empty() ? "" : ",").append(trim(type));
   }
   return out;
+}
+
+std::optional<std::string> query_reader::channel() {
+  auto given = text("channel");
+  if (given && !is_valid_channel(*given))
+    fail(bad_query("channel must be 1 to 128 of A-Z a-z 0-9 - _ . : +"));
+  return given;
 }
 
 void query_reader::span(const char* since_name, std::optional<time_ms>& since,

@@ -31,6 +31,7 @@ public:
   std::optional<message_status> status();
   /// `event_types`: up to 100, separated by commas.
   std::optional<std::string> event_types();
+  std::optional<std::string> channel();
   void span(const char* since_name, std::optional<time_ms>& since,
             const char* until_name, std::optional<time_ms>& until);
   /// `limit`, `iterator` and `order`. The list's key consists of so many

@@ -1,8 +1,8 @@
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
-#include "api/svix/body_fields.hpp"
+#include "api/svix/endpoint_body.hpp"
 #include "api/svix/parts.hpp"
-#include "store/catalog/endpoints/secrets.hpp"
+#include "store/catalog/endpoints/current_key.hpp"
 
 namespace postrider::api::svix {
 
@@ -11,16 +11,18 @@ namespace {
 const std::vector<std::string> rotation_members{"key", "gracePeriodSeconds"};
 
 struct new_secret {
-  signing_key key;
+  std::optional<store::any_signing_key> key;
   std::chrono::seconds grace;
 };
 
 new_secret read_new_secret(object_reader& body, faults&) {
   constexpr int longest_grace = 7 * 24 * 3600;
   constexpr int usual_grace = 24 * 3600;
-  auto key = make_secret();
+  std::optional<store::any_signing_key> key;
   if (const auto text = body.token("key")) {
-    if (auto given = parse_secret(*text))
+    if (text->starts_with(private_key_prefix))
+      key = read_private_key(body, "key", *text);
+    else if (auto given = parse_secret(*text))
       key = *std::move(given);
     else
       body.fail("key", "bad_secret",
@@ -31,9 +33,19 @@ new_secret read_new_secret(object_reader& body, faults&) {
                                   .value_or(usual_grace)}};
 }
 
-void answer_secret(call& to, const signing_key& key) {
+store::any_signing_key generate_key_for(const store::endpoint_row& row) {
+  if (store::current_key_is_asymmetric(row.signature))
+    return ed25519_key::make();
+  return make_secret();
+}
+
+/// Of an Ed25519 key only the public half is shown.
+void answer_secret(call& to, const store::any_signing_key& key) {
+  const auto* pair = std::get_if<ed25519_key>(&key);
+  const auto text =
+      pair ? pair->public_text() : std::get<signing_key>(key).text();
   json_writer out;
-  out.begin_object().key("key").string(key.text()).end_object();
+  out.begin_object().key("key").string(text).end_object();
   answer_json(to, 200, std::move(out));
 }
 
@@ -47,13 +59,14 @@ bool expects_rotated_secret(const call& request) {
 void get_secret(call_ptr request) {
   with_endpoint(std::move(request), [](call& of, store::catalog& db,
                                        const store::endpoint_row& row) {
-    const auto live = store::list_secrets(db, row.id, false);
+    const auto live = store::list_secrets(
+        db, row.id, store::current_key_is_asymmetric(row.signature));
     if (!live || live->empty())
       return answer(of, no_endpoint());
     const auto& newest = live->front().key;
     if (!newest)
       return answer(of, locked_secret());
-    answer_secret(of, std::get<signing_key>(*newest));
+    answer_secret(of, *newest);
   });
 }
 
@@ -65,7 +78,8 @@ void rotate_secret(call_ptr request) {
                                         call& of, store::catalog& db,
                                         const store::endpoint_row& row) {
     using verdict = store::secret_rotation::verdict;
-    const auto done = store::rotate_secret(db, row.id, to.key, to.grace, {});
+    const auto key = to.key ? *to.key : generate_key_for(row);
+    const auto done = store::replace_current_key(db, row.id, key, to.grace);
     if (done.what == verdict::no_endpoint)
       return answer(of, no_endpoint());
     if (done.what != verdict::rotated)
@@ -73,8 +87,7 @@ void rotate_secret(call_ptr request) {
                                 "the endpoint has too many active secrets: "
                                 "wait for the oldest to expire"});
     of.on->engine.changed();
-    expects_rotated_secret(of) ? answer_secret(of, to.key)
-                               : answer_no_content(of);
+    expects_rotated_secret(of) ? answer_secret(of, key) : answer_no_content(of);
   });
 }
 

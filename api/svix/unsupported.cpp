@@ -28,7 +28,8 @@ constexpr missing_feature missing_features[] = {
     {"/api/v1/connector", "connectors"},
     {"/api/v1/environment", "environment export and import"},
     {"/api/v1/operational-webhook", "operationalWebhook endpoints",
-     "create an endpoint in the application `postrider`"},
+     "create an endpoint in the application `postrider` for the types "
+     "`svix.*`"},
     {"/api/v1/stats", "usage statistics", "use GET /v1/series"},
     {"/api/v1/stream", "streaming"},
     {"/ingest/api/v1", "ingest sources"},

@@ -105,13 +105,16 @@ void write_message_fields(json_writer& out, const store::event_row& row,
 
 } // namespace
 
+std::string uid_of(const store::tenant_row& row) {
+  return row.svix_uid.value_or(
+      is_generated_app_id(row.id) || row.id == row.svix_id ? "" : row.id);
+}
+
 void show_app(json_writer& out, const store::tenant_row& row) {
   out.note_owner(row.id);
   out.begin_object();
   out.key("id").string(row.svix_id.empty() ? row.id : row.svix_id);
-  write_text(out, "uid",
-             is_generated_app_id(row.id) || row.id == row.svix_id ? ""
-                                                                  : row.id);
+  write_text(out, "uid", uid_of(row));
   out.key("name").string(row.name);
   write_rate(out, row.limits.rate);
   out.key("metadata").raw(row.metadata);

@@ -42,6 +42,9 @@ std::optional<std::string> payload_to_show(store::catalog& db,
                                            const store::event_row& row,
                                            bool with_content);
 
+/// Empty if the application has none.
+std::string uid_of(const store::tenant_row& row);
+
 /// The id of an application that has no `uid`.
 std::string generate_app_id();
 bool is_generated_app_id(std::string_view id);

@@ -3,6 +3,7 @@
 #include "api/auth/key_directory.hpp"
 #include "api/sources/webhook_directory.hpp"
 #include "api/svix/app_directory.hpp"
+#include "store/catalog/imports/svix_ids.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/catalog/tenants/tenants.hpp"
 
@@ -11,8 +12,12 @@ namespace postrider::api {
 std::optional<problem> prepare_tenant_id(const call& request,
                                          store::catalog& db,
                                          const std::string& id) {
-  if (store::find_tenant(db, id))
+  const auto owner = store::tenant_of_application(db, id);
+  if (owner == id)
     return std::nullopt;
+  if (owner)
+    return problem{409, "uid_taken",
+                   "Svix clients use this id for the tenant " + *owner};
   if (!store::release_tenant_id(db, id))
     return problem{409,
                    "tenant_cleanup",

@@ -59,6 +59,8 @@ struct attempt_filter {
   std::optional<std::string> type;   ///< of the event
   std::optional<time_ms> since;      ///< recorded at or after
   std::optional<time_ms> until;      ///< recorded before
+
+  std::optional<std::string> channel = {}; ///< a Svix channel of the event
 };
 
 /// Where an attempt stands among all, newest first: a total order.
@@ -79,6 +81,8 @@ struct event_filter {
   std::optional<std::string> type;
   std::optional<time_ms> since; ///< accepted at or after
   std::optional<time_ms> until; ///< accepted before
+
+  std::optional<std::string> channel = {}; ///< a Svix channel of the event
 };
 
 } // namespace postrider::store

@@ -131,5 +131,13 @@ begin
   where d.id in (select g.id from unnest(queued.ids, queued.reasons) as g(id, reason)
                  where g.reason = 'expired')
   having count(*) > 0;
+
+  perform tell_svix_attempts(
+    array_agg('exhausted'::text), array_agg(d.id), array_agg(d.endpoint),
+    array_agg(d.event), array_agg(d.attempts), '{}')
+  from unnest(asked) as d
+  where d.id in (select g.id from unnest(queued.ids, queued.reasons) as g(id, reason)
+                 where g.reason in ('expired', 'unusable'))
+  having count(*) > 0;
   return unscheduled || queued.ids;
 end $$;

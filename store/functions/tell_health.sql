@@ -16,4 +16,8 @@ begin
        'suspended_since', now_is.suspended_since,
        'next_trial_at', now_is.trial_at))
      from endpoint as e where e.id = now_is.endpoint));
+  if now_is.state = 'disabled' and now_is.origin <> 'operator' then
+    perform tell_svix('endpoint.disabled', now_is.endpoint, jsonb_build_object(
+      'failSince', rfc3339(coalesce(now_is.suspended_since, now_is.since))));
+  end if;
 end $$;

@@ -15,8 +15,13 @@ namespace postrider::store {
 
 namespace {
 
+/// From this many failures on, `statements::settle` reports a success as an
+/// operational event.
+constexpr int failures_before_recovery = 4;
+
 bool plain_success(const settlement& one) {
   return one.state == delivery_state::succeeded && one.sent
+         && one.attempts < failures_before_recovery
          && one.then == settlement::step::none && !one.moved_from;
 }
 

@@ -216,6 +216,17 @@ with given as materialized (
            array_agg(delivery), array_agg(name), array_agg(endpoint),
            array_agg(event), array_agg(reason)) as told
   from ended where reason in ('exhausted', 'expired') having count(*) > 0
+), svix_news as (
+  select postrider.tell_svix_attempts(
+           array_agg(case when not ended then 'failing'
+                          when outcome = 'failed' then 'exhausted'
+                          else 'recovered' end),
+           array_agg(delivery), array_agg(endpoint), array_agg(event),
+           array_agg(attempts), array_agg(status)) as told
+  from hit
+  where case when not ended then sent and attempts = 3
+             else outcome = 'failed' or outcome = 'succeeded' and attempts >= 4 end
+  having count(*) > 0
 ), streams as materialized (
   select endpoint, stream, count(*) filter (where ended)::int as ended,
          now() - min(outage_ms) * interval '1 ms' as outage_end,
@@ -227,6 +238,7 @@ with given as materialized (
 )
 select array(
   select n::int8 from hit where coalesce((select told from news), 0) >= 0
+    and coalesce((select told from svix_news), 0) >= 0
   union all
   select -1 from streams
   where postrider.advance_stream(endpoint, stream, ended, outage_end,

@@ -5,6 +5,7 @@ from pathlib import Path
 
 from harness import sql
 from portal_case import PortalCase
+from svix_cases import ALLOW_ORIGIN, preflight
 
 READS = {"GET /v1/" + path for path in """
     session overview search series event-types event-types/{id} events
@@ -20,6 +21,22 @@ CHANGES = {"POST /v1/" + path for path in """
     endpoints/{id}/test endpoints/{id}/secret/rotate""".split()} | {
     "GET /v1/endpoints/{id}/secret", "PATCH /v1/endpoints/{id}",
     "DELETE /v1/endpoints/{id}", "DELETE /v1/operations/{id}"}
+APP = "/api/v1/app/{app}"
+HOOK = APP + "/endpoint/{endpoint}"
+READS |= {f"GET {path}" for path in (
+    "/api/v1/event-type", "/api/v1/event-type/{name}",
+    "/api/v1/background-task", "/api/v1/background-task/{task}",
+    APP + "/msg", APP + "/msg/{msg}", APP + "/msg/{msg}/endpoint",
+    APP + "/msg/{msg}/attempt/{attempt}", APP + "/attempt/msg/{msg}",
+    APP + "/attempt/endpoint/{endpoint}", APP + "/endpoint", HOOK,
+    HOOK + "/headers", HOOK + "/msg", HOOK + "/stats", HOOK + "/attempt-stats")}
+SVIX_REPLAYS = {f"POST {HOOK}/{action}"
+                for action in ("recover", "replay-missing", "bulk-replay")}
+CHANGES |= SVIX_REPLAYS | {
+    f"POST {APP}/endpoint", f"PUT {HOOK}", f"PATCH {HOOK}", f"DELETE {HOOK}",
+    f"PUT {HOOK}/headers", f"PATCH {HOOK}/headers", f"GET {HOOK}/secret",
+    f"POST {HOOK}/secret/rotate", f"POST {HOOK}/send-example",
+    "POST " + APP + "/msg/{msg}/endpoint/{endpoint}/resend"}
 SIGN_OUT = {"DELETE /v1/session", "POST /api/v1/auth/logout"}
 SVIX_SOURCES = Path(__file__).resolve().parents[2] / "api/svix"
 
@@ -36,13 +53,22 @@ class Routes(PortalCase):
         self.endpoint(tenant=tenant, url=self.origin + "/refuse",
                       signature="v1 v1a", headers={"X-Shop": "header-value"})
         attempt = self.deliver(tenant)
+        # Each API deletes an endpoint, so /api/v1 gets its own.
+        hook = self.api.call("POST", f"/api/v1/app/{tenant}/endpoint", {
+            "url": self.origin, "headers": {"X-Shop": "header-value"},
+            "metadata": {"note": "private-value"}})
+        self.api.call(
+            "PATCH", f"/api/v1/app/{tenant}/endpoint/{attempt['endpoint']}",
+            {"metadata": hook["metadata"]})
         operation = self.api.call("POST", "/v1/replays", {
             "filter": {"tenant": tenant, "status": "cancelled"}})
         return {"tenants": tenant, "app": tenant, "app-portal-access": tenant,
                 "portal": self.link(tenant)["id"], "attempts": attempt["id"],
                 "endpoints": attempt["endpoint"], "events": attempt["event"],
                 "deliveries": attempt["delivery"],
-                "operations": operation["id"]}
+                "operations": operation["id"], "endpoint": hook["id"],
+                "msg": attempt["event"], "attempt": attempt["id"],
+                "background-task": operation["id"]}
 
     def routes(self):
         """Deletions come last."""
@@ -66,6 +92,12 @@ class Routes(PortalCase):
                 "POST /v1/replays": {"filter": {"tenant": ids["tenants"]}},
                 "POST /v1/dead-letters/retry": {
                     "tenant": ids["tenants"], "expect_count": 1},
+                f"POST {APP}/endpoint": {"url": self.origin},
+                f"PUT {HOOK}": {"url": self.origin},
+                f"PUT {HOOK}/headers": {"headers": {}},
+                f"POST {HOOK}/send-example": {"eventType": "a.b"},
+                **dict.fromkeys(SVIX_REPLAYS,
+                                {"since": "2001-01-01T00:00:00Z"}),
                 }.get(route, None if method == "GET" else {})
         if route == "GET /v1/search":
             query += f"&q={ids['events']}"
@@ -84,6 +116,7 @@ class Routes(PortalCase):
                     self.assertIn(response.status, (200, 201, 202, 204, 409))
                     self.assertNotIn(b"compatibility", response.body,
                                      "the node's name")
+                    self.assertNotIn(b"private-value", response.body)
                 else:
                     self.assertEqual(response.status, 403)
                     self.assertEqual(response.json()["detail"],
@@ -104,7 +137,7 @@ class Routes(PortalCase):
                   for kind, value in self.foreign.items()}
         before = self.changes()
         for route in self.routes():
-            if "{" not in route or route == "GET /v1/event-types/{id}":
+            if "{" not in route or re.match("GET .*/event-type", route):
                 continue
             for token, open_routes in ((self.token, READS | CHANGES),
                                        (self.viewer, READS)):
@@ -116,6 +149,20 @@ class Routes(PortalCase):
                         response.json()["detail"],
                         self.request(route, absent, token).json()["detail"])
         self.assertEqual(self.changes(), before)
+
+    def test_another_tenants_ids_are_not_found_in_the_own_application(self):
+        ids = self.foreign | {"app": self.tenant}
+        for route in READS | CHANGES:
+            if route.count("{") > 1:
+                response = self.request(route, ids, self.token)
+                self.assertEqual(response.status, 404, route)
+
+    def test_browsers_may_call_exactly_the_listed_svix_routes(self):
+        for route in self.routes():
+            response = preflight(self.api, *re.sub("[{}]", "", route).split())
+            self.assertEqual(
+                ALLOW_ORIGIN in response.headers,
+                "/api/" in route and route in READS | CHANGES | SIGN_OUT, route)
 
     def test_no_filter_reaches_another_tenant(self):
         before = self.changes()

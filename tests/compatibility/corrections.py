@@ -54,4 +54,8 @@ CORRECTIONS = (
                r"^queries: PATCH \S+\?tenant=other", "/body/detail"),
     Correction("0.2.0", "`rateLimit` and `throttleRate` can be repeated",
                r'^rates: PUT .*"throttleRate": 9} \(call 2\)', RESPONSE),
+    Correction("0.1.0", "Input that was rejected is accepted",
+               r'^svix_fields: PUT .*"uid": "other"', RESPONSE),
+    Correction("0.2.0", "can change or remove an application's `uid`",
+               r'^svix_fields: PUT .*"uid": "other"', RESPONSE),
 )

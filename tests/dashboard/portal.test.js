@@ -159,6 +159,29 @@ await dashboardSuite(async (suite) => {
     await expectAccessible(page, "portal-expired");
   });
 
+  await test("other origins can use a token, but no key", async ({ page }) => {
+    receiver.respond("/own", {
+      status: 200,
+      headers: { "content-type": "text/html" },
+      body: "<title>A platform's own portal</title>",
+    });
+    const own = await page.context().browser().newPage();
+    await own.goto(receiver.url("/own"));
+    const patch = (token) =>
+      own.evaluate(
+        ([url, authorization]) =>
+          fetch(url, {
+            method: "PATCH",
+            headers: { authorization, "content-type": "application/json" },
+            body: "{}",
+          }).then((response) => response.json()),
+        [`${node.api}/api/v1/app/acme/endpoint/${mine.id}`, `Bearer ${token}`],
+      );
+    assert.equal((await patch((await link()).token)).id, mine.id);
+    await assert.rejects(patch(node.key), /Failed to fetch/);
+    await own.close();
+  });
+
   await test("only the portal can be embedded", async ({ page }) => {
     const embed = async (url) => {
       receiver.respond("/host", {

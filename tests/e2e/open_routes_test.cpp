@@ -35,6 +35,7 @@ std::set<std::string> paths_to_try(const std::string& endpoint) {
       "/robots.txt", "/index.html",  "/health",    "/openapi.json",
       "/openapi",    "/swagger",     "//metrics",  "/metrics/",
       "/v1/metrics", "/shutdown",    "/.git/HEAD", "*"};
+  out.insert({"/api/v1/health/ping", "/api/v1/openapi.json"});
   for (const auto& one : api::all_routes()) {
     std::string path{one.path};
     for (auto at = path.find('{'); at != path.npos; at = path.find('{'))
@@ -90,6 +91,10 @@ TEST(OpenRoutes, AreThoseOfTheDocumentAndNameNobody) {
       for (const auto* method : {"GET", "POST", "PUT", "DELETE", "OPTIONS"}) {
         SCOPED_TRACE(fmt::format("{} {} {}", name, method, path));
         const auto got = ask_without_key(port, method, path);
+        // Preflights for portal tokens; see tests/api/portal_routes_test.py.
+        if (std::string_view{method} == "OPTIONS" && port == node.api_port()
+            && path.starts_with("/api/v1/") && got.status == 204)
+          continue;
         expect_nothing_for_browsers(got);
         if (got.status >= 400 && got.status < 500)
           continue;

@@ -56,12 +56,16 @@ value metadata_value(const std::string& text) {
 }
 
 members members_of(const tenant_row& row) {
-  return {{"name", plain(row.name)},
-          {"metadata", metadata_value(row.metadata)},
-          {"max_in_flight", plain(number_or_null(row.limits.max_in_flight))},
-          {"rate", plain(number_or_null(row.limits.rate))},
-          {"ingest_rate", plain(number_or_null(row.limits.ingest_rate))},
-          {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
+  members out{
+      {"name", plain(row.name)},
+      {"metadata", metadata_value(row.metadata)},
+      {"max_in_flight", plain(number_or_null(row.limits.max_in_flight))},
+      {"rate", plain(number_or_null(row.limits.rate))},
+      {"ingest_rate", plain(number_or_null(row.limits.ingest_rate))},
+      {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
+  if (row.svix_uid)
+    out.emplace_back("svix_uid", plain(*row.svix_uid));
+  return out;
 }
 
 template <class T>
@@ -145,7 +149,10 @@ difference compare(const std::optional<Row>& before,
 
 difference difference_of(const std::optional<tenant_row>& before,
                          const std::optional<tenant_row>& after) {
-  return compare(before, after);
+  auto was = before;
+  if (was && after && after->svix_uid && !was->svix_uid)
+    was->svix_uid = was->id; // both need the same members
+  return compare(was, after);
 }
 
 difference difference_of(const std::optional<endpoint_row>& before,

@@ -69,7 +69,7 @@ public:
                const std::optional<std::int64_t>& endpoint,
                const std::optional<attempt_key>& before, int limit) {
     const bool loose = filter.tenant || filter.status || filter.error
-                       || filter.reason || filter.type;
+                       || filter.reason || filter.type || filter.channel;
     const auto looked = bind(loose ? looked_at : limit) + "::int4";
     std::string where = "true";
     if (endpoint)
@@ -171,6 +171,9 @@ private:
       out += fmt::format("and x.reason = {} ", bind(*filter.reason));
     if (filter.type)
       out += "and " + event_fits_type("x.event", bind(*filter.type)) + " ";
+    if (filter.channel)
+      out += fmt::format("and postrider.event_has_channel(x.event, {}) ",
+                         bind(*filter.channel));
     return out;
   }
 

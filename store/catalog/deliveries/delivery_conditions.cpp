@@ -44,6 +44,9 @@ std::string delivery_query::of_event(const delivery_filter& filter) {
                     bind(filter.tenant.value()));
   if (filter.type)
     out += " and " + event_fits_type("d.event", bind(*filter.type));
+  if (filter.channel)
+    out += fmt::format(" and postrider.event_has_channel(d.event, {})",
+                       bind(*filter.channel));
   return out;
 }
 

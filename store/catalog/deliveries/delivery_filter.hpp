@@ -27,6 +27,8 @@ struct delivery_filter {
   std::optional<time_ms> since;      ///< the event was accepted at or after
   std::optional<time_ms> until;      ///< … before
 
+  std::optional<std::string> channel = {}; ///< a Svix channel of the event
+
   /// Set by `list_deliveries`: the tenant has too many endpoints to read each
   /// one's index, so its deliveries are picked from those of all tenants.
   bool large_tenant = false;

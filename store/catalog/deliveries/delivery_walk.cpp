@@ -185,10 +185,10 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
 
 bool needs_walk(const delivery_filter& filter) {
   const auto& dead = filter.dead;
-  return filter.type || filter.status || filter.error || filter.attempts
-         || filter.since || filter.until || dead.error || dead.reason
-         || dead.since || dead.until || !filter.replayed || filter.large_tenant
-         || filter.state == delivery_state::queued
+  return filter.type || filter.channel || filter.status || filter.error
+         || filter.attempts || filter.since || filter.until || dead.error
+         || dead.reason || dead.since || dead.until || !filter.replayed
+         || filter.large_tenant || filter.state == delivery_state::queued
          || filter.state == delivery_state::retrying;
 }
 

@@ -31,7 +31,9 @@ constexpr int most_looks = 20;
 
 const std::string list_sql = R"(
 with looked as materialized (
-  select id, tenant, type from postrider.event
+  select id, tenant, type,
+         case when $8::text is not null then headers end as headers
+  from postrider.event
   where id < coalesce($1::uuid, 'ffffffff-ffff-ffff-ffff-ffffffffffff')
     and id >= coalesce(
           postrider.uuid_at(timestamptz 'epoch' + $2::int8 * interval '1 ms'),
@@ -45,6 +47,7 @@ select array(select id from looked v
              where ($5::text is null or tenant = split_part($5, '~', 1) and )"
                              + std::string{event_owner} + " = $5) and "
                              + fits_type("type", "$6") + R"( is not false
+               and ($8 is null or postrider.has_channel(headers, $8))
              order by id desc limit $7) as ids,
        (select count(*) from looked) as looked,
        (select id from looked order by id limit 1) as last)";
@@ -152,7 +155,8 @@ std::optional<payload_row> find_payload(catalog& db, const uuid& id) {
 event_page list_events(catalog& db, const event_filter& filter,
                        const std::optional<uuid>& before, int limit) {
   const auto most = bounded_limit(limit);
-  const auto look = filter.tenant || filter.type ? looked_at : most + 1;
+  const auto look =
+      filter.tenant || filter.type || filter.channel ? looked_at : most + 1;
   return db.state().link.run([&](transaction& work) {
     event_page out;
     out.next = before;
@@ -161,7 +165,7 @@ event_page list_events(catalog& db, const event_filter& filter,
           list_sql,
           out.next ? std::optional{to_string(*out.next)} : std::nullopt,
           number_of(filter.since), number_of(filter.until), look, filter.tenant,
-          filter.type, most + 1 - std::ssize(out.rows));
+          filter.type, most + 1 - std::ssize(out.rows), filter.channel);
       for (const auto& row : work.exec_params(
                select_event + "where id = any($1::uuid[]) order by id desc",
                text_of(found["ids"]))) {

@@ -10,7 +10,8 @@ std::optional<std::string> tenant_of_application(catalog& db,
   return db.state().link.run([&](transaction& work) {
     return optional_text_of(work.exec_params1(
         "select coalesce((select id from postrider.tenant where id = $1), "
-        "(select tenant from postrider.imported_application where id = $1))",
+        "(select tenant from postrider.imported_application where id = $1), "
+        "(select tenant from postrider.application_uid where uid = $1))",
         id)[0]);
   });
 }

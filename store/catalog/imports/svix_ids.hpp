@@ -7,7 +7,8 @@
 // Finds imported applications and endpoints by the ids that Svix gave them.
 namespace postrider::store {
 
-/// `id` itself if that is a tenant, or else the tenant imported under it.
+/// `id` itself if that is a tenant, or else the tenant that was imported under
+/// it or has it as its uid.
 std::optional<std::string> tenant_of_application(catalog& db,
                                                  const std::string& id);
 

@@ -19,7 +19,9 @@ constexpr const char* select_tenant =
     "postrider.epoch_ms(updated_at), "
     "coalesce(metadata, '{}'), managed, "
     "(select a.id from postrider.imported_application a "
-    "where a.tenant = tenant.id) as svix_id from postrider.tenant ";
+    "where a.tenant = tenant.id) as svix_id, "
+    "(select coalesce(u.uid, '') from postrider.application_uid u "
+    "where u.tenant = tenant.id) as svix_uid from postrider.tenant ";
 
 // Nodes read API keys, sources and limits again within 5 s.
 constexpr const char* note_cached_sql = R"(
@@ -65,6 +67,8 @@ tenant_row read_tenant(const pqxx::row& row) {
   out.metadata = text_of(row[9]);
   out.managed = row[10].as<bool>();
   out.svix_id = text_of(row["svix_id"]);
+  if (!row["svix_uid"].is_null())
+    out.svix_uid = text_of(row["svix_uid"]);
   return out;
 }
 
@@ -220,6 +224,13 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
         "where id = $1",
         id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes,
         to.metadata);
+    if (to.svix_uid) {
+      require_feature(work, "svix_uids", "changing an application's uid");
+      work.exec_params0("insert into postrider.application_uid "
+                        "values ($1, nullif($2, '')) "
+                        "on conflict (tenant) do update set uid = excluded.uid",
+                        id, *to.svix_uid);
+    }
     auto is = find_tenant(work, id);
     note_tenant(work, db.state().by, was, is);
     return is;

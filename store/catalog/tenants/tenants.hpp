@@ -33,6 +33,8 @@ struct tenant_row {
   std::string metadata = "{}"; ///< a JSON object, for Svix clients
   bool managed = false;        ///< by a configuration file
   std::string svix_id = {};    ///< if it was imported from Svix
+  /// Set once a Svix client has changed the uid; empty if it removed it.
+  std::optional<std::string> svix_uid = {};
 };
 
 /// A change of a tenant: what is absent stays, and 0 is the configuration's.
@@ -43,6 +45,7 @@ struct tenant_change {
   std::optional<double> ingest_rate;
   std::optional<std::int64_t> daily_bytes;
   std::optional<std::string> metadata = {};
+  std::optional<std::string> svix_uid = {}; ///< `conflict` if it is taken
 };
 
 /// The order of a list of tenants, and which ones it leaves out.

@@ -19,7 +19,7 @@ export default {
     const unlimited = await apps.patch(made.id, { throttleRate: null });
     assert.equal(unlimited.throttleRate, null);
     assert.deepEqual((await apps[put](made.id, { name: "Uno" })).metadata, {});
-    for (const bad of [{ uid: "x" }, { uid: null }, { metadata: { a: 1 } }]) {
+    for (const bad of [{ uid: "a b" }, { metadata: { a: 1 } }]) {
       const { detail } = await refusal(422, apps.patch(made.id, bad));
       assert.ok(detail.includes(Object.keys(bad)[0]), detail);
     }

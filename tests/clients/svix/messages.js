@@ -52,10 +52,8 @@ export default {
       const { detail } = await refusal(422, send("a.b", { [name]: value }));
       assert.match(detail, new RegExp(`${name}.* not supported`));
     }
-    for (const name of ["channel", "tag"]) {
-      const error = await refusal(400, svix.message.list(app, { [name]: "a" }));
-      assert.match(error.detail, new RegExp(`not supported.* ${name}`));
-    }
+    const error = await refusal(400, svix.message.list(app, { tag: "a" }));
+    assert.match(error.detail, /not supported.* tag/);
   },
 
   async "messages are filtered and prechecked"({ svix, start, types }) {

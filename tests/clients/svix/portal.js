@@ -51,7 +51,10 @@ export default {
       Promise.all(links.map(async (link) => !!(await sessionOf(node, link))));
 
     const customer = new library.Svix(links[0].token, { serverUrl: node.api });
-    await refusal(403, customer.endpoint.list(app));
+    assert.deepEqual(
+      await customer.endpoint.list(app),
+      await svix.endpoint.list(app),
+    );
     await refusal(403, customer.authentication.appPortalAccess(app, {}));
     await refusal(409, auth.logout());
     await customer.authentication.logout();

@@ -118,7 +118,7 @@ constexpr std::int64_t one_look = 16'000;
 } // namespace
 
 TEST_F(Lists, OfDeliveriesReadNoWholeTable) {
-  std::vector<store::delivery_filter> all(12);
+  std::vector<store::delivery_filter> all(13);
   all[0].tenant = "u7";
   all[1].endpoint = to;
   all[2].event = event;
@@ -131,13 +131,15 @@ TEST_F(Lists, OfDeliveriesReadNoWholeTable) {
   all[8].dead.reason = "rejected";
   all[9].since = store::time_ms{};
   all[10].attempts = 1;
+  all[11].endpoint = to;
+  all[11].channel = "eu";
   for (std::size_t i = 0; i < all.size(); ++i)
     expect_few(one_look, i,
                [&](auto& db) { store::list_deliveries(db, all[i], {}); });
 }
 
 TEST_F(Lists, OfAttemptsReadNoWholeTable) {
-  std::vector<store::attempt_filter> all(10);
+  std::vector<store::attempt_filter> all(11);
   all[0].tenant = "u7";
   all[1].endpoint = to;
   all[2].event = event;
@@ -147,6 +149,8 @@ TEST_F(Lists, OfAttemptsReadNoWholeTable) {
   all[6].reason = "rejected";
   all[7].type = "order.paid";
   all[8].since = store::time_ms{};
+  all[9].endpoint = to;
+  all[9].channel = "eu";
   for (std::size_t i = 0; i < all.size(); ++i)
     expect_few(one_look, i,
                [&](auto& db) { store::list_attempts(db, all[i], {}, 50); });
