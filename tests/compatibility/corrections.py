@@ -50,6 +50,8 @@ CORRECTIONS = (
                r"dry_run=false|format=|token=|reason=)", RESPONSE),
     Correction("0.2.0", "state the wider rules for names",
                r'"(type|uid)": "a b"', r"/body/errors/\d+/detail"),
+    Correction("0.2.0", "`bad_secret` states the wider rules",
+               r'"secret": "a"', "/body/errors/3/detail"),
     Correction("0.2.0", "another tenant's id still gets 400",
                r"^queries: PATCH \S+\?tenant=other", "/body/detail"),
     Correction("0.2.0", "`rateLimit` and `throttleRate` can be repeated",
