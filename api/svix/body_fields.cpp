@@ -150,6 +150,10 @@ std::optional<problem> rate_draft::contradiction(std::optional<double> stored,
 }
 
 std::optional<signing_key> parse_secret(const std::string& text) {
+  if (auto key = signing_key::from_plain(text); key && key->bytes() != text
+                                                && key->bytes().size() > 64
+                                                && key->bytes().size() <= 75)
+    return key;
   return signing_key::parse(text.starts_with("whsec_") ? text
                                                        : "whsec_" + text);
 }

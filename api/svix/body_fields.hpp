@@ -68,7 +68,8 @@ struct rate_draft {
 };
 rate_draft read_rate(object_reader& body, body_use use, int highest);
 
-/// Base64, with or without `whsec_`.
+/// Base64, with or without `whsec_`. With it, Svix allows up to 75 bytes; a key
+/// of over 64 is a plain one.
 std::optional<signing_key> parse_secret(const std::string& text);
 
 } // namespace postrider::api::svix

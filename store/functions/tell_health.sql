@@ -18,6 +18,10 @@ begin
      from endpoint as e where e.id = now_is.endpoint));
   if now_is.state = 'disabled' and now_is.origin <> 'operator' then
     perform tell_svix('endpoint.disabled', now_is.endpoint, jsonb_build_object(
-      'failSince', rfc3339(coalesce(now_is.suspended_since, now_is.since))));
+      'failSince', rfc3339(coalesce(
+        (select max(c.at) from health_change as c
+         where c.endpoint = now_is.endpoint and c.was = 'healthy'
+           and c.became <> 'paused'),
+        now_is.since))));
   end if;
 end $$;

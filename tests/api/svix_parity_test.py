@@ -121,9 +121,18 @@ class Parity(SvixCases, unittest.TestCase):
         self.deliver()
         self.event("message.attempt.exhausted")
         self.assertTrue(poll(
-            lambda: self.api.call("GET", self.hook)["disabled"]))
+            lambda: self.native(endpoint)["health"]["state"] == "suspended"))
+        history = self.api.call(
+            "GET", f"/v1/endpoints/{endpoint}/health/history")["data"]
+        sql(self.db, """
+            update postrider.endpoint_health
+            set suspended_since = now() - interval '8 days', retire_at = now(),
+                revision = nextval('postrider.endpoint_health_revision')
+            where state = 'suspended'""")
         data = self.event("endpoint.disabled")
-        self.assertRegex(data.pop("failSince"), r"^\d{4}-.*T.*Z$")
+        self.assertAlmostEqual(datetime.fromisoformat(data.pop("failSince")),
+                               datetime.fromisoformat(history[0]["at"]),
+                               delta=timedelta(milliseconds=1))
         self.assertEqual(data, {"appId": self.uid, "appUid": self.uid,
                                 "endpointId": endpoint, "endpointUid": "hook"})
 

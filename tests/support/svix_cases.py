@@ -153,6 +153,14 @@ class SvixCases:
         self.rotate(PRIVATE_KEY, 600)
         self.expect_signed_by(PUBLIC_KEY, SECRET)
 
+    def test_a_secret_has_up_to_75_bytes(self):
+        first, second = "whsec_" + "a" * 100, "whsec_" + "b" * 100
+        self.create(secret=first)
+        self.rotate(second, 600)
+        self.expect_signed_by(second, first)
+        self.assertEqual(self.api.request("POST", f"{self.hook}/secret/rotate",
+                                          {"key": second + "bbbb"}).status, 422)
+
     def listed(self, path, channel):
         """The message ids of all pages of one row each."""
         ids, iterator = [], ""
