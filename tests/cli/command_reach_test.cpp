@@ -45,6 +45,7 @@ protected:
         {"POST /v1/endpoints",
          {"endpoints", "create", "https://r.example/", "--types", "*",
           "--tenant", "t"}},
+        {"POST /v1/imports", {"import", "endpoints", line}},
         {"GET /v1/endpoints", {"endpoints", "list"}},
         {"GET /v1/endpoints/{id}", {"endpoints", "get", "ep_x"}},
         {"PATCH /v1/endpoints/{id}",

@@ -22,6 +22,9 @@ set(sources
   bench/load/receiver/arrival_pace.cpp
   bench/load/scenarios/https/access_log.cpp
   bench/load/report/log_histogram.cpp
+  cli/client/json_text.cpp
+  cli/import/cell_values.cpp
+  cli/import/file_columns.cpp
   config/nearest.cpp
   config/toml_limits.cpp
   config/tracing.cpp
@@ -38,6 +41,7 @@ set(sources
   core/destination.cpp
   core/filter/conditions.cpp
   core/filter/filter.cpp
+  core/health/health.cpp
   core/http/address.cpp
   core/http/address_guard.cpp
   core/http/client_address.cpp
@@ -58,6 +62,8 @@ set(sources
   core/portal/setting_values.cpp
   core/public_id.cpp
   core/schedule.cpp
+  core/text/csv_reader.cpp
+  core/text/row_reader.cpp
   core/text/text_decoder.cpp
   core/text_encoding.cpp
   core/timestamp.cpp
