@@ -73,8 +73,7 @@ parse_destination(std::string_view text) {
   const auto path = text.substr(std::min(text.find('/'), text.size()));
   auto hosts = text.substr(0, text.size() - path.size());
   if (text.find('@') != std::string_view::npos)
-    return url_fault{"user name and password are not allowed in the URL; "
-                     "give them in `auth`, which is stored encrypted"};
+    return url_fault{"has an @ that does not end user:password@"};
   if (text.find('?') != std::string_view::npos)
     return url_fault{"a broker's URL has no query; settings go in `target`"};
   destination_url out{scheme->kind, {}};
@@ -92,6 +91,14 @@ parse_destination(std::string_view text) {
     hosts.remove_prefix(more ? comma + 1 : 0);
   }
   return out;
+}
+
+bool same_origin(std::string_view first, std::string_view second) {
+  const auto one = parse_url(first);
+  const auto other = parse_url(second);
+  const auto* a = std::get_if<url>(&one);
+  const auto* b = std::get_if<url>(&other);
+  return a && b && a->tls == b->tls && a->host == b->host && a->port == b->port;
 }
 
 std::string origin_of(std::string_view text) {

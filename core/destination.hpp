@@ -39,6 +39,9 @@ parse_destination(std::string_view text);
 /// is not a valid destination.
 std::string origin_of(std::string_view text);
 
+/// Whether both are HTTP URLs with the same scheme, host and port.
+bool same_origin(std::string_view first, std::string_view second);
+
 /// The endpoint field `target`: settings of one protocol, all text.
 using target_members = std::map<std::string, std::string, std::less<>>;
 

@@ -92,6 +92,7 @@ struct endpoint_fields {
   /// The fields and `headers/NAME`s that `profile` supplied, separated by
   /// spaces.
   std::optional<std::string> profile_fields = {};
+  bool auth_from_url = false; ///< `auth` was given as `user:password@`
   // Only Svix routes change these two.
   std::optional<std::string> uid = {};
   std::optional<std::string> metadata = {}; ///< a JSON object

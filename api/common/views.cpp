@@ -4,6 +4,7 @@
 #include "api/common/rfc3339.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "core/event_key.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
 
@@ -168,7 +169,7 @@ void write_event(json_writer& out, const store::event_row& row) {
   out.begin_object();
   out.key("id").string(event_public_id(row.id));
   out.owner(row.tenant);
-  out.text_if("key", row.key);
+  out.text_if("key", unescaped_key(row.key));
   out.key("type").string(row.type);
   out.key("kind").string(row.kind == event_kind::command ? "command" : "event");
   out.key("content_type").string(row.content_type);

@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/endpoints/target_url.hpp"
+#include "api/endpoints/url_body.hpp"
 #include "core/http/header_names.hpp"
 #include "core/template/header_values.hpp"
 
@@ -54,10 +55,8 @@ void read_auth(object_reader& body, const address_guard& guard,
   const auto* value = body.find("auth");
   if (!value)
     return;
-  if (value->kind == json_kind::null) {
-    fields.auth.emplace();
-    return;
-  }
+  if (value->kind == json_kind::null)
+    return merge_auth(body, {}, fields);
   if (!is_object(body, "auth", *value))
     return;
   const auto before = found.count();
@@ -75,7 +74,7 @@ void read_auth(object_reader& body, const address_guard& guard,
   if (const auto server = members.find("token_url"); server != members.end())
     if (const auto why = refuse_target(server->second, guard))
       return inner.fail("token_url", why->code, why->what);
-  fields.auth = std::move(members);
+  merge_auth(body, std::move(members), fields);
 }
 
 void read_certificate(object_reader& body, endpoint_fields& fields,

@@ -143,7 +143,9 @@ void check_read_only(const endpoint_patch& patch,
   object_reader body{{json_kind::object, patch.echo}, patch_fields(), found};
   body.require_unchanged("id", endpoint_public_id(current.id));
   body.require_unchanged("tenant", current.tenant);
-  if (body.find("uid") && body.label("uid") != current.uid)
+  if (body.find("uid")
+      && (current.uid.empty() ? body.label("uid") : body.id("uid"))
+             != current.uid)
     body.fail("uid", "immutable", "can't be changed");
   // In a copy of an older version, health may differ without an edit.
   const auto* version = body.present("version");

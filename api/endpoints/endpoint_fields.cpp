@@ -7,8 +7,8 @@
 #include "api/endpoints/filter_body.hpp"
 #include "api/endpoints/profiles.hpp"
 #include "api/endpoints/retry_body.hpp"
-#include "api/endpoints/target_url.hpp"
 #include "api/endpoints/template_body.hpp"
+#include "api/endpoints/url_body.hpp"
 #include "config/nearest.hpp"
 #include "core/ascii.hpp"
 #include "core/crypto/signature_scheme.hpp"
@@ -41,11 +41,7 @@ void read_types(object_reader& body, endpoint_fields& fields, faults& found) {
     if (text)
       text = std::string{trim_pasted(*text)};
     if (text && !is_type_pattern(*text))
-      found.add(pointer, "bad_pattern",
-                "must be an event type, a pattern ending in .*, or *"
-                    + std::string{text->find('-') == std::string::npos
-                                      ? ""
-                                      : " (write _ in place of -)"});
+      found.add(pointer, "bad_pattern", type_pattern_rule);
     else if (text)
       types.push_back(std::move(*text));
   }
@@ -72,7 +68,6 @@ void check_choice(object_reader& body, const endpoint_field& field,
 
 std::optional<std::string> read_text_field(object_reader& body,
                                            const endpoint_field& field,
-                                           const address_guard& guard,
                                            faults& found,
                                            const named_policies& policies) {
   const auto max_length = static_cast<std::size_t>(field.max);
@@ -130,9 +125,6 @@ std::optional<std::string> read_text_field(object_reader& body,
                 "must be endpoint, event, header:NAME or json:/POINTER, such "
                 "as json:/order/id");
   }
-  if (field.kind == text_kind::url)
-    if (const auto error = refuse_target(*text, guard))
-      body.fail(field.name, error->code, error->what);
   return found.count() == errors_before ? text : std::nullopt;
 }
 
@@ -145,7 +137,7 @@ endpoint_fields read_given_fields(object_reader& body,
   const auto read = [&]<class T>(const endpoint_field& field,
                                  std::optional<T>& out) {
     if constexpr (std::is_same_v<T, std::string>)
-      out = read_text_field(body, field, guard, found, policies);
+      out = read_text_field(body, field, found, policies);
     else if constexpr (std::is_same_v<T, bool>)
       out = body.flag(field.name);
     else if constexpr (std::is_same_v<T, int>)
@@ -159,6 +151,8 @@ endpoint_fields read_given_fields(object_reader& body,
       read_types(body, fields, found);
     else
       static_assert(std::is_same_v<T, std::vector<header>>);
+    if (field.kind == text_kind::url)
+      check_url(body, guard, fields);
   };
   for_each_endpoint_field(read, fields);
   if (fields.profile)

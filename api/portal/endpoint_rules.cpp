@@ -77,14 +77,6 @@ void check_closed_fields(const endpoint_fields& wanted,
     check_signature_headers(*wanted.signature, stored, found);
 }
 
-bool same_origin(std::string_view first, std::string_view second) {
-  const auto one = parse_url(first);
-  const auto other = parse_url(second);
-  const auto* a = std::get_if<url>(&one);
-  const auto* b = std::get_if<url>(&other);
-  return a && b && a->tls == b->tls && a->host == b->host && a->port == b->port;
-}
-
 /// Masked values have been dropped from `patch.headers` and `planned`, so what
 /// these lack is what the endpoint would keep.
 void check_kept_credentials(const endpoint_patch& patch,

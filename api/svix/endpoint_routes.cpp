@@ -9,6 +9,7 @@
 #include "api/svix/parts.hpp"
 #include "api/svix/query_reader.hpp"
 #include "api/svix/views.hpp"
+#include "core/destination.hpp"
 #include "core/http/header_names.hpp"
 #include "store/catalog/endpoints/current_key.hpp"
 #include "store/catalog/older_node.hpp"
@@ -130,6 +131,12 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
     return answer_invalid(request, *std::move(refused));
   draft.fields.rate = draft.rate.changed_from(was.rate);
   std::optional<std::int64_t> expected;
+  // Svix clients cannot see `auth`: to them, it was a part of the old URL.
+  if (was.auth_from_url && draft.fields.url && !draft.fields.auth
+      && !same_origin(*draft.fields.url, was.url)) {
+    draft.fields.auth.emplace();
+    expected = was.version;
+  }
   if (draft.channels && *draft.channels != channels_of(was.filter)) {
     draft.fields.filter = with_channels(was.filter, *draft.channels);
     if (!draft.fields.filter)

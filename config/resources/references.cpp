@@ -3,6 +3,7 @@
 #include "config/secret.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/receiver_auth.hpp"
+#include "core/http/url_credentials.hpp"
 #include "core/json/faults.hpp"
 #include "core/json/json_text.hpp"
 #include "core/text/input_file.hpp"
@@ -71,6 +72,12 @@ private:
 
   bool is_secret(std::string_view parent, std::string_view name,
                  const nlohmann::json& content) const {
+    if (in_.kind == resource_kind::endpoint && parent.empty() && name == "url"
+        && content.is_string()) {
+      auto bare = content.get<std::string>();
+      take_credentials(bare);
+      return content != bare;
+    }
     if (!in_.is_outbox())
       return is_encrypted(parent, name);
     return name == "url" && content.is_string()

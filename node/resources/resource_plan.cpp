@@ -140,8 +140,7 @@ private:
     if (from.fields.erase("name") == 0)
       found.add("/name", "required", "is missing");
     else if (!is_event_type(name))
-      found.add("/name", "bad_type",
-                "must be dot-separated segments of A-Z a-z 0-9 _");
+      found.add("/name", "bad_type", event_type_rule);
     std::vector<api::fault> warnings;
     const auto json = from.body();
     auto fields =

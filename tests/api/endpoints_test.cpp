@@ -25,10 +25,9 @@ TEST_F(api_endpoints, JudgesTheUrl) {
   for (auto url : {"https://hook.example.com", "https://hook.example.com?x=1",
                    "http://hook.example.com:8443/a"})
     EXPECT_EQ(with_url(url).status, 503) << url;
-  for (auto url :
-       {"ftp://hook.example.com", "https://hook.example.com/#frag",
-        "https://user:pw@hook.example.com/in", "https://127.1/", "hook",
-        "https://0x7f000001/", "https://hook.example.com:99999/"})
+  for (auto url : {"ftp://hook.example.com", "https://hook.example.com/#frag",
+                   "https://user@hook.example.com/in", "https://127.1/", "hook",
+                   "https://0x7f000001/", "https://hook.example.com:99999/"})
     expect_fault(with_url(url), 422, "/url", "bad_url");
   for (auto url : {"http://127.0.0.1/", "http://[::1]/", "http://10.0.0.5/x",
                    "http://169.254.169.254/", "http://[::ffff:10.0.0.1]/",

@@ -52,7 +52,8 @@ class Names(unittest.TestCase):
 
     def test_a_receiver_sees_the_names_as_given(self):
         name = "shop:orders/line-item.create"
-        self.subscribe("/given", name, uid=LONG)
+        path = f"/v1/endpoints/{self.subscribe('/given', name, uid=LONG)['id']}"
+        self.api.call("PATCH", path, self.api.call("GET", path))
         sent = self.other.call("POST", "/v1/events", self.event(name, id=LONG),
                                idempotency_key=LONG)
         headers = self.requests("/given", 1)[0].headers
@@ -86,8 +87,8 @@ class Names(unittest.TestCase):
             for name in "orders%252Fcreate", "orders%2", "%00", "%ff":
                 self.assertEqual(self.api.request("GET", base + name).status,
                                  404)
-        self.assertEqual(self.cli("event-types", "get", "orders/create")["name"],
-                         "orders/create")
+        shown = self.cli("event-types", "get", "orders/create")
+        self.assertEqual(shown["name"], "orders/create")
         self.assertEqual(self.api.request(
             "PUT", "/api/v1/event-type/import/openapi", {}).status, 405)
 
@@ -131,6 +132,8 @@ class Names(unittest.TestCase):
                     self.api.call("GET", f"{self.app}/msg/{encoded(own)}")):
                 self.assertEqual((shown["id"], shown["eventId"]),
                                  (first["id"], own))
+            self.assertEqual(self.api.call(
+                "GET", f"/v1/events/{own}?tenant={self.tenant}")["key"], own)
             self.assertIn(first["id"], str(self.api.call(
                 "GET", f"/v1/search?q={own}&tenant={self.tenant}")))
         for path in "/raw", "/wrapped":
@@ -160,8 +163,10 @@ class Names(unittest.TestCase):
                 name, id=name)).json().get("errors", [])
             refused = {error["pointer"] for error in errors}
             for field, statement in (
-                    ("/type", f"select postrider.publish('{self.tenant}', %s, '1')"),
-                    ("/type", "insert into postrider.event_type (name) values (%s)"),
+                    ("/type",
+                     f"select postrider.publish('{self.tenant}', %s, '1')"),
+                    ("/type",
+                     "insert into postrider.event_type (name) values (%s)"),
                     ("/id", "insert into postrider.tenant (id) values (%s)"),
                     ("/id", "update postrider.endpoint set uid = %s "
                             f"where tenant = '{self.tenant}'")):
@@ -182,8 +187,9 @@ class Names(unittest.TestCase):
         for pattern in patterns:
             self.subscribe("/patterns", pattern)
         for name in names:
+            sent = self.api.call("POST", "/v1/events", self.event(name))
             self.assertEqual(
-                self.api.call("POST", "/v1/events", self.event(name))["deliveries"],
+                sent["deliveries"],
                 sum(matches(one, name) for one in patterns), (SEED, name))
         for pattern in patterns:
             page = self.api.call(
@@ -202,8 +208,14 @@ class Names(unittest.TestCase):
               (id, name, migrations, role, lease_ms, heartbeat_at)
             values (gen_random_uuid(), 'old', 80, 'api', 3600000, now())""")
         self.api.call("PUT", "/v1/tenants/plain-id", {})
-        source = {"tenant": "plain-id", "provider": "github", "secret": "s" * 20}
+        source = {"tenant": "plain-id", "provider": "github",
+                  "secret": "s" * 20}
+        endpoint = {"tenant": "plain-id", "url": self.origin, "types": ["a"]}
+        self.api.call("POST", "/v1/endpoints", endpoint | {"uid": "a"})
         for request in (
+                ("POST", "/v1/endpoints", endpoint | {"uid": "a.b"}),
+                ("POST", "/v1/endpoints", endpoint | {"types": ["a", "b/*"]}),
+                ("PATCH", "/api/v1/app/plain-id/endpoint/a", {"uid": "a:b"}),
                 ("PUT", "/v1/tenants/new.id", {}),
                 ("POST", "/api/v1/app", {"name": "n", "uid": "n" * 129}),
                 ("PUT", "/v1/event-types/new-type", {}),

@@ -293,11 +293,10 @@ TEST_F(BadInput, EachMemberOfAnEndpointIsNamedWhenItIsWrong) {
                     types),
         std::string{types} == "[]" || types[0] == '"' ? "/types" : "/types/0");
   for (const auto* url :
-       {"", "x", "ftp://example.com/", "https://",
-        "https://user:pw@example.com/", "http://10.0.0.1/", "http://[::1]/",
-        "http://169.254.169.254/", "http://[::ffff:10.0.0.1]/",
-        "http://2130706433/", "http://0x7f000001/", "http://10.1/",
-        "https://example.com:99999/", "https://example..com/",
+       {"", "x", "ftp://example.com/", "https://", "https://user@example.com/",
+        "http://10.0.0.1/", "http://[::1]/", "http://169.254.169.254/",
+        "http://[::ffff:10.0.0.1]/", "http://2130706433/", "http://0x7f000001/",
+        "http://10.1/", "https://example.com:99999/", "https://example..com/",
         "https://exa mple.com/", "https://example.com/\\u0000",
         "https://example.com/\\r\\nX: 1", "https://example.com:25/"})
     cases.emplace_back(

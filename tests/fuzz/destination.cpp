@@ -1,6 +1,7 @@
 // A URL gets the SSRF rules for brokers exactly if its scheme is a broker's,
 // and its origin names the same servers without the path.
 #include "core/destination.hpp"
+#include "core/http/url_credentials.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 using namespace postrider;
@@ -11,6 +12,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
   const auto text = fuzz::text_of(data, size);
   const auto parsed = parse_destination(text);
   const auto* where = std::get_if<destination_url>(&parsed);
+  std::string bare{text};
+  const auto taken = take_credentials(bare);
+  if (const auto* auth = std::get_if<auth_members>(&taken))
+    always(!refuse_auth(*auth) && auth->empty() == (bare == text),
+           "what is removed is valid authentication");
+  always(where == nullptr || bare == text, "a valid destination is unchanged");
+  auto twice = bare;
+  take_credentials(twice);
+  always(twice == bare, "no credentials remain");
   if (!where)
     return 0;
   always(where->kind == kind_of_url(text), "the scheme decides the kind");

@@ -76,7 +76,8 @@ class OriginalTypes(WebhookCase):
                 "validate": "reject", "schema": {"required": [field]}})
         for field in "new", "old":
             self.assertEqual(self.cloud_event(data={field: 1}).status, 422)
-        self.assertEqual(self.cloud_event(data={"new": 1, "old": 1}).status, 201)
+        self.assertEqual(self.cloud_event(data={"new": 1, "old": 1}).status,
+                         201)
         self.insert({"id": "1", "type": NAME, "payload": '{"old": 1}'})
         self.assertIn("schema", poll(self.node.failures)["1"])
 

@@ -46,7 +46,7 @@ class Management(WebhookCase):
                              "/" + pointer)
         body = {"tenant": "acme", "rate": 2.5} | BODY
         self.assertEqual([self.request("PUT", name, body).status
-                          for name in ("a", "a", "z", "shop", "a.b")],
+                          for name in ("a", "a", "z", "shop", "a+b")],
                          [201, 200, 201, 409, 422])
         shown = self.node.status("a")
         self.assertEqual((shown["kind"], shown["path"], shown["rate"]),

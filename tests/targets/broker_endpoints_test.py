@@ -32,7 +32,8 @@ class BrokerEndpointsTest(unittest.TestCase):
     def test_names_the_field_that_is_wrong(self):
         self.start()
         for fields, pointer, detail in (
-                ({"url": "amqp://u:p@127.0.0.2/"}, "/url", "`auth`"),
+                ({"url": "amqp://u:p@127.0.0.2/"}, "/auth", "conflicts"),
+                ({"url": "amqp://u:p/q@127.0.0.2/"}, "/url", "percent-encoded"),
                 ({"url": "amqp://127.0.0.2/?heartbeat=1"}, "/url", "`target`"),
                 ({"url": "amqp://127.0.0.2/a/b"}, "/url", "%2F"),
                 ({"url": "amqp://127.0.0.2,127.0.0.2"}, "/url", "several"),
@@ -56,6 +57,13 @@ class BrokerEndpointsTest(unittest.TestCase):
                 [error] = response.json()["errors"]
                 self.assertEqual(error["pointer"], pointer)
                 self.assertIn(detail, error["detail"])
+
+    def test_takes_the_login_from_the_url(self):
+        self.start()
+        shown = self.api.call("GET", self.create(
+            AMQP | {"url": "amqp://ann:p%2Fq@127.0.0.2/%2F", "auth": None}))
+        self.assertEqual((shown["url"], shown["auth"]["username"]),
+                         ("amqp://127.0.0.2/%2F", "ann"))
 
     def test_patch_merges_target_and_checks_the_result(self):
         self.start()

@@ -105,6 +105,8 @@ void write_fields(const sealing_place& at, endpoint_fields to) {
   };
   assign_derived("health_rules", to.health_rules);
   assign_derived("profile_fields", to.profile_fields);
+  if (to.auth)
+    assignments += fmt::format(", auth_from_url = {}", to.auth_from_url);
   if (to.filter) {
     const auto compiled = filter::compile(*to.filter);
     if (!compiled)
@@ -148,6 +150,7 @@ create_endpoint(catalog& db, transaction& work, const std::string& tenant,
                  .as<int>()
              >= most)
     throw quota_reached{most, "endpoints"};
+  require_id_support(work, uid);
   const auto id = fresh_id();
   const auto made = work.exec_params(create_sql, to_string(id), tenant, uid,
                                      or_null(fields.url));

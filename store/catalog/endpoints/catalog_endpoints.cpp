@@ -24,6 +24,7 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
         from postrider.subscription s where s.endpoint = e.id) as types,
        e.headers, e.version, e.auth, e.certificate, e.managed, e.health_rules,
        coalesce(e.metadata, '{}') as metadata, e.profile_fields,
+       e.auth_from_url,
        (select i.key from postrider.imported_endpoint i
         where i.endpoint = e.id) as import_key,
        postrider.epoch_ms(e.created_at) as created_at,
@@ -150,6 +151,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.id = id_of(row["public_id"]);
   out.tenant = text_of(row["tenant"]);
   out.uid = text_of(row["uid"]);
+  out.auth_from_url = row["auth_from_url"].as<bool>();
   read_endpoint_columns(out, [&](int index) { return row[index].c_str(); });
   if (!row["types"].is_null())
     out.types = nlohmann::json::parse(row["types"].c_str())

@@ -1,6 +1,7 @@
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
 
 #include "core/destination.hpp"
+#include "core/names.hpp"
 #include "store/catalog/endpoints/order_group_conflict.hpp"
 #include "store/catalog/older_node.hpp"
 
@@ -148,6 +149,12 @@ void join_order_group(transaction& work, std::int64_t endpoint,
 } // namespace
 
 void require_capable_nodes(transaction& work, const endpoint_fields& fields) {
+  require_id_support(work, fields.uid.value_or(""));
+  if (fields.types)
+    if (const auto type =
+            std::ranges::find_if_not(*fields.types, is_plain_type);
+        type != fields.types->end())
+      require_type_support(work, *type);
   const auto [label, feature] = newest_feature(fields);
   if (!label.empty())
     require_feature(work, feature, label);

@@ -26,6 +26,7 @@ struct endpoint_row : endpoint_values {
   time_ms created_at;
   time_ms updated_at;
   std::string metadata = "{}"; ///< a JSON object, for Svix clients
+  bool auth_from_url = false;
   bool managed = false;        ///< by a configuration file
   std::string health_rules = {}; ///< see health_rules.hpp; may be empty
   std::string profile_fields = {}; ///< as in `endpoint_fields`

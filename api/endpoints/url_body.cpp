@@ -1,0 +1,39 @@
+#include "api/endpoints/url_body.hpp"
+
+#include "api/endpoints/target_url.hpp"
+#include "core/http/url_credentials.hpp"
+
+namespace postrider::api {
+
+void check_url(object_reader& body, const address_guard& guard,
+               endpoint_fields& fields) {
+  if (!fields.url)
+    return;
+  auto taken = take_credentials(*fields.url);
+  auto error = refuse_target(*fields.url, guard);
+  if (const auto* invalid = std::get_if<url_fault>(&taken))
+    error = url_refusal{"bad_url", invalid->what};
+  else if (error && error->code == "bad_url"
+           && fields.url->find('@') != std::string::npos)
+    error->what += " (in a password, / ? and # must be percent-encoded)";
+  if (error) {
+    body.fail("url", error->code, error->what);
+    fields.url.reset();
+  } else if (auto& auth = std::get<auth_members>(taken); !auth.empty()) {
+    fields.auth = std::move(auth);
+    fields.auth_from_url = true;
+  }
+}
+
+void merge_auth(object_reader& body, auth_members given,
+                endpoint_fields& fields) {
+  if (!fields.auth)
+    fields.auth = std::move(given);
+  else if (!given.empty() && given != *fields.auth
+           && given != masked(*fields.auth))
+    body.fail("auth", "not_together",
+              "conflicts with the user name and password in the URL; give only "
+              "one of them");
+}
+
+} // namespace postrider::api

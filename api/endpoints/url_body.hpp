@@ -1,0 +1,19 @@
+#pragma once
+
+#include "api/common/object_reader.hpp"
+#include "core/endpoint_fields.hpp"
+#include "core/http/address.hpp"
+
+namespace postrider::api {
+
+/// Moves the credentials of `fields.url` to `fields.auth`, and checks the rest
+/// of the URL. An invalid one is reported and unset.
+void check_url(object_reader& body, const address_guard& guard,
+               endpoint_fields& fields);
+
+/// Sets `fields.auth` to the body's, which is empty for null, unless the URL
+/// has credentials. Then it must be null or agree with them.
+void merge_auth(object_reader& body, auth_members given,
+                endpoint_fields& fields);
+
+} // namespace postrider::api
