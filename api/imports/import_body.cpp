@@ -25,9 +25,10 @@ std::vector<std::string> fault_lines(const faults& found) {
 }
 
 /// What `POST /v1/endpoints` would get. Null stands for the default.
-std::string creation_body(const object_reader& body) {
+std::string creation_body(const object_reader& body,
+                          std::string_view profile = {}) {
   json_writer out;
-  out.begin_object();
+  out.begin_object().text_if("profile", profile);
   for (const auto& name : endpoint_body.names())
     if (const auto* value = body.present(name))
       out.key(name).raw(value->text);
@@ -40,6 +41,8 @@ endpoint_fields stated_fields(const object_reader& body,
   endpoint_fields out;
   const auto state = [&](const endpoint_field& field, auto& stated,
                          const auto& value, const auto& initial) {
+    if (field.required && !value)
+      return;
     if (body.find(field.name)
         || (field.kind == text_kind::filter && body.find("channels")))
       stated = value.value_or(value_or_zero(initial));
@@ -50,6 +53,7 @@ endpoint_fields stated_fields(const object_reader& body,
   if (body.find("client_certificate"))
     out.certificate = value_or_zero(created.certificate);
   out.metadata = created.metadata;
+  out.health_rules = created.health_rules;
   return out;
 }
 
@@ -83,9 +87,24 @@ store::endpoint_import read_imported_endpoint(const json_value& value,
   out.id = id.value_or(draft.uid);
   out.uid =
       draft.uid.empty() && !is_svix_id("ep_", out.id) ? out.id : draft.uid;
-  out.stated = stated_fields(body, draft.fields);
-  if (!out.uid.empty() || body.find("uid"))
-    out.stated.uid = out.uid;
+  out.stated = [value, &options, created = draft.fields,
+                uid = out.uid](const std::string& profile) {
+    faults unused;
+    object_reader row{value, names, unused};
+    auto fields = created;
+    // Its own profile fills in the empty fields, never the default profile.
+    if (!row.present("profile") && fields.profile.value_or("") != profile) {
+      const auto text = creation_body(row, profile.empty() ? "none" : profile);
+      faults ignored;
+      fields =
+          read_new_endpoint({json_kind::object, text}, options, ignored).fields;
+      read_svix_extras(row, fields, unused);
+    }
+    auto stated = stated_fields(row, fields);
+    if (!uid.empty() || row.find("uid"))
+      stated.uid = uid;
+    return stated;
+  };
   out.fields = std::move(draft.fields);
   out.secret = draft.key;
   out.state = body.keyword("state").value_or("");

@@ -9,7 +9,8 @@ namespace postrider::api {
 
 const shape& import_item_body();
 
-/// Validation errors go into the item's result. The item refers to `options`.
+/// Validation errors go into the item's result. The item refers to both
+/// arguments.
 store::import_item read_import_item(const json_value& value,
                                     const api_options& options);
 

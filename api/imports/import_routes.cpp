@@ -16,7 +16,7 @@ const shape import_request_body{
     {{"items", list_of(import_item_body().schema()),
       "Up to 50, each with one of `endpoint`, `application` and `event_type`.",
       always},
-     {"dry_run", a_flag, "Try each item by itself, and change nothing."},
+     {"dry_run", a_flag, "Roll everything back."},
      {"update", a_flag, "Overwrite what exists with other settings."}}};
 
 const shape import_response_body{

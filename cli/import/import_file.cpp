@@ -6,6 +6,7 @@
 #include "cli/import/import_run.hpp"
 #include "cli/options.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/http/url_credentials.hpp"
 #include "core/names.hpp"
 #include "core/text/input_file.hpp"
 
@@ -61,10 +62,11 @@ public:
         if (const auto first = first_line(name); first != line)
           return fmt::format("{}: is already used in line {}", field, first);
       }
-    const auto url = json_member(endpoint, "url");
+    auto url = json_member(endpoint, "url");
+    take_credentials(url);
     if (named || url.empty())
       return std::nullopt;
-    if (const auto first = first_line(without_login(url)); first != line)
+    if (const auto first = first_line(url); first != line)
       return fmt::format("url: is already used in line {}; give each row an id "
                          "to import both",
                          first);
@@ -72,16 +74,6 @@ public:
   }
 
 private:
-  static std::string without_login(std::string url) {
-    if (const auto scheme = url.find("://"); scheme != url.npos) {
-      const auto start = scheme + 3;
-      const auto sign = url.rfind('@', url.find_first_of("/?", start));
-      if (sign != url.npos && sign >= start)
-        url.erase(start, sign + 1 - start);
-    }
-    return url;
-  }
-
   std::unordered_map<std::string, std::size_t> lines_;
 };
 

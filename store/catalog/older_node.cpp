@@ -16,8 +16,11 @@ std::optional<std::string> older_node(transaction& work,
 
 void require_feature(transaction& work, const std::string& feature,
                      const std::string& label) {
+  if (work.usable_features().contains(feature))
+    return;
   if (const auto node = older_node(work, feature))
     throw older_node_running{label, *node};
+  work.usable_features().insert(feature);
 }
 
 void require_id_support(transaction& work, const std::string& id) {

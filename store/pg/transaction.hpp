@@ -3,6 +3,7 @@
 #include "store/pg/statement_cache.hpp"
 
 #include <pqxx/pqxx>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -48,6 +49,15 @@ public:
     return work_.exec_params1(adapt(sql), std::forward<Args>(args)...);
   }
 
+  /// For a statement whose text varies.
+  void exec_unprepared(std::string_view sql,
+                       const std::vector<std::string>& values) {
+    work_.exec_params0(adapt(sql), pqxx::prepare::make_dynamic_params(values));
+  }
+
+  /// Those that `require_feature` has found usable in this transaction.
+  std::set<std::string>& usable_features() { return usable_features_; }
+
   /// `text` as an SQL literal, in which nothing is taken for a Citus marker.
   std::string quote(const std::string& text) const;
 
@@ -60,6 +70,7 @@ private:
   pqxx::work work_;
   bool distributed_;
   statement_cache& statements_;
+  std::set<std::string> usable_features_;
   bool reuses_plans_ = false;
 };
 

@@ -1,10 +1,12 @@
 #include "store/secrets/endpoint_access.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "core/http/header_names.hpp"
 #include "core/template/header_values.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
+#include "store/pg/session.hpp"
 #include "store/secrets/signature_change.hpp"
 
 #include <algorithm>
@@ -25,12 +27,6 @@ constexpr const char* find_kept_sql = R"(
 select sealed from postrider.endpoint_secret
 where endpoint = $1::int8 and kind = $2)";
 
-constexpr const char* set_access_sql = R"(
-update postrider.endpoint
-set signature = coalesce($2, signature), auth = coalesce($3, auth),
-    certificate = coalesce($4, certificate)
-where id = $1::int8)";
-
 constexpr const char* lacks_key_sql = R"(
 select not exists (
   select from postrider.endpoint_secret
@@ -41,6 +37,8 @@ void add_kept(const sealing_place& at, std::string_view kind,
               std::string_view bytes) {
   const auto sealed =
       box_in_force(at.keys)->seal(bytes, sealing_context(at.id, kind));
+  if (at.unsaved)
+    return at.unsaved->add(at.endpoint, kind, sealed);
   at.work.exec_params0(add_kept_sql, at.endpoint, std::string{kind},
                        pqxx::binarystring{sealed});
 }
@@ -48,7 +46,8 @@ void add_kept(const sealing_place& at, std::string_view kind,
 /// The one of its kind; without bytes there is none any more.
 void replace_kept(const sealing_place& at, std::string_view kind,
                   std::string_view bytes) {
-  at.work.exec_params0(forget_kept_sql, at.endpoint, std::string{kind});
+  if (!at.unsaved)
+    at.work.exec_params0(forget_kept_sql, at.endpoint, std::string{kind});
   if (!bytes.empty())
     add_kept(at, kind, bytes);
 }
@@ -67,11 +66,22 @@ std::string kept_headers(const sealing_place& at, std::string_view kind) {
   return *plain;
 }
 
-const char* given(const std::optional<std::string>& text) {
-  return text ? text->c_str() : nullptr;
+} // namespace
+
+void unsaved_secrets::add(std::int64_t endpoint, std::string_view kind,
+                          std::string_view sealed) {
+  endpoints_.push_back(endpoint);
+  kinds_.emplace_back(kind);
+  base64_.push_back(encode_base64(sealed));
 }
 
-} // namespace
+void unsaved_secrets::save(transaction& work) const {
+  work.exec_params0(
+      "insert into postrider.endpoint_secret (endpoint, kind, sealed) "
+      "select e, k, decode(s, 'base64') "
+      "from unnest($1::int8[], $2::text[], $3::text[]) as u(e, k, s)",
+      number_array(endpoints_), text_array(kinds_), text_array(base64_));
+}
 
 void add_signing_key(const sealing_place& at, const any_signing_key& key) {
   if (const auto* shared = std::get_if<signing_key>(&key);
@@ -82,23 +92,11 @@ void add_signing_key(const sealing_place& at, const any_signing_key& key) {
 }
 
 void write_access(const sealing_place& at, const endpoint_fields& to) {
-  if (!to.signature && !to.auth && !to.certificate)
-    return;
-  std::optional<std::string> shown_auth;
-  if (to.auth) {
-    shown_auth = to.auth->empty() ? "" : format_members(masked(*to.auth));
+  if (to.auth)
     replace_kept(at, kinds::auth,
                  to.auth->empty() ? "" : format_members(*to.auth));
-  }
-  std::optional<std::string> shown_certificate;
-  if (to.certificate) {
-    shown_certificate = to.certificate->chain;
+  if (to.certificate)
     replace_kept(at, kinds::certificate, to.certificate->key);
-  }
-  // The caller writes `signature` too, and an update of this row is costly.
-  if (to.auth || to.certificate)
-    at.work.exec_params0(set_access_sql, at.endpoint, given(to.signature),
-                         given(shown_auth), given(shown_certificate));
   if (!to.signature)
     return;
   if (check_new_signature(at, *to.signature).v1a

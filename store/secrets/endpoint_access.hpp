@@ -12,18 +12,32 @@
 
 namespace postrider::store {
 
+/// Encrypted secrets of endpoints whose rows do not exist yet.
+class unsaved_secrets {
+public:
+  void add(std::int64_t endpoint, std::string_view kind,
+           std::string_view sealed);
+  void save(transaction& work) const;
+
+private:
+  std::vector<std::int64_t> endpoints_;
+  std::vector<std::string> kinds_;
+  std::vector<std::string> base64_;
+};
+
 /// The endpoint that a transaction writes sealed rows for.
 struct sealing_place {
   transaction& work;
   const secret_keys_ptr& keys;
   std::int64_t endpoint = 0;
   uuid id;
+  unsaved_secrets* unsaved = nullptr; ///< if set, collects them instead
 };
 
 /// Adds a signing key, the newest of its endpoint.
 void add_signing_key(const sealing_place& at, const any_signing_key& key);
 
-/// The signature, credentials and certificate, as far as they are given. An
+/// The secrets of the credentials and certificate, as far as they are given. An
 /// endpoint that is to sign by `v1a` and has no such key is given one.
 void write_access(const sealing_place& at, const endpoint_fields& to);
 

@@ -1,4 +1,5 @@
 """Runs `postrider import` against a node with a database of its own."""
+
 import base64
 import json
 import subprocess
@@ -6,8 +7,10 @@ import unittest
 
 import harness
 
-TABLES = ("tenant endpoint endpoint_secret subscription event_type audit_log "
-          "event imported_endpoint imported_application").split()
+TABLES = (
+    "tenant endpoint endpoint_secret subscription event_type audit_log "
+    "event imported_endpoint imported_application"
+).split()
 
 
 def secret(seed):
@@ -22,22 +25,33 @@ class ImportCase(unittest.TestCase):
         self.api, _ = self.enterContext(harness.node(self.db, *self.settings))
 
     def start(self, *words, api=None, **variables):
-        process = self.enterContext(subprocess.Popen(
-            [harness.BINARY, "import", *words],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-            env=harness.environment() | {
-                "POSTRIDER_URL": f"http://127.0.0.1:{(api or self.api).port}",
-                "POSTRIDER_TOKEN_FILE": str(harness.API_KEY)} | variables))
+        port = (api or self.api).port
+        process = self.enterContext(
+            subprocess.Popen(
+                [harness.BINARY, "import", *words],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                env=harness.environment()
+                | {
+                    "POSTRIDER_URL": f"http://127.0.0.1:{port}",
+                    "POSTRIDER_TOKEN_FILE": str(harness.API_KEY),
+                }
+                | variables,
+            )
+        )
         self.addCleanup(process.kill)
         return process
 
     def run_import(self, *words, data=b"", code=0, **variables):
-        """Returns the endpoints' counts; sets `problems`, `summary` and `text`."""
+        """Returns endpoint counts; sets `problems`, `summary` and `text`."""
         process = self.start(*words, "--json", **variables)
         output, errors = process.communicate(data, harness.TIMEOUT)
         self.text = (output + errors).decode()
         self.assertEqual(process.returncode, code, self.text)
-        *self.problems, self.summary = map(json.loads, output.splitlines() or ["{}"])
+        *self.problems, self.summary = map(
+            json.loads, output.splitlines() or ["{}"]
+        )
         return self.counts("endpoints")
 
     def counts(self, kind):
@@ -54,19 +68,30 @@ class ImportCase(unittest.TestCase):
         return counts
 
     def stored(self):
-        return [harness.sql(self.db, f"select t::text from postrider.{name} t order by 1")
-                for name in TABLES]
+        return [
+            harness.sql(
+                self.db, f"select t::text from postrider.{name} t order by 1"
+            )
+            for name in TABLES
+        ]
 
     def assert_problems(self, *expected):
         """Each is the item and a part of its cause."""
-        self.assertEqual([one["item"] for one in self.problems],
-                         [item for item, _ in expected], self.text)
+        self.assertEqual(
+            [one["item"] for one in self.problems],
+            [item for item, _ in expected],
+            self.text,
+        )
         for problem, (_, cause) in zip(self.problems, expected):
             self.assertIn(cause, problem["cause"])
 
     def endpoints(self, tenant):
         """Oldest first."""
-        return self.api.call("GET", f"/v1/endpoints?tenant={tenant}&limit=250")["data"][::-1]
+        return self.api.call("GET", f"/v1/endpoints?tenant={tenant}&limit=250")[
+            "data"
+        ][::-1]
 
     def secret_of(self, tenant, name):
-        return self.api.call("GET", f"/api/v1/app/{tenant}/endpoint/{name}/secret")["key"]
+        return self.api.call(
+            "GET", f"/api/v1/app/{tenant}/endpoint/{name}/secret"
+        )["key"]

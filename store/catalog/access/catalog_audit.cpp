@@ -18,9 +18,10 @@ insert into postrider.audit_log
   (actor, name, address, request, action, object, tenant, before, after)
 select $1, coalesce((select k.name from postrider.api_key k
                      where k.public_id = $2::uuid), $3),
-       $4, $5, $6, o.id, nullif($8, ''), nullif($9, '')::jsonb,
-       nullif($10, '')::jsonb
-from unnest($7::text[]) as o(id))";
+       $4, $5, $6, o.id, nullif(o.tenant, ''), nullif(o.was, '')::jsonb,
+       nullif(o.becomes, '')::jsonb
+from unnest($7::text[], $8::text[], $9::text[], $10::text[])
+  as o(id, tenant, was, becomes))";
 
 constexpr const char* columns =
     "select id, postrider.epoch_ms(at) as at, "
@@ -51,12 +52,29 @@ void note_all(transaction& work, const author& by, std::string_view action,
               std::span<const std::string> objects, const std::string& tenant,
               const difference& what) {
   refuse_foreign(by, tenant);
+  std::vector<audit_change> changes;
+  for (const auto& object : objects)
+    changes.push_back({object, tenant, what});
+  note_each(work, by, action, changes);
+}
+
+void note_each(transaction& work, const author& by, std::string_view action,
+               std::span<const audit_change> changes) {
+  std::vector<std::string> objects, tenants, before, after;
+  for (const auto& one : changes) {
+    refuse_foreign(by, one.tenant);
+    objects.push_back(one.object);
+    tenants.push_back(one.tenant);
+    before.push_back(one.what.before);
+    after.push_back(one.what.after);
+  }
   std::optional<std::string> key;
   if (by.key)
     key = to_string(*by.key);
   work.exec_params0(note_sql, by.key ? api_key_public_id(*by.key) : by.what,
                     key, by.name, by.address, by.request, std::string{action},
-                    text_array(objects), tenant, what.before, what.after);
+                    text_array(objects), text_array(tenants),
+                    text_array(before), text_array(after));
 }
 
 void note(transaction& work, const author& by, std::string_view action,

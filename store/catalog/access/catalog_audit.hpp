@@ -20,4 +20,13 @@ void note_all(transaction& work, const author& by, std::string_view action,
               std::span<const std::string> objects, const std::string& tenant,
               const difference& what);
 
+struct audit_change {
+  std::string object;
+  std::string tenant;
+  difference what;
+};
+/// One entry for each of `changes`.
+void note_each(transaction& work, const author& by, std::string_view action,
+               std::span<const audit_change> changes);
+
 } // namespace postrider::store

@@ -1,14 +1,11 @@
-#include "core/endpoint_field_table.hpp"
-#include "core/filter/filter.hpp"
-#include "core/retry/retry.hpp"
 #include "core/uuid.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
+#include "store/catalog/endpoints/stored_columns.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
-#include "store/pg/header_json.hpp"
 #include "store/secrets/endpoint_access.hpp"
 
 #include <fmt/core.h>
@@ -16,8 +13,6 @@
 namespace postrider::store {
 
 namespace {
-
-using std::chrono::milliseconds;
 
 // Of two creations with one uid the second waits for the first to commit and
 // then inserts nothing. Dense ids spread evenly over the partitions.
@@ -31,92 +26,22 @@ from (select nextval(pg_get_serial_sequence('postrider.endpoint', 'id')) as id)
 on conflict (tenant, uid) where deleted_at is null do nothing
 returning id)";
 
-constexpr const char* change_sql = R"(
-update postrider.endpoint
-set max_age = coalesce($2::int8 * interval '1 ms', max_age),
-    headers = coalesce($3::jsonb, headers),
-    uid = nullif(coalesce($4, uid), ''),
-    metadata = coalesce($5::jsonb, metadata){}
-where id = $1::int8)";
-
 // nullptr stands for null, as pqxx takes it.
 const char* or_null(const std::optional<std::string>& text) {
   return text ? text->c_str() : nullptr;
 }
 
-template <class From, class To>
-std::optional<std::string> text_if(const std::optional<From>& value, To to) {
-  if (!value)
-    return std::nullopt;
-  return to(*value);
-}
-
-std::string column_text(const auto& value) {
-  return fmt::format("{}", value);
-}
-
-std::string column_text(milliseconds span) {
-  return fmt::format("{}", span.count());
-}
-
-milliseconds max_age_of(const std::string& retry) {
-  const auto read = read_retry_policy(retry);
-  if (const auto* fault = std::get_if<retry_fault>(&read))
-    throw error{error::kind::conflict, "retry: " + fault->what};
-  return std::get<retry_policy>(read).max_age;
-}
-
-void write_fields(const sealing_place& at, endpoint_fields to) {
+void write_fields(const sealing_place& at, const endpoint_fields& to) {
   auto& work = at.work;
   const auto key = at.endpoint;
-  if (!to.profile_fields.value_or("").empty())
-    require_feature(work, "profiles",
-                    "profile `" + to.profile.value_or("") + "`");
   require_capable_nodes(work, to);
   change_ordering(work, key, to);
-  write_access(at, to);
-  if (to.request_template)
-    to.request_template = seal_template(at, *to.request_template);
-  const auto max_age = text_if(to.retry, [](const std::string& retry) {
-    return column_text(max_age_of(retry));
-  });
-  const auto headers = text_if(to.headers, [&](const auto& list) {
-    return format_headers(seal_headers(at, list));
-  });
-  std::string assignments;
-  std::vector<std::string> values; // $6 onwards
-  const auto assign = [&]<class T>(const endpoint_field& field,
-                                   const std::optional<T>& value) {
-    if constexpr (scalar_field<T>) {
-      if (value && field.is_null(*value)) {
-        assignments += fmt::format(", {} = null", field.column);
-      } else if (value) {
-        assignments +=
-            fmt::format(", {} = ${}", field.column, values.size() + 6);
-        values.push_back(column_text(*value));
-      }
-    }
-  };
-  for_each_endpoint_field(assign, to);
-  const auto assign_derived = [&](std::string_view column,
-                                  const std::optional<std::string>& value) {
-    assign({.name = column, .option = {}, .help = {}, .null_if = "empty"},
-           value);
-  };
-  assign_derived("health_rules", to.health_rules);
-  assign_derived("profile_fields", to.profile_fields);
-  if (to.auth)
-    assignments += fmt::format(", auth_from_url = {}", to.auth_from_url);
-  if (to.filter) {
-    const auto compiled = filter::compile(*to.filter);
-    if (!compiled)
-      throw error{error::kind::conflict, "filter: is not a valid pattern"};
-    assign_derived("filter_predicate", compiled->predicate);
-    assign_derived("filter_cost", compiled->cost);
-  }
-  work.exec_params0(fmt::format(change_sql, assignments), key, or_null(max_age),
-                    or_null(headers), or_null(to.uid), or_null(to.metadata),
-                    pqxx::prepare::make_dynamic_params(values));
+  // Even without other columns, the trigger assigns a new version.
+  std::string sql = "update postrider.endpoint set version = version";
+  std::vector<std::string> values{std::to_string(key)};
+  for (const auto& [column, value] : stored_columns(at, to))
+    sql += fmt::format(", {} = {}", column, bind_column(value, values));
+  work.exec_unprepared(sql + " where id = $1::int8", values);
   if (!to.types)
     return;
   work.exec_params0("delete from postrider.subscription where endpoint = $1",

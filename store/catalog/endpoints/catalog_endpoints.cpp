@@ -179,6 +179,18 @@ std::optional<endpoint_row> find_endpoint(transaction& work, const uuid& id) {
   return read_endpoint_row(rows[0]);
 }
 
+std::vector<endpoint_row> find_endpoints(transaction& work,
+                                         std::span<const std::int64_t> keys) {
+  std::vector<endpoint_row> out;
+  for (const auto& row :
+       work.exec_params("select r.* from unnest($1::int8[]) as k(id), lateral ("
+                            + select_endpoint
+                            + "and e.id = k.id offset 0) as r order by k.id",
+                        number_array(keys)))
+    out.push_back(read_endpoint_row(row));
+  return out;
+}
+
 void note_endpoint(transaction& work, const author& by, std::string_view action,
                    const std::optional<endpoint_row>& before,
                    const std::optional<endpoint_row>& after) {

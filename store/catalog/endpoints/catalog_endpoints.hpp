@@ -15,6 +15,10 @@ endpoint_row read_endpoint_row(const pqxx::row& row);
 /// The endpoint with this key; nothing when there is none or it is deleted.
 std::optional<endpoint_row> find_endpoint(transaction& work, const uuid& id);
 
+/// Those with these internal keys, in ascending order.
+std::vector<endpoint_row> find_endpoints(transaction& work,
+                                         std::span<const std::int64_t> keys);
+
 // The queries of endpoints.hpp inside a caller's transaction.
 std::optional<endpoint_row> find_endpoint_by_uid(transaction& work,
                                                  const std::string& tenant,

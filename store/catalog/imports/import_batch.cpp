@@ -1,6 +1,8 @@
 #include "store/catalog/imports/import_batch.hpp"
 
 #include "core/json/json_tree.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/older_node.hpp"
 
 namespace postrider::store {
 
@@ -16,6 +18,10 @@ set local enable_seqscan = off; set local jit = off)";
 constexpr const char* lock_tenants_sql = R"(
 select id from postrider.tenant where id = any($1::text[])
 order by id for no key update)";
+
+constexpr const char* add_tenants_sql = R"(
+insert into postrider.tenant (id) select unnest($1::text[])
+on conflict (id) do nothing returning id)";
 
 constexpr const char* deleted_tenants_sql = R"(
 select t.id from unnest($1::text[]) as t(id)
@@ -52,34 +58,79 @@ private:
   int value_;
 };
 
-void import_or_roll_back(import_batch& batch, import_item& item) {
-  auto& result = item.result;
+void add_missing_tenants(import_batch& batch,
+                         std::span<import_item* const> items) {
+  std::vector<std::string> missing;
+  for (const auto* item : items)
+    if (const auto* endpoint = std::get_if<endpoint_import>(&item->what);
+        endpoint && !batch.tenants.contains(endpoint->tenant))
+      require_id_support(batch.work, missing.emplace_back(endpoint->tenant));
+  if (missing.empty())
+    return;
+  const auto created = difference_of(std::nullopt, std::optional{tenant_row{}});
+  std::vector<audit_change> changes;
+  for (const auto& row :
+       batch.work.exec_params(add_tenants_sql, text_array(missing))) {
+    const auto id = text_of(row[0]);
+    batch.step.new_tenants.insert(id);
+    changes.push_back({id, id, created});
+  }
+  // Someone else may just have created one.
+  batch.work.exec_params(lock_tenants_sql, text_array(missing));
+  note_each(batch.work, batch.db.state().by, "tenant.created", changes);
+}
+
+/// Applies all of the items or none, and returns the error if there is one.
+std::optional<std::string>
+import_together(import_batch& batch, std::span<import_item* const> items) {
+  batch.step = {};
+  std::optional<std::string> rejection;
   try {
-    std::visit([&](const auto& one) { import_one(batch, one, result); },
-               item.what);
+    add_missing_tenants(batch, items);
+    for (auto* item : items)
+      std::visit([&](const auto& one) { import_one(batch, one, item->result); },
+                 item->what);
+    create_queued_endpoints(batch);
   } catch (const error& cause) {
     if (cause.what_kind() != error::kind::conflict)
       throw;
-    result.errors.emplace_back(cause.what());
+    rejection = cause.what();
   } catch (const pqxx::sql_error& cause) {
-    // Bad data, a constraint or a trigger. The message can quote a secret.
+    // A repeated key, bad data, a constraint or a trigger. The message can
+    // quote a secret.
     const auto& state = cause.sqlstate();
-    if (!state.starts_with("22") && !state.starts_with("23")
+    if (state != "21000" && !state.starts_with("22") && !state.starts_with("23")
         && state != "P0001")
       throw;
-    result.errors.push_back("the database rejected it with SQLSTATE " + state);
+    rejection = "the database rejected it with SQLSTATE " + state;
   }
-  if (batch.mode.dry_run || !result.errors.empty()) {
+  if (batch.mode.dry_run || rejection) {
     batch.work.exec("rollback to item");
-    return;
+    return rejection;
   }
   batch.work.exec("release item; savepoint item");
-  if (result.tenant_created)
-    batch.tenants[result.tenant] = 0;
-  if (result.outcome == "created"
-      && std::holds_alternative<endpoint_import>(item.what))
-    if (auto& count = batch.tenants[result.tenant])
-      ++*count;
+  for (const auto& [tenant, added] : batch.step.added)
+    if (auto& count = batch.tenants[tenant])
+      *count += added;
+  return std::nullopt;
+}
+
+/// The size of an order group is checked one member at a time.
+bool can_go_together(const import_item* item) {
+  const auto* endpoint = std::get_if<endpoint_import>(&item->what);
+  return endpoint && !endpoint->fields.order_group;
+}
+
+void import_valid(import_batch& batch, std::span<import_item* const> items) {
+  if (std::ranges::all_of(items, can_go_together)) {
+    if (!import_together(batch, items))
+      return;
+    for (auto* item : items)
+      item->result = {};
+  }
+  for (auto* const& item : items)
+    if (auto rejection = import_together(batch, {&item, 1}))
+      item->result.errors.push_back(*std::move(rejection));
 }
 
 } // namespace
@@ -118,9 +169,11 @@ void import_items(catalog& db, std::vector<import_item>& items,
       batch.tenants.try_emplace(text_of(row[0]));
     work.reuse_plans();
     work.exec("savepoint item");
+    std::vector<import_item*> valid;
     for (auto& item : items)
       if (item.result.errors.empty())
-        import_or_roll_back(batch, item);
+        valid.push_back(&item);
+    import_valid(batch, valid);
   });
 }
 

@@ -7,10 +7,10 @@
 #include "store/catalog/declared/endpoint_difference.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/endpoints/catalog_secrets.hpp"
+#include "store/catalog/endpoints/endpoint_batch.hpp"
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
 #include "store/catalog/imports/import_batch.hpp"
 #include "store/catalog/older_node.hpp"
-#include "store/catalog/tenants/catalog_tenants.hpp"
 
 #include <fmt/format.h>
 
@@ -34,12 +34,39 @@ select public_id, tenant from postrider.endpoint where id = coalesce(
 
 constexpr const char* link_import_sql = R"(
 insert into postrider.imported_endpoint (tenant, key, endpoint)
-select tenant, $2, id from postrider.endpoint where public_id = $1::uuid
+select e.tenant, u.key, e.id
+from unnest($1::uuid[], $2::text[]) as u(id, key),
+  lateral (select tenant, id from postrider.endpoint
+           where public_id = u.id offset 0) as e
 on conflict (key, tenant) do update set endpoint = excluded.endpoint)";
 
 constexpr const char* count_group_sql = R"(
 select count(*) from postrider.endpoint
 where tenant = $1 and order_group = $2 and deleted_at is null)";
+
+void link_imported(transaction& work, const std::vector<endpoint_row>& rows,
+                   const std::vector<std::string>& keys) {
+  std::vector<std::string> ids;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (is_svix_id("ep_", keys[i]))
+      require_feature(work, "svix_ids", "an id from Svix");
+    ids.push_back(to_string(rows[i].id));
+  }
+  work.exec_params0(link_import_sql, text_array(ids), text_array(keys));
+}
+
+void operate_imported(import_batch& batch, const endpoint_row& row,
+                      health_action action, const std::string& why) {
+  const auto key = batch.work.exec_params1(
+      "select id from postrider.endpoint where public_id = $1::uuid",
+      to_string(row.id));
+  operate_endpoint(batch.work, key[0].as<std::int64_t>(), row.id, action, why);
+  note(batch.work, batch.db.state().by,
+       action == health_action::pause     ? "endpoint.paused"
+       : action == health_action::disable ? "endpoint.disabled"
+                                          : "endpoint.enabled",
+       endpoint_public_id(row.id), row.tenant, {});
+}
 
 class endpoint_importer {
 public:
@@ -54,27 +81,29 @@ public:
 
   void run() {
     result_.tenant = wanted_.tenant;
-    if (!batch_.tenants.contains(wanted_.tenant)) {
-      result_.tenant_created = add_tenant(batch_.db, work_, wanted_.tenant);
-      if (result_.tenant_created)
-        return create();
+    if (batch_.step.new_tenants.contains(wanted_.tenant)) {
+      result_.tenant_created = !batch_.step.added.contains(wanted_.tenant);
+      return create();
     }
     const auto match = work_.exec_params(match_import_sql, wanted_.tenant, key_,
                                          wanted_.uid, url_key_);
     // A deleted tenant's endpoints are renamed when its id is used again.
     const bool known = !match.empty() && text_of(match[0][1]) == wanted_.tenant;
-    if (!known)
-      return create();
-    if (const auto row = find_endpoint(work_, id_of(match[0][0])))
-      return compare_with(*row);
-    result_.differences.emplace_back("it was deleted in Postrider");
-    if (batch_.overwrites(result_))
-      create();
+    if (known) {
+      if (const auto row = find_endpoint(work_, id_of(match[0][0])))
+        return compare_with(*row);
+      result_.differences.emplace_back("it was deleted in Postrider");
+      if (!batch_.overwrites(result_))
+        return;
+    }
+    if (!match.empty())
+      require_free_uid();
+    create();
   }
 
 private:
-  void use_limit(import_limit limit) {
-    if (limit.free <= 0)
+  void use_limit(import_limit limit, int queued = 0) {
+    if (limit.free <= queued)
       reject_import(limit.detail);
     result_.limits.push_back(std::move(limit));
   }
@@ -84,7 +113,7 @@ private:
     if (most == 0)
       return;
     int used = 0;
-    if (!result_.tenant_created) {
+    if (!batch_.step.new_tenants.contains(wanted_.tenant)) {
       auto& count = batch_.tenants[wanted_.tenant];
       if (!count)
         count = batch_.db.state().counts.count(
@@ -94,7 +123,8 @@ private:
     }
     use_limit({"tenant " + wanted_.tenant, most - used,
                fmt::format("{} (limits.tenant_endpoints)",
-                           quota_reached{most, "endpoints"}.what())});
+                           quota_reached{most, "endpoints"}.what())},
+              batch_.step.added[wanted_.tenant]);
   }
 
   void use_group(const endpoint_fields& fields) {
@@ -125,57 +155,41 @@ private:
     return out;
   }
 
-  void link(const uuid& id) {
-    if (is_svix_id("ep_", key_))
-      require_feature(work_, "svix_ids", "an id from Svix");
-    work_.exec_params0(link_import_sql, to_string(id), key_);
-  }
-
-  void operate(const uuid& id, health_action action, const char* audit_action,
-               const std::string& why = "") {
-    const auto key = work_.exec_params1(
-        "select id from postrider.endpoint where public_id = $1::uuid",
-        to_string(id));
-    operate_endpoint(work_, key[0].as<std::int64_t>(), id, action, why);
-    note(work_, batch_.db.state().by, audit_action, endpoint_public_id(id),
-         wanted_.tenant, {});
+  void operate(const endpoint_row& row, health_action action) {
+    operate_imported(batch_, row, action, "");
   }
 
   void create() {
     use_quota();
     use_group(wanted_.fields);
-    const auto secret = wanted_.secret
-                            ? wanted_.secret
-                            : signing_key::from_bytes(random_bytes(32));
-    const auto row =
-        create_endpoint(batch_.db, work_, wanted_.tenant, wanted_.uid,
-                        wanted_.fields, {secret.value()},
-                        wanted_.state == "disabled" ? first_state::disabled
-                                                    : first_state::enabled);
-    if (!row)
-      reject_import("tenant: was deleted during the import");
-    link(row->id);
-    hidden_headers_in(row->headers);
+    hidden_headers_in(value_or_zero(wanted_.fields.headers));
     result_.outcome = "created";
     result_.secret_generated = !wanted_.secret;
     result_.held = wanted_.hold || !result_.omitted.empty();
-    if (result_.held || wanted_.state == "paused")
-      operate(row->id, health_action::pause, "endpoint.paused",
-              result_.held ? "a setting could not be imported" : "");
+    ++batch_.step.added[wanted_.tenant];
+    batch_.step.queued.push_back({&wanted_, &result_, key_});
+  }
+
+  void require_free_uid() {
+    if (find_endpoint_by_uid(work_, wanted_.tenant, wanted_.uid))
+      reject_import("uid: is used by another endpoint of this tenant");
   }
 
   /// The stated fields that differ.
   endpoint_fields changed_fields(const endpoint_row& row,
                                  const stored_secrets& secrets) {
-    auto stated = wanted_.stated;
+    auto stated = wanted_.stated(row.profile);
     for (auto& kept : hidden_headers_in(secrets.headers))
       if (stated.headers && !find_header(*stated.headers, kept.name))
         stated.headers->push_back(std::move(kept));
+    if (row.auth_from_url && !stated.auth && stated.url != row.url)
+      stated.auth.emplace();
     auto patch = compare_endpoint(row, secrets, stated).patch;
     if (!stated.certificate)
       patch.certificate.reset();
+    patch.auth_from_url = wanted_.fields.auth_from_url;
     if (patch.health_policy)
-      patch.health_rules = wanted_.fields.health_rules;
+      patch.health_rules = stated.health_rules;
     if (stated.metadata && !same_json(*stated.metadata, row.metadata))
       patch.metadata = stated.metadata;
     if (stated.uid != row.uid)
@@ -207,16 +221,16 @@ private:
 
   void change_state(const endpoint_row& row) {
     if (wanted_.state == "paused")
-      operate(row.id, health_action::pause, "endpoint.paused");
+      operate(row, health_action::pause);
     if (wanted_.state == "disabled")
-      operate(row.id, health_action::disable, "endpoint.disabled");
+      operate(row, health_action::disable);
     else if (row.health.state == health_state::disabled)
-      operate(row.id, health_action::enable, "endpoint.enabled");
+      operate(row, health_action::enable);
   }
 
   void change_fields(const endpoint_row& row, endpoint_fields patch) {
-    if (patch.uid && find_endpoint_by_uid(work_, row.tenant, *patch.uid))
-      reject_import("uid: is used by another endpoint of this tenant");
+    if (patch.uid)
+      require_free_uid();
     if (const auto errors = wanted_.check_change(row, patch); !errors.empty())
       reject_import(fmt::format("{}", fmt::join(errors, "; ")));
     use_group(patch);
@@ -254,7 +268,7 @@ private:
       work_.exec_params0("delete from postrider.imported_endpoint "
                          "where tenant = $1 and key = $2",
                          row.tenant, row.import_key);
-      link(row.id);
+      link_imported(work_, {row}, {key_});
     }
     if (new_fields)
       change_fields(row, std::move(patch));
@@ -273,6 +287,32 @@ private:
 };
 
 } // namespace
+
+void create_queued_endpoints(import_batch& batch) {
+  const auto& queued = batch.step.queued;
+  if (queued.empty())
+    return;
+  std::vector<batched_endpoint> endpoints;
+  std::vector<std::string> keys;
+  for (const auto& one : queued) {
+    const auto& wanted = *one.wanted;
+    const auto secret = wanted.secret
+                            ? wanted.secret
+                            : signing_key::from_bytes(random_bytes(32));
+    endpoints.push_back({wanted.tenant, wanted.fields, secret.value(),
+                         wanted.state == "disabled" ? first_state::disabled
+                                                    : first_state::enabled});
+    endpoints.back().fields.uid = wanted.uid;
+    keys.push_back(one.key);
+  }
+  const auto rows = create_endpoints(batch.db, batch.work, endpoints);
+  link_imported(batch.work, rows, keys);
+  for (std::size_t i = 0; i < rows.size(); ++i)
+    if (const bool held = queued[i].result->held;
+        held || queued[i].wanted->state == "paused")
+      operate_imported(batch, rows[i], health_action::pause,
+                       held ? "a setting could not be imported" : "");
+}
 
 void import_one(import_batch& batch, const endpoint_import& wanted,
                 import_result& result) {

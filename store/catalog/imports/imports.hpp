@@ -13,7 +13,8 @@ struct endpoint_import {
   std::string id;     ///< at its origin; empty: its URL identifies it
   std::string uid;
   endpoint_fields fields; ///< for a new endpoint, with the profile applied
-  endpoint_fields stated; ///< what an existing one is compared with
+  /// What an existing endpoint with this profile is compared with.
+  std::function<endpoint_fields(const std::string& profile)> stated;
   std::optional<signing_key> secret;
   std::string state; ///< enabled, paused, disabled, or empty
   /// Headers whose values are unknown. Stored values are kept.
@@ -66,7 +67,7 @@ struct import_item {
 };
 
 struct import_mode {
-  bool dry_run = false; ///< each item is rolled back before the next
+  bool dry_run = false; ///< everything is rolled back
   bool update = false;
 };
 
