@@ -6,7 +6,8 @@ namespace postrider::api {
 
 namespace {
 
-void get_profiles(call_ptr request) {
+void get_profiles(call_ptr received) {
+  const auto request = std::move(received);
   auto query = read_query(*request);
   if (auto* refused = std::get_if<problem>(&query))
     return answer(*request, std::move(*refused));

@@ -14,7 +14,7 @@ struct stored_secrets {
   std::string signing; ///< the newest shared key, as `signing_key::text`
   auth_members auth;
   std::string certificate_key;
-  std::vector<header> headers; ///< all of them, unmasked
+  std::vector<header> headers;  ///< all of them, unmasked
   std::string request_template; ///< unmasked
 };
 

@@ -143,7 +143,8 @@ TEST_F(CatalogFilters, ScanNoTable) {
   pqxx::connection link{url};
   for (const auto& filter : all)
     for (const std::int64_t from : {0, 50'000}) {
-      store::transaction work{link, false};
+      store::statement_cache statements;
+      store::transaction work{link, false, statements};
       std::string plan;
       for (const auto& row :
            store::delivery_query{filter, {60'000, 50}, from}.explain(work))

@@ -10,7 +10,8 @@ namespace {
 TEST(Transaction, ExpandsMarkersOnlyOnADistributedDatabase) {
   pqxx::connection link{postgres_server::shared().migrated_database()};
   for (const bool distributed : {false, true}) {
-    store::transaction work{link, distributed};
+    store::statement_cache statements;
+    store::transaction work{link, distributed, statements};
     const std::string value = "select /*plain*/ 0 /*end*/ /*citus: 1 */";
     const auto none =
         "select where (" + value + (distributed ? ") = 0" : ") = 1");
@@ -26,7 +27,8 @@ TEST(Transaction, ExpandsMarkersOnlyOnADistributedDatabase) {
 
 TEST(Transaction, KeepsMarkersInQuotedText) {
   pqxx::connection link{postgres_server::shared().migrated_database()};
-  store::transaction work{link, true};
+  store::statement_cache statements;
+  store::transaction work{link, true, statements};
   for (const std::string text :
        {"/*plain*/ a /*end*/", "/*citus:", "*/", "'*'\\**"})
     EXPECT_EQ(
