@@ -144,11 +144,10 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
         merged(result.fields.headers.value_or(row->headers), patch);
   if (result.fields.headers && result.fields.headers->size() > most_headers)
     return too_many_headers();
-  if (by_portal) {
-    if (auto refused = refuse_portal_patch(patch, result.fields, *row))
+  if (by_portal)
+    if (auto refused =
+            restrict_portal_patch(patch, result.fields, *row, policies))
       return *std::move(refused);
-    drop_template_credentials(result.fields, *row, policies);
-  }
   // Concurrent changes of `ordering` alone need not conflict.
   if (by_portal || !patch.headers.empty() || masks || !patch.echo.empty()
       || patch.fields.profile || !row->profile.empty() || patch.fields.target

@@ -81,7 +81,8 @@ void check_closed_fields(const endpoint_fields& wanted,
 /// these lack is what the endpoint would keep.
 void check_kept_credentials(const endpoint_patch& patch,
                             const endpoint_fields& planned,
-                            const store::endpoint_row& current, faults& found) {
+                            const store::endpoint_row& current,
+                            const endpoint_fields& profile, faults& found) {
   const auto add = [&](std::string pointer) {
     found.add(std::move(pointer), "stored_credential",
               "would be sent to a different scheme, host or port; enter its "
@@ -91,11 +92,32 @@ void check_kept_credentials(const endpoint_patch& patch,
     add("/auth");
   if (!current.certificate.empty() && !planned.certificate)
     add("/client_certificate");
+  const auto common = value_or_zero(profile.headers);
   for (const auto& kept : planned.headers.value_or(current.headers))
-    if (std::ranges::none_of(patch.headers, [&](const auto& given) {
-          return same_header_name(given.first, kept.name);
-        }))
+    if (std::ranges::count(common, kept) == 0
+        && std::ranges::none_of(patch.headers, [&](const auto& given) {
+             return same_header_name(given.first, kept.name);
+           }))
       add(pointer_to("/headers", kept.name));
+}
+
+/// A portal user cannot enter a template's headers again, so they are removed.
+void drop_template_credentials(endpoint_fields& planned,
+                               const store::endpoint_row& current,
+                               const endpoint_fields& profile) {
+  if (has_profile_template(current, current.profile_fields))
+    return;
+  const auto common =
+      templates::headers_of(profile.request_template.value_or(""));
+  auto headers = templates::headers_of(current.request_template);
+  const auto may_be_credential = [&](const header& field) {
+    return templates::has_fixed_text(field)
+           && !same_header_name(field.name, "user-agent")
+           && std::ranges::count(common, field) == 0;
+  };
+  if (std::erase_if(headers, may_be_credential) > 0)
+    planned.request_template =
+        templates::with_headers(current.request_template, headers);
 }
 
 } // namespace
@@ -141,9 +163,10 @@ std::optional<problem> refuse_portal_draft(const endpoint_draft& draft) {
   return forbidden_fields(found);
 }
 
-std::optional<problem> refuse_portal_patch(const endpoint_patch& patch,
-                                           const endpoint_fields& planned,
-                                           const store::endpoint_row& current) {
+std::optional<problem> restrict_portal_patch(const endpoint_patch& patch,
+                                             endpoint_fields& planned,
+                                             const store::endpoint_row& current,
+                                             const named_policies& policies) {
   if (auto refused = refuse_operator_endpoint(current))
     return refused;
   faults found;
@@ -151,31 +174,15 @@ std::optional<problem> refuse_portal_patch(const endpoint_patch& patch,
     add_closed_field("profile", found);
   else
     check_closed_fields(planned, current, found);
-  if (planned.url && !same_origin(*planned.url, current.url))
-    check_kept_credentials(patch, planned, current, found);
+  if (planned.url && !same_origin(*planned.url, current.url)) {
+    // A profile holds no credentials, so its headers can go to any origin.
+    const auto known = policies.profiles.find(current.profile);
+    const auto profile =
+        known == policies.profiles.end() ? endpoint_fields{} : known->second;
+    check_kept_credentials(patch, planned, current, profile, found);
+    drop_template_credentials(planned, current, profile);
+  }
   return forbidden_fields(found);
-}
-
-void drop_template_credentials(endpoint_fields& planned,
-                               const store::endpoint_row& current,
-                               const named_policies& policies) {
-  if (!planned.url || same_origin(*planned.url, current.url)
-      || has_profile_template(current, current.profile_fields))
-    return;
-  const auto profile = policies.profiles.find(current.profile);
-  const auto common = templates::headers_of(
-      profile == policies.profiles.end()
-          ? ""
-          : profile->second.request_template.value_or(""));
-  auto headers = templates::headers_of(current.request_template);
-  const auto may_be_credential = [&](const header& field) {
-    return templates::has_fixed_text(field)
-           && !same_header_name(field.name, "user-agent")
-           && std::ranges::count(common, field) == 0;
-  };
-  if (std::erase_if(headers, may_be_credential) > 0)
-    planned.request_template =
-        templates::with_headers(current.request_template, headers);
 }
 
 bool hides_header_values(const access& who, const store::endpoint_row& row) {

@@ -26,18 +26,13 @@ std::optional<problem> refuse_portal_members(const json_value& body);
 
 std::optional<problem> refuse_portal_draft(const endpoint_draft& draft);
 
-/// `planned` is what `patch` would write. The result holds only while the
+/// `planned` is what `patch` would write. With a new origin, the template loses
+/// the headers that could be credentials. The result holds only while the
 /// endpoint has the version of `current`.
-std::optional<problem> refuse_portal_patch(const endpoint_patch& patch,
-                                           const endpoint_fields& planned,
-                                           const store::endpoint_row& current);
-
-/// Completes an accepted patch that changes the origin. A portal user cannot
-/// enter a template's headers again, so those with fixed text are removed,
-/// except `User-Agent` and the profile's, which has no credentials.
-void drop_template_credentials(endpoint_fields& planned,
-                               const store::endpoint_row& current,
-                               const named_policies& policies);
+std::optional<problem> restrict_portal_patch(const endpoint_patch& patch,
+                                             endpoint_fields& planned,
+                                             const store::endpoint_row& current,
+                                             const named_policies& policies);
 
 /// Whether the caller sees every custom header masked, whatever its name.
 bool hides_header_values(const access& who, const store::endpoint_row& row);

@@ -55,11 +55,8 @@ restrict_svix_change(const call& request, svix::endpoint_draft& draft,
   endpoint_patch native;
   for (const auto& one : draft.fields.headers.value_or(std::vector<header>{}))
     native.headers.emplace_back(one.name, one.value);
-  if (auto refused = refuse_portal_patch(native, draft.fields, current))
-    return refused;
-  drop_template_credentials(draft.fields, current,
-                            request.on->options.policies);
-  return std::nullopt;
+  return restrict_portal_patch(native, draft.fields, current,
+                               request.on->options.policies);
 }
 
 store::endpoint_row visible_in_svix(const access& who,

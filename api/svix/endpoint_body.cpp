@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
+#include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/svix/channel_filter.hpp"
 #include "core/destination.hpp"
@@ -32,13 +33,22 @@ void read_subscriptions(object_reader& body, body_use use, endpoint_draft& out,
     types = {"*"};
 }
 
-std::optional<store::any_signing_key> read_endpoint_key(object_reader& body,
-                                                        body_use use) {
+std::optional<store::any_signing_key>
+read_endpoint_key(object_reader& body, body_use use,
+                  const named_policies& policies) {
   const auto text = body.token("secret", 256);
   if (!text)
     return std::nullopt;
   if (text->starts_with(private_key_prefix))
     return read_private_key(body, "secret", *text);
+  // The default profile may sign with the text itself, which can look like
+  // base64.
+  endpoint_fields created;
+  created.signature = default_endpoint(policies).signature;
+  const auto read = parse_signature_scheme(*created.signature);
+  if (const auto* scheme = std::get_if<signature_scheme>(&read);
+      use == body_use::create && scheme && scheme->takes_plain_secret())
+    return read_secret(body, created);
   auto key = parse_secret(*text);
   if (!key)
     key = read_secret(body);
@@ -80,7 +90,7 @@ endpoint_draft read_members(object_reader& body, body_use use,
     refuse_prefix(*out.fields.headers, options.header_prefix, "/headers",
                   found);
   }
-  out.key = read_endpoint_key(body, use);
+  out.key = read_endpoint_key(body, use, options.policies);
   if (sets_field(body, "channels", use))
     out.channels = read_endpoint_channels(body, found);
   return out;

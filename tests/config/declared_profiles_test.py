@@ -240,6 +240,28 @@ class Profiles(DeclaredTest):
                     ("PATCH", path_of(made), {name: value})):
                 self.assert_refused(api.request(*request, key=token), 403, name)
 
+    def test_a_portal_move_keeps_only_the_headers_of_the_profile(self):
+        api = self.serve(DEFAULT)
+        token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
+        move = {"url": self.origin.replace("https", "http")}
+        for prefix in "/v1/endpoints/", "/api/v1/app/acme/endpoint/":
+            plain = self.create(api)
+            api.call("PATCH", prefix + plain["id"], move, key=token)
+            self.assertEqual(api.call("GET", path_of(plain))["headers"],
+                             {"X-Version": "1", "X-Region": "eu"})
+            edited = self.create(api, headers={"X-Region": "own"})
+            self.assert_refused(api.request(
+                "PATCH", prefix + edited["id"], move, key=token),
+                403, "X-Region")
+
+    def test_the_svix_api_takes_the_secrets_of_the_default_profile(self):
+        api = self.serve(DEFAULT)
+        for secret in "abc", "0f" * 16:
+            made = api.call("POST", "/api/v1/app/acme/endpoint",
+                            {"url": self.origin, "secret": secret})
+            stored = api.call("GET", path_of(made) + "/secret")
+            self.assertEqual(stored["secret"], secret)
+
     def test_a_portal_move_keeps_the_template_of_a_removed_profile(self):
         api = self.serve(DEFAULT)
         token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
