@@ -41,6 +41,8 @@ class MariaDB(PrivateServer):
             database: str | None = "app") -> list[Any]:
         with closing(self.connect(database)) as connection:
             cursor = connection.cursor()
+            # The server's default can be READ UNCOMMITTED.
+            cursor.execute("set transaction isolation level repeatable read")
             cursor.execute(statement, values or None)
             return list(cursor.fetchall())
 
