@@ -39,6 +39,7 @@ set(sources
   core/crypto/signature_pattern.cpp
   core/crypto/signature_scheme.cpp
   core/destination.cpp
+  core/event_key.cpp
   core/filter/conditions.cpp
   core/filter/filter.cpp
   core/health/health.cpp
@@ -50,7 +51,9 @@ set(sources
   core/http/header_names.cpp
   core/http/header_text.cpp
   core/http/http_date.cpp
+  core/http/receiver_auth.cpp
   core/http/url.cpp
+  core/http/url_credentials.cpp
   core/json/faults.cpp
   core/json/json_parts.cpp
   core/json/json_place.cpp
