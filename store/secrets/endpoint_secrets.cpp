@@ -5,6 +5,7 @@
 #include "core/template/header_values.hpp"
 #include "store/secrets/sealed_kinds.hpp"
 
+#include <map>
 #include <utility>
 
 namespace postrider::store {
@@ -26,6 +27,21 @@ void add_to(std::vector<Key>& keys, Key key, std::optional<sys_seconds> until) {
 bool is_scrap(std::string_view sealed) {
   constexpr std::size_t around = 1 + 4 + 12 + 16; // as core/crypto/secret_box.hpp says
   return sealed.size() <= around;
+}
+
+/// Endpoints with one profile have the same template. A single copy saves
+/// memory and stays in the CPU's cache. Remembers up to 64 for each thread.
+auto shared_template(std::string_view text) {
+  thread_local std::map<std::string,
+                        std::shared_ptr<const templates::request_template>>
+      recent;
+  if (recent.size() == 64)
+    recent.clear();
+  auto& compiled = recent[std::string{text}];
+  if (!compiled)
+    compiled =
+        std::make_shared<templates::request_template>(templates::compile(text));
+  return compiled;
 }
 
 } // namespace
@@ -117,6 +133,11 @@ bool endpoint_secrets::fill_in_headers() {
 void endpoint_secrets::use_template(std::string_view stored) {
   if (stored.empty())
     return;
+  if (stored.find(masked_value) == std::string_view::npos
+      && templates::mask_credentials(stored) == stored) {
+    of_->compiled_template = shared_template(stored);
+    return;
+  }
   auto compiled = std::make_shared<templates::request_template>();
   if (const auto text =
           templates::restore_credentials(stored, template_credentials_))
