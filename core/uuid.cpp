@@ -37,13 +37,13 @@ std::chrono::sys_time<std::chrono::milliseconds> time_of(const uuid& id) {
 
 std::string to_string(const uuid& id) {
   constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  text.reserve(36);
+  std::string text(36, '-');
+  char* out = text.data();
   for (std::size_t i = 0; i < id.bytes.size(); ++i) {
     if (dash_before(i))
-      text += '-';
-    text += digits[id.bytes[i] >> 4];
-    text += digits[id.bytes[i] & 0x0F];
+      ++out;
+    *out++ = digits[id.bytes[i] >> 4];
+    *out++ = digits[id.bytes[i] & 0x0F];
   }
   return text;
 }

@@ -12,6 +12,12 @@ void evaluator::fail(std::string why) {
     error_ = std::move(why);
 }
 
+const api::indexed_value* evaluator::payload() {
+  if (!payload_)
+    payload_.emplace(*in_.event.payload);
+  return payload_->root();
+}
+
 /// Bounds time and memory, even if most of what is read is then truncated.
 bool evaluator::spend(std::size_t bytes) {
   spent_ += bytes;
@@ -27,14 +33,14 @@ evaluator::value evaluator::keep(std::string text, bool is_json) {
 }
 
 std::optional<evaluator::value> evaluator::in_payload(const field_path& path) {
-  auto found = payload_.root();
+  const auto* found = payload();
   if (!found && path.empty()
       && find_invalid_utf8(*in_.event.payload) == std::string::npos)
     return value{*in_.event.payload};
   for (const auto& step : path)
     if (found)
-      found = payload_.child(*found, step);
-  return found ? std::optional{value{found->text, true}} : std::nullopt;
+      found = found->child(step);
+  return found ? std::optional{value{found->text(), true}} : std::nullopt;
 }
 
 std::optional<evaluator::value> evaluator::look_up(const placeholder& wanted) {
@@ -105,7 +111,7 @@ std::optional<evaluator::value> evaluator::evaluate(const placeholder& wanted) {
   }
   if (!found) {
     fail("${" + wanted.name + "} has no value"
-         + (wanted.value->is<payload_source>() && !payload_.root()
+         + (wanted.value->is<payload_source>() && !payload()
                 ? ": the payload is not JSON"
                 : " in this event; allow that with | default or | optional"));
     return std::nullopt;

@@ -1,9 +1,10 @@
 #pragma once
 
-#include "core/template/payload_index.hpp"
+#include "core/json/json_index.hpp"
 #include "core/template/request_template.hpp"
 #include "core/template/values.hpp"
 
+#include <optional>
 #include <string>
 
 namespace postrider::templates {
@@ -17,7 +18,7 @@ inline std::size_t max_output_bytes(const event_content& event) {
 /// values, and what it has appended must be discarded.
 class evaluator {
 public:
-  explicit evaluator(const inputs& in) : in_{in}, payload_{*in.event.payload} {}
+  explicit evaluator(const inputs& in) : in_{in} {}
 
   /// These return false, having appended nothing, for a lone `optional`
   /// placeholder without a value.
@@ -25,7 +26,8 @@ public:
   /// Escapes the placeholders' values; in JSON, the literal text too.
   bool append_text(std::string& out, const text_pattern& from, escaping syntax);
 
-  payload_index& payload() { return payload_; }
+  /// Parses it on first use. Null if it is not JSON.
+  const api::indexed_value* payload();
 
   /// Keeps the first error. It is stored with the attempt, so it never quotes
   /// the event.
@@ -49,7 +51,7 @@ private:
   bool spend(std::size_t bytes);
 
   const inputs& in_;
-  payload_index payload_;
+  std::optional<api::json_index> payload_;
   std::string buffer_;
   std::size_t spent_ = 0;
   std::string error_;

@@ -3,6 +3,8 @@
 #include "core/template/evaluator.hpp"
 #include "core/template/set_fields.hpp"
 
+#include <algorithm>
+
 namespace postrider::templates {
 
 namespace {
@@ -24,9 +26,10 @@ void append_form(std::string& out, const element& body, evaluator& values) {
 }
 
 std::string render_body(const element& body, escaping syntax,
-                        evaluator& values) {
+                        std::size_t payload_size, evaluator& values) {
   std::string out;
-  out.reserve(255);
+  // Bodies often repeat the payload; a small one must not pin much memory.
+  out.reserve(std::min<std::size_t>(payload_size + 255, 4095));
   if (syntax == escaping::json)
     values.append_json(out, body);
   else if (body.kind == api::json_kind::object)
@@ -54,7 +57,7 @@ rendered render(const request_template& from, const inputs& in) {
   }
   if (from.body)
     out.body = std::make_shared<const std::string>(
-        render_body(*from.body, from.syntax, values));
+        render_body(*from.body, from.syntax, in.event.payload->size(), values));
   else if (!from.set.empty())
     out.body = std::make_shared<const std::string>(
         set_fields(in.event, from.set, values));

@@ -11,16 +11,16 @@ public:
   payload_editor(const event_content& event, evaluator& values)
       : event_{event}, values_{values} {}
 
-  void visit(const api::json_value& parent, std::string_view name,
+  void visit(const api::indexed_value& parent, std::string_view name,
              const std::vector<assignment>& fields) {
-    if (parent.kind == api::json_kind::object)
+    if (parent.kind() == api::json_kind::object)
       return visit_object(parent, fields);
     for (const auto& field : fields) {
-      if (const auto item = values_.payload().child(parent, field.name))
+      if (const auto* item = parent.child(field.name))
         change(*item, field);
       else
         values_.fail("set cannot add " + field.name + " to " + std::string{name}
-                     + ", which is " + std::string{describe(parent.kind)});
+                     + ", which is " + std::string{describe(parent.kind())});
     }
   }
 
@@ -58,32 +58,32 @@ private:
   }
 
   /// Changes every field of a name, since receivers differ in which they read.
-  void visit_object(const api::json_value& object,
+  void visit_object(const api::indexed_value& object,
                     const std::vector<assignment>& fields) {
-    const auto& present = values_.payload().fields(object);
     std::string added;
     for (const auto& field : fields) {
       bool found = false;
-      for (const auto& [name, value] : present)
-        if (name == field.name) {
+      for (const auto* old = object.first(); old != object.next();
+           old = old->next())
+        if (old->name() == field.name) {
           found = true;
-          change(value, field);
+          change(*old, field);
         }
       if (!found)
         added += new_field(field);
     }
     if (!added.empty())
-      add_edit(object.text.substr(object.text.size() - 1, 0),
-               added.substr(present.empty() ? 1 : 0));
+      add_edit(object.text().substr(object.text().size() - 1, 0),
+               added.substr(object.first() == object.next() ? 1 : 0));
   }
 
-  void change(const api::json_value& old, const assignment& field) {
+  void change(const api::indexed_value& old, const assignment& field) {
     if (!values_.error().empty())
       return;
-    if (!field.value && old.kind != api::json_kind::null)
+    if (!field.value && old.kind() != api::json_kind::null)
       return visit(old, field.name, field.fields);
     if (auto text = new_value(field); !text.empty())
-      add_edit(old.text, std::move(text));
+      add_edit(old.text(), std::move(text));
   }
 
   /// Empty if only optional values are set, and they are missing.
@@ -119,7 +119,7 @@ private:
 std::string set_fields(const event_content& event,
                        const std::vector<assignment>& fields,
                        evaluator& values) {
-  const auto& root = values.payload().root();
+  const auto* root = values.payload();
   if (!root) {
     values.fail("set cannot be applied: the payload is not JSON");
     return {};

@@ -22,7 +22,7 @@ void add_webhook_headers(header_lines& out, const endpoint& to,
   add_signatures(out, to, message);
   if (to.extras && !to.extras->authorization.empty())
     out.add("authorization", to.extras->authorization);
-  out.add("webhook-id", message.delivery_id);
+  out.add_valid("webhook-id", {}, message.delivery_id);
   out.add("webhook-", "timestamp", message.now.time_since_epoch().count());
 }
 

@@ -55,6 +55,7 @@ set(sources
   core/http/url.cpp
   core/http/url_credentials.cpp
   core/json/faults.cpp
+  core/json/json_index.cpp
   core/json/json_parts.cpp
   core/json/json_place.cpp
   core/json/json_tame.cpp
