@@ -9,7 +9,7 @@ namespace postrider::app {
 
 namespace {
 
-struct history_options : client_options {
+struct history_options : database_options {
   std::optional<std::string> backup_time;
 };
 
@@ -62,11 +62,13 @@ int run_history_verb(const history_options& options, history_verb work) {
     throw failure{
         exit_usage,
         fmt::format("--backup-time {}", timestamp_error(*options.backup_time))};
-  const auto config = load_config(options.config);
+  const auto config = load_database_config(options);
   if (!config)
     return exit_config;
   if (config->storage.url.empty())
-    throw failure{exit_config, "database not configured: set storage.url_file"};
+    throw failure{
+        exit_config,
+        "database not configured: set storage.url_file, or use --embedded"};
   store::migrator{config->storage.url}.check();
   work(options, config->storage.url);
   return exit_done;

@@ -11,7 +11,7 @@ namespace postrider::app {
 
 namespace {
 
-struct secrets_options : client_options {
+struct secrets_options : database_options {
   int batch = 500;
 };
 
@@ -20,14 +20,16 @@ using secrets_verb = int (*)(const secrets_options&, const std::string& url,
 
 /// Opens the configured database with the configured keys.
 int with_keys(const secrets_options& options, secrets_verb work) {
-  const auto config = load_config(options.config);
+  const auto config = load_database_config(options);
   if (!config)
     return exit_config;
   const auto& [url, keys] =
       std::tie(config->storage.url, config->storage.secret_key);
   if (url.empty() || keys.empty())
-    throw failure{exit_config, "database or master key not configured: set "
-                               "storage.url_file and storage.secret_key_file"};
+    throw failure{
+        exit_config,
+        "database or master key not configured: set "
+        "storage.url_file and storage.secret_key_file, or use --embedded"};
   return work(options, url, store::box_of(keys));
 }
 

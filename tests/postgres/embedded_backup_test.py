@@ -47,11 +47,23 @@ class Embedded(BackupCase):
             self.assertTrue(poll(lambda: "may be missing" in api.log.read_text()
                                  and api.request("GET", "/v1/nodes").status
                                  == 200))
+            self.rotate_master_key(api, data)
             new = publish(api, range(20, 30))
             self.operate(api, "resume")
             self.receiver.await_all(kept | new)
         self.receiver.check_contents(kept | lost | new)
         self.assert_nothing_is_reused(failure, new)
+
+    def rotate_master_key(self, api, data):
+        self.assertIn("no longer needed", shell("""
+            sed -i "1i $(openssl rand -base64 32)" "$DIR/secret.key"
+            postrider config reload
+            postrider secrets reseal --embedded "$DIR"
+            postrider secrets status --embedded "$DIR"
+            sed -i 2d "$DIR/secret.key"
+            postrider config reload""", self.folder, DIR=str(data),
+            POSTRIDER_TOKEN_FILE=str(API_KEY),
+            POSTRIDER_URL=f"http://127.0.0.1:{api.port}"))
 
 
 if __name__ == "__main__":
