@@ -1,3 +1,4 @@
+#include "api/common/views.hpp"
 #include "api/portal/endpoint_rules.hpp"
 #include "api/portal/links.hpp"
 #include "api/routes.hpp"
@@ -21,6 +22,9 @@ const shape session_shown{
      {"endpoint_fields", or_null(list_of(a_text)),
       "The endpoint fields that a portal token may set; null for an API key.",
       always},
+     {"endpoint_defaults", R"({"type":"object"})",
+      "For a portal token: the default profile's values of those fields, "
+      "except `headers`."},
      {"branding",
       object_of({{"name", or_null(a_text), "", always},
                  {"color", or_null(a_text), "`#rrggbb`.", always},
@@ -75,6 +79,9 @@ void answer_session(call& to, store::catalog& db) {
       .boolean(!who.may.allow(scope::manage) && !who.may.allow(scope::ingest));
   write_text_or_null(out, "expires_at", session_expiry(db, who));
   write_settable_fields(out, who);
+  if (who.portal)
+    write_profile_fields(out.key("endpoint_defaults"),
+                         portal_defaults(to.on->options.policies));
   const auto& branding = to.on->options.portal;
   out.key("branding").begin_object();
   write_text_or_null(out, "name", branding.name);

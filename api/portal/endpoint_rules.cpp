@@ -122,6 +122,19 @@ void drop_template_credentials(endpoint_fields& planned,
 
 } // namespace
 
+endpoint_fields portal_defaults(const named_policies& policies) {
+  endpoint_fields out;
+  const auto copy = [](const endpoint_field& field, auto& value,
+                       const auto& preset) {
+    if (portal_may_set(field.name) && field.name != "headers")
+      value = preset;
+  };
+  if (const auto profile = policies.profiles.find(policies.default_profile);
+      profile != policies.profiles.end())
+    for_each_endpoint_field(copy, out, profile->second);
+  return out;
+}
+
 std::optional<problem>
 refuse_operator_endpoint(const store::endpoint_row& row) {
   if (row.managed)

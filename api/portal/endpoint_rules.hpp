@@ -17,6 +17,10 @@ inline constexpr auto portal_endpoint_fields = std::to_array<std::string_view>(
     {"url", "description", "types", "filter", "headers", "auth",
      "client_certificate", "format", "signature", "secret"});
 
+/// What the default profile gives to the fields that a portal token may set,
+/// except `headers`, which are added to the token's own.
+endpoint_fields portal_defaults(const named_policies& policies);
+
 /// Broker endpoints and those of a configuration file can only be viewed.
 std::optional<problem> refuse_operator_endpoint(const store::endpoint_row& row);
 

@@ -72,6 +72,8 @@ private:
 
   bool is_secret(std::string_view parent, std::string_view name,
                  const nlohmann::json& content) const {
+    if (in_.kind == resource_kind::profile) // refuses secrets from files too
+      return false;
     if (in_.kind == resource_kind::endpoint && parent.empty() && name == "url"
         && content.is_string()) {
       auto bare = content.get<std::string>();

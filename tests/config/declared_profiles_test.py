@@ -231,6 +231,9 @@ class Profiles(DeclaredTest):
         token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
         made = self.create(api, token)
         self.assertEqual(settings(made), settings(self.create(api)))
+        self.assertEqual(
+            api.call("GET", "/v1/session", key=token)["endpoint_defaults"],
+            {name: made[name] for name in ("filter", "signature")})
         api.call("PATCH", path_of(made), settings(made), key=token)
         for name, value in (("profile", None), ("profile", "none"),
                             ("profile", "empty"), ("ordering", "fifo"),
@@ -314,6 +317,7 @@ class Profiles(DeclaredTest):
                 output = self.apply(text, code=3)
                 self.assertIn(error, output)
                 self.assertNotIn("hunter2", output)
+                self.assertNotIn("move the secret", output)
 
 
 if __name__ == "__main__":

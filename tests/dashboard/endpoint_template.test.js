@@ -142,6 +142,10 @@ await dashboardSuite(
       await fill(page, { URL: receiver.url("/portal") });
       for (const label of ["Request template", "HTTP method", "Profile"])
         assert.equal(await field(page, label).count(), 0);
+      assert.equal(
+        await field(page, "Signature").inputValue(),
+        "header=X-Acme-Signature",
+      );
       const { id, profile, template } = await submitNew(page, node);
       assert.equal(profile, "home-made");
       await press(page, "Edit");

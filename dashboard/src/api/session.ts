@@ -12,6 +12,8 @@ export interface Session {
   expires_at: string | null;
   /** The endpoint fields that a portal token may set. */
   endpoint_fields: string[] | null;
+  /** Their values in the default profile. */
+  endpoint_defaults?: object;
   branding: { name: string | null; color: string | null; logo: string | null };
 }
 

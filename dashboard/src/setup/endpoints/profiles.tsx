@@ -21,12 +21,15 @@ const systems = new Map([
   ["messages", "Gember outbox"],
 ]);
 
-/** Empty while they load, and in the portal, which cannot choose one. */
+/**
+ * Empty while they load. The portal cannot choose one, and gets its part of the
+ * default profile without a name.
+ */
 export function useProfiles(): Profile[] {
-  const target = useSession().portal ? null : "/v1/profiles";
-  return (
-    useResource<List<Profile>>(target, 0, { exact: true }).data?.data ?? []
-  );
+  const { portal, endpoint_defaults: fields = {} } = useSession();
+  const target = portal ? null : "/v1/profiles";
+  const { data } = useResource<List<Profile>>(target, 0, { exact: true });
+  return portal ? [{ name: "", default: true, fields }] : (data?.data ?? []);
 }
 
 export function profileField(profiles: Profile[], values: Values): Field {
