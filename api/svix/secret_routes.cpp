@@ -26,7 +26,7 @@ new_secret read_new_secret(object_reader& body, faults&) {
       key = *std::move(given);
     else
       body.fail("key", "bad_secret",
-                "must be whsec_ followed by 24 to 64 base64-encoded bytes");
+                "must be whsec_ followed by 24 to 75 base64-encoded bytes");
   }
   return {std::move(key), std::chrono::seconds{
                               body.whole("gracePeriodSeconds", 0, longest_grace)

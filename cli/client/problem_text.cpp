@@ -72,9 +72,12 @@ std::string pointers(std::string_view body) {
       continue;
     for (const auto& one : api::elements_of(member.value)) {
       const auto pointer = json_member(one.text, "pointer");
-      lines += fmt::format(
-          "\n  {}: {} ({})", pointer.empty() ? "the body" : pointer,
-          json_member(one.text, "detail"), json_member(one.text, "code"));
+      const auto code = json_member(one.text, "code");
+      lines += "\n  ";
+      // An invalid setting is in the node's file, which the detail names.
+      if (!pointer.empty() || code != "invalid_setting")
+        lines += (pointer.empty() ? "the body" : pointer) + ": ";
+      lines += fmt::format("{} ({})", json_member(one.text, "detail"), code);
     }
   }
   return lines;
