@@ -364,6 +364,17 @@ class OrderRules(HistoryCase):
         self.pass_member(10)
         self.expect("order")
 
+    def test_a_nack_can_open_the_circuit_before_it_is_recorded(self):
+        self.endpoint(types=["a"], order_group="g")
+        nacked = self.publish(1, type="a")
+        self.arrive(4, nacked, status="broker")
+        self.pass_member(3)
+        self.record(5.1, nacked, None, error="broker_nack")
+        self.send(7, nacked)
+        self.expect()
+        self.pass_member(10)
+        self.expect("order")
+
     def test_a_rejection_excuses_a_member_only_with_retry_statuses(self):
         self.endpoint(types=["a"], order_group="g")
         rejected = self.publish(1, type="a")

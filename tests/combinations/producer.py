@@ -72,7 +72,7 @@ class Producer:
         return events
 
     def fields(self, event):
-        return {"tenant": self.seen.tenant, "id": event.name,
+        return {"tenant": self.seen.tenant, "id": f"outbox:a.b:{event.name}",
                 "type": event.type, "ordering_key": event.key,
                 "headers": {"X-Account": event.account},
                 "content_type": "application/json" if event.is_json

@@ -1,6 +1,6 @@
 """The values that the generator gives to endpoint fields and node settings."""
 
-TYPES = ["order.placed", "order.paid", "user.created"]
+TYPES = ["order.line-item", "order.paid", "users/create"]
 MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
 
 # A repeated value is more likely. The runner replaces `url` with a receiver's
@@ -8,7 +8,7 @@ MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
 ENDPOINT_FIELDS = {
     "url": ["http"] * 4 + ["https"] * 3 + ["amqp"],
     "target": [{"message_id": "delivery"}, {"message_id": "event_key"}],
-    "types": [["*"], ["*"], ["order.*"], ["order.paid", "user.created"]],
+    "types": [["*"], ["*"], ["order.*"], ["order.paid", "users/*"]],
     "filter": [None] * 4 + [{"payload": {"key": ["a", "b"]}},
                             {"headers": {"X-Account": ["x"]}}],
     "description": ["", "described"],
@@ -47,7 +47,8 @@ ENDPOINT_FIELDS = {
         {"headers": {"X-Template": "set ${delivery_id}", "X-Token": "test"},
          "set": {"total": "${payload.total}"}}],
     "auth": [None, None, {"type": "bearer", "token": "test-token"},
-             {"type": "basic", "username": "user", "password": "test"}],
+             {"type": "basic", "username": "user", "password": "test"},
+             "in the URL"],
     "client_certificate": [None, None, True],
 }
 SET_BY_RUNNER = {"tenant", "uid", "secret"}

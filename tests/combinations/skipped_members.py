@@ -58,6 +58,15 @@ def failing(facts, endpoint):
         yield failed, next_success(ended) if is_deleted else ended
 
 
+def nacked(facts, endpoint):
+    """A nack has no time of its own: it is between sending and recording."""
+    for delivery in facts.deliveries:
+        for request, attempt in zip(facts.requests[delivery.id],
+                                    delivery.attempts):
+            if delivery.endpoint == endpoint and attempt.error == "broker_nack":
+                yield request.signed, attempt.ended
+
+
 def unhealthy(facts, endpoint):
     changes = sorted(facts.seen.transitions.get(endpoint, []))
     for (began, state), (ended, _) in pairwise([*changes, (math.inf, "")]):
@@ -67,5 +76,5 @@ def unhealthy(facts, endpoint):
 
 def may_be_skipped(facts, endpoint, since, until):
     return any(began < until and since < ended
-               for periods in (stopped, joining, unhealthy, failing)
+               for periods in (stopped, joining, unhealthy, failing, nacked)
                for began, ended in periods(facts, endpoint))

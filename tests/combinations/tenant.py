@@ -53,7 +53,11 @@ class Tenant:
             body["client_certificate"] = {"certificate": TLS_CERT.read_text(),
                                           "key": TLS_KEY.read_text()}
         port = self.receiver.ports[scheme]
-        return body | {"url": f"{scheme}://127.0.0.1:{port}/{address}"}
+        login = ""
+        if body["auth"] == "in the URL":
+            login = "user:test@"
+            del body["auth"]
+        return body | {"url": f"{scheme}://{login}127.0.0.1:{port}/{address}"}
 
     def create(self, endpoint, fields):
         self.fields[endpoint] = DEFAULTS | fields
