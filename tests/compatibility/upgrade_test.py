@@ -21,6 +21,7 @@ KINDS = ("healthy", "flaky", "healthy", "failing", "healthy", "paused",
          "rejecting")
 CURRENT_SCHEMA = max(int(path.name[:4]) for path in Path(
     __file__).resolve().parents[2].glob("store/migrations/*.sql"))
+MANUAL = Path(__file__).resolve().parents[2] / "docs/upgrading.md"
 SECRET_HEADER = {"X-Api-Key": "test-only"}
 TOMORROW = "select to_json(now() + interval '1 day')"
 SCHEDULE = """select from postrider.publish('acme', 'later.on', '{}'::text,
@@ -109,9 +110,13 @@ class RollingUpgrade(unittest.TestCase):
                 self.restart(node, BINARY, restart)
                 self.exercise()
             # The rollback, and the upgrade again.
+            svix = self.create_svix_endpoint(a.api, "v1 svix")
+            sql(self.db, re.search("`(update postrider.endpoint .*)`",
+                                   MANUAL.read_text())[1])
             for binary in self.old, BINARY:
                 self.restart(b, binary, restart)
                 self.exercise()
+                self.assertEqual(b.api.call("GET", svix)["signature"], "v1")
             listed = a.shell(confirm)
             version = postrider("--version").strip()
             self.assertEqual(
@@ -122,6 +127,9 @@ class RollingUpgrade(unittest.TestCase):
             self.await_every_state(a.api)
             self.recover(a.api)
             self.check_features_work(a.api)
+            for name, response in self.try_unreleased_features(a.api):
+                self.assertLess(response.status, 300, (name, response.body))
+                self.assertNotIn("rejected", str(response.body), name)
             a.api.call("POST", f"/v1/deliveries/{self.dead_letter}/reset")
             await_events(self.producers, 10)
         self.check_deliveries(c.api)
@@ -214,6 +222,27 @@ class RollingUpgrade(unittest.TestCase):
                 self.check_features_work(new[0].api)
             else:
                 self.check_features_wait(new[0].api)
+            self.create_svix_endpoint(new[0].api, "v1")
+            for name, response in self.try_unreleased_features(new[0].api):
+                self.assertIn("been upgraded", str(response.body), name)
+
+    def create_svix_endpoint(self, api, signature):
+        path = "/v1/endpoints/" + api.call(
+            "POST", f"/api/v1/app/{TENANT}/endpoint", {
+                "url": self.unused["url"],
+                "filterTypes": self.unused["types"]})["id"]
+        self.assertEqual(api.call("GET", path)["signature"], signature)
+        return path
+
+    def try_unreleased_features(self, api):
+        for fields in ({"method": "PUT"}, {"template": {"body": [1]}},
+                       {"profile": "svix"}, {"signature": "slack"},
+                       {"types": ["never/published"]}):
+            yield fields, api.request("POST", "/v1/endpoints",
+                                      self.unused | fields)
+        for fields in {"id": "ep_" + "B" * 27}, {"id": "1", "method": "PUT"}:
+            yield fields, api.request("POST", "/v1/imports", {
+                "items": [{"endpoint": self.unused | fields}]})
 
     def check_features_work(self, api):
         for name, response in self.try_features(api):

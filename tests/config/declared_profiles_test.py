@@ -291,6 +291,7 @@ class Profiles(DeclaredTest):
     def test_errors_name_the_line_and_repeat_no_secret(self):
         head = '[[profile]]\nname = "p"\n'
         self.variables = {"HOOK": "hunter2"}
+        self.write("").chmod(0o644)
         for text, error in (
                 *((f'{head}{key} = "hunter2"', f"profile.{key}: cannot")
                   for key in ("url", "secret", "auth", "client_certificate",

@@ -58,9 +58,9 @@ class Ownership(SourceCase):
         self.eventually(lambda: sql(self.app, "update outbox set published_at "
                                     "= null returning id"), [])
         node.file.write_text(ACME + self.source(mode="erase"))
-        refused = node.cli("config", "reload")
-        self.assertEqual(refused.returncode, 3)
-        self.assertNotIn("the body", refused.stderr)
+        self.assertEqual(node.cli("config", "reload").returncode, 3)
+        node.file.write_text("[")
+        self.assertIn(f"\n  {node.file}:1", node.cli("config", "reload").stderr)
         self.insert({"id": "2"})
         self.eventually(self.pending, [])
         node.reload(ACME)
