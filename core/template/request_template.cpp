@@ -41,6 +41,13 @@ std::optional<escaping> body_syntax(std::string type) {
   return type == "text/plain" ? std::optional{escaping::none} : std::nullopt;
 }
 
+bool names_other_charset(std::string type) {
+  std::ranges::transform(type, type.begin(), postrider::ascii_lower);
+  std::erase_if(type, [](char c) { return c == ' ' || c == '"' || c == '-'; });
+  return type.find(";charset=") != std::string::npos
+         && (type + ';').find(";charset=utf8;") == std::string::npos;
+}
+
 class template_reader {
 public:
   explicit template_reader(api::faults& found) : found_{found} {}
@@ -220,6 +227,8 @@ private:
       return fail(at + "/content_type",
                   "must be JSON, XML, text/html, text/plain or "
                   "application/x-www-form-urlencoded to be used with body");
+    if (names_other_charset(out_.content_type))
+      fail(at + "/content_type", "must have the charset utf-8, as body does");
     out_.syntax = *syntax;
     const bool is_text = body.kind == json_kind::string;
     const bool is_form =

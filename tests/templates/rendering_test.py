@@ -151,6 +151,8 @@ class RenderingTest(TemplateCase):
                 ({"set": {"a": 1, "a.b": 2}}, "overlaps"),
                 ({"body": '{"a": ${type}}'}, "set content_type"),
                 ({"body": "a", "content_type": "text/csv"}, "must be JSON"),
+                ({"body": "é", "content_type": "text/xml; Charset=latin1"},
+                 "charset utf-8"),
                 ({"content_type": "a/b\r\nX: y"}, "must be a media type"),
                 ({"body": {"${type}": 1}}, "placeholder in its name"),
                 ({"headers": {"Host": "a"}}, "set by Postrider"),
