@@ -5,7 +5,9 @@
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/event_key.hpp"
+#include "core/http/url_credentials.hpp"
 #include "core/text_encoding.hpp"
+#include "store/catalog/imports/svix_ids.hpp"
 #include "store/catalog/search.hpp"
 
 #include <algorithm>
@@ -117,14 +119,17 @@ private:
   }
 
   void find_by_name(const std::string& text) {
-    if (const auto row = store::find_tenant(db_, text))
+    if (const auto row = store::find_tenant(
+            db_, store::tenant_of_application(db_, text).value_or(text)))
       add({"tenant", row->id, row->id, row->name});
     const auto events =
         store::find_events_by_key(db_, tenant_, stored_keys(text), text);
     complete_ = events.complete;
     for (const auto& row : events.rows)
       add_event(row);
-    for (const auto& row : store::find_endpoints_by_name(db_, tenant_, text))
+    auto name = text;
+    take_credentials(name);
+    for (const auto& row : store::find_endpoints_by_name(db_, tenant_, name))
       add({"endpoint", endpoint_public_id(row.id), row.tenant, row.url});
   }
 

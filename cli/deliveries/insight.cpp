@@ -1,6 +1,7 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
+#include "core/http/url_credentials.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -49,7 +50,9 @@ struct search_options : overview_options {
 
 int show_matches(const search_options& options) {
   query_text query;
-  query.add("q", options.text).add("tenant", options.tenant);
+  auto text = options.text;
+  take_credentials(text); // a query is logged by proxies and by --verbose
+  query.add("q", text).add("tenant", options.tenant);
   api_session api{options};
   const auto body = api.get("/v1/search" + query.text());
   list_output out{options,

@@ -35,7 +35,8 @@ from (values (0)) as one left join (
 constexpr const char* named_endpoints_sql = R"(
 select public_id, tenant, url from postrider.endpoint
 where deleted_at is null and ($1::text is null or tenant = $1)
-  and (uid = $2 or url = $2)
+  and (uid = $2 or url = $2 or id in (
+    select endpoint from postrider.imported_endpoint where key = $2))
 order by id + 0 desc limit $3::int4)";
 
 } // namespace

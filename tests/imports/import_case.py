@@ -91,6 +91,10 @@ class ImportCase(unittest.TestCase):
             "data"
         ][::-1]
 
+    def search(self, text):
+        found = self.api.call("GET", f"/v1/search?q={text}")["data"]
+        return [one["id"] for one in found]
+
     def secret_of(self, tenant, name):
         return self.api.call(
             "GET", f"/api/v1/app/{tenant}/endpoint/{name}/secret"

@@ -4,6 +4,7 @@ import http.server
 import json
 import tempfile
 import threading
+import time
 import unittest
 from urllib.parse import parse_qsl, urlsplit
 
@@ -20,6 +21,7 @@ class SvixImport(ImportCase):
         super().setUp()
         self.origin, self.received = self.enterContext(harness.receiver({}))
         self.faults = {}  # by path: responses to send first
+        self.asked_at = {}  # by path
         self.data = {
             "/event-type": [
                 {
@@ -51,6 +53,8 @@ class SvixImport(ImportCase):
                 )
                 self.send_response_only(status)
                 self.send_header("Content-Length", str(len(body)))
+                if status == 429:
+                    self.send_header("Retry-After", "1")
                 self.send_header("Connection", "close")
                 self.end_headers()
                 self.wfile.write(body.encode())
@@ -65,6 +69,7 @@ class SvixImport(ImportCase):
 
     def respond(self, url, authorization):
         path = url.path.removeprefix("/api/v1")
+        self.asked_at.setdefault(path, []).append(time.monotonic())
         if authorization != f"Bearer {TOKEN}":
             return 401, json.dumps({"detail": authorization})
         if self.faults.get(path):
@@ -133,10 +138,14 @@ class SvixImport(ImportCase):
             shown = api.call("GET", f"/api/v1/app/{app}")
             self.assertEqual(shown, shown | self.data["/app"][0])
             api.call("PUT", f"/api/v1/app/{app}", shown)
+            self.assertEqual(self.search(app), ["acme.eu"])
             for name in main, "main.1":
                 shown = api.call("GET", f"/api/v1/app/{app}/endpoint/{name}")
                 self.assertEqual(shown, shown | settings | {"id": main})
                 self.assertEqual(self.secret_of(app, name), secret(1))
+                self.assertEqual(
+                    self.search(name), [self.endpoints("acme.eu")[0]["id"]]
+                )
         self.assertIsNone(
             api.call("PATCH", f"/api/v1/app/{BARE}", {"uid": None})["uid"]
         )
@@ -281,6 +290,8 @@ class SvixImport(ImportCase):
             (f"endpoint {broken} of acme.eu", "status 500"),
             (f"application {BARE}", "does not advance"),
         )
+        throttled, retried, *_ = self.asked_at["/app"]
+        self.assertGreaterEqual(retried - throttled, 1)
         self.faults = {f"/app/{BARE}/endpoint": [(401, "")]}
         self.assertEqual(self.load(code=6), {"created": 1, "unchanged": 1})
         self.assertFalse(self.summary["complete"])
