@@ -10,18 +10,6 @@ namespace {
 constexpr std::size_t secret_size = 32;
 constexpr int longest_grace = 30 * 24 * 3600;
 
-std::optional<signing_key> read_any_secret(object_reader& body) {
-  const auto text = body.token("secret", 256);
-  if (!text)
-    return std::nullopt;
-  auto key = signing_key::parse(*text);
-  if (!key)
-    key = signing_key::from_plain(*text);
-  if (!key)
-    body.fail("secret", "bad_secret", std::string{only_v1_secret});
-  return key;
-}
-
 /// A fresh key of the scheme that is named, or the caller's.
 std::optional<store::any_signing_key> read_fresh(object_reader& body) {
   const auto scheme = body.keyword("scheme").value_or("v1");
@@ -45,6 +33,18 @@ std::optional<store::any_signing_key> read_fresh(object_reader& body) {
 }
 
 } // namespace
+
+std::optional<signing_key> read_any_secret(object_reader& body) {
+  const auto text = body.token("secret", 256);
+  if (!text)
+    return std::nullopt;
+  auto key = signing_key::parse(*text);
+  if (!key)
+    key = signing_key::from_plain(*text);
+  if (!key)
+    body.fail("secret", "bad_secret", std::string{only_v1_secret});
+  return key;
+}
 
 std::optional<signing_key> read_secret(object_reader& body) {
   auto key = read_any_secret(body);

@@ -16,6 +16,9 @@ namespace postrider::api {
 /// The member `secret`; nothing when it is absent, or wrong and noted.
 std::optional<signing_key> read_secret(object_reader& body);
 
+/// The same in any form, for a caller that checks it against the signature.
+std::optional<signing_key> read_any_secret(object_reader& body);
+
 /// The same for a new endpoint, whose `signature` may allow more forms.
 std::optional<signing_key> read_secret(object_reader& body,
                                        const endpoint_fields& of);

@@ -3,6 +3,7 @@
 #include "api/endpoints/endpoint_body.hpp"
 #include "api/endpoints/endpoint_checks.hpp"
 #include "api/endpoints/profiles.hpp"
+#include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/svix/app_draft.hpp"
 #include "api/svix/channel_filter.hpp"
@@ -24,13 +25,14 @@ std::vector<std::string> fault_lines(const faults& found) {
   return out;
 }
 
-/// What `POST /v1/endpoints` would get. Null stands for the default.
+/// What `POST /v1/endpoints` would get. Null stands for the default. The secret
+/// is left out, since it may have to fit a stored signature.
 std::string creation_body(const object_reader& body,
                           std::string_view profile = {}) {
   json_writer out;
   out.begin_object().text_if("profile", profile);
   for (const auto& name : endpoint_body.names())
-    if (const auto* value = body.present(name))
+    if (const auto* value = body.present(name); value && name != "secret")
       out.key(name).raw(value->text);
   return out.end_object().take();
 }
@@ -106,7 +108,7 @@ store::endpoint_import read_imported_endpoint(const json_value& value,
     return stated;
   };
   out.fields = std::move(draft.fields);
-  out.secret = draft.key;
+  out.secret = read_any_secret(body);
   out.state = body.keyword("state").value_or("");
   if (!out.state.empty() && out.state != "enabled" && out.state != "paused"
       && out.state != "disabled")
@@ -181,6 +183,8 @@ const shape& import_item_body() {
        {"hidden_headers", list_of(a_text),
         "Headers of the endpoint whose values are unknown. A new endpoint "
         "starts paused, and an existing one keeps its values."},
+       {"only_headers", list_of(a_text),
+        "If not empty, an existing endpoint keeps its headers of other names."},
        {"hold", a_flag,
         "Another setting is missing, so a new endpoint starts paused."}}};
   return item;
@@ -201,6 +205,7 @@ store::import_item read_import_item(const json_value& value,
   if (endpoint && !app && !type) {
     auto read = read_imported_endpoint(*endpoint, options, found);
     read.hidden_headers = svix::read_strings(body, "hidden_headers", found);
+    read.only_headers = svix::read_strings(body, "only_headers", found);
     read.hold = body.flag("hold").value_or(false);
     out.what = std::move(read);
   } else if (app && !endpoint && !type) {

@@ -42,10 +42,34 @@ std::string state_in(std::string_view text) {
   return word;
 }
 
-std::string_view id_in(std::string_view text) {
-  if (only_digits(text.substr(0, 1)) && fold_case(text).find("e+") != text.npos)
+/// Rejects what a spreadsheet or database has written in place of the text.
+void require_intact(std::string_view text) {
+  const auto word = fold_case(text);
+  const auto exponent = word.find("e+");
+  if (exponent != word.npos && is_digit(word[0])
+      && word.find_first_not_of("0123456789.,") == exponent
+      && only_digits(text.substr(exponent + 2)))
     throw bad_cell{"is in scientific notation and may have lost digits; "
                    "export the column as text"};
+  for (const auto* error : {"#name?", "#value!", "#ref!", "#n/a", "#num!",
+                            "#div/0!", "#null!", "#error!"})
+    if (word == error)
+      throw bad_cell{
+          "is a spreadsheet's error value; export the column as text"};
+  if (word.starts_with("\\x") && word.size() % 2 == 0
+      && word.find_first_not_of("0123456789abcdef", 2) == word.npos)
+    throw bad_cell{"is PostgreSQL's bytea; export it with "
+                   "convert_from(column, 'UTF8')"};
+}
+
+/// Columns that cannot be null hold zero, or the zero time of Unix, Go or .NET.
+bool is_zero_time(std::string_view text) {
+  return flag_in(text) == false || text.starts_with("0000-00-00")
+         || text.starts_with("0001-01-01") || text.starts_with("1970-01-01");
+}
+
+std::string_view id_in(std::string_view text) {
+  require_intact(text);
   // Data frames write integers this way if their column has gaps.
   if (text.ends_with(".0") && only_digits(text.substr(0, text.size() - 2)))
     text.remove_suffix(2);
@@ -119,8 +143,12 @@ std::string cell_json(const row_field& field, cell_type type) {
     return field.value;
   switch (type) {
   case cell_type::free_text:
-  case cell_type::text:
     break;
+  case cell_type::text:
+    require_intact(text);
+    break;
+  case cell_type::time_is_set:
+    return is_zero_time(text) ? "null" : "true";
   case cell_type::text_or_json:
     return nested ? json_in(text) : json_quote(text);
   case cell_type::id:

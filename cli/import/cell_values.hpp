@@ -18,6 +18,7 @@ enum class cell_type : std::uint8_t {
   headers,
   state,         ///< a state's name, or whether the endpoint is enabled
   disabled_flag, ///< becomes a state too
+  time_is_set,   ///< becomes true or null
 };
 
 /// Never quotes the value, which may be a secret.

@@ -20,7 +20,8 @@ constexpr std::pair<const char*, const char*> column_aliases[] = {
     {"event_types", "types"},     {"filter_types", "types"},
     {"signing_secret", "secret"}, {"status", "state"},
     {"enabled", "state"},         {"active", "state"},
-    {"is_enabled", "state"},      {"is_active", "state"}};
+    {"is_enabled", "state"},      {"is_active", "state"},
+    {"is_disabled", "disabled"},  {"is_deleted", "deleted"}};
 
 std::string column_key(std::string_view name) {
   auto key = fold_case(trim_pasted(name));
@@ -82,7 +83,7 @@ file_columns::file_columns() {
   add("channels", cell_type::list);
   add("state", cell_type::state);
   add("deleted", cell_type::flag);
-  built_in_["deletedat"] = {"deleted"};
+  built_in_["deletedat"] = {"deleted", cell_type::time_is_set};
   built_in_["disabled"] = {"state", cell_type::disabled_flag};
   for (const auto& [alias, name] : column_aliases)
     built_in_[column_key(alias)] = built_in_.at(name);
@@ -155,6 +156,8 @@ file_columns::convert(const std::vector<row_field>& fields) const {
       out.unknown_columns.push_back(field.name);
     if (!column || column->field.empty())
       continue;
+    if (column->field == "headers")
+      out.only_headers.push_back(column->part);
     try {
       const auto json = cell_json(field, column->type);
       if (!(column->part.empty() || json == "null"
@@ -165,6 +168,8 @@ file_columns::convert(const std::vector<row_field>& fields) const {
       out.errors.push_back(field.name + ": " + cause.what());
     }
   }
+  if (std::ranges::count(out.only_headers, "") > 0) // a column has them all
+    out.only_headers.clear();
   for (const auto& [name, object] : parts)
     if (!set_once(members, name, joined_object(object)))
       out.errors.push_back(name + ": is given both whole and in parts");

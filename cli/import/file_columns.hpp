@@ -8,6 +8,7 @@ namespace postrider::app {
 
 struct converted_row {
   std::string endpoint; ///< a JSON object for `POST /v1/imports`
+  std::vector<std::string> only_headers; ///< of the `headers.NAME` columns
   std::vector<std::string> errors;
   std::vector<std::string> unknown_columns; ///< those that have a value
 };

@@ -7,6 +7,7 @@
 #include "cli/options.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/http/url_credentials.hpp"
+#include "core/json/json_writer.hpp"
 #include "core/names.hpp"
 #include "core/text/input_file.hpp"
 
@@ -100,6 +101,15 @@ import_place place_of_row(const file_row& row) {
           row.line};
 }
 
+std::string item_of_row(const converted_row& row) {
+  api::json_writer out;
+  out.begin_object().key("endpoint").raw(row.endpoint);
+  out.key("only_headers").begin_array();
+  for (const auto& name : row.only_headers)
+    out.string(name);
+  return out.end_array().end_object().take();
+}
+
 void add_file_rows(row_reader& rows, const file_columns& columns,
                    import_run& run) {
   duplicate_rows duplicates;
@@ -107,8 +117,7 @@ void add_file_rows(row_reader& rows, const file_columns& columns,
   std::set<std::string> unknown;
   while (const auto row = rows.next()) {
     auto converted = columns.convert(row->fields);
-    import_entry entry{"endpoints", place_of_row(*row),
-                       R"({"endpoint":)" + converted.endpoint + '}',
+    import_entry entry{"endpoints", place_of_row(*row), item_of_row(converted),
                        std::move(converted.errors)};
     if (!row->error.empty())
       entry.errors.push_back(row->error);

@@ -74,6 +74,9 @@ std::optional<std::string> row_reader::next_line() {
 
 void row_reader::detect_format(const std::string& line) {
   const auto text = trim_pasted(line);
+  if (text == "{" || text.starts_with(R"({"data":[)"))
+    throw input_error{"it is a JSON document; convert it to one object per "
+                      "line with jq -c, for a list with jq -c '.data[]'"};
   ndjson_ = text.starts_with('{');
   if (ndjson_)
     return;

@@ -206,6 +206,10 @@ class FileImport(ImportCase):
             (f"b,4,{URL},*,hunter2,,", "secret: "),
             (f"b,5,{URL},*,,{{hunter2,", "auth: is not JSON"),
             (f"b,1.23457E+11,{URL},*,,,", "lost digits"),
+            (f"b,12,{URL},*,1.23457E+11,,", "lost digits"),
+            (f"b,13,{URL},*,#NAME?,,", "error value"),
+            (f"b,14,{URL},*,\\x616263,,", "bytea"),
+            (f"a,15,{URL},*,,,0000-00-00 00:00:00", None),
             (f"b,6,{URL},*", "has 4 cells"),
             (f"b,7,{URL},a,b,,,hunter2", "has 8 cells"),
             (f'b,8,{URL},*,"hunter2"x,,', "closing quotation mark"),
@@ -224,7 +228,7 @@ class FileImport(ImportCase):
         )
         self.assertEqual(
             self.dry_then_real(lambda *w: self.load(data, *w, code=7)),
-            {"created": 2, "rejected": 14},
+            {"created": 3, "rejected": 17},
         )
         self.assert_problems(
             *(
@@ -243,6 +247,7 @@ class FileImport(ImportCase):
             ("", "is empty"),
             ("a,hunter2\n", "no header"),
             ("[{}]", "jq -c"),
+            ('{"data":[\n{}]}', "jq -c"),
             (b"PK\3\4", "workbook"),
             (CLEAN.encode("utf-16")[:9], "UTF-16"),
         ):

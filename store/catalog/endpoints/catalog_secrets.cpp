@@ -59,15 +59,14 @@ std::optional<any_signing_key> open_key(const secret_box& box, const uuid& id,
   return bytes ? signing_key_of(kind, *bytes) : std::nullopt;
 }
 
-/// A signature that this release cannot read counts as `v1`.
+} // namespace
+
 std::variant<signing_key, std::string>
 adopt_secret(const std::string& signature, const signing_key& secret) {
   const auto read = parse_signature_scheme(signature);
   const auto* scheme = std::get_if<signature_scheme>(&read);
   return (scheme ? *scheme : signature_scheme{}).adopt(secret);
 }
-
-} // namespace
 
 std::optional<std::vector<live_secret>>
 list_secrets(catalog& db, const uuid& id, bool asymmetric) {

@@ -32,6 +32,10 @@ select public_id, tenant from postrider.endpoint where id = coalesce(
   (select endpoint from postrider.imported_endpoint
    where tenant = $1 and key = $4)))";
 
+constexpr const char* match_own_id_sql = R"(
+select public_id, tenant, deleted_at is null from postrider.endpoint
+where public_id = $1::uuid)";
+
 constexpr const char* link_import_sql = R"(
 insert into postrider.imported_endpoint (tenant, key, endpoint)
 select e.tenant, u.key, e.id
@@ -68,6 +72,32 @@ void operate_imported(import_batch& batch, const endpoint_row& row,
        endpoint_public_id(row.id), row.tenant, {});
 }
 
+std::optional<signing_key> secret_for(const endpoint_import& wanted,
+                                      const std::string& signature) {
+  if (!wanted.secret)
+    return std::nullopt;
+  const auto adopted = adopt_secret(signature, *wanted.secret);
+  if (const auto* why = std::get_if<std::string>(&adopted))
+    reject_import("secret: " + *why);
+  return std::get<signing_key>(adopted);
+}
+
+/// Sets or removes the headers of these names, according to `given`.
+std::vector<header> replace_headers(std::vector<header> stored,
+                                    const std::vector<std::string>& names,
+                                    const std::vector<header>& given) {
+  for (const auto& name : names) {
+    const auto named = [&](const header& one) {
+      return same_header_name(one.name, name);
+    };
+    std::erase_if(stored, named);
+    std::ranges::copy_if(given, std::back_inserter(stored), named);
+  }
+  if (stored.size() > most_headers)
+    reject_import("headers: must contain at most 50 headers");
+  return stored;
+}
+
 class endpoint_importer {
 public:
   endpoint_importer(import_batch& batch, const endpoint_import& wanted,
@@ -85,8 +115,7 @@ public:
       result_.tenant_created = !batch_.step.added.contains(wanted_.tenant);
       return create();
     }
-    const auto match = work_.exec_params(match_import_sql, wanted_.tenant, key_,
-                                         wanted_.uid, url_key_);
+    const auto match = find_match();
     // A deleted tenant's endpoints are renamed when its id is used again.
     const bool known = !match.empty() && text_of(match[0][1]) == wanted_.tenant;
     if (known) {
@@ -102,6 +131,19 @@ public:
   }
 
 private:
+  pqxx::result find_match() {
+    auto match = work_.exec_params(match_import_sql, wanted_.tenant, key_,
+                                   wanted_.uid, url_key_);
+    if (const auto id = parse_endpoint_id(wanted_.id)) {
+      auto own = work_.exec_params(match_own_id_sql, to_string(*id));
+      by_own_id_ = !own.empty() && text_of(own[0][1]) == wanted_.tenant
+                   && (own[0][2].as<bool>() || match.empty());
+      if (by_own_id_)
+        return own;
+    }
+    return match;
+  }
+
   void use_limit(import_limit limit, int queued = 0) {
     if (limit.free <= queued)
       reject_import(limit.detail);
@@ -179,6 +221,11 @@ private:
   endpoint_fields changed_fields(const endpoint_row& row,
                                  const stored_secrets& secrets) {
     auto stated = wanted_.stated(row.profile);
+    if (by_own_id_ && stated.uid == wanted_.id)
+      stated.uid.reset();
+    if (!wanted_.only_headers.empty())
+      stated.headers = replace_headers(secrets.headers, wanted_.only_headers,
+                                       value_or_zero(stated.headers));
     for (auto& kept : hidden_headers_in(secrets.headers))
       if (stated.headers && !find_header(*stated.headers, kept.name))
         stated.headers->push_back(std::move(kept));
@@ -249,16 +296,21 @@ private:
 
   void compare_with(const endpoint_row& row) {
     const bool by_url = row.import_key.starts_with("url ");
-    const bool new_key =
-        differs_if(row.import_key != key_ && (by_url || key_ != row.uid), "id");
+    const bool new_key = differs_if(!by_own_id_ && row.import_key != key_
+                                        && (by_url || key_ != row.uid),
+                                    "id");
     if (new_key && !by_url && !row.import_key.empty()
         && row.import_key != row.uid)
       reject_import("uid: belongs to the imported endpoint " + row.import_key);
     const auto secrets = read_stored_secrets(batch_.db, work_, row);
     auto patch = changed_fields(row, secrets);
     const bool new_fields = !result_.differences.empty();
-    const bool new_secret = differs_if(
-        wanted_.secret && wanted_.secret->text() != secrets.signing, "secret");
+    const auto secret = secret_for(
+        wanted_, patch.profile
+                     ? wanted_.fields.signature.value_or(row.signature)
+                     : patch.signature.value_or(row.signature));
+    const bool new_secret =
+        differs_if(secret && secret->text() != secrets.signing, "secret");
     const bool new_state = differs_if(has_other_state(row.health), "state");
     if (!batch_.overwrites(result_))
       return;
@@ -272,8 +324,8 @@ private:
     }
     if (new_fields)
       change_fields(row, std::move(patch));
-    if (new_secret && wanted_.secret)
-      change_secret(row.id, *wanted_.secret);
+    if (new_secret && secret)
+      change_secret(row.id, *secret);
     if (new_state)
       change_state(row);
   }
@@ -284,6 +336,7 @@ private:
   import_result& result_;
   std::string url_key_;
   std::string key_;
+  bool by_own_id_ = false; ///< the item has the id that Postrider gave
 };
 
 } // namespace
@@ -296,9 +349,10 @@ void create_queued_endpoints(import_batch& batch) {
   std::vector<std::string> keys;
   for (const auto& one : queued) {
     const auto& wanted = *one.wanted;
-    const auto secret = wanted.secret
-                            ? wanted.secret
-                            : signing_key::from_bytes(random_bytes(32));
+    const auto secret =
+        wanted.secret
+            ? secret_for(wanted, wanted.fields.signature.value_or("v1"))
+            : signing_key::from_bytes(random_bytes(32));
     endpoints.push_back({wanted.tenant, wanted.fields, secret.value(),
                          wanted.state == "disabled" ? first_state::disabled
                                                     : first_state::enabled});

@@ -15,10 +15,12 @@ struct endpoint_import {
   endpoint_fields fields; ///< for a new endpoint, with the profile applied
   /// What an existing endpoint with this profile is compared with.
   std::function<endpoint_fields(const std::string& profile)> stated;
-  std::optional<signing_key> secret;
+  std::optional<signing_key> secret; ///< not yet checked against the signature
   std::string state; ///< enabled, paused, disabled, or empty
   /// Headers whose values are unknown. Stored values are kept.
   std::vector<std::string> hidden_headers;
+  /// If not empty, stored headers of other names are kept.
+  std::vector<std::string> only_headers;
   bool hold = false; ///< a setting is missing, so a new endpoint is paused
   /// Completes a change of an existing endpoint, and returns its errors.
   std::function<std::vector<std::string>(const endpoint_row&, endpoint_fields&)>
