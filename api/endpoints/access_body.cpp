@@ -3,6 +3,8 @@
 #include "api/common/header_body.hpp"
 #include "api/endpoints/target_url.hpp"
 #include "api/endpoints/url_body.hpp"
+#include "core/crypto/signature_scheme.hpp"
+#include "core/destination.hpp"
 #include "core/http/header_names.hpp"
 #include "core/template/header_values.hpp"
 
@@ -137,6 +139,33 @@ void refuse_signature_under(std::string_view prefix,
 bool has_masks(const endpoint_fields& patch) {
   return (patch.auth && has_masked(*patch.auth))
          || (patch.certificate && patch.certificate->key == masked_value);
+}
+
+void refuse_masks(const endpoint_fields& fields, faults& found) {
+  if (has_masks(fields))
+    found.add("", "masked",
+              std::string{"contains a masked placeholder in "}
+                  + (fields.auth && has_masked(*fields.auth)
+                         ? "auth"
+                         : "client_certificate")
+                  + "; provide the actual value");
+}
+
+void check_authorization(const endpoint_fields& change,
+                         const store::endpoint_row& current, faults& found) {
+  if ((!change.auth && !change.signature)
+      || change.auth.value_or(current.auth).empty()
+      || kind_of_url(change.url.value_or(current.url)) != target_kind::http)
+    return;
+  const auto read =
+      parse_signature_scheme(change.signature.value_or(current.signature));
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  if (scheme && scheme->writes("authorization")
+      && (scheme->needs_feature
+          || (change.auth ? change.auth_from_url : current.auth_from_url)))
+    found.add("/signature", "not_together",
+              "cannot use the header Authorization together with auth or "
+              "credentials in the URL");
 }
 
 std::optional<problem> drop_masked(endpoint_fields& patch,

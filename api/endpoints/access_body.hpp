@@ -25,5 +25,12 @@ std::optional<problem> drop_masked(endpoint_fields& patch,
                                    const store::endpoint_row& shown);
 /// Whether a patch has any masks.
 bool has_masks(const endpoint_fields& patch);
+/// A new endpoint has no value that a mask could stand for.
+void refuse_masks(const endpoint_fields& fields, faults& found);
+
+/// Refuses a signature in `Authorization` beside `auth`, except in the forms
+/// that 0.2.0 accepted.
+void check_authorization(const endpoint_fields& change,
+                         const store::endpoint_row& current, faults& found);
 
 } // namespace postrider::api

@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/names.hpp"
+#include "api/endpoints/access_body.hpp"
 #include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
 #include "api/endpoints/endpoint_fields.hpp"
@@ -103,6 +104,7 @@ endpoint_draft read_endpoint(const json_value& value,
   check_batching(draft.fields.batch.value_or(""), draft.fields.url.value_or(""),
                  draft.fields.format.value_or(""), found);
   check_request_shape(draft.fields, {}, found);
+  check_authorization(draft.fields, {}, found);
   apply_broker_defaults(draft.fields);
   draft.key = read_secret(body, draft.fields);
   return draft;

@@ -14,9 +14,7 @@ endpoint_draft read_new_endpoint(const json_value& body,
   refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
                 options.header_prefix, "/headers", found);
   refuse_signature_under(options.header_prefix, draft.fields, found);
-  if (has_masks(draft.fields))
-    found.add("", "masked",
-              "contains a masked placeholder; provide the actual value");
+  refuse_masks(draft.fields, found);
   return draft;
 }
 
@@ -29,6 +27,7 @@ void check_changed_endpoint(const endpoint_fields& change,
   check_batching(change.batch.value_or(row.batch), url,
                  change.format.value_or(row.format), found);
   check_request_shape(change, row, found);
+  check_authorization(change, row, found);
 }
 
 } // namespace postrider::api

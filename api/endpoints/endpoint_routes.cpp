@@ -117,7 +117,8 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
   const bool redirected =
       patch.fields.url || patch.fields.target || patch.fields.auth;
   if (!by_portal && patch.headers.empty() && !masks && patch.echo.empty()
-      && !profiled && !redirected && !reshaped && !patch.fields.format)
+      && !profiled && !redirected && !reshaped && !patch.fields.format
+      && !patch.fields.signature)
     return result;
   auto row = store::find_endpoint(db, id);
   if (!row)

@@ -1,4 +1,5 @@
 #include "api/common/names.hpp"
+#include "api/endpoints/access_body.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/profiles.hpp"
 #include "api/endpoints/secret_body.hpp"
@@ -36,6 +37,7 @@ faults complete_new_endpoint(endpoint_draft& draft,
     fields.description.reset();
   faults found;
   apply_profile_or_default(fields, policies, found);
+  check_authorization(fields, {}, found);
   if (draft.channels && !draft.channels->empty()) {
     fields.filter = with_channels(fields.filter.value_or(""), *draft.channels);
     if (!fields.filter)
@@ -145,6 +147,10 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
                                  "do not fit into the endpoint's filter"));
     expected = was.version;
   }
+  faults found;
+  check_authorization(draft.fields, was, found);
+  if (!found.empty())
+    return answer_invalid(request, invalid_body(found));
   if (auto refused = restrict_svix_change(request, draft, was))
     return answer(request, *std::move(refused));
   if (request.who.portal)

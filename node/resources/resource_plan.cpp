@@ -181,9 +181,7 @@ private:
     api::refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
                        prefix, "/headers", found);
     api::refuse_signature_under(prefix, draft.fields, found);
-    if (api::has_masks(draft.fields))
-      found.add("", "masked",
-                "contains a masked placeholder; provide the actual value");
+    api::refuse_masks(draft.fields, found);
     if (policies_.retry.contains(api::ascii_lower(from.text("retry"))))
       definition += draft.fields.retry.value_or("");
     definition += draft.fields.health_rules.value_or("");

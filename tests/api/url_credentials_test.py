@@ -56,6 +56,10 @@ class UrlCredentials(unittest.TestCase):
         self.assertEqual(self.sent(), f"ann:{SECRET}")
         dice = random.Random(SEED)
         path = f"/v1/endpoints/{created['id']}"
+        self.assertIn(created["id"], str(
+            self.api.call("GET", "/v1/search?q=" + quote(self.url()))))
+        self.assertEqual(self.api.request(
+            "PATCH", path, {"signature": "header=authorization"}).status, 422)
         for _ in range(10):
             password = SECRET + "".join(dice.choices("%41@:/?#\\+ é$", k=8))
             written = quote(password, safe=dice.choice(["", "@:+$ "]))
@@ -70,6 +74,7 @@ class UrlCredentials(unittest.TestCase):
                 ({"auth": {"type": "bearer", "token": "t"}}, "conflicts"),
                 ({"auth": {"type": "basic", "username": "ann",
                            "password": "other"}}, "conflicts"),
+                ({"signature": "header=Authorization"}, "Authorization"),
                 ({"url": self.url(SECRET)}, "both parts"),
                 ({"url": self.url(f"{SECRET}:")}, "both parts"),
                 ({"url": self.url(f"ann:{SECRET}%")}, "%25"),
@@ -95,6 +100,10 @@ class UrlCredentials(unittest.TestCase):
         elsewhere, _ = self.enterContext(receiver({}))
         self.api.call("PATCH", svix, {"url": elsewhere})
         self.assertFalse(self.api.call("GET", native).get("auth"))
+        self.api.call("PATCH", native, {"signature": "header=Authorization"})
+        self.assertEqual(
+            self.api.request("PATCH", svix, {"url": self.url()}).status, 422)
+        self.api.call("PATCH", native, {"signature": "v1"})
         self.api.call("PATCH", svix, {"url": self.url()})
         self.api.call("PATCH", native, {"url": elsewhere, "auth": {
             "type": "basic", "username": "set", "password": "directly"}})
