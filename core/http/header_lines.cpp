@@ -8,19 +8,18 @@ namespace postrider {
 
 namespace {
 
-// Without an early exit the compiler makes vector code of such a loop.
+// In both, the first comparison decides for most bytes.
 bool ends_a_line(std::string_view text) {
-  bool found = false;
-  for (const char c : text)
-    found |= c == '\r' || c == '\n' || c == '\0';
-  return found;
+  return std::any_of(text.begin(), text.end(), [](unsigned char c) {
+    return c <= '\r' && (c == '\r' || c == '\n' || c == '\0');
+  });
 }
 
 bool ends_a_name(std::string_view text) {
-  bool found = text.empty();
-  for (const char c : text)
-    found |= static_cast<unsigned char>(c) <= ' ' || c == ':';
-  return found;
+  return text.empty()
+         || std::any_of(text.begin(), text.end(), [](unsigned char c) {
+              return c <= ':' && (c <= ' ' || c == ':');
+            });
 }
 
 bool frames_the_request(std::string_view name) {
@@ -75,9 +74,9 @@ void header_lines::add_valid(std::string_view prefix, std::string_view rest,
 std::string_view header_lines::find(std::string_view name) const {
   for (auto rest = text(); !rest.empty();) {
     const auto line = rest.substr(0, rest.find('\r'));
-    const auto colon = line.find(':');
-    if (same_header_name(line.substr(0, colon), name))
-      return line.substr(colon + 2);
+    if (line.size() > name.size() && line[name.size()] == ':'
+        && same_header_name(line.substr(0, line.find(':')), name))
+      return line.substr(name.size() + 2);
     rest.remove_prefix(line.size() + 2);
   }
   return {};
