@@ -2,11 +2,14 @@
 #include "store/catalog/deliveries/delivery_query.hpp"
 #include "store/queue/settler.hpp"
 #include "tests/store/backlog.hpp"
+#include "tests/support/eventually.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <chrono>
+#include <future>
+#include <thread>
 
 using namespace postrider;
 using namespace std::chrono_literals;
@@ -48,6 +51,34 @@ protected:
       where.before = page.next;
     } while (where.before != 0);
     return out;
+  }
+  /// Follows the cursor, since a slow search returns a short page.
+  ids attempts_from(const store::attempt_filter& filter,
+                    std::optional<store::attempt_key> from = {}) {
+    ids out;
+    do {
+      const auto page = store::list_attempts(calm, filter, from, 1);
+      for (const auto& row : page.rows)
+        out.push_back(row.delivery.id);
+      from = page.next;
+    } while (from);
+    return out;
+  }
+  /// Blocks `search` for longer than its time limit of 250 ms.
+  auto delayed(auto search) {
+    pqxx::connection link{url};
+    pqxx::work blocker{link};
+    blocker.exec("lock table postrider.attempt");
+    auto page = std::async(std::launch::async, search);
+    EXPECT_TRUE(postrider::testing::eventually([&] {
+      const auto waiting =
+          blocker.exec("select 1 from pg_locks where not granted "
+                       "and pg_backend_pid() = any (pg_blocking_pids(pid))");
+      return !waiting.empty();
+    }));
+    std::this_thread::sleep_for(260ms);
+    blocker.commit();
+    return page.get();
   }
   store::time_ms accepted(std::int64_t id) {
     return time_of(
@@ -154,11 +185,11 @@ TEST_F(CatalogFilters, ScanNoTable) {
       EXPECT_EQ(plan.find("Seq Scan on event"), std::string::npos) << plan;
       EXPECT_EQ(plan.find("Bitmap"), std::string::npos) << plan;
     }
-  // And the rows that are met are few, or time is.
-  for (const auto& filter : all) {
-    const auto asked = std::chrono::steady_clock::now();
-    store::list_deliveries(calm, filter, {});
-    EXPECT_LT(std::chrono::steady_clock::now() - asked, 1s);
+  // Filters without an index stop at the time limit, with a cursor.
+  for (std::size_t i = 6; i <= 9; ++i) {
+    const auto page =
+        delayed([&] { return store::list_deliveries(calm, all[i], {}); });
+    EXPECT_EQ(page.next, 56'001) << i;
   }
 }
 
@@ -169,39 +200,28 @@ TEST_F(CatalogFilters, FindAttemptsByWhatTheyCameTo) {
   settle(2, delivery_state::retrying, 503);
   settle(3, delivery_state::failed, 410);
   settle(4, delivery_state::retrying, 0, attempt_error::connect_refused);
-  const auto found = [&](const store::attempt_filter& by) {
-    ids out;
-    std::optional<store::attempt_key> from;
-    do {
-      const auto page = store::list_attempts(calm, by, from, 1);
-      for (const auto& row : page.rows)
-        out.push_back(row.delivery.id);
-      from = page.next;
-    } while (from);
-    return out;
-  };
   store::attempt_filter by;
   by.status = {200, 299};
-  EXPECT_EQ(found(by), ids{1});
+  EXPECT_EQ(attempts_from(by), ids{1});
   by.status = {400, 599};
-  EXPECT_EQ(found(by), (ids{3, 2}));
+  EXPECT_EQ(attempts_from(by), (ids{3, 2}));
   by = {};
   by.error = "connect_refused";
-  EXPECT_EQ(found(by), ids{4});
+  EXPECT_EQ(attempts_from(by), ids{4});
   by.tenant = "t";
-  EXPECT_EQ(found(by), ids{4});
+  EXPECT_EQ(attempts_from(by), ids{4});
   by.tenant = "u";
-  EXPECT_EQ(found(by), ids{});
+  EXPECT_EQ(attempts_from(by), ids{});
   by = {};
   by.tenant = "t";
-  EXPECT_EQ(found(by), (ids{4, 3, 2, 1}));
+  EXPECT_EQ(attempts_from(by), (ids{4, 3, 2, 1}));
   by.reason = "exhausted";
-  EXPECT_EQ(found(by), ids{3});
+  EXPECT_EQ(attempts_from(by), ids{3});
   by = {};
   by.type = "order.created";
-  EXPECT_EQ(found(by), (ids{4, 3, 2, 1}));
+  EXPECT_EQ(attempts_from(by), (ids{4, 3, 2, 1}));
   by.type = "order.paid";
-  EXPECT_EQ(found(by), ids{});
+  EXPECT_EQ(attempts_from(by), ids{});
 }
 
 TEST_F(CatalogFilters, FindTheAttemptsOfAnEventWithThoseOfItsReplays) {
@@ -237,6 +257,11 @@ TEST_F(CatalogFilters, FindARareAttemptBehindManyOthers) {
        "end, true, true, 'succeeded', now() from generate_series(1, 13000) g");
   store::attempt_filter by;
   by.status = {202, 202};
-  const auto page = store::list_attempts(calm, by, {}, 10);
-  EXPECT_EQ(page.rows.size(), 2u);
+  EXPECT_EQ(attempts_from(by), (ids{6000, 12000}));
+
+  const auto cut_short =
+      delayed([&] { return store::list_attempts(calm, by, {}, 10); });
+  EXPECT_TRUE(cut_short.rows.empty());
+  ASSERT_TRUE(cut_short.next);
+  EXPECT_EQ(attempts_from(by, cut_short.next), (ids{6000, 12000}));
 }
