@@ -29,8 +29,8 @@ class PartialUpdate(ImportCase):
         return endpoint
 
     def test_a_header_column_changes_only_its_header(self):
-        headers = self.update({"headers.x-b": "", "headers.X-C": "3"})["headers"]
-        self.assertEqual(headers.keys(), {"X-Key", "X-A", "X-C"})
+        updated = self.update({"headers.x-b": "", "headers.X-C": "3"})
+        self.assertEqual(updated["headers"].keys(), {"X-Key", "X-A", "X-C"})
         self.assertEqual(self.load({"headers.X-Key": "k"}), {"unchanged": 1})
         self.load({f"headers.X-{n}": "1" for n in range(48)}, code=6)
         self.assert_problems(("line 2", "at most 50"))

@@ -55,13 +55,15 @@ class Embedded(BackupCase):
         self.assert_nothing_is_reused(failure, new)
 
     def rotate_master_key(self, api, data):
-        self.assertIn("no longer needed", shell("""
+        commands = """
             sed -i "1i $(openssl rand -base64 32)" "$DIR/secret.key"
             postrider config reload
             postrider secrets reseal --embedded "$DIR"
             postrider secrets status --embedded "$DIR"
             sed -i 2d "$DIR/secret.key"
-            postrider config reload""", self.folder, DIR=str(data),
+            postrider config reload"""
+        self.assertIn("no longer needed", shell(
+            commands, self.folder, DIR=str(data),
             POSTRIDER_TOKEN_FILE=str(API_KEY),
             POSTRIDER_URL=f"http://127.0.0.1:{api.port}"))
 

@@ -16,7 +16,7 @@ struct endpoint_import {
   /// What an existing endpoint with this profile is compared with.
   std::function<endpoint_fields(const std::string& profile)> stated;
   std::optional<signing_key> secret; ///< not yet checked against the signature
-  std::string state; ///< enabled, paused, disabled, or empty
+  std::string state;                 ///< enabled, paused, disabled, or empty
   /// Headers whose values are unknown. Stored values are kept.
   std::vector<std::string> hidden_headers;
   /// If not empty, stored headers of other names are kept.
