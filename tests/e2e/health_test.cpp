@@ -105,7 +105,9 @@ TEST_F(Health, AReceiverThatFailsIsHeldTriedAndServedAgainInOrder) {
                       "order by delivery) from (select delivery, count(*) n "
                       "from postrider.any_attempt where sent group by 1) a"),
             all);
-  EXPECT_EQ(count("endpoint_health where releasing"), "0");
+  // The circuit breaker saves this independently of the deliveries' outcomes.
+  EXPECT_TRUE(eventually(
+      [&] { return count("endpoint_health where releasing") == "0"; }));
 }
 
 // LIFE-06: once for each delivery, in a row, and a success starts anew.
