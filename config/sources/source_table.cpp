@@ -1,9 +1,7 @@
 #include "config/sources/source_table.hpp"
 
-#include "config/nearest.hpp"
-#include "config/size.hpp"
 #include "config/sources/presets.hpp"
-#include "core/json/faults.hpp"
+#include "config/sources/source_fields.hpp"
 #include "core/names.hpp"
 #include "core/text/text_decoder.hpp"
 
@@ -17,10 +15,9 @@ namespace postrider::config {
 
 namespace {
 
+using namespace std::chrono_literals;
 using source_mode = source_settings::completion;
 
-/// Leaves room for the prefix of the default slot name.
-constexpr std::size_t max_source_name = 48;
 constexpr std::size_t max_order_columns = 4;
 constexpr std::array<std::string_view, 3> source_mode_names{"mark", "delete",
                                                             "keep"};
@@ -36,19 +33,16 @@ constexpr std::pair<const char*, std::string source_columns::*> column_roles[]{
     {"published_at", &source_columns::published_at},
     {"skip_if", &source_columns::skip_if}};
 
-class source_table_reader {
+class source_table_reader : source_fields {
 public:
-  source_table_reader(const resource& table, std::vector<fault>& found)
-      : table_{table},
-        found_{found},
-        body_(nlohmann::json::parse(table.body())) {}
+  using source_fields::source_fields;
 
   source_settings read() {
-    reject_unknown(body_, "",
+    reject_unknown(body(), "",
                    {"name", "kind", "url", "table", "preset", "columns",
                     "tenant", "mode", "strict", "poll", "slot", "publication"});
-    read_name();
-    if (!body_.contains("kind"))
+    out_.name = name();
+    if (!body().contains("kind"))
       fail("/kind", fmt::format("is missing (use one of {})",
                                 fmt::join(source_kind_names, ", ")));
     const auto kind = choice("kind", source_kind_names);
@@ -63,8 +57,9 @@ public:
     read_mode();
     read_columns();
     read_tenant();
-    read_strict();
-    read_poll();
+    out_.strict = flag("strict").value_or(false);
+    out_.poll = duration("poll", 10ms, 1min, R"(10ms to 1m, such as "200ms")")
+                    .value_or(out_.poll);
     out_.slot = replication_name("slot");
     out_.publication = replication_name("publication");
     return out_;
@@ -73,15 +68,6 @@ public:
 private:
   bool is_replication() const {
     return out_.kind == source_kind::postgresql_replication;
-  }
-
-  void read_name() {
-    out_.name = text("name").value_or("");
-    if (!body_.contains("name"))
-      fail("/name", "is missing");
-    else if (!is_plain_id(out_.name) || out_.name.size() > max_source_name)
-      fail("/name", fmt::format("must be 1 to {} characters of A-Z a-z 0-9 _ -",
-                                max_source_name));
   }
 
   void read_url() {
@@ -117,7 +103,7 @@ private:
     // The default layout has this column only if it was added for marking.
     if (preset == 0 && out_.mode != source_mode::mark)
       columns.published_at.clear();
-    const auto given = body_.value("columns", nlohmann::json::object());
+    const auto given = body().value("columns", nlohmann::json::object());
     if (!given.is_object())
       return fail("/columns", R"(must be a table such as { id = "event_id" })");
     std::vector<std::string> roles{"order"};
@@ -160,28 +146,9 @@ private:
     out_.tenant = tenant.value_or("");
     if (tenant && !is_id(*tenant))
       fail("/tenant", id_rule);
-    else if (!body_.contains("tenant") && out_.columns.tenant.empty())
+    else if (!body().contains("tenant") && out_.columns.tenant.empty())
       fail("/tenant", "is missing (set it, or name a column in "
                       "columns.tenant)");
-  }
-
-  void read_strict() {
-    const auto given = body_.value("strict", nlohmann::json(false));
-    if (given.is_boolean())
-      out_.strict = given.get<bool>();
-    else
-      fail("/strict", "must be true or false, without quotes");
-  }
-
-  void read_poll() {
-    using namespace std::chrono_literals;
-    if (!body_.contains("poll"))
-      return;
-    const auto poll = parse_any_duration(table_.text("poll"));
-    if (poll && *poll >= 10ms && *poll <= 1min)
-      out_.poll = *poll;
-    else
-      fail("/poll", R"(must be a duration from 10ms to 1m, such as "200ms")");
   }
 
   std::string replication_name(const std::string& key) {
@@ -199,58 +166,6 @@ private:
     return normal;
   }
 
-  std::optional<std::size_t> choice(const std::string& key,
-                                    std::span<const std::string_view> words) {
-    const auto given = text(key);
-    if (!given)
-      return std::nullopt;
-    const auto word = fold_case(*given);
-    if (const auto at = std::ranges::find(words, word); at != words.end())
-      return static_cast<std::size_t>(at - words.begin());
-    const std::vector<std::string> known{words.begin(), words.end()};
-    fail("/" + key, fmt::format("must be one of {}{}", fmt::join(known, ", "),
-                                did_you_mean(word, known)));
-    return std::nullopt;
-  }
-
-  std::optional<std::string> text(const std::string& key) {
-    return body_.contains(key) ? string_at(body_[key], "/" + key)
-                               : std::nullopt;
-  }
-
-  std::optional<std::string> string_at(const nlohmann::json& given,
-                                       const std::string& pointer) {
-    if (!given.is_string())
-      fail(pointer, "is not a string (put it in quotes)");
-    else if (const auto content = given.get<std::string>();
-             content.find('\0') != std::string::npos)
-      fail(pointer, "contains a NUL character");
-    else
-      return std::string{trim_whitespace(content)};
-    return std::nullopt;
-  }
-
-  void reject_unknown(const nlohmann::json& object, std::string_view parent,
-                      const std::vector<std::string>& known) {
-    for (const auto& field : object.items()) {
-      if (std::ranges::count(known, field.key()) > 0)
-        continue;
-      const auto hint = did_you_mean(field.key(), known);
-      fail(api::pointer_to(parent, field.key()),
-           "is an unknown field"
-               + (hint.empty()
-                      ? fmt::format(" (use one of {})", fmt::join(known, ", "))
-                      : hint));
-    }
-  }
-
-  void fail(const std::string& pointer, std::string_view what) {
-    found_.push_back(table_.error(pointer, what));
-  }
-
-  const resource& table_;
-  std::vector<fault>& found_;
-  const nlohmann::json body_;
   source_settings out_;
 };
 
