@@ -91,7 +91,7 @@ bool source_supervisor::supervise(const source_plan& plan) {
     return false;
   try {
     for (const auto& source : plan.sources)
-      renew(source, plan.rules);
+      renew(source, plan);
     for (auto at = entries_.begin(); at != entries_.end();) {
       if (at->second.worker || find_source(plan, at->first)) {
         ++at;
@@ -133,7 +133,7 @@ void source_supervisor::stop_outdated_workers(const source_plan& plan) {
 }
 
 void source_supervisor::renew(const source_settings& source,
-                              const sources::event_rules& rules) {
+                              const source_plan& plan) {
   auto& one = entries_[source.name];
   const auto generation = options_.generation();
   source_status status;
@@ -154,15 +154,16 @@ void source_supervisor::renew(const source_settings& source,
     return;
   if (!one.worker) {
     one.settings = source;
-    one.rules = rules;
+    one.rules = plan.rules;
     one.epoch = one.lease->epoch;
     one.generation = generation;
     one.worker = std::make_unique<source_worker>(
-        source_worker::options{{.source = source, .rules = rules},
+        source_worker::options{{.source = source, .rules = plan.rules},
                                options_.ingest,
                                store_.failures(source.name, one.epoch),
                                one.counts,
-                               options_.log},
+                               options_.log,
+                               plan.open_reader},
         deadline);
   }
   one.worker->extend(deadline);

@@ -20,6 +20,7 @@ namespace postrider::actors {
 struct source_plan {
   std::vector<source_settings> sources;
   sources::event_rules rules;
+  reader_factory open_reader = store::open_outbox;
 };
 
 struct source_supervisor_options {
@@ -76,7 +77,7 @@ private:
   void run();
   bool supervise(const source_plan& plan);
   void stop_outdated_workers(const source_plan& plan);
-  void renew(const source_settings& source, const sources::event_rules& rules);
+  void renew(const source_settings& source, const source_plan& plan);
   void publish_readings(const source_plan& plan);
   void release_all();
 

@@ -83,7 +83,7 @@ private:
   static constexpr milliseconds sample_interval{1'000};
 
   void relay_until_stopped() {
-    const std::shared_ptr reader = store::open_outbox(options_.relay.source);
+    const std::shared_ptr reader = options_.open_reader(options_.relay.source);
     use_reader(reader);
     if (!may_continue())
       return;
@@ -104,6 +104,8 @@ private:
         auto progress = relay.step();
         next_step = clock::now() + progress.pause;
         report(progress);
+        for (const auto& warning : reader->take_warnings())
+          log(level::warn, warning);
       }
       if (clock::now() >= next_sample) {
         next_sample = sample(relay);

@@ -5,10 +5,15 @@
 #include "sources/outbox/relay.hpp"
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <thread>
 
 namespace postrider::actors {
+
+/// Connects to a source. A call may outlive the node.
+using reader_factory = std::function<std::unique_ptr<store::outbox_reader>(
+    const source_settings&)>;
 
 /// Runs one source for one term of its lease, and reconnects with backoff.
 ///
@@ -25,6 +30,7 @@ public:
     std::shared_ptr<store::failure_log> failures;
     std::shared_ptr<sources::row_counts> counts;
     log_sink log;
+    reader_factory open_reader;
   };
 
   /// The thread ends by itself at `deadline`, unless that is extended.

@@ -2,6 +2,7 @@
 
 #include "config/sources/presets.hpp"
 #include "config/sources/source_fields.hpp"
+#include "config/sources/write_back.hpp"
 #include "core/names.hpp"
 #include "core/text/text_decoder.hpp"
 
@@ -31,7 +32,10 @@ constexpr std::pair<const char*, std::string source_columns::*> column_roles[]{
     {"headers", &source_columns::headers},
     {"occurred_at", &source_columns::occurred_at},
     {"published_at", &source_columns::published_at},
-    {"skip_if", &source_columns::skip_if}};
+    {"skip_if", &source_columns::skip_if},
+    {"attempts", &source_columns::attempts},
+    {"last_error", &source_columns::last_error},
+    {"failed_at", &source_columns::failed_at}};
 
 class source_table_reader : source_fields {
 public:
@@ -40,7 +44,8 @@ public:
   source_settings read() {
     reject_unknown(body(), "",
                    {"name", "kind", "url", "table", "preset", "columns",
-                    "tenant", "mode", "strict", "poll", "slot", "publication"});
+                    "tenant", "mode", "strict", "poll", "slot", "publication",
+                    "mark_when", "retain"});
     out_.name = name();
     if (!body().contains("kind"))
       fail("/kind", fmt::format("is missing (use one of {})",
@@ -56,6 +61,7 @@ public:
       fail("/table", "must be NAME or SCHEMA.NAME");
     read_mode();
     read_columns();
+    read_write_back(*this, out_);
     read_tenant();
     out_.strict = flag("strict").value_or(false);
     out_.poll = duration("poll", 10ms, 1min, R"(10ms to 1m, such as "200ms")")

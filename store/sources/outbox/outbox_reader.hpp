@@ -23,6 +23,7 @@ struct outbox_row {
   std::optional<std::string> ordering_key;
   std::optional<std::string> kind;
   std::optional<std::string> headers;
+  std::optional<std::string> content_type;
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at;
   /// Why the row could not be read whole, such as an oversized payload.
   std::string error;
@@ -63,6 +64,8 @@ public:
   virtual std::optional<outbox_row> find(const std::string& id,
                                          const outbox_limits& limits) = 0;
   virtual outbox_backlog backlog(std::span<const std::string> failed) = 0;
+  /// Warnings for the operator since the last call; each is logged.
+  virtual std::vector<std::string> take_warnings() { return {}; }
   /// Makes a blocked call on another thread throw soon.
   virtual void interrupt() = 0;
 };

@@ -38,6 +38,13 @@ public:
       sql_row values, const outbox_limits& limits,
       const std::function<std::string(std::string_view)>& to_utf8 = {}) const;
 
+  /// An SQL condition for the rows with these ids.
+  std::string id_condition(std::span<const std::string> ids);
+  /// An SQL condition for the pending rows.
+  const std::string& pending() const { return pending_; }
+  /// The terms of `order by`.
+  const std::string& order() const { return order_; }
+  outbox_database& database() { return *database_; }
   const table_layout& layout() const { return layout_; }
   const table_column& id() const { return id_; }
   const std::vector<row_field>& fields() const { return fields_; }
@@ -50,7 +57,6 @@ private:
   std::string rows_sql(const std::string& source,
                        const outbox_limits& limits) const;
   std::string complete_sql(const std::string& condition) const;
-  std::string id_condition(std::span<const std::string> ids);
   [[noreturn]] void reject_duplicate_ids() const;
 
   std::shared_ptr<outbox_database> database_;
