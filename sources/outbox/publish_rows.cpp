@@ -31,7 +31,9 @@ void apply_results(std::span<const ingest_result> results,
     if (results[i].what == status::deferred)
       return stop_at(out, index, source_state::running, {});
     out.rows[index] = {rejection_reason(results[i], tenant),
-                       results[i].what == status::duplicate};
+                       results[i].what == status::duplicate,
+                       results[i].what == status::accepted
+                           && results[i].deliveries == 0};
     if (strict && !out.rows[index].failure.empty())
       return stop_at(out, index + 1, source_state::running, {});
   }

@@ -20,6 +20,7 @@ struct ingest_port {
 struct row_outcome {
   std::string failure; ///< the reason; empty if the row is published
   bool duplicate = false;
+  bool unmatched = false; ///< newly published, and no endpoint receives it
 };
 
 struct batch_outcome {

@@ -1,5 +1,7 @@
 #include "sources/outbox/relay.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -125,11 +127,14 @@ std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
                                std::span<const row_outcome> outcomes) {
   std::vector<std::string> published;
   std::vector<std::string> failed;
+  std::vector<std::string> duplicates;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const auto& id = rows[i].id;
     if (outcomes[i].failure.empty()) {
       count_published(outcomes[i]);
       published.push_back(id);
+      if (outcomes[i].duplicate)
+        duplicates.push_back(id);
       if (options_.source.strict)
         forget(id);
       continue;
@@ -146,7 +151,20 @@ std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
   }
   if (!published.empty() || !failed.empty())
     reader_.acknowledge(published, failed);
+  warn_of_duplicates(duplicates);
   return published.size() + failed.size();
+}
+
+/// An operator may have cleared a row's mark, expecting it to be sent again.
+void relay::warn_of_duplicates(std::span<const std::string> ids) const {
+  constexpr std::size_t shown = 10;
+  if (ids.empty() || is_replication() || !options_.on_warning)
+    return;
+  options_.on_warning(fmt::format(
+      "duplicate rows, already published and not sent again: {} ({}{}). To "
+      "send them again, use `postrider replay`",
+      ids.size(), fmt::join(ids.first(std::min(shown, ids.size())), ", "),
+      ids.size() > shown ? ", ..." : ""));
 }
 
 /// True if any was served, so that more may be waiting.
@@ -225,6 +243,8 @@ void relay::forget(const std::string& id) {
 
 void relay::count_published(const row_outcome& outcome) {
   (outcome.duplicate ? counts_.duplicate : counts_.published).add();
+  if (outcome.unmatched)
+    counts_.unmatched.add();
 }
 
 failure_request relay::request_for(const std::string& id) const {

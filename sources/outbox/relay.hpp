@@ -19,6 +19,7 @@ struct row_counts {
   count duplicate;
   count failed;
   count discarded;
+  count unmatched; ///< those of `published` whose event has no delivery
 };
 
 struct relay_options {
@@ -29,6 +30,7 @@ struct relay_options {
   /// Called when a row fails for the first time, or for another reason.
   std::function<void(const std::string& id, const std::string& reason)>
       on_failure = {};
+  std::function<void(const std::string& text)> on_warning = {};
 };
 
 struct relay_progress {
@@ -59,6 +61,7 @@ private:
   std::vector<store::outbox_row> read_batch();
   std::size_t acknowledge(std::span<const store::outbox_row> rows,
                           std::span<const row_outcome> outcomes);
+  void warn_of_duplicates(std::span<const std::string> ids) const;
   bool serve_requests();
   bool retry(const std::string& id);
   void discard(const std::string& id, bool in_reader);
