@@ -21,9 +21,10 @@ PROGRAMS = max(Path("/usr/lib/postgresql").glob("*/bin/initdb"),
 class PostgresServer(PrivateServer):
     """`url` is the superuser's. Every other role needs its password."""
 
-    def __init__(self, *settings: str) -> None:
-        """`settings` are `name=value`."""
+    def __init__(self, *settings: str, programs: Path = PROGRAMS) -> None:
+        """`settings` are `name=value`; `programs` is the folder of initdb."""
         super().__init__()
+        self.programs = programs.resolve()
         self.settings = settings
         self.url = self.url_of("postgres")
 
@@ -45,7 +46,7 @@ class PostgresServer(PrivateServer):
             return cursor.fetchall() if cursor.description is not None else []
 
     def install(self) -> None:
-        self.run([str(PROGRAMS / "initdb"), "--pgdata=data", "--no-sync",
+        self.run([str(self.programs / "initdb"), "--pgdata=data", "--no-sync",
                   "--username=postgres", "--encoding=UTF8", "--locale=C"])
         (self.folder / "data/pg_hba.conf").write_text(
             "host all postgres 127.0.0.1/32 trust\n"
@@ -56,7 +57,7 @@ class PostgresServer(PrivateServer):
         settings = ("listen_addresses=127.0.0.1", f"port={self.port}",
                     "unix_socket_directories=", "wal_level=logical",
                     "dynamic_shared_memory_type=mmap", *self.settings)
-        return [str(PROGRAMS / "postgres"), "-D", "data",
+        return [str(self.programs / "postgres"), "-D", "data",
                 *(f"--{setting}" for setting in settings)]
 
     def is_ready(self) -> bool:
