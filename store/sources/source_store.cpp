@@ -43,8 +43,8 @@ select row_id, reason, requested from postrider.source_failure
 where source = $1::text order by number)"};
 
 constexpr pg::statement read_failure{"read_failure", R"(
-select type, payload, tenant, ordering_key, kind, headers, occurred_ms,
-       read_error
+select type, payload, tenant, ordering_key, kind, headers, content_type,
+       occurred_ms, read_error
 from postrider.source_failure
 where source = $1::text and sha256(row_id) = sha256($2::bytea)
   and read_error is not null)"};
@@ -53,9 +53,9 @@ where source = $1::text and sha256(row_id) = sha256($2::bytea)
 constexpr pg::statement record_failure{"record_failure", R"(
 insert into postrider.source_failure as f (
   source, row_id, reason, type, payload, tenant, ordering_key, kind, headers,
-  occurred_ms, read_error)
+  content_type, occurred_ms, read_error)
 select name, $4::bytea, $5::text, $6::bytea, $7::bytea, $8::bytea, $9::bytea,
-       $10::bytea, $11::bytea, $12::int8, $13::bytea
+       $10::bytea, $11::bytea, $12::bytea, $13::int8, $14::bytea
 from postrider.source
 where name = $1::text and owner = $2::uuid and epoch = $3::int8 for share
 on conflict (source, sha256(row_id)) do update
@@ -63,8 +63,8 @@ set reason = excluded.reason, failed_at = now(),
     requested = nullif(f.requested, 'retry'), type = excluded.type,
     payload = excluded.payload, tenant = excluded.tenant,
     ordering_key = excluded.ordering_key, kind = excluded.kind,
-    headers = excluded.headers, occurred_ms = excluded.occurred_ms,
-    read_error = excluded.read_error
+    headers = excluded.headers, content_type = excluded.content_type,
+    occurred_ms = excluded.occurred_ms, read_error = excluded.read_error
 returning true)"};
 
 constexpr pg::statement remove_failure{"remove_failure", R"(
@@ -79,7 +79,8 @@ select true from owned)"};
 /// In the order of the statements' columns.
 constexpr std::optional<std::string> outbox_row::*copied_values[]{
     &outbox_row::type,         &outbox_row::payload, &outbox_row::tenant,
-    &outbox_row::ordering_key, &outbox_row::kind,    &outbox_row::headers};
+    &outbox_row::ordering_key, &outbox_row::kind,    &outbox_row::headers,
+    &outbox_row::content_type};
 
 /// At most 1,000 bytes that a text column accepts. A message may quote a row or
 /// another database.
