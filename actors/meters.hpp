@@ -175,6 +175,8 @@ struct alignas(64) upkeep_meters {
   count blocked; ///< drops postponed by another session's lock
   /// Days that are past their time and still there.
   std::atomic<std::int64_t> overdue_event_days{0};
+  /// Of those, the days kept for a pending delivery.
+  std::atomic<std::int64_t> undelivered_event_days{0};
   std::atomic<std::int64_t> overdue_attempt_days{0};
   /// Since when the oldest day began; 0: not known.
   std::atomic<std::int64_t> oldest_event_seconds{0};

@@ -12,7 +12,7 @@ namespace postrider {
 enum class source_state : std::uint8_t {
   starting,
   running,
-  throttled, ///< by a rate limit, a quota or a full ingest queue
+  throttled, ///< by a rate limit, a quota, the ingest queue or a standby
   blocked,   ///< by a failed row of a strict source, or by too many failed rows
   failing,   ///< its database or ours returns errors
   unowned,
@@ -27,6 +27,7 @@ struct source_status {
   bool caught_up = false; ///< its last batch left no rows waiting
   std::chrono::milliseconds lag{0};
   std::optional<std::int64_t> retained_wal_bytes;
+  bool slot_lost = false; ///< and not acknowledged
 };
 
 } // namespace postrider

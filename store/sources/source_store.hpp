@@ -18,6 +18,7 @@ struct source_lease {
   std::int64_t epoch = 0;    ///< rises whenever the lease is taken anew
   std::int64_t requests = 0; ///< failed rows to retry or discard
   std::int64_t failed_rows = 0;
+  bool slot_lost = false; ///< and not acknowledged
 };
 
 /// One node's leases on sources, and their failed rows. Both use one

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/source_settings.hpp"
+#include "core/source_status.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -12,6 +13,8 @@
 #include <vector>
 
 namespace postrider::store {
+
+class slot_journal;
 
 /// A row of an application's outbox as UTF-8 text. Absent values are null or
 /// have no column. A binary id is in UUID form or hexadecimal.
@@ -43,6 +46,12 @@ struct outbox_backlog {
   std::optional<std::int64_t> retained_wal_bytes;
 };
 
+/// Why a reader has no rows although it may not be caught up.
+struct outbox_wait {
+  source_state state = source_state::starting;
+  std::string reason;
+};
+
 /// One connection to an application's outbox. Blocking, with a timeout on every
 /// call; used by one thread. Any call may throw `store::error`, whose text
 /// names the cause and holds no password; the reader must then be discarded.
@@ -50,6 +59,9 @@ class outbox_reader {
 public:
   virtual ~outbox_reader() = default;
 
+  /// Called once, first. Creates a missing publication and slot. The journal
+  /// outlives the reader; without one, a lost slot goes unnoticed.
+  virtual void start(slot_journal*) {}
   /// The first rows that are not acknowledged, in order. Rows that were read
   /// but not acknowledged come again. A table reader leaves out the ids in
   /// `failed`. Waits at most 100 ms for rows.
@@ -64,13 +76,15 @@ public:
   virtual std::optional<outbox_row> find(const std::string& id,
                                          const outbox_limits& limits) = 0;
   virtual outbox_backlog backlog(std::span<const std::string> failed) = 0;
+  /// As of the last `read`.
+  virtual std::optional<outbox_wait> waiting() { return std::nullopt; }
   /// Warnings for the operator since the last call; each is logged.
   virtual std::vector<std::string> take_warnings() { return {}; }
   /// Makes a blocked call on another thread throw soon.
   virtual void interrupt() = 0;
 };
 
-/// Connects, and creates a missing publication and slot. Throws `store::error`.
+/// Connects and checks the table. Throws `store::error`.
 std::unique_ptr<outbox_reader> open_outbox(const source_settings& source);
 
 /// One line for each problem with the connection, table, columns, grants or
