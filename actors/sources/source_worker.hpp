@@ -31,6 +31,7 @@ public:
     std::shared_ptr<sources::row_counts> counts;
     log_sink log;
     reader_factory open_reader;
+    std::string database_url = {}; ///< Postrider's own
   };
 
   /// The thread ends by itself at `deadline`, unless that is extended.
