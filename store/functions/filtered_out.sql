@@ -1,11 +1,12 @@
 -- The endpoints whose filters do not match an event. A null predicate matches.
 create or replace function postrider.filtered_out(
   endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
-  payload bytea) returns bigint[]
+  payload bytea, kind text) returns bigint[]
 language plpgsql stable as $$
 declare
   body jsonb := postrider.filter_payload(payload);
-  variables jsonb := postrider.filter_variables(type, headers);
+  variables jsonb := postrider.filter_variables(type, headers)
+                     || jsonb_build_object('kind', coalesce(kind, 'event'));
   predicate jsonpath;
   matches boolean;
   i int := 0;
@@ -39,3 +40,11 @@ begin
   end loop;
   return rejected;
 end $$;
+
+-- For nodes of 0.2.0, while no filter can name the kind.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea) returns bigint[]
+language sql stable as $$
+  select postrider.filtered_out($1, $2, $3, $4, $5, null)
+$$;

@@ -1,6 +1,7 @@
 -- Held deliveries that are past their deadline or beyond their endpoint's
 -- `held_max`, among each endpoint's `most` oldest. Stops at the endpoint that
--- brings the total to `most`. Null `partitions` means all.
+-- brings the total to `most`. Null `partitions` means all. An endpoint with
+-- unlimited attempts has no `held_max`.
 create or replace function postrider.surplus_deliveries(
   partitions smallint[], most int)
 returns table (home smallint, id bigint, reason text)
@@ -18,7 +19,11 @@ declare
   /*citus: homes smallint[]; */
 begin
   for one in
-    select h.endpoint, h.held_max from endpoint_health as h
+    select h.endpoint,
+           (select h.held_max from endpoint as e
+            where e.id = h.endpoint
+              and e.retry not like '%attempts=unlimited%') as held_max
+    from endpoint_health as h
     where (h.intake = 'held' or h.state = 'suspended')
       and (partitions is null or h.partition = any(partitions))
     order by h.endpoint

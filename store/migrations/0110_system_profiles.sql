@@ -1,0 +1,118 @@
+-- The endpoints whose filters do not match an event. A null predicate matches.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea, kind text) returns bigint[]
+language plpgsql stable as $$
+declare
+  body jsonb := postrider.filter_payload(payload);
+  variables jsonb := postrider.filter_variables(type, headers)
+                     || jsonb_build_object('kind', coalesce(kind, 'event'));
+  predicate jsonpath;
+  matches boolean;
+  i int := 0;
+  rejected bigint[] := '{}';
+begin
+  -- Too few values to reach the limit of filter_matches.
+  if octet_length(payload) <= 12288 then
+    foreach predicate in array predicates loop
+      i := i + 1;
+      if predicate is not null
+         and jsonb_path_match(body, predicate, variables, true) is not true then
+        rejected := array_append(rejected, endpoints[i]);
+      end if;
+    end loop;
+    return rejected;
+  end if;
+  foreach predicate in array predicates loop
+    i := i + 1;
+    continue when predicate is null;
+    select postrider.filter_matches(predicate, cost, body, variables) into matches
+    from (select cost from /*citus: postrider.coordinator, */
+                           postrider.filter_cost_of(endpoints[i]) as cost
+          offset 0) as stored;
+    if matches is null then
+      raise warning 'postrider: an event of type % has too many values for an '
+                    'endpoint''s filter, and is not delivered to it', type;
+    end if;
+    if matches is not true then
+      rejected := array_append(rejected, endpoints[i]);
+    end if;
+  end loop;
+  return rejected;
+end $$;
+
+-- For nodes of 0.2.0, while no filter can name the kind.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea) returns bigint[]
+language sql stable as $$
+  select postrider.filtered_out($1, $2, $3, $4, $5, null)
+$$;
+
+-- Held deliveries that are past their deadline or beyond their endpoint's
+-- `held_max`, among each endpoint's `most` oldest. Stops at the endpoint that
+-- brings the total to `most`. Null `partitions` means all. An endpoint with
+-- unlimited attempts has no `held_max`.
+create or replace function postrider.surplus_deliveries(
+  partitions smallint[], most int)
+returns table (home smallint, id bigint, reason text)
+language plpgsql
+set search_path = postrider, pg_temp
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off as $$
+#variable_conflict use_column
+declare
+  one record;
+  surplus bigint;
+  total int := 0;
+  many int;
+  /*citus: homes smallint[]; */
+begin
+  for one in
+    select h.endpoint,
+           (select h.held_max from endpoint as e
+            where e.id = h.endpoint
+              and e.retry not like '%attempts=unlimited%') as held_max
+    from endpoint_health as h
+    where (h.intake = 'held' or h.state = 'suspended')
+      and (partitions is null or h.partition = any(partitions))
+    order by h.endpoint
+  loop
+    -- Ids that lie close together can't be many rows: nothing is counted then.
+    surplus := null;
+    /*citus: homes := partitions_of(one.endpoint); */
+    if (select max(w.id) - min(w.id) >= one.held_max
+        from ((select d.id from delivery as d
+               where d.endpoint = one.endpoint and d.due_at = 'infinity'
+                 /*citus: and d.partition = any(homes) */
+               order by (d.id + 0) limit 1)
+              union all
+              (select d.id from delivery as d
+               where d.endpoint = one.endpoint and d.due_at = 'infinity'
+                 /*citus: and d.partition = any(homes) */
+               order by (d.id + 0) desc limit 1)) as w) then
+      select d.id into surplus from delivery as d
+      where d.endpoint = one.endpoint and d.due_at = 'infinity'
+        /*citus: and d.partition = any(homes) */
+      order by (d.id + 0) desc offset one.held_max limit 1;
+    end if;
+    return query
+      select o.partition, o.id,
+             case when o.deadline <= now() then 'expired' else 'evicted' end
+      from (select d.partition, d.id, d.deadline from delivery as d
+            where d.endpoint = one.endpoint and d.due_at = 'infinity'
+              /*citus: and d.partition = any(homes) */
+            order by (d.id + 0) limit most) as o
+      where o.deadline <= now() or o.id <= surplus;
+    get diagnostics many = row_count;
+    total := total + many;
+    exit when total >= most;
+  end loop;
+end $$;
+
+revoke execute on all functions in schema postrider from public;
+
+-- Older nodes would use the default retry schedule, send another format, reject
+-- the filter, and ignore or misread the RabbitMQ settings.
+insert into postrider.feature values ('system_profiles', 110, false);
