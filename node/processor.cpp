@@ -108,9 +108,9 @@ private:
   /// includes their deliveries. False if one failed.
   bool relay_sources() {
     const auto is_busy = [](const actors::source_reading& one) {
-      return one.status.state == source_state::starting
-             || (one.status.state == source_state::running
-                 && !one.status.caught_up);
+      return (one.status.state == source_state::starting
+              || one.status.state == source_state::running)
+             && !one.status.caught_up;
     };
     const auto start_by = steady_clock::now() + 10s;
     sources_.start();

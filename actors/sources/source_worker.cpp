@@ -20,6 +20,7 @@ public:
     options_.relay.on_failure = [this](const auto& id, const auto& reason) {
       log(level::warn, "row " + id.substr(0, 255) + " failed: " + reason);
     };
+    options_.relay.on_warning = std::bind_front(&state::log, this, level::warn);
   }
 
   void run() {
@@ -87,6 +88,7 @@ private:
     use_reader(reader);
     if (!may_continue())
       return;
+    reader->start(options_.failures->journal());
     sources::relay relay{options_.relay,
                          *reader,
                          *options_.failures,
@@ -103,6 +105,10 @@ private:
       if (clock::now() >= next_step) {
         auto progress = relay.step();
         next_step = clock::now() + progress.pause;
+        if (auto wait = reader->waiting(); wait && progress.caught_up) {
+          progress.state = wait->state;
+          progress.error = std::move(wait->reason);
+        }
         report(progress);
         for (const auto& warning : reader->take_warnings())
           log(level::warn, warning);
