@@ -244,6 +244,9 @@ struct new_event {
   /// The name that a source converted to `type`, if it is another valid type.
   /// Subscriptions and schemas apply under both.
   std::string original_type = {};
+  /// Ids or uids, separated by commas, of the only endpoints that get it.
+  std::string endpoint_ids = {};
+  bool immediate = false; ///< see core/ordering/immediate.hpp
 };
 
 /// What became of one event of a batch.
@@ -266,6 +269,10 @@ struct ingest_result {
   std::shared_ptr<const schema_mismatch> mismatch = nullptr;
   /// Of one that is `over_quota`: until its tenant may send again.
   std::chrono::seconds wait{0};
+  bool monthly = false; ///< that quota is `monthly_events`
+  /// With `not_one_receiver`: the place, from 1, of an element of
+  /// `endpoint_ids` that names no endpoint of the tenant. Otherwise 0.
+  int unknown_endpoint = 0;
 };
 
 } // namespace postrider

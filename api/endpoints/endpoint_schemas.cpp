@@ -176,6 +176,7 @@ const shape endpoint_change_body = patch_of(
     {read_only("id", id_of_kind("ep")), read_only("tenant", an_own_id),
      read_only("uid", an_own_id),
      read_only("health", object_of(health_members())),
+     read_only("draining_since", a_time),
      read_only("managed", a_flag), read_only("version", a_count),
      read_only("created_at", a_time), read_only("updated_at", a_time)});
 
@@ -234,6 +235,8 @@ const shape endpoint_shown{
          {"version", a_count, "Resource version, as in the ETag.", always},
          {"created_at", a_time, "", always},
          {"updated_at", a_time, "", always},
+         {"draining_since", a_time,
+          "Set if it will be deleted once its deliveries have finished."},
          {"secret", a_text,
           "The signing secret, included only on creation."}})};
 

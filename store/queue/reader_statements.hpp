@@ -144,6 +144,7 @@ inline const pg::statement read_lagging{"read_lagging",
 
 /// By the index on due_at alone: it ends at the limit however much is due. The
 /// first row tells the time; on Citus the coordinator's is a parameter.
+/// Deliveries that pass the queue (`is_immediate`) are never left out.
 inline constexpr pg::statement read_due{"read_due", R"(
 /*plain*/ select )" POSTRIDER_NO_DELIVERY R"(
 union all /*end*/
@@ -153,7 +154,8 @@ union all /*end*/
    and d.due_at <= /*plain*/ now() /*end*/ /*citus: $5::timestamptz */
    and d.due_at < 'infinity'
    and coalesce(d.moved_to, d.partition) = any($1::int2[])
-   and d.endpoint not in (select unnest($3::int8[]))
+   and (d.endpoint not in (select unnest($3::int8[]))
+        or d.stream = -d.id and d.attempts = 0)
  order by d.due_at limit $4::int4))"};
 
 /// Due retries of single endpoints. The time is as in `read_due`.
