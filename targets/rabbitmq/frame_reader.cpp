@@ -1,5 +1,6 @@
 #include "targets/rabbitmq/frame_reader.hpp"
 
+#include "targets/rabbitmq/field_cursor.hpp"
 #include "targets/rabbitmq/librabbitmq.hpp"
 
 #include <algorithm>
@@ -8,27 +9,6 @@
 namespace postrider::targets::rabbitmq {
 
 namespace {
-
-/// Reads big-endian fields. Past the end it returns zeros and sets `truncated`.
-struct field_cursor {
-  std::string_view rest;
-  bool truncated = false;
-
-  std::string_view take(std::size_t size) {
-    truncated = truncated || size > rest.size();
-    const auto out = rest.substr(0, size);
-    rest.remove_prefix(out.size());
-    return out;
-  }
-  template <class Number>
-  Number number() {
-    std::uint64_t out = 0;
-    for (const char byte : take(sizeof(Number)))
-      out = out << 8U | static_cast<unsigned char>(byte);
-    return static_cast<Number>(out);
-  }
-  std::string_view short_text() { return take(number<std::uint8_t>()); }
-};
 
 std::optional<broker_frame> read_method(field_cursor& in) {
   using enum broker_frame::kind;
@@ -101,7 +81,7 @@ void frame_reader::append(std::string_view bytes) {
   input_ += bytes;
 }
 
-std::optional<broker_frame> frame_reader::next() {
+std::optional<broker_frame> frame_reader::next(const frame_filter& take) {
   for (;;) {
     field_cursor in{std::string_view{input_}.substr(consumed_)};
     const auto type = in.number<std::uint8_t>();
@@ -115,12 +95,15 @@ std::optional<broker_frame> frame_reader::next() {
     const auto end = in.number<std::uint8_t>();
     if (in.truncated)
       return std::nullopt;
+    if (end != AMQP_FRAME_END)
+      return broker_frame{};
+    const bool is_taken = take && take(type, payload.rest);
     std::optional<broker_frame> out;
-    if (type == AMQP_FRAME_METHOD)
+    if (!is_taken && type == AMQP_FRAME_METHOD)
       out = read_method(payload);
-    else if (type == AMQP_FRAME_HEADER)
+    else if (!is_taken && type == AMQP_FRAME_HEADER)
       out = read_returned(payload);
-    if (end != AMQP_FRAME_END || payload.truncated)
+    if (payload.truncated)
       return broker_frame{};
     consumed_ = input_.size() - in.rest.size();
     if (out) {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -40,13 +41,17 @@ struct broker_frame {
   std::uint16_t heartbeat = 0;
 };
 
+/// Sees each frame first, and returns whether it has handled it.
+using frame_filter =
+    std::function<bool(std::uint8_t type, std::string_view payload)>;
+
 /// Splits AMQP 0-9-1 input into frames. It keeps at most one incomplete frame
 /// and decodes no field table, whose nesting the peer would choose.
 class frame_reader {
 public:
   void append(std::string_view bytes);
   /// Nothing until more input comes. `malformed` repeats for ever.
-  std::optional<broker_frame> next();
+  std::optional<broker_frame> next(const frame_filter& take = {});
 
 private:
   std::string input_;

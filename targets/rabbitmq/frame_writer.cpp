@@ -123,7 +123,8 @@ void frame_writer::log_in(const std::string& user,
                           const std::string& password) {
   std::vector capabilities{
       true_entry("authentication_failure_close"), true_entry("basic.nack"),
-      true_entry("connection.blocked"), true_entry("publisher_confirms")};
+      true_entry("connection.blocked"), true_entry("publisher_confirms"),
+      true_entry("consumer_cancel_notify")};
   std::vector properties{text_entry("product", "Postrider"),
                          text_entry("version", app::version()),
                          text_entry("connection_name", "postrider"),

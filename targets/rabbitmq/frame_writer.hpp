@@ -37,8 +37,10 @@ public:
   std::optional<std::string> publish(std::uint16_t channel,
                                      const attempt_job& job);
 
-private:
+  /// `fields` is librabbitmq's struct for the method `id`.
   void method(std::uint16_t channel, std::uint32_t id, void* fields);
+
+private:
   void frame(std::uint8_t type, std::uint16_t channel, std::string_view head,
              std::string_view rest = {});
 
