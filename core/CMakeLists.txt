@@ -1,8 +1,9 @@
+find_package(ZLIB REQUIRED)
 postrider_library(postrider_core)
 target_link_libraries(postrider_core
   PUBLIC postrider_flags PkgConfig::SIMDJSON
   PRIVATE OpenSSL::Crypto Boost::url PkgConfig::IDN2 ${RE2_LIBRARY}
-    ${ICU_LIBRARY})
+    ${ICU_LIBRARY} ZLIB::ZLIB)
 set_source_files_properties(version.cpp PROPERTIES
   COMPILE_DEFINITIONS POSTRIDER_VERSION="${PROJECT_VERSION}")
 postrider_precompile(postrider_core)
