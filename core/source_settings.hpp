@@ -2,9 +2,11 @@
 
 #include "core/queue_settings.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -46,7 +48,60 @@ struct source_columns {
   std::string last_error;
   std::string failed_at;
 
+  std::string content_type;
+  std::string message_id; ///< the producer's own id, if `id` is a row number
+  std::string status;
+  std::string due_at;     ///< the row waits until then
+  std::string claimed_at; ///< when another consumer took the row
+
   bool operator==(const source_columns&) const = default;
+};
+
+/// The values of `source_columns::status`.
+struct status_marks {
+  /// If there are any, `published_at` does not decide which rows are pending.
+  std::vector<std::string> pending;
+  std::string published;
+  bool optional = false; ///< the table may lack the column
+
+  bool operator==(const status_marks&) const = default;
+};
+
+/// The values that each column must have one of.
+using row_filter = std::map<std::string, std::vector<std::string>>;
+
+/// Whether no row can pass both.
+inline bool are_disjoint(const row_filter& a, const row_filter& b) {
+  return std::ranges::any_of(a, [&](const auto& rule) {
+    const auto other = b.find(rule.first);
+    return other != b.end()
+           && std::ranges::find_first_of(rule.second, other->second)
+                  == rule.second.end();
+  });
+}
+
+/// A library's way of storing a message.
+enum class row_envelope : std::uint8_t {
+  none,
+  symfony,
+  watermill,
+  cap,
+  masstransit
+};
+
+/// How a row becomes an event, beyond what its columns hold.
+struct row_mapping {
+  row_envelope envelope = row_envelope::none;
+  // For a row without a type, the first of these that gives one.
+  std::string type_header;
+  std::string type_pointer;
+  std::string type;
+
+  std::string content_type; ///< for rows without one; empty for JSON
+  bool allow_null_payload = false;
+  std::string ordering_key_header; ///< repeats the key for receivers
+
+  bool operator==(const row_mapping&) const = default;
 };
 
 /// A `[[source]]` of the config file, with its preset applied.
@@ -69,6 +124,11 @@ struct source_settings {
   std::string slot; ///< for replication, as is `publication`
   std::string publication;
   queue_settings queue;
+  row_filter where;
+  status_marks status;
+  row_mapping mapping;
+  /// Of times without one: a name or `+HH:MM`. Empty for UTC.
+  std::string timezone;
 
   bool operator==(const source_settings&) const = default;
 };

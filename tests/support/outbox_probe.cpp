@@ -34,13 +34,17 @@ source_settings settings_of(const json& given) {
   out.slot = given.value("slot", "");
   out.publication = given.value("publication", "");
   const auto& names = given.at("columns");
-  out.columns = {
-      names.value("id", ""),           names.value("type", ""),
-      names.value("payload", ""),      names.value("tenant", ""),
-      names.value("ordering_key", ""), names.value("kind", ""),
-      names.value("headers", ""),      names.value("occurred_at", ""),
-      names.value("order", strings{}), names.value("published_at", ""),
-      names.value("skip_if", "")};
+  out.columns.id = names.value("id", "");
+  out.columns.type = names.value("type", "");
+  out.columns.payload = names.value("payload", "");
+  out.columns.tenant = names.value("tenant", "");
+  out.columns.ordering_key = names.value("ordering_key", "");
+  out.columns.kind = names.value("kind", "");
+  out.columns.headers = names.value("headers", "");
+  out.columns.occurred_at = names.value("occurred_at", "");
+  out.columns.published_at = names.value("published_at", "");
+  out.columns.skip_if = names.value("skip_if", "");
+  out.columns.order = names.value("order", strings{});
   return out;
 }
 
@@ -84,6 +88,7 @@ json call(std::unique_ptr<store::outbox_reader>& reader, const json& request) {
     return store::check_outbox(settings_of(request));
   if (name == "open") {
     reader = store::open_outbox(settings_of(request));
+    reader->start(nullptr);
     return {};
   }
   std::jthread interrupter;
