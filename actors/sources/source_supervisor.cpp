@@ -121,6 +121,8 @@ void source_supervisor::stop_outdated_workers(const source_plan& plan) {
     const auto* wanted = find_source(plan, name);
     if (one.worker
         && (!wanted || *wanted != one.settings || plan.rules != one.rules
+            || (is_queue(wanted->kind)
+                && plan.broker_access != one.broker_access)
             || one.generation != options_.generation()
             || one.worker->stopping()))
       one.worker->stop();
@@ -155,6 +157,7 @@ void source_supervisor::renew(const source_settings& source,
   if (!one.worker) {
     one.settings = source;
     one.rules = plan.rules;
+    one.broker_access = plan.broker_access;
     one.epoch = one.lease->epoch;
     one.generation = generation;
     one.worker = std::make_unique<source_worker>(
@@ -163,7 +166,8 @@ void source_supervisor::renew(const source_settings& source,
                                store_.failures(source.name, one.epoch),
                                one.counts,
                                options_.log,
-                               plan.open_reader},
+                               plan.open_reader,
+                               options_.database_url},
         deadline);
   }
   one.worker->extend(deadline);
@@ -179,6 +183,7 @@ void source_supervisor::publish_readings(const source_plan& plan) {
     fresh.push_back({source.name,
                      is_owner ? one.worker->status() : source_status{},
                      is_owner ? one.lease->failed_rows : 0, one.counts});
+    fresh.back().status.slot_lost = is_owner && one.lease->slot_lost;
   }
   const std::lock_guard lock{mutex_};
   readings_ = std::move(fresh);

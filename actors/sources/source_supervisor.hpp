@@ -21,6 +21,8 @@ struct source_plan {
   std::vector<source_settings> sources;
   sources::event_rules rules;
   reader_factory open_reader = store::open_outbox;
+  /// Describes the rules for connections. Queue sources restart if it changes.
+  std::string broker_access = {};
 };
 
 struct source_supervisor_options {
@@ -68,8 +70,9 @@ private:
         std::make_shared<sources::row_counts>();
     std::optional<store::source_lease> lease;
     std::unique_ptr<source_worker> worker;
-    source_settings settings; ///< of the worker, as are `rules` and `epoch`
+    source_settings settings; ///< of the worker, as are the members below
     sources::event_rules rules;
+    std::string broker_access;
     std::int64_t epoch = 0;
     std::uint64_t generation = 0;
   };
