@@ -1,7 +1,5 @@
 #include "core/json/json_pointer.hpp"
 
-#include "core/json/json_text.hpp"
-
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -46,15 +44,16 @@ std::optional<api::json_value> child_at_step(const api::json_value& parent,
 
 } // namespace
 
-std::string text_at_pointer(std::string_view payload,
-                            std::string_view pointer) {
-  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
-  while (payload.starts_with(byte_order_mark))
-    payload.remove_prefix(byte_order_mark.size());
-  const auto parsed = api::read_json(payload);
-  if (!std::holds_alternative<api::json_value>(parsed))
-    return {};
-  auto value = std::get<api::json_value>(parsed);
+bool is_json_pointer(std::string_view text) {
+  for (auto at = text.find('~'); at != std::string_view::npos;
+       at = text.find('~', at + 1))
+    if (text.substr(at, 2) != "~0" && text.substr(at, 2) != "~1")
+      return false;
+  return text.starts_with('/');
+}
+
+api::json_value value_at_pointer(api::json_value value,
+                                 std::string_view pointer) {
   while (!pointer.empty()) {
     const auto end = std::min(pointer.find('/', 1), pointer.size());
     const auto child =
@@ -64,6 +63,19 @@ std::string text_at_pointer(std::string_view payload,
     value = *child;
     pointer.remove_prefix(end);
   }
+  return value;
+}
+
+std::string text_at_pointer(std::string_view payload,
+                            std::string_view pointer) {
+  constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
+  while (payload.starts_with(byte_order_mark))
+    payload.remove_prefix(byte_order_mark.size());
+  const auto parsed = api::read_json(payload);
+  if (!std::holds_alternative<api::json_value>(parsed))
+    return {};
+  const auto value =
+      value_at_pointer(std::get<api::json_value>(parsed), pointer);
   if (value.kind == api::json_kind::null)
     return {};
   if (value.kind == api::json_kind::string)
