@@ -138,7 +138,10 @@ class Schema(OutboxTest):
                 ("postgresql://127.0.0.1/app", "must start with mysql://"),
                 ("mysql://127.0.0.1:99999/app", "the port must be"),
                 (f"{url}?sslmode=require", "the parameters are"),
-                (f"{url}?ssl-mode=REQUIRED", "ssl-mode must be"),
+                (f"{url}?ssl-mode=VERIFY_CA", "ssl-mode must be.*ssl-fp"),
+                (f"{url}?ssl-mode=REQUIRED", "does not offer TLS"),
+                (f"{url}?ssl-fp={40 * 'a'}", "cannot connect.*SSL"),
+                (f"{url}?ssl-fp=ab", "40 hexadecimal digits"),
                 (f"{url}?ssl-mode=VERIFY_IDENTITY", "cannot connect.*SSL"),
                 (self.server.url_of(""), "name the database"),
                 (self.server.url_of("nope"), "Unknown database 'nope'")):

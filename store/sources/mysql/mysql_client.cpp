@@ -13,7 +13,9 @@ namespace {
 
 using mysql_ptr = std::unique_ptr<MYSQL, void (*)(MYSQL*)>;
 
-constexpr unsigned mysql_query_timeout = 3024; // MySQL's code; not in MariaDB
+// MySQL's codes; not in MariaDB.
+constexpr unsigned mysql_query_timeout = 3024;
+constexpr unsigned mysql_lock_nowait = 3572;
 
 error error_of_mysql(MYSQL* handle) {
   const auto code = mysql_errno(handle);
@@ -23,6 +25,7 @@ error error_of_mysql(MYSQL* handle) {
     return error_of_sqlstate("", "connection lost: " + message);
   switch (code) {
   case ER_LOCK_WAIT_TIMEOUT:
+  case mysql_lock_nowait:
     return error_of_sqlstate("55P03", message);
   case ER_LOCK_DEADLOCK:
     return error_of_sqlstate("40P01", message);
@@ -53,6 +56,14 @@ void set_mysql_tls(MYSQL* handle, const mysql_url& url) {
   set_file(MYSQL_OPT_SSL_CA, url.ca_file);
   set_file(MYSQL_OPT_SSL_CERT, url.cert_file);
   set_file(MYSQL_OPT_SSL_KEY, url.key_file);
+  if (!url.fingerprint.empty())
+    mysql_options(handle, MARIADB_OPT_TLS_PEER_FP, url.fingerprint.c_str());
+  // Unless it verifies the server, libmariadb logs in even if that has no TLS,
+  // so allow only the methods that do not reveal the password.
+  else if (url.tls == mysql_url::tls_mode::required)
+    mysql_options(handle, MARIADB_OPT_RESTRICTED_AUTH,
+                  "mysql_native_password,caching_sha2_password,sha256_password,"
+                  "client_ed25519");
 }
 
 mysql_ptr connect_to_mysql(const mysql_url& url) {
@@ -78,6 +89,12 @@ mysql_ptr connect_to_mysql(const mysql_url& url) {
       == nullptr)
     throw error{error::kind::transient,
                 fmt::format("cannot connect: {}", mysql_error(out.get())),
+                error_class::connection};
+  if (url.tls == mysql_url::tls_mode::required
+      && mysql_get_ssl_cipher(out.get()) == nullptr)
+    throw error{error::kind::transient,
+                "cannot connect: ssl-mode is REQUIRED, but the server does not "
+                "offer TLS",
                 error_class::connection};
   return out;
 }

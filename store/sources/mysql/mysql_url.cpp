@@ -52,11 +52,23 @@ mysql_url::tls_mode mysql_tls_mode(std::string name) {
     return mysql_url::tls_mode::disabled;
   if (name == "PREFERRED")
     return mysql_url::tls_mode::preferred;
-  // REQUIRED is not offered: unless it verifies the server, libmariadb logs in
-  // without TLS if the server has none.
+  if (name == "REQUIRED")
+    return mysql_url::tls_mode::required;
+  // VERIFY_CA is not offered: libmariadb would log in to a server without TLS.
   if (name != "VERIFY_IDENTITY")
-    reject_mysql_url("ssl-mode must be DISABLED, PREFERRED or VERIFY_IDENTITY");
+    reject_mysql_url(
+        "ssl-mode must be DISABLED, PREFERRED, REQUIRED or VERIFY_IDENTITY; to "
+        "verify a certificate that lacks the host name, set ssl-fp");
   return mysql_url::tls_mode::verify_identity;
+}
+
+std::string mysql_fingerprint(std::string text) {
+  std::erase(text, ':');
+  if (text.size() != 40
+      || std::ranges::any_of(text, [](char c) { return hex_value(c) < 0; }))
+    reject_mysql_url("ssl-fp must be the certificate's SHA-1 fingerprint, as "
+                     "40 hexadecimal digits");
+  return text;
 }
 
 void read_mysql_parameters(std::string_view query, mysql_url& url) {
@@ -75,14 +87,21 @@ void read_mysql_parameters(std::string_view query, mysql_url& url) {
       url.cert_file = value;
     else if (name == "ssl-key")
       url.key_file = value;
+    else if (name == "ssl-fp")
+      url.fingerprint = mysql_fingerprint(value);
     // A Doctrine application's own URL usually has these two.
     else if (name != "charset" && name != "serverVersion")
-      reject_mysql_url(
-          "the parameters are socket, ssl-mode, ssl-ca, ssl-cert and ssl-key");
+      reject_mysql_url("the parameters are socket, ssl-mode, ssl-ca, ssl-fp, "
+                       "ssl-cert and ssl-key");
   }
   if (!url.ca_file.empty())
     url.tls = mysql_url::tls_mode::verify_identity;
   url.tls = tls.value_or(url.tls);
+  if (url.fingerprint.empty())
+    return;
+  if (url.tls == mysql_url::tls_mode::disabled)
+    reject_mysql_url("ssl-fp needs TLS, but ssl-mode is DISABLED");
+  url.tls = std::max(url.tls, mysql_url::tls_mode::required);
 }
 
 } // namespace

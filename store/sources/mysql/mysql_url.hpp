@@ -7,7 +7,12 @@
 namespace postrider::store {
 
 struct mysql_url {
-  enum class tls_mode : std::uint8_t { disabled, preferred, verify_identity };
+  enum class tls_mode : std::uint8_t {
+    disabled,
+    preferred,
+    required,
+    verify_identity
+  };
 
   std::string user;
   std::string password;
@@ -19,6 +24,7 @@ struct mysql_url {
   std::string ca_file;
   std::string cert_file;
   std::string key_file;
+  std::string fingerprint; ///< SHA-1 of the server's certificate, in hex
 };
 
 /// Reads `mysql://user:password@host:port/database?name=value`, or the same
