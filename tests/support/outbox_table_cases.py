@@ -1,8 +1,10 @@
 """Tests that the table reader must pass on every database."""
 import time
 from contextlib import closing
+from threading import Timer
 from typing import Any
 
+from harness import poll
 from outbox_probe import OutboxError
 
 TABLE = """create table outbox (
@@ -33,7 +35,7 @@ class TableCases:
             "select id from outbox where processed_at is null order by id")]
 
     def test_reads_in_order_and_marks_only_acknowledged_rows(self):
-        for id, second in ("a", 2), ("c", 1), ("b", 1), ("dead", 0):
+        for id, second in ("a", 2), ("b", 1), ("c", 1), ("dead", 0):
             self.insert(id, second, '{"é":  "😀"}')
         self.server.sql("update outbox set dead_at = now() where id = 'dead'")
         self.assertEqual(self.problems(), [])
@@ -120,15 +122,39 @@ class TableCases:
     def test_a_locked_row_times_out_or_is_interrupted(self):
         self.insert("a")
         patient, interrupted = self.open(), self.open()
+        self.assertEqual(patient.ids(), ["a"])
         with closing(self.server.connect()) as other:
             other.cursor().execute("begin")
             other.cursor().execute("select * from outbox for update")
-            self.assertEqual(patient.ids(), ["a"])
             with self.assertRaisesRegex(OutboxError, "(?i)lock.*timeout"):
                 patient.acknowledge("a")
             with self.assertRaisesRegex(OutboxError, "connection lost"):
                 interrupted.acknowledge("a", interrupt_after_ms=100)
         self.assertEqual(self.pending(), ["a"])
+
+    def test_waits_for_a_row_that_another_relay_has_locked(self):
+        for second, id in enumerate("abcd"):
+            self.insert(id, second)
+        reader = self.open()
+        with closing(self.server.connect()) as other:
+            execute = other.cursor().execute
+            execute("begin")
+            execute("select * from outbox where id in ('b', 'c') for update")
+            self.assertEqual(reader.take_ids(1), ["a"])
+            with self.assertRaisesRegex(OutboxError, "row b .* is locked"):
+                self.open().read()
+            execute("update outbox set processed_at = now() where id = 'b'")
+            commit = Timer(0.2, execute, ["commit"])
+            commit.start()
+            self.assertEqual(reader.ids(), ["c", "d"])
+            commit.join()
+
+    def test_a_time_in_the_future_does_not_hide_the_lag(self):
+        self.server.sql("insert into outbox (id, created_at) "
+                        "values ('a', now() + interval '9' hour)")
+        reader = self.open()
+        reader.read()
+        self.assertTrue(poll(lambda: reader.call("backlog")["lag_ms"] > 0))
 
     def test_a_frozen_server_times_out(self):
         self.insert("a")

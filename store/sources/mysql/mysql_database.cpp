@@ -18,7 +18,8 @@ table_column::category mysql_category(std::string_view type) {
   type = type.substr(0, type.find_first_of("( "));
   if (type.ends_with("binary") || type.ends_with("blob"))
     return binary;
-  if ((type.ends_with("int") && !type.ends_with("point")) || type == "decimal")
+  if ((type.ends_with("int") && !type.ends_with("point")) || type == "decimal"
+      || type == "bit")
     return number;
   if (type == "timestamp" || type == "datetime" || type == "date")
     return time;
@@ -27,24 +28,50 @@ table_column::category mysql_category(std::string_view type) {
              : other;
 }
 
-/// The name of a unique index on the column, from the rows of SHOW INDEX. That
-/// of a partitioned table must include the partition key, so there it only has
-/// to start with the column.
-std::string mysql_unique_index(const text_rows& parts,
-                               const std::string& column, bool partitioned) {
-  constexpr std::size_t non_unique = 1, index = 2, position = 3, name = 4;
-  for (const auto& part : parts) {
-    if (part[non_unique] != "0" || part[position] != "1"
-        || part[name] != column)
-      continue;
-    const auto size =
-        std::count_if(parts.begin(), parts.end(), [&](const auto& other) {
-          return other[index] == part[index];
-        });
-    if (size == 1 || partitioned)
-      return part[index];
+/// The rows of SHOW INDEX.
+struct mysql_indexes {
+  static constexpr std::size_t non_unique = 1, index = 2, position = 3,
+                               name = 4;
+
+  text_rows parts;
+
+  bool is_unique(const table_column& column, bool partitioned) const {
+    return std::ranges::any_of(parts, [&](const auto& part) {
+      const auto size = std::ranges::count_if(parts, [&](const auto& other) {
+        return other[index] == part[index];
+      });
+      return part[non_unique] == "0" && part[name] == column.name
+             && counts_as_unique(column, static_cast<std::size_t>(size),
+                                 partitioned);
+    });
   }
-  return "";
+
+  /// Empty if there is none. The server lists unique indexes first.
+  std::string starting_with(const table_column& column) const {
+    for (const auto& part : parts)
+      if (part[position] == "1" && part[name] == column.name)
+        return part[index];
+    return "";
+  }
+};
+
+/// From a row of SHOW COLUMNS.
+table_column mysql_column(const std::vector<std::string>& row, bool is_utc) {
+  table_column out;
+  out.name = row[0];
+  out.value = out.quoted = quote_name(out.name, '`');
+  out.type = row[1];
+  out.holds = mysql_category(out.type);
+  out.nullable = row[2] == "YES";
+  out.serial = row[5].find("auto_increment") != std::string::npos;
+  out.zoneless = out.type.starts_with("date");
+  // Unlike convert_tz, this is exact for a TIMESTAMP in a repeated hour.
+  if (!is_utc && out.holds == table_column::category::time)
+    out.value =
+        fmt::format("timestamp '1970-01-01 00:00:00' + interval "
+                    "nullif(unix_timestamp({}), 0) * 1000000 microsecond",
+                    out.quoted);
+  return out;
 }
 
 std::string mysql_account(const std::string& current_user) {
@@ -55,11 +82,27 @@ std::string mysql_account(const std::string& current_user) {
 
 class mysql_database final : public outbox_database {
 public:
-  explicit mysql_database(const mysql_url& url) : client_{url} {}
+  explicit mysql_database(const source_settings& source)
+      : client_{parse_mysql_url(source.url)} {
+    if (source.timezone.empty())
+      return;
+    try {
+      client_.run("set time_zone = " + client_.literal(source.timezone),
+                  outbox_statement_timeout);
+    } catch (const error& failure) {
+      if (failure.what_kind() == error::kind::transient)
+        throw;
+      throw error{error::kind::broken,
+                  fmt::format("the server does not know the timezone {}; load "
+                              "its time zone tables with mysql_tzinfo_to_sql, "
+                              "or use an offset such as +09:00",
+                              source.timezone)};
+    }
+  }
 
   table_layout describe(const source_settings& source) override {
     const auto session = select_all("select database(), current_user()").at(0);
-    auto name = split_table_name(source.table);
+    auto name = table_name_of(source);
     if (name.schema.empty())
       name.schema = session[0];
     if (name.schema.empty())
@@ -70,31 +113,48 @@ public:
     out.user = mysql_account(session[1]);
     out.ignores_case = true;
     const auto columns = show_columns(name, out);
-    const auto indexes = select_all("show index from " + out.table);
-    const bool partitioned = is_partitioned(name);
+    const mysql_indexes indexes{select_all("show index from " + out.table)};
+    out.partitioned = is_partitioned(name);
     for (const auto& row : columns) {
-      auto& column = out.columns.emplace_back();
-      column.name = row[0];
-      column.value = column.quoted = quote_name(column.name, '`');
-      column.type = row[1];
-      column.holds = mysql_category(column.type);
-      column.nullable = row[2] == "YES";
-      column.unique =
-          !mysql_unique_index(indexes, column.name, partitioned).empty();
-      column.serial = row[5].find("auto_increment") != std::string::npos;
+      auto& column =
+          out.columns.emplace_back(mysql_column(row, source.timezone.empty()));
+      column.unique = indexes.is_unique(column, out.partitioned);
+      column.indexed = !indexes.starting_with(column).empty();
     }
+    out.table_by_id = out.table;
     // A table scan would wait for the locks of uncommitted inserts.
-    if (const auto* id = out.find(source.columns.id))
-      out.table_by_id = fmt::format(
-          "{} force index ({})", out.table,
-          quote_name(mysql_unique_index(indexes, id->name, partitioned), '`'));
+    if (const auto* id = out.find(source.columns.id); id && id->indexed) {
+      out.table_by_id += fmt::format(
+          " force index ({})", quote_name(indexes.starting_with(*id), '`'));
+      // Without a column outside the index, it would not reach the row's lock.
+      if (const auto* payload = out.find(source.columns.payload))
+        lock_probe_ = fmt::format("select count({}) from {}", payload->quoted,
+                                  out.table_by_id);
+    }
     out.delete_by_id =
         fmt::format("delete {} from {}", out.table, out.table_by_id);
     out.now = "now(6)";
-    // InnoDB does not reveal the order of inserts.
-    if (const auto* time = out.find(source.columns.occurred_at))
-      out.fallback_order = time->quoted;
     return out;
+  }
+
+  std::string time_ago(std::chrono::seconds age) const override {
+    return fmt::format("from_unixtime(unix_timestamp() - {})", age.count());
+  }
+
+  bool any_locked(const std::string& id_condition) override {
+    if (lock_probe_.empty())
+      return false;
+    try {
+      // Each comment is code for the servers that have NOWAIT.
+      select_all(fmt::format("{} where {} /*!80022 for share nowait */ "
+                             "/*M!100300 lock in share mode nowait */",
+                             lock_probe_, id_condition));
+      return false;
+    } catch (const error& failure) {
+      if (failure.sqlstate() != "55P03")
+        throw;
+      return true;
+    }
   }
 
   std::string text_literal(std::string_view text) override {
@@ -149,13 +209,14 @@ private:
   }
 
   mysql_client client_;
+  std::string lock_probe_; ///< empty if the id has no index
 };
 
 } // namespace
 
 std::unique_ptr<outbox_database>
 connect_mysql_outbox(const source_settings& source) {
-  return std::make_unique<mysql_database>(parse_mysql_url(source.url));
+  return std::make_unique<mysql_database>(source);
 }
 
 } // namespace postrider::store

@@ -46,6 +46,11 @@ public:
   virtual table_layout describe(const source_settings& source) = 0;
   virtual std::string text_literal(std::string_view text) = 0;
   virtual std::string binary_literal(std::string_view bytes) = 0;
+  /// An expression for the instant that is `age` before now.
+  virtual std::string time_ago(std::chrono::seconds age) const = 0;
+  /// Whether another transaction has locked one of the rows that an id
+  /// condition selects in the described table. Does not wait or keep a lock.
+  virtual bool any_locked(const std::string& id_condition) = 0;
 
   /// Passes on each row as it arrives, so that only one is in memory.
   virtual void select(const std::string& sql, std::chrono::seconds timeout,
@@ -55,6 +60,15 @@ public:
   virtual void end_change(bool commit) = 0;
   /// Thread-safe. Ends the connection.
   virtual void interrupt() = 0;
+
+  /// A literal that takes the column's type, so that its index is used.
+  std::string literal_for(const table_column& column, const std::string& text) {
+    // MySQL would compare a string as a double.
+    return column.holds == table_column::category::number
+                   && is_sql_integer(text)
+               ? text
+               : text_literal(text);
+  }
 
   /// A small result, with null as the empty string.
   std::vector<std::vector<std::string>> select_all(const std::string& sql) {

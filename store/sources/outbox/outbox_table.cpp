@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <thread>
 #include <unordered_map>
 
 namespace postrider::store {
@@ -14,30 +15,10 @@ namespace {
 
 using completion = source_settings::completion;
 
-std::string order_clause(const source_columns& names,
-                         const table_layout& layout) {
-  // Qualified, since a bare name could mean an output column.
-  const auto qualified = [&](const table_column& column) {
-    return layout.table + "." + column.quoted;
-  };
-  std::string out;
-  for (const auto& name : names.order)
-    out += qualified(*layout.find(name)) + ", ";
-  if (out.empty()) {
-    const auto serial =
-        std::find_if(layout.columns.begin(), layout.columns.end(),
-                     [](const table_column& column) { return column.serial; });
-    if (serial != layout.columns.end())
-      out = qualified(*serial) + ", ";
-    else if (!layout.fallback_order.empty())
-      out = layout.fallback_order + ", ";
-  }
-  return out + qualified(*layout.find(names.id));
-}
+constexpr std::chrono::milliseconds locked_row_pause{50};
 
-bool is_decimal(std::string_view text) {
-  text.remove_prefix(text.starts_with('-') ? 1 : 0);
-  return !text.empty() && text.find_first_not_of("0123456789") == text.npos;
+std::string without_index(const std::string& condition) {
+  return fmt::format("case when {} then 1 else 0 end = 1", condition);
 }
 
 /// The rows of one query by position, in whatever order they arrive. Keeps only
@@ -68,46 +49,76 @@ struct bounded_prefix {
 outbox_table::outbox_table(std::shared_ptr<outbox_database> database,
                            const source_settings& source, table_layout layout)
     : database_{std::move(database)},
-      mode_{source.mode},
+      source_{source},
       layout_{std::move(layout)},
       id_{*layout_.find(source.columns.id)},
       fields_{row_fields(source.columns, layout_)},
-      order_{order_clause(source.columns, layout_)},
-      pending_{"true"} {
-  if (const auto* mark = layout_.find(source.columns.published_at)) {
-    mark_column_ = mark->quoted;
-    pending_ = mark_column_ + " is null";
-  }
-  if (const auto* skip = layout_.find(source.columns.skip_if))
-    pending_ += " and " + skip->quoted + " is null";
+      order_{row_order_of(source, layout_)},
+      states_{row_states_of(source, layout_, *database_)} {
   // With stale statistics, an index of the pending rows looks empty, and the
   // planner would read all of it instead of looking up the ids.
-  pending_by_id_ = fmt::format("case when {} then 1 else 0 end = 1", pending_);
+  pending_by_id_ = without_index(pending());
+}
+
+std::vector<std::string> outbox_table::warnings() const {
+  std::vector<std::string> out;
+  if (!order_.warning.empty())
+    out.push_back(order_.warning);
+  if (!id_.indexed)
+    out.push_back(fmt::format(
+        "no index starts with id column {0}, so each batch reads the whole "
+        "table; run: CREATE INDEX {2}ON {1} ({0})",
+        id_.quoted, layout_.table,
+        source_.kind == source_kind::mysql_outbox ? "outbox_id " : ""));
+  if (const auto* due = layout_.find(source_.columns.due_at);
+      due != nullptr && due->zoneless && source_.timezone.empty())
+    out.push_back(
+        fmt::format("column {} has no time zone and is read as UTC, so rows in "
+                    "local time are published early or late; set timezone",
+                    due->quoted));
+  return out;
+}
+
+std::string
+outbox_table::published_before(std::chrono::milliseconds age) const {
+  const auto* time = layout_.find(source_.columns.published_at);
+  if (time == nullptr || time->holds != table_column::category::time)
+    return {};
+  if (time->type == "date") // the row may have been marked at the end of it
+    age += std::chrono::days{1};
+  return fmt::format(
+      "{} and {} < {}", states_.published, time->quoted,
+      database_->time_ago(std::chrono::ceil<std::chrono::seconds>(age)));
+}
+
+void outbox_table::check_statement(std::string_view privilege,
+                                   const std::string& sql,
+                                   std::vector<std::string>& problems) {
+  try {
+    database_->select_all("explain " + sql);
+  } catch (const error& failure) {
+    if (failure.what_kind() == error::kind::transient)
+      throw;
+    problems.push_back(
+        failure.sqlstate() == insufficient_privilege
+            ? fmt::format("user {0} lacks a privilege on table {1}; run: "
+                          "GRANT {2} ON {1} TO {0}",
+                          layout_.user, layout_.table, privilege)
+            : fmt::format("{} on table {} fails: {}", privilege, layout_.table,
+                          failure.what()));
+  }
 }
 
 std::vector<std::string> outbox_table::statement_problems() {
   std::vector<std::string> problems;
-  const auto explain = [&](std::string_view privilege, const std::string& sql) {
-    try {
-      database_->select_all("explain " + sql);
-    } catch (const error& failure) {
-      if (failure.what_kind() == error::kind::transient)
-        throw;
-      problems.push_back(
-          failure.sqlstate() == insufficient_privilege
-              ? fmt::format("user {0} lacks a privilege on table {1}; run: "
-                            "GRANT {2} ON {1} TO {0}",
-                            layout_.user, layout_.table, privilege)
-              : fmt::format("{} on table {} fails: {}", privilege,
-                            layout_.table, failure.what()));
-    }
-  };
-  explain("SELECT", pending_rows_sql({}));
+  check_statement("SELECT", pending_rows_sql({}), problems);
   // The condition reads no column, so it needs no SELECT privilege.
-  if (mode_ == completion::mark)
-    explain("UPDATE (" + mark_column_ + ")", complete_sql("false"));
-  else if (mode_ == completion::remove)
-    explain("DELETE", "delete from " + layout_.table + " where false");
+  if (source_.mode == completion::mark)
+    check_statement("UPDATE (" + states_.mark_columns + ")",
+                    complete_sql("false"), problems);
+  else if (source_.mode == completion::remove)
+    check_statement("DELETE", "delete from " + layout_.table + " where false",
+                    problems);
   return problems;
 }
 
@@ -115,7 +126,7 @@ void outbox_table::scan(std::size_t count,
                         const std::function<void(outbox_row)>& on_row) {
   database_->select(
       fmt::format("select {} from {} where {} order by {} limit {}", id_.value,
-                  layout_.table, pending_, order_, count),
+                  layout_.table, pending(), order(), count),
       outbox_scan_timeout,
       [&](sql_row row) { on_row(row_with_id(id_, row[0].value_or(""))); });
 }
@@ -123,12 +134,34 @@ void outbox_table::scan(std::size_t count,
 std::vector<std::optional<outbox_row>>
 outbox_table::fetch_pending(std::span<const std::string> ids,
                             const outbox_limits& limits) {
-  return fetch(ids, limits, pending_by_id_);
+  return fetch(limits.payload == 0 ? ids : unlocked_prefix(ids), limits,
+               pending_by_id_);
+}
+
+/// Polls, since queueing for a lock could deadlock with the application.
+std::span<const std::string>
+outbox_table::unlocked_prefix(std::span<const std::string> ids) {
+  const auto deadline = std::chrono::steady_clock::now() + outbox_lock_timeout;
+  while (database_->any_locked(id_condition(ids))) {
+    if (ids.size() > 1)
+      ids = ids.first(ids.size() / 2);
+    else if (std::chrono::steady_clock::now() < deadline)
+      std::this_thread::sleep_for(locked_row_pause);
+    else
+      throw error{
+          error::kind::transient,
+          fmt::format("row {} of table {} is locked by another transaction; "
+                      "check whether another relay is running",
+                      ids.front(), layout_.table),
+          error_class::timeout};
+  }
+  return ids;
 }
 
 std::optional<outbox_row> outbox_table::find(const std::string& id,
                                              const outbox_limits& limits) {
-  return std::move(fetch({&id, 1}, limits, "true").front());
+  return std::move(
+      fetch({&id, 1}, limits, without_index(states_.selected)).front());
 }
 
 std::vector<std::optional<outbox_row>>
@@ -171,7 +204,7 @@ outbox_table::fetch(std::span<const std::string> ids,
 }
 
 std::uint64_t outbox_table::complete(std::span<const std::string> ids) {
-  if (ids.empty() || mode_ == completion::keep)
+  if (ids.empty() || source_.mode == completion::keep)
     return 0;
   const auto pending_among = [&](std::span<const std::string> some) {
     return id_condition(some) + " and " + pending_by_id_;
@@ -191,14 +224,14 @@ std::uint64_t outbox_table::complete(std::span<const std::string> ids) {
         error::kind::broken,
         fmt::format("{} published rows of table {} had no effect; check "
                     "its triggers, rules and row-level security",
-                    mode_ == completion::mark ? "marking" : "deleting",
+                    source_.mode == completion::mark ? "marking" : "deleting",
                     layout_.table)};
   return changed;
 }
 
 std::string outbox_table::pending_rows_sql(const outbox_limits& limits) const {
   return rows_sql(
-      fmt::format("{} where {} order by {}", layout_.table, pending_, order_),
+      fmt::format("{} where {} order by {}", layout_.table, pending(), order()),
       limits);
 }
 
@@ -245,13 +278,12 @@ std::string outbox_table::rows_sql(const std::string& source,
 }
 
 std::string outbox_table::complete_sql(const std::string& condition) const {
-  if (mode_ == completion::remove)
+  if (source_.mode == completion::remove)
     return fmt::format("{} where {}", layout_.delete_by_id, condition);
-  return fmt::format("update {} set {} = {} where {}", layout_.table_by_id,
-                     mark_column_, layout_.now, condition);
+  return fmt::format("update {} set {} where {}", layout_.table_by_id,
+                     states_.mark, condition);
 }
 
-/// Each literal takes the column's type, so that its index is used.
 std::string outbox_table::id_condition(std::span<const std::string> ids) {
   using category = table_column::category;
   std::string list;
@@ -261,13 +293,13 @@ std::string outbox_table::id_condition(std::span<const std::string> ids) {
     if (id_.holds == category::binary) {
       const auto bytes = bytes_of_hex(id);
       list += bytes ? database_->binary_literal(*bytes) : "null";
-    } else if (id_.holds == category::number && is_decimal(id)) {
-      list += id; // MySQL would compare a string as a double
     } else {
-      list += database_->text_literal(id);
+      list += database_->literal_for(id_, id);
     }
   }
-  return fmt::format("{} in ({})", id_.quoted, list);
+  auto condition = fmt::format("{} in ({})", id_.quoted, list);
+  // PostgreSQL would read an index that merely contains the column once per id.
+  return id_.indexed ? condition : without_index(condition);
 }
 
 void outbox_table::reject_duplicate_ids() const {

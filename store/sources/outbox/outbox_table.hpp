@@ -1,6 +1,8 @@
 #pragma once
 
 #include "store/sources/outbox/outbox_database.hpp"
+#include "store/sources/outbox/row_order.hpp"
+#include "store/sources/outbox/row_states.hpp"
 #include "store/sources/outbox/row_values.hpp"
 
 #include <memory>
@@ -8,7 +10,8 @@
 namespace postrider::store {
 
 /// The statements on an outbox table, for any database. A row is pending if it
-/// is neither marked nor skipped. No call leaves a transaction open.
+/// passes the source's filter, is due, and is neither marked nor skipped. No
+/// call leaves a transaction open.
 class outbox_table {
 public:
   /// `layout` must have no `column_problems`.
@@ -17,12 +20,19 @@ public:
 
   /// One line for each statement that the server would reject.
   std::vector<std::string> statement_problems();
+  /// Adds a line if the server would reject `sql`, which needs `privilege`.
+  void check_statement(std::string_view privilege, const std::string& sql,
+                       std::vector<std::string>& problems);
+  /// One line for each risk of polling the table as it is, with its fix.
+  std::vector<std::string> warnings() const;
 
   /// Passes on the first pending rows in order, with only their ids.
   void scan(std::size_t count, const std::function<void(outbox_row)>& on_row);
   /// One element for each id of a prefix of `ids`, which ends when
   /// `limits.bytes` are reached. It is empty for a row that is gone or no
-  /// longer pending.
+  /// longer pending. The prefix also ends before a row that another transaction
+  /// has locked; if that is the first, the call waits, and throws after
+  /// `outbox_lock_timeout`. It ignores locks if `limits.payload` is 0.
   std::vector<std::optional<outbox_row>>
   fetch_pending(std::span<const std::string> ids, const outbox_limits& limits);
   std::optional<outbox_row> find(const std::string& id,
@@ -41,9 +51,12 @@ public:
   /// An SQL condition for the rows with these ids.
   std::string id_condition(std::span<const std::string> ids);
   /// An SQL condition for the pending rows.
-  const std::string& pending() const { return pending_; }
+  const std::string& pending() const { return states_.pending; }
+  /// An SQL condition for the source's rows that were marked more than `age`
+  /// ago. Empty if the table does not have the time of a mark.
+  std::string published_before(std::chrono::milliseconds age) const;
   /// The terms of `order by`.
-  const std::string& order() const { return order_; }
+  const std::string& order() const { return order_.terms; }
   outbox_database& database() { return *database_; }
   const table_layout& layout() const { return layout_; }
   const table_column& id() const { return id_; }
@@ -51,6 +64,8 @@ public:
   void interrupt() { database_->interrupt(); }
 
 private:
+  std::span<const std::string>
+  unlocked_prefix(std::span<const std::string> ids);
   std::vector<std::optional<outbox_row>> fetch(std::span<const std::string> ids,
                                                const outbox_limits& limits,
                                                const std::string& condition);
@@ -60,14 +75,13 @@ private:
   [[noreturn]] void reject_duplicate_ids() const;
 
   std::shared_ptr<outbox_database> database_;
-  source_settings::completion mode_;
+  source_settings source_;
   table_layout layout_;
   table_column id_;
   std::vector<row_field> fields_;
-  std::string mark_column_;
-  std::string order_;
-  std::string pending_;
-  std::string pending_by_id_; ///< `pending_` in a form that matches no index
+  row_order order_;
+  row_states states_;
+  std::string pending_by_id_; ///< `pending()` in a form that matches no index
 };
 
 } // namespace postrider::store

@@ -16,7 +16,7 @@ constexpr std::string_view transaction_settings =
     "set local enable_seqscan = off; set local enable_bitmapscan = off; "
     "set local enable_indexscan = on; set local jit = off; "
     "set local max_parallel_workers_per_gather = 0; "
-    "set local timezone = 'UTC'; set local datestyle = 'ISO'; "
+    "set local datestyle = 'ISO'; "
     "set local bytea_output = hex;";
 
 constexpr std::string_view table_query = R"(
@@ -27,27 +27,39 @@ select c.oid, n.nspname, c.relkind in ('r', 'p'), quote_ident(current_user),
   row_security_active(c.oid) and not exists (
     select from pg_policy p, unnest(p.polroles) as r
     where p.polrelid = c.oid and p.polpermissive and p.polcmd in ('r', '*')
-      and case when r = 0 then true else pg_has_role(r, 'usage') end)
+      and case when r = 0 then true else pg_has_role(r, 'usage') end),
+  c.relkind = 'p', has_table_privilege(c.oid, 'select')
 from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where c.relname = {} and {})";
 
-// The unique index of a partitioned table must include the partition key, so
-// there it only has to start with the column.
 constexpr std::string_view columns_query = R"(
 select a.attname, format_type(a.atttypid, a.atttypmod), b.typname,
   b.typcategory, not a.attnotnull and not t.typnotnull,
-  exists (select from pg_index i
-          where i.indrelid = c.oid and i.indisunique and i.indisvalid
-            and i.indpred is null and i.indkey[0] = a.attnum
-            and (i.indnkeyatts = 1 or c.relkind = 'p')),
+  (select min(i.indnkeyatts) from pg_index i
+   where i.indrelid = c.oid and i.indisunique and i.indisvalid
+     and i.indpred is null
+     and a.attnum = any ((i.indkey::int2[])[0:i.indnkeyatts - 1])),
   a.attidentity <> '' or exists (
     select from pg_attrdef d where d.adrelid = c.oid and d.adnum = a.attnum
       and pg_get_expr(d.adbin, c.oid) like 'nextval(%'),
-  a.attgenerated <> ''
+  a.attgenerated <> '',
+  exists (select from pg_index i where i.indrelid = c.oid and i.indisvalid
+            and i.indpred is null and i.indkey[0] = a.attnum)
 from pg_class c join pg_attribute a on a.attrelid = c.oid
   join pg_type t on t.oid = a.atttypid
   join pg_type b on b.oid = coalesce(nullif(t.typbasetype, 0), t.oid)
 where c.oid = {} and a.attnum > 0 and not a.attisdropped order by a.attnum)";
+
+constexpr std::string_view defaults_to_now_query = R"(
+select from pg_attrdef d
+  join pg_attribute a on a.attrelid = d.adrelid and a.attnum = d.adnum
+where d.adrelid = {} and a.attname = {} and pg_get_expr(d.adbin, d.adrelid)
+  ~* 'now[(]|(current_|local|transaction_)timestamp')";
+
+// A locking clause would need the UPDATE privilege, and write to each row.
+constexpr std::string_view locked_rows_query = R"(
+select from {} where {} and xmax <> '0' and (xmax in (
+  select transactionid from pg_locks where locktype = 'transactionid')) is true)";
 
 table_column::category postgresql_category(std::string_view type,
                                            std::string_view group) {
@@ -69,10 +81,16 @@ public:
     // query if the server validated it.
     if (client_.server_encoding() == "SQL_ASCII")
       extra_settings_ = "set local client_encoding = 'SQL_ASCII';";
+    const auto zone = source.timezone.empty() ? "UTC" : source.timezone;
+    // As a plain string, an offset would have the opposite sign.
+    const bool is_offset = zone.starts_with('+') || zone.starts_with('-');
+    extra_settings_ +=
+        fmt::format(" set local time zone {}{};", is_offset ? "interval " : "",
+                    client_.literal(zone));
   }
 
   table_layout describe(const source_settings& source) override {
-    const auto name = split_table_name(source.table);
+    const auto name = table_name_of(source);
     const auto tables = select_all(fmt::format(
         table_query, text_literal(name.name),
         name.schema.empty() ? "pg_table_is_visible(c.oid)"
@@ -101,13 +119,31 @@ public:
     out.delete_by_id = "delete from " + out.table;
     out.now = "now()";
     out.subquery_fence = "offset 0";
-    // By transaction, then by statement, then by position in the table.
-    out.fallback_order =
-        found[6] == "t" ? "pg_xact_commit_timestamp(xmin) nulls first, " : "";
-    out.fallback_order += "age(xmin) desc, cmin::text::bigint, ctid";
+    out.partitioned = found[8] == "t";
     for (const auto& row : select_all(fmt::format(columns_query, out.oid)))
-      out.columns.push_back(column_of(row));
+      out.columns.push_back(column_of(row, out.partitioned));
+    if (!source.timezone.empty())
+      for (auto& column : out.columns)
+        if (column.zoneless)
+          column.value = column.quoted + "::timestamptz::text";
+    // Grants on single columns do not cover the system columns.
+    if (found[9] == "t") {
+      table_with_xmax_ = out.table;
+      out.knows_commit_order = found[6] == "t";
+      out.insertion_order = insertion_order(source.columns, out);
+    }
     return out;
+  }
+
+  std::string time_ago(std::chrono::seconds age) const override {
+    return fmt::format("now() - interval '{} seconds'", age.count());
+  }
+
+  bool any_locked(const std::string& id_condition) override {
+    return !table_with_xmax_.empty()
+           && !select_all(fmt::format(locked_rows_query, table_with_xmax_,
+                                      id_condition))
+                   .empty();
   }
 
   std::string text_literal(std::string_view text) override {
@@ -147,7 +183,38 @@ private:
         outbox_lock_timeout.count());
   }
 
-  static table_column column_of(const std::vector<std::string>& row) {
+  /// By transaction, then by statement, then by position in the table. Each
+  /// savepoint has a transaction id of its own, so statements come first among
+  /// rows that are known to share a transaction.
+  std::string insertion_order(const source_columns& names,
+                              const table_layout& layout) {
+    using category = table_column::category;
+    std::string out;
+    const auto* id = layout.find(names.id);
+    const auto* time = layout.find(names.order.empty() ? names.occurred_at
+                                                       : names.order.back());
+    // The time in a UUIDv7 survives updates, such as of an attempt counter.
+    if (time != nullptr && id != nullptr && id->holds == category::text)
+      out += fmt::format("case when {0} like '________-____-7%' then left({0}, "
+                         "13) end collate \"C\", ",
+                         id->value);
+    // Transactions hardly ever start in the same microsecond.
+    if (time != nullptr && time->holds == category::time
+        && !select_all(fmt::format(defaults_to_now_query, layout.oid,
+                                   text_literal(time->name)))
+                .empty())
+      out += fmt::format("case when {0} <> date_trunc('milliseconds', {0}) "
+                         "then cmin::text::bigint end, ",
+                         time->quoted);
+    out += layout.knows_commit_order
+               ? "pg_xact_commit_timestamp(xmin) nulls first, case when "
+                 "pg_xact_commit_timestamp(xmin) is null then age(xmin) end"
+               : "age(xmin)";
+    return out + " desc, cmin::text::bigint, ctid";
+  }
+
+  static table_column column_of(const std::vector<std::string>& row,
+                                bool partitioned) {
     table_column out;
     out.name = row[0];
     out.quoted = quote_name(out.name);
@@ -157,9 +224,12 @@ private:
         row[2] == "bytea" || row[2] == "text" || row[2] == "varchar";
     out.value = out.quoted + (as_stored ? "" : "::text");
     out.nullable = row[4] == "t";
-    out.unique = row[5] == "t";
     out.serial = row[6] == "t";
     out.generated = row[7] == "t";
+    out.unique = counts_as_unique(out, row[5].empty() ? 0 : std::stoul(row[5]),
+                                  partitioned);
+    out.indexed = row[8] == "t";
+    out.zoneless = row[2] == "timestamp" || row[2] == "date";
     return out;
   }
 
@@ -183,6 +253,7 @@ private:
 
   postgresql_client client_;
   std::string extra_settings_;
+  std::string table_with_xmax_; ///< empty if the user cannot read that column
   bool in_change_ = false;
 };
 

@@ -1,5 +1,7 @@
 #include "store/sources/outbox/row_values.hpp"
 
+#include "core/json/json_writer.hpp"
+#include "core/text/text_decoder.hpp"
 #include "core/timestamp.hpp"
 #include "core/utf8.hpp"
 #include "core/uuid.hpp"
@@ -24,6 +26,20 @@ std::string binary_key_text(std::string_view bytes) {
     return hex_of_bytes(bytes);
   std::memcpy(id.bytes.data(), bytes.data(), bytes.size());
   return to_string(id);
+}
+
+/// Leaves headers that are no JSON object as they are, to fail the row later.
+void add_json_header(outbox_row& row, std::string_view name,
+                     std::string_view value) {
+  auto added = api::json_writer{}.begin_object().key(name).string(value).take();
+  const auto stored =
+      trim_whitespace(row.headers ? std::string_view{*row.headers} : "");
+  if (stored.empty() || stored == "null" || stored == "[]") {
+    row.headers = added + '}';
+  } else if (stored.starts_with('{')) {
+    const auto rest = trim_whitespace(stored.substr(1));
+    row.headers = added.append(rest == "}" ? "" : ",").append(rest);
+  }
 }
 
 int hex_digit_value(char c) {
@@ -54,6 +70,8 @@ void row_field::assign(outbox_row& row, std::string_view bytes,
     row.occurred_at = parse_time(bytes);
     if (!row.occurred_at)
       row.occurred_at = parse_time(std::string{bytes} + 'Z');
+  } else if (!header.empty()) {
+    add_json_header(row, header, row_with_id(column, bytes).id);
   } else if (is_key && column.holds == table_column::category::binary) {
     row.*member = binary_key_text(bytes);
   } else if (member == &outbox_row::payload || is_plain_text(bytes)) {
@@ -77,6 +95,9 @@ std::vector<row_field> row_fields(const source_columns& names,
   add(names.ordering_key, &outbox_row::ordering_key);
   add(names.kind, &outbox_row::kind);
   add(names.headers, &outbox_row::headers);
+  if (const auto* column = layout.find(names.message_id))
+    out.push_back({*column, &outbox_row::headers, "X-Message-Id"});
+  add(names.content_type, &outbox_row::content_type);
   add(names.occurred_at, nullptr);
   return out;
 }
@@ -102,8 +123,8 @@ void record_data_error(outbox_row& row, const error& failure) {
 
 std::size_t row_bytes(const outbox_row& row) {
   std::size_t sum = row.payload ? row.payload->size() : 0;
-  for (const auto* value :
-       {&row.type, &row.tenant, &row.ordering_key, &row.kind, &row.headers})
+  for (const auto* value : {&row.type, &row.tenant, &row.ordering_key,
+                            &row.kind, &row.headers, &row.content_type})
     if (*value && (*value)->size() > 1024)
       sum += (*value)->size();
   return sum;
@@ -113,8 +134,8 @@ std::chrono::milliseconds age_of(const outbox_row& row,
                                  std::chrono::system_clock::time_point seen) {
   using std::chrono::milliseconds;
   const auto now = floor<milliseconds>(std::chrono::system_clock::now());
-  return std::max(now - row.occurred_at.value_or(floor<milliseconds>(seen)),
-                  milliseconds{0});
+  return std::max({now - row.occurred_at.value_or(now),
+                   now - floor<milliseconds>(seen), milliseconds{0}});
 }
 
 std::optional<std::string> bytes_of_hex(std::string_view text) {

@@ -19,6 +19,8 @@ struct row_field {
   table_column column;
   /// Null for `occurred_at`.
   std::optional<std::string> outbox_row::*member = nullptr;
+  /// If set, the value is added to `headers` under this name.
+  std::string_view header = {};
 
   std::size_t max_size(const outbox_limits& limits) const;
   /// Stores the value, or sets the row's error if it is too large or not text.
@@ -42,7 +44,7 @@ void record_data_error(outbox_row& row, const error& failure);
 /// What a row counts toward `outbox_limits::bytes`.
 std::size_t row_bytes(const outbox_row& row);
 
-/// The time since the row occurred, or else since `seen`; never negative.
+/// The time since the row occurred, but at least since `seen`; never negative.
 std::chrono::milliseconds age_of(const outbox_row& row,
                                  std::chrono::system_clock::time_point seen);
 

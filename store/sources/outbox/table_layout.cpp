@@ -1,5 +1,7 @@
 #include "store/sources/outbox/table_layout.hpp"
 
+#include "store/error.hpp"
+
 #include <fmt/format.h>
 
 #include <strings.h>
@@ -23,6 +25,10 @@ void check_id_column(const table_column& id, const table_layout& layout,
     problems.push_back(fmt::format(
         "id column {} has type {}; use a UUID, integer, text or binary column",
         id.quoted, id.type));
+  else if (!id.unique && layout.partitioned)
+    problems.push_back(fmt::format("id column {} is not unique; add a unique "
+                                   "constraint on it and the partition key",
+                                   id.quoted));
   else if (!id.unique)
     problems.push_back(
         fmt::format("id column {0} is not unique; use the primary key, or run: "
@@ -33,7 +39,25 @@ void check_id_column(const table_column& id, const table_layout& layout,
         fmt::format("id column {} allows null; make it NOT NULL", id.quoted));
 }
 
+/// MySQL would silently take such a value for 0 or the empty string.
+void check_column_values(const table_column& column,
+                         const std::vector<std::string>& values,
+                         std::vector<std::string>& problems) {
+  for (const auto& value : values)
+    if ((column.holds == category::number && !is_sql_integer(value))
+        || (column.type.starts_with("enum(")
+            && column.type.find(quote_name(value, '\'')) == std::string::npos))
+      problems.push_back(
+          fmt::format("column {} has type {}, which cannot hold \"{}\"",
+                      column.quoted, column.type, value));
+}
+
 } // namespace
+
+bool is_sql_integer(std::string_view text) {
+  text.remove_prefix(text.starts_with('-') ? 1 : 0);
+  return !text.empty() && text.find_first_not_of("0123456789") == text.npos;
+}
 
 const table_column* table_layout::find(std::string_view name) const {
   for (const auto& column : columns)
@@ -45,11 +69,10 @@ const table_column* table_layout::find(std::string_view name) const {
   return nullptr;
 }
 
-table_name split_table_name(const std::string& text) {
-  const auto dot = text.find('.');
-  if (dot == std::string::npos)
-    return {"", text};
-  return {text.substr(0, dot), text.substr(dot + 1)};
+table_name table_name_of(const source_settings& source) {
+  if (auto name = split_table_name(source.table))
+    return *std::move(name);
+  throw error{error::kind::broken, "the table must be NAME or SCHEMA.NAME"};
 }
 
 std::string quote_name(std::string_view name, char mark) {
@@ -69,8 +92,9 @@ std::vector<std::string> column_problems(const source_settings& source,
       problems.push_back(fmt::format("columns.{} is not set", role));
     else if (!name.empty() && column == nullptr)
       problems.push_back(fmt::format(
-          "table {} has no column \"{}\" (columns.{}); its columns are {}",
-          layout.table, name, role, column_names(layout)));
+          "table {} has no column \"{}\" ({}{}); its columns are {}",
+          layout.table, name, role == "where" ? "" : "columns.", role,
+          column_names(layout)));
     return column;
   };
   const auto reject = [&](std::string_view role, const table_column& column,
@@ -97,8 +121,28 @@ std::vector<std::string> column_problems(const source_settings& source,
   for (const auto& name : names.order)
     lookup("order", name);
   const bool marks = source.mode == source_settings::completion::mark;
-  if (const auto* mark = lookup("published_at", names.published_at, marks))
-    if (!mark->nullable || (marks && mark->holds != category::time))
+  lookup("content_type", names.content_type);
+  lookup("message_id", names.message_id);
+  for (const auto& [role, name] : {std::pair{"due_at", names.due_at},
+                                   std::pair{"claimed_at", names.claimed_at}})
+    if (const auto* time = lookup(role, name);
+        time && time->holds != category::time)
+      reject(role, *time, "a timestamp");
+  for (const auto& [name, values] : source.where)
+    if (const auto* column = lookup("where", name))
+      check_column_values(*column, values, problems);
+  if (const auto* status = source.status.optional
+                               ? layout.find(names.status)
+                               : lookup("status", names.status)) {
+    check_column_values(*status, source.status.pending, problems);
+    if (marks)
+      check_column_values(*status, {source.status.published}, problems);
+  }
+  const bool by_time = source.status.pending.empty();
+  if (const auto* mark =
+          lookup("published_at", names.published_at, marks && by_time))
+    if ((by_time && !mark->nullable)
+        || (marks && mark->holds != category::time))
       reject("published_at", *mark, "a nullable timestamp");
   if (const auto* skip = lookup("skip_if", names.skip_if))
     if (!skip->nullable)

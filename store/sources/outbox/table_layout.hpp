@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/source_settings.hpp"
+#include "core/table_name.hpp"
 
 #include <cstdint>
 #include <string>
@@ -21,6 +22,8 @@ struct table_column {
   bool unique = false;
   bool serial = false; ///< filled from a counter
   bool generated = false;
+  bool indexed = false;  ///< an index starts with it
+  bool zoneless = false; ///< a time without a time zone
 };
 
 /// An outbox table as its database describes it, with the fragments of SQL
@@ -31,25 +34,33 @@ struct table_layout {
   std::uint32_t oid = 0; ///< in PostgreSQL
   std::vector<table_column> columns;
   bool ignores_case = false; ///< in column names
+  bool partitioned = false;
 
   std::string table_by_id; ///< `table`, with a hint to use the index on the id
   std::string delete_by_id;
-  std::string now;
+  std::string now; ///< in the source's time zone
   /// Ends a subquery whose expressions should be evaluated only once.
   std::string subquery_fence;
-  /// The best order for a table that has no order or serial column.
-  std::string fallback_order;
+  /// Terms that approximate the order of inserts; empty if there are none.
+  std::string insertion_order;
+  bool knows_commit_order = false;
 
   /// Null if the table has no such column.
   const table_column* find(std::string_view name) const;
 };
 
-struct table_name {
-  std::string schema; ///< empty for the default
-  std::string name;
-};
+/// Throws `error` if the source's table has no valid name.
+table_name table_name_of(const source_settings& source);
 
-table_name split_table_name(const std::string& text);
+/// `key_size` counts the columns of a unique key that includes this one. The
+/// keys of a partitioned table must include the partition key, and a counter
+/// does not repeat itself.
+inline bool counts_as_unique(const table_column& column, std::size_t key_size,
+                             bool partitioned) {
+  return key_size == 1 || (key_size > 1 && (partitioned || column.serial));
+}
+
+bool is_sql_integer(std::string_view text);
 
 /// Quotes an identifier with `mark`.
 std::string quote_name(std::string_view name, char mark = '"');

@@ -1,0 +1,68 @@
+#include "store/sources/outbox/row_order.hpp"
+
+#include <fmt/format.h>
+
+namespace postrider::store {
+
+namespace {
+
+const table_column* serial_column(const table_layout& layout,
+                                  const table_column& id) {
+  const table_column* found = nullptr;
+  for (const auto& column : layout.columns)
+    if (column.serial && column.holds == table_column::category::number
+        && (found == nullptr || &column == &id))
+      found = &column;
+  return found;
+}
+
+std::string unknown_order_warning(const source_settings& source,
+                                  const table_layout& layout) {
+  return fmt::format(
+      "table {0} has no serial column, so {1} can be published out of order; "
+      "set columns.order, or run: ALTER TABLE {0} ADD seq bigint {2}",
+      layout.table,
+      layout.insertion_order.empty() ? "its rows"
+                                     : "rows of concurrent transactions",
+      source.kind == source_kind::mysql_outbox
+          ? "AUTO_INCREMENT UNIQUE INVISIBLE"
+          : "GENERATED ALWAYS AS IDENTITY");
+}
+
+} // namespace
+
+row_order row_order_of(const source_settings& source,
+                       const table_layout& layout) {
+  const auto& names = source.columns;
+  const auto& id = *layout.find(names.id);
+  const auto* serial = serial_column(layout, id);
+  const auto* time = layout.find(names.occurred_at);
+  std::vector<std::string> terms;
+  bool has_id = false;
+  const auto add = [&](const table_column& column) {
+    // Qualified, since a bare name could mean an output column.
+    if (!has_id)
+      terms.push_back(layout.table + "." + column.quoted);
+    has_id = has_id || &column == &id;
+  };
+  for (const auto& name : names.order)
+    add(*layout.find(name));
+  if (serial != nullptr)
+    add(*serial);
+  else if (terms.empty() && time != nullptr)
+    add(*time);
+  // Integer ids come from some counter, and unlike a row's transaction they
+  // survive an update.
+  const bool counted =
+      serial != nullptr
+      || (!terms.empty() && id.holds == table_column::category::number);
+  if (!has_id && !counted && !layout.insertion_order.empty())
+    terms.push_back(layout.insertion_order);
+  add(id);
+  const bool is_known = !names.order.empty() || serial != nullptr
+                        || (time == nullptr && layout.knows_commit_order);
+  return {fmt::format("{}", fmt::join(terms, ", ")),
+          is_known ? "" : unknown_order_warning(source, layout)};
+}
+
+} // namespace postrider::store

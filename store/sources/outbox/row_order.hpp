@@ -1,0 +1,16 @@
+#pragma once
+
+#include "store/sources/outbox/table_layout.hpp"
+
+namespace postrider::store {
+
+struct row_order {
+  std::string terms;   ///< of `order by`
+  std::string warning; ///< if they may differ from the order of inserts
+};
+
+/// `layout` must have no `column_problems`.
+row_order row_order_of(const source_settings& source,
+                       const table_layout& layout);
+
+} // namespace postrider::store
