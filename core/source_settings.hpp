@@ -99,7 +99,6 @@ struct row_mapping {
 
   std::string content_type; ///< for rows without one; empty for JSON
   bool allow_null_payload = false;
-  std::string ordering_key_header; ///< repeats the key for receivers
 
   bool operator==(const row_mapping&) const = default;
 };

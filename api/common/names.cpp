@@ -16,17 +16,6 @@ bool is_type_pattern(std::string_view text) {
   return is_event_type(text);
 }
 
-bool is_media_type(std::string_view text) {
-  auto type = trim(text.substr(0, text.find(';')));
-  auto slash = type.find('/');
-  if (text.size() > 255 || slash == 0 || slash == type.npos
-      || slash + 1 == type.size())
-    return false;
-  return std::ranges::all_of(text, [](char c) { return c >= 0x20 && c < 0x7f; })
-         && type.find_first_of(" ,\"") == type.npos
-         && type.find('/', slash + 1) == type.npos;
-}
-
 std::optional<bool> parse_boolean(std::string_view text) {
   const auto word = ascii_lower(text);
   if (word == "true" || word == "1")

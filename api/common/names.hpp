@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/http/media_type.hpp"
 #include "core/names.hpp"
 
 #include <optional>
@@ -13,9 +14,6 @@ namespace postrider::api {
 bool is_type_pattern(std::string_view text);
 inline constexpr const char* type_pattern_rule =
     "must be an event type, a pattern ending in .*, /* or :*, or *";
-
-/// A media type with optional parameters, visible ASCII and spaces.
-bool is_media_type(std::string_view text);
 
 /// Reads `true`, `false`, `1` or `0`, in any letter case.
 std::optional<bool> parse_boolean(std::string_view text);

@@ -2,11 +2,16 @@
 
 #include "core/ascii.hpp"
 #include "core/cloud_event.hpp"
+#include "core/http/header_text.hpp"
+#include "core/http/media_type.hpp"
+#include "core/json/json_pointer.hpp"
 #include "core/json/json_text.hpp"
 #include "core/names.hpp"
 #include "core/original_type.hpp"
 #include "core/text/text_decoder.hpp"
 #include "core/utf8.hpp"
+#include "sources/outbox/envelopes.hpp"
+#include "sources/outbox/row_headers.hpp"
 
 #include <algorithm>
 
@@ -14,7 +19,6 @@ namespace postrider::sources {
 
 namespace {
 
-constexpr std::size_t max_headers = 50;
 constexpr std::size_t max_ordering_key = 255;
 
 std::string in_quotes(std::string_view value) {
@@ -38,6 +42,31 @@ bool is_globally_unique(std::string_view id) {
   return parse_uuid(id) || (id.size() == 32 && has_only("0123456789abcdef"))
          || (id.size() == 26 && id[0] <= '7'
              && has_only("0123456789abcdefghjkmnpqrstvwxyz"));
+}
+
+/// With dots between namespaces, and without the assembly or base types that
+/// .NET lists after a name.
+std::string dotted_class_name(std::string_view name, row_envelope envelope) {
+  constexpr std::string_view urn = "urn:message:";
+  const bool is_urn =
+      envelope == row_envelope::masstransit && name.starts_with(urn);
+  name.remove_prefix(is_urn ? urn.size() : name.starts_with('\\') ? 1 : 0);
+  std::string out{trim(name.substr(0, name.find_first_of(",;")))};
+  std::ranges::replace(out, is_urn ? ':' : '\\', '.');
+  return out;
+}
+
+/// With `_` for the punctuation of topics and of nested or generic classes, and
+/// for each character beyond ASCII.
+std::string plain_type_name(std::string_view name) {
+  constexpr std::string_view punctuation = "-:/$+`[]<>@#";
+  std::string out;
+  while (!name.empty()) {
+    const auto size = std::max<std::size_t>(utf8_length(name), 1);
+    out += size > 1 || punctuation.find(name[0]) != name.npos ? '_' : name[0];
+    name.remove_prefix(size);
+  }
+  return out;
 }
 
 /// Each step fills in a part of the event and returns an error, or nothing.
@@ -67,22 +96,31 @@ struct row_converter {
     return {};
   }
 
+  std::string type_name() const {
+    const auto& mapping = source.mapping;
+    std::string name{unpadded(row.type)};
+    if (name.empty() && !mapping.type_header.empty())
+      name = row_header(unpadded(row.headers), mapping.type_header);
+    if (name.empty() && !mapping.type_pointer.empty())
+      name = text_at_pointer(unpadded(row.payload), mapping.type_pointer);
+    return name.empty() ? mapping.type : name;
+  }
+
   std::string read_type() {
-    const auto name = unpadded(row.type);
-    event.type = name.substr(name.starts_with('\\') ? 1 : 0);
-    std::ranges::replace(event.type, '\\', '.');
-    const auto dotted = event.type;
-    std::ranges::replace_if(
-        event.type, [](char c) { return c == '-' || c == ':' || c == '/'; },
-        '_');
+    const auto name = type_name();
+    const auto dotted = dotted_class_name(name, source.mapping.envelope);
+    event.type = is_queue(source.kind) && is_event_type(dotted)
+                     ? dotted
+                     : plain_type_name(dotted);
     if (!is_event_type(event.type))
       return "the type " + in_quotes(name) + ' ' + event_type_rule
              + ", at most 255 bytes";
     keep_original_type(event, dotted);
-    if (event.type != name && !has_header(original_type_header))
-      event.headers.push_back(
-          {std::string{original_type_header}, std::string{name}});
-    return {};
+    if (event.type == name || has_header(original_type_header))
+      return {};
+    event.headers.push_back(
+        {std::string{original_type_header}, header_text(name)});
+    return refuse_header_value(event.headers.back()).value_or("");
   }
 
   std::string read_kind() {
@@ -95,16 +133,23 @@ struct row_converter {
   }
 
   std::string read_payload() {
-    if (!row.payload)
-      return "the payload is null";
+    if (const auto type = unpadded(row.content_type); is_media_type(type))
+      event.content_type = type;
+    const bool is_json = is_json_media_type(event.content_type);
+    if (!row.payload) {
+      event.payload = is_json ? "null" : "";
+      return source.mapping.allow_null_payload ? "" : "the payload is null";
+    }
     if (row.payload->size() > rules.max_payload)
       return "the payload exceeds " + std::to_string(rules.max_payload)
              + " bytes (api.max_body)";
-    const auto json = api::read_json(*row.payload);
+    event.payload = *row.payload;
+    if (!is_json)
+      return {};
+    const auto json = api::read_json(event.payload);
     if (const auto* fault = std::get_if<api::json_fault>(&json))
       return "the payload is not valid JSON at byte "
              + std::to_string(fault->offset) + ": " + std::string{fault->what};
-    event.payload = *row.payload;
     return {};
   }
 
@@ -127,46 +172,9 @@ struct row_converter {
   }
 
   std::string read_headers() {
-    const auto text = unpadded(row.headers);
-    // PHP encodes an empty map as an array.
-    if (text.empty() || text == "null" || text == "[]")
-      return {};
-    const auto json = api::read_json(text);
-    const auto* object = std::get_if<api::json_value>(&json);
-    if (!object || object->kind != api::json_kind::object)
-      return "the headers must be a JSON object";
-    const auto members = api::members_of(*object);
-    if (members.size() > max_headers)
-      return "the row has more than 50 headers";
-    for (const auto& [name, value] : members)
-      if (auto error = add_header(name, value); !error.empty())
-        return "header " + in_quotes(name) + ": " + error;
-    return {};
-  }
-
-  std::string add_header(const std::string& name,
-                         const api::json_value& value) {
-    if (value.kind == api::json_kind::null)
-      return {};
-    std::optional<std::string> text;
-    if (value.kind == api::json_kind::string)
-      text = api::unescape(value);
-    else if (value.kind == api::json_kind::number)
-      text = value.text;
-    if (!text)
-      return "must be a string or a number";
-    // Outbox libraries commonly store these two, which are ours to send.
-    if (same_header_name(name, "content-type") && is_json_media_type(*text))
-      return {};
-    if (same_header_name(name, "traceparent") && is_traceparent(*text)) {
-      event.traceparent = *std::move(text);
-      return {};
-    }
-    if (has_header(name))
-      return "occurs twice";
-    event.headers.push_back({name, *std::move(text)});
-    return refuse_header(event.headers.back(), rules.header_prefix)
-        .value_or("");
+    if (!source.mapping.content_type.empty())
+      event.content_type = source.mapping.content_type;
+    return read_row_headers(unpadded(row.headers), rules.header_prefix, event);
   }
 
   bool has_header(std::string_view name) const {
@@ -181,9 +189,12 @@ struct row_converter {
 std::variant<new_event, std::string> to_event(const store::outbox_row& row,
                                               const source_settings& source,
                                               const event_rules& rules) {
-  if (!row.error.empty())
-    return row.error;
-  row_converter converter{row, source, rules};
+  std::optional<store::outbox_row> unwrapped;
+  if (source.mapping.envelope != row_envelope::none)
+    unwrapped = unwrap_row(row, source.mapping);
+  row_converter converter{unwrapped ? *unwrapped : row, source, rules};
+  if (!converter.row.error.empty())
+    return converter.row.error;
   for (const auto step :
        {&row_converter::read_id, &row_converter::read_tenant,
         &row_converter::read_headers, &row_converter::read_type,

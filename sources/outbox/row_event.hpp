@@ -20,7 +20,7 @@ struct event_rules {
 };
 
 /// The event for a row, or the reason why it cannot be published. A reason
-/// never quotes the payload or a header's value.
+/// quotes nothing from the payload or headers but the type.
 std::variant<new_event, std::string> to_event(const store::outbox_row& row,
                                               const source_settings& source,
                                               const event_rules& rules);

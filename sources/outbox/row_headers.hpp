@@ -1,0 +1,20 @@
+#pragma once
+
+#include "core/model.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace postrider::sources {
+
+/// Reads a row's metadata, a JSON object, into the event's headers, content
+/// type and trace context. What HTTP does not allow is encoded or renamed.
+/// Returns an error that quotes no value, or nothing.
+std::string read_row_headers(std::string_view json,
+                             std::string_view reserved_prefix,
+                             new_event& event);
+
+/// The text of one field of the metadata, in any case; empty if it is missing.
+std::string row_header(std::string_view json, std::string_view name);
+
+} // namespace postrider::sources
