@@ -8,11 +8,23 @@
 namespace postrider::config {
 
 /// The first is the default.
-inline constexpr std::array<std::string_view, 3> source_preset_names{
-    "debezium", "relay", "messages"};
+inline constexpr std::array<std::string_view, 8> source_preset_names{
+    "debezium",  "relay", "messages",    "symfony-messenger",
+    "watermill", "cap",   "masstransit", "spring-modulith"};
 
-/// The columns of a known outbox layout. `order` is left empty, since it
-/// follows from `occurred_at` and `id`.
-source_columns preset_columns(std::string_view preset);
+/// The defaults for a known outbox layout.
+struct source_preset {
+  std::string table = "outbox"; ///< empty if it has no fixed name
+  /// Precedes the default type in the name of the table.
+  std::string topic_prefix;
+  source_columns columns;
+  status_marks status;
+  row_mapping mapping;
+  source_settings::completion polling_mode = source_settings::completion::mark;
+  /// Tells apart the consumers that share the table, so `where` must have it.
+  std::string consumer_column;
+};
+
+source_preset preset_named(std::string_view name, source_kind kind);
 
 } // namespace postrider::config

@@ -1,9 +1,11 @@
 #include "config/sources/source_table.hpp"
 
 #include "config/sources/presets.hpp"
+#include "config/sources/row_options.hpp"
 #include "config/sources/source_fields.hpp"
 #include "config/sources/write_back.hpp"
 #include "core/names.hpp"
+#include "core/table_name.hpp"
 #include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
@@ -24,8 +26,13 @@ constexpr std::array<std::string_view, 3> source_mode_names{"mark", "delete",
                                                             "keep"};
 constexpr std::pair<const char*, std::string source_columns::*> column_roles[]{
     {"id", &source_columns::id},
-    {"type", &source_columns::type},
     {"payload", &source_columns::payload},
+    {"type", &source_columns::type},
+    {"content_type", &source_columns::content_type},
+    {"message_id", &source_columns::message_id},
+    {"status", &source_columns::status},
+    {"due_at", &source_columns::due_at},
+    {"claimed_at", &source_columns::claimed_at},
     {"tenant", &source_columns::tenant},
     {"ordering_key", &source_columns::ordering_key},
     {"kind", &source_columns::kind},
@@ -43,9 +50,28 @@ public:
 
   source_settings read() {
     reject_unknown(body(), "",
-                   {"name", "kind", "url", "table", "preset", "columns",
-                    "tenant", "mode", "strict", "poll", "slot", "publication",
-                    "mark_when", "retain"});
+                   {"name",
+                    "kind",
+                    "url",
+                    "table",
+                    "preset",
+                    "columns",
+                    "tenant",
+                    "mode",
+                    "strict",
+                    "poll",
+                    "slot",
+                    "publication",
+                    "mark_when",
+                    "retain",
+                    "where",
+                    "pending_status",
+                    "published_status",
+                    "type",
+                    "type_from",
+                    "content_type",
+                    "allow_null_payload",
+                    "timezone"});
     out_.name = name();
     if (!body().contains("kind"))
       fail("/kind", fmt::format("is missing (use one of {})",
@@ -55,12 +81,22 @@ public:
       return out_;
     out_.kind = static_cast<source_kind>(*kind);
     read_url();
-    out_.table = text("table").value_or("outbox");
-    if (out_.table.empty() || std::ranges::count(out_.table, '.') > 1
-        || out_.table.starts_with('.') || out_.table.ends_with('.'))
-      fail("/table", "must be NAME or SCHEMA.NAME");
-    read_mode();
+    const auto index = choice("preset", source_preset_names).value_or(0);
+    const auto preset = preset_named(source_preset_names[index], out_.kind);
+    out_.columns = preset.columns;
+    out_.status = preset.status;
+    out_.mapping = preset.mapping;
+    read_table(preset);
+    read_mode(preset);
+    // The default layout has this column only if it was added for marking.
+    if (index == 0
+        && (out_.mode != source_mode::mark
+            || body().contains("pending_status")))
+      out_.columns.published_at.clear();
+    if (body().contains("type_from"))
+      out_.columns.type.clear();
     read_columns();
+    read_row_options(*this, preset, out_);
     read_write_back(*this, out_);
     read_tenant();
     out_.strict = flag("strict").value_or(false);
@@ -94,8 +130,19 @@ private:
       fail("/url", "must start with postgresql:// for this kind");
   }
 
-  void read_mode() {
-    out_.mode = is_replication() ? source_mode::keep : source_mode::mark;
+  void read_table(const source_preset& preset) {
+    out_.table = text("table").value_or(preset.table);
+    const auto parts = split_table_name(out_.table);
+    if (!parts)
+      fail("/table", "must be NAME or SCHEMA.NAME, with double quotes around a "
+                     "name that has a dot");
+    else if (!preset.topic_prefix.empty()
+             && parts->name.starts_with(preset.topic_prefix))
+      out_.mapping.type = parts->name.substr(preset.topic_prefix.size());
+  }
+
+  void read_mode(const source_preset& preset) {
+    out_.mode = is_replication() ? source_mode::keep : preset.polling_mode;
     if (const auto mode = choice("mode", source_mode_names))
       out_.mode = static_cast<source_mode>(*mode);
     if (out_.mode == source_mode::keep && !is_replication())
@@ -104,11 +151,7 @@ private:
   }
 
   void read_columns() {
-    const auto preset = choice("preset", source_preset_names).value_or(0);
-    auto& columns = out_.columns = preset_columns(source_preset_names[preset]);
-    // The default layout has this column only if it was added for marking.
-    if (preset == 0 && out_.mode != source_mode::mark)
-      columns.published_at.clear();
+    auto& columns = out_.columns;
     const auto given = body().value("columns", nlohmann::json::object());
     if (!given.is_object())
       return fail("/columns", R"(must be a table such as { id = "event_id" })");
@@ -121,20 +164,18 @@ private:
                 .value_or(columns.*member);
     }
     reject_unknown(given, "/columns", roles);
-    for (const auto& [role, member] : std::span{column_roles}.first(3))
+    for (const auto& [role, member] : std::span{column_roles}.first(2))
       if ((columns.*member).empty())
         fail(std::string{"/columns/"} + role, "must name a column");
-    if (out_.mode == source_mode::mark && columns.published_at.empty())
-      fail("/columns/published_at",
-           R"(must name a column, unless mode = "delete")");
+    if (given.contains("status"))
+      out_.status.optional = false;
     if (given.contains("order"))
       read_order(given["order"]);
-    else if (!columns.occurred_at.empty())
-      columns.order = {columns.occurred_at, columns.id};
   }
 
   void read_order(const nlohmann::json& given) {
     auto& order = out_.columns.order;
+    order.clear();
     for (const auto& one :
          given.is_array() ? given : nlohmann::json::array({given}))
       if (auto name = string_at(one, "/columns/order"))
