@@ -19,7 +19,7 @@ interface Failure {
 }
 
 const troubles: Record<string, string> = {
-  throttled: "A rate limit or quota is holding this source back.",
+  throttled: "A rate limit, quota or standby is holding this source back.",
   blocked: "Failed rows have stopped this source. Fix or discard them.",
   failing: "Its database or Postrider's returns errors.",
   unowned: "No node runs this source. Check the nodes' configuration files.",
@@ -107,6 +107,13 @@ export function Outbox({ source }: { source: OutboxSource }): VNode {
       {trouble && (
         <Notice tone={source.state === "throttled" ? "warn" : "bad"}>
           {trouble}
+        </Notice>
+      )}
+      {source.slot_loss && (
+        <Notice tone="bad">
+          {sentence(source.slot_loss)} (<Time at={source.slot_lost_at} />
+          ). Once the rows are recovered, run{" "}
+          <code>postrider sources acknowledge {source.id}</code>.
         </Notice>
       )}
       <Card title="Status">

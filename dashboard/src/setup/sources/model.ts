@@ -24,6 +24,8 @@ export interface OutboxSource {
   failed_rows?: number;
   last_error?: string;
   last_error_at?: string;
+  slot_loss?: string;
+  slot_lost_at?: string;
   reported_at?: string;
 }
 
@@ -33,6 +35,9 @@ export const outboxKinds = {
   "postgresql-outbox": "PostgreSQL outbox",
   "postgresql-replication": "PostgreSQL replication",
   "mysql-outbox": "MySQL outbox",
+  rabbitmq: "RabbitMQ",
+  kafka: "Kafka",
+  sqs: "SQS",
 };
 
 export const providers: Record<string, string> = {
