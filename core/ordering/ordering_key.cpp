@@ -2,22 +2,11 @@
 
 #include "core/ascii.hpp"
 #include "core/http/header.hpp"
+#include "core/json/json_pointer.hpp"
 
 #include <algorithm>
 
 namespace postrider {
-
-namespace {
-
-bool is_json_pointer(std::string_view text) {
-  for (auto at = text.find('~'); at != std::string_view::npos;
-       at = text.find('~', at + 1))
-    if (text.substr(at, 2) != "~0" && text.substr(at, 2) != "~1")
-      return false;
-  return text.starts_with('/');
-}
-
-} // namespace
 
 std::optional<std::string> canonical_ordering_key(std::string_view text) {
   if (text.starts_with('/'))
