@@ -116,6 +116,10 @@ inline std::string_view method_of(const endpoint& to) {
 
 enum class event_kind : std::uint8_t { event, command };
 
+inline std::string_view event_kind_name(event_kind kind) {
+  return kind == event_kind::command ? "command" : "event";
+}
+
 /// The part of an event that goes over the wire.
 struct event_content {
   uuid id;
@@ -133,6 +137,9 @@ struct event_content {
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at =
       {};
   event_kind kind = event_kind::event;
+  int deliveries = 1; ///< made when it was published
+  /// Its deliveries with a higher id are replays.
+  std::int64_t last_delivery = INT64_MAX;
 };
 using event_ptr = std::shared_ptr<const event_content>;
 

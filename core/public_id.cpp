@@ -10,6 +10,7 @@ using words = std::array<std::uint64_t, 2>;
 
 constexpr std::size_t digits = 26; // 130 bits; the top two are zero
 constexpr std::string_view alphabet = "0123456789abcdefghjkmnpqrstvwxyz";
+constexpr std::uint64_t uuid_version_4 = 0x4000;
 
 std::string encode(std::string_view prefix, words value) {
   std::string text(prefix.size() + digits, '\0');
@@ -86,6 +87,12 @@ std::string delivery_public_id(const delivery_ref& ref) {
   return encode_row("dlv_", ref, ref.partition);
 }
 
+uuid delivery_uuid(const delivery_ref& ref) {
+  return uuid_of({static_cast<std::uint64_t>(ref.id) << 16 | uuid_version_4
+                      | ref.partition,
+                  ref.salt});
+}
+
 std::string attempt_public_id(const delivery_ref& ref, int number) {
   return encode_row("att_", ref, static_cast<std::uint16_t>(number));
 }
@@ -127,6 +134,11 @@ std::optional<uuid> parse_portal_link_id(std::string_view text) {
 
 std::optional<delivery_ref> parse_delivery_id(std::string_view text) {
   auto value = decode("dlv_", text);
+  if (const auto id = parse_uuid(text);
+      id && id->bytes[6] == uuid_version_4 >> 8) {
+    value = words_of(*id);
+    (*value)[0] &= ~uuid_version_4;
+  }
   if (!value)
     return std::nullopt;
   delivery_ref ref;

@@ -37,6 +37,9 @@ std::string event_public_id(const uuid& id);
 std::string endpoint_public_id(const uuid& id);
 /// `dlv_` and 26 characters; this is the `webhook-id`.
 std::string delivery_public_id(const delivery_ref& ref);
+/// The same parts, laid out as a version 4 UUID, which every validator accepts.
+/// The salt has the variant bits of its event's UUID.
+uuid delivery_uuid(const delivery_ref& ref);
 /// `att_` and 26 characters: the delivery's id, the attempt's number, the salt.
 std::string attempt_public_id(const delivery_ref& ref, int number);
 

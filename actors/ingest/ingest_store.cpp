@@ -21,9 +21,12 @@ namespace {
 constexpr std::size_t most_bytes = 1 << 20;
 
 /// As the reader would find it.
-event_ptr content_of(new_event&& from, const uuid& id) {
+event_ptr content_of(new_event&& from, const ingest_result& result,
+                     std::int64_t last_delivery) {
   auto out = std::make_shared<event_content>();
-  out->id = id;
+  out->id = result.id;
+  out->deliveries = result.deliveries;
+  out->last_delivery = last_delivery;
   out->type = std::move(from.type);
   out->content_type = from.content_type.empty() ? "application/json"
                                                 : std::move(from.content_type);
@@ -80,13 +83,18 @@ struct ingest_store_state {
   void hand_over(store::ingested got, std::vector<new_event> events,
                  fresh_batch& to) {
     to.made = std::move(got.made);
+    // A replay begins after this commit, so one bound serves the whole batch.
+    std::int64_t last_delivery = 0;
+    for (const auto& one : to.made)
+      last_delivery = std::max(last_delivery, one.row.id);
     std::size_t bytes = 0;
     for (std::size_t i = 0; i < events.size(); ++i) {
       const auto& result = got.results[i];
       bytes += events[i].payload.size();
       if (bytes <= most_bytes && result.deliveries > 0
           && result.what == ingest_result::status::accepted)
-        to.events.push_back(content_of(std::move(events[i]), result.id));
+        to.events.push_back(
+            content_of(std::move(events[i]), result, last_delivery));
     }
   }
 

@@ -53,7 +53,8 @@ event_content event_to_preview(const store::event_row& row,
           .schema_version = row.schema_version,
           .ordering_key = row.ordering_key,
           .occurred_at = row.occurred_at,
-          .kind = row.kind};
+          .kind = row.kind,
+          .deliveries = row.deliveries};
 }
 
 endpoint endpoint_to_preview(const store::endpoint_row& row) {

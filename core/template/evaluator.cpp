@@ -43,7 +43,8 @@ std::optional<evaluator::value> evaluator::in_payload(const field_path& path) {
   return found ? std::optional{value{found->text(), true}} : std::nullopt;
 }
 
-std::optional<evaluator::value> evaluator::look_up(const placeholder& wanted) {
+std::optional<evaluator::value>
+evaluator::look_up(const value_reference& wanted) {
   const auto& source = wanted.value->source;
   if (const auto* read = std::get_if<text_source>(&source)) {
     const auto text = (*read)(in_);
@@ -52,6 +53,8 @@ std::optional<evaluator::value> evaluator::look_up(const placeholder& wanted) {
   if (const auto* read = std::get_if<number_source>(&source))
     return keep(std::to_string((*read)(in_)), true);
   if (const auto* id = std::get_if<id_source>(&source)) {
+    if (id->exists && !id->exists(in_))
+      return std::nullopt;
     if (wanted.written == notation::usual)
       return keep(id->as_text(in_));
     auto text = to_string(id->as_uuid(in_));
@@ -73,6 +76,18 @@ std::optional<evaluator::value> evaluator::look_up(const placeholder& wanted) {
     return in_payload(wanted.path);
   const auto text = find_header(in_.event.headers, wanted.path.front());
   return text ? std::optional{value{*text}} : std::nullopt;
+}
+
+std::optional<evaluator::value>
+evaluator::first_present(const placeholder& wanted) {
+  auto found = look_up(wanted);
+  for (const auto& other : wanted.alternatives)
+    if (!found || found->is_null())
+      found = look_up(other);
+  if (wanted.per_endpoint
+      && (!found || found->is_null() || in_.event.deliveries != 1))
+    return keep(event_and_endpoint_id(in_));
+  return found;
 }
 
 std::string_view evaluator::as_text(value from) {
@@ -102,8 +117,8 @@ evaluator::value evaluator::convert(value from, const conversion& how) {
 std::optional<evaluator::value> evaluator::evaluate(const placeholder& wanted) {
   if (!error_.empty())
     return std::nullopt;
-  auto found = look_up(wanted);
-  if (!found || (found->is_json && found->text == "null")) {
+  auto found = first_present(wanted);
+  if (!found || found->is_null()) {
     if (!wanted.fallback.empty())
       found = value{wanted.fallback, true};
     else if (wanted.optional)

@@ -39,10 +39,13 @@ private:
   struct value {
     std::string_view text;
     bool is_json = false;
+
+    bool is_null() const { return is_json && text == "null"; }
   };
 
   std::optional<value> evaluate(const placeholder& wanted);
-  std::optional<value> look_up(const placeholder& wanted);
+  std::optional<value> first_present(const placeholder& wanted);
+  std::optional<value> look_up(const value_reference& wanted);
   std::optional<value> in_payload(const field_path& path);
   value convert(value from, const conversion& how);
   std::string_view as_text(value from);

@@ -163,7 +163,7 @@ private:
     skip_spaces();
     const auto start = at_;
     const std::string name{read_name()};
-    if (name == "default" || name == "truncate") {
+    if (name == "default" || name == "truncate" || name == "or") {
       skip_spaces();
       take(":");
       skip_spaces();
@@ -172,6 +172,10 @@ private:
         std::ranges::find(modifier_table, name, &named_modifier::name);
     if (name == "optional") {
       out.optional = true;
+    } else if (name == "or") {
+      read_reference(out.alternatives.emplace_back());
+    } else if (name == "per_endpoint") {
+      out.per_endpoint = true;
     } else if (name == "default") {
       out.fallback = read_default();
     } else if (name == "truncate") {
@@ -183,33 +187,32 @@ private:
           {.max_length =
                read_number(1, "expected a length, as in truncate:100")});
     } else if (known == modifier_table.end()) {
-      fail(start, "unknown modifier; use default, optional, truncate, "
+      fail(start, "unknown modifier; use default, optional, or, per_endpoint, "
+                  "truncate, "
                       + listed_names(modifier_table));
     } else if (const auto* step = std::get_if<conversion>(&known->effect)) {
       out.conversions.push_back(*step);
     } else {
-      out.written = std::get<notation>(known->effect);
-      const bool for_id = out.written <= notation::hex;
-      if (for_id && !out.value->is<id_source>())
-        fail(start, name + " is for event_id, delivery_id and endpoint_id");
-      if (!for_id && !out.value->is<time_source>())
+      value_reference& last =
+          out.alternatives.empty() ? out : out.alternatives.back();
+      last.written = std::get<notation>(known->effect);
+      const bool for_id = last.written <= notation::hex;
+      if (for_id && !last.value->is<id_source>())
+        fail(start,
+             name + " is for event_id, delivery_id, replay_id and endpoint_id");
+      if (!for_id && !last.value->is<time_source>())
         fail(start, name + " is for occurred_at, accepted_at and sent_at");
     }
     skip_spaces();
   }
 
-  placeholder read_placeholder() {
-    const auto opening = at_ - 2;
-    skip_spaces();
+  void read_reference(value_reference& out) {
     const auto start = at_;
     const auto values = named_values();
     const auto known =
         std::ranges::find(values, read_name(), &named_value::name);
-    placeholder out;
-    if (known == values.end()) {
-      fail(start, "unknown value; use one of " + listed_names(values));
-      return out;
-    }
+    if (known == values.end())
+      return fail(start, "unknown value; use one of " + listed_names(values));
     out.value = &*known;
     read_steps(out.path);
     out.name = text_.substr(start, at_ - start);
@@ -219,6 +222,13 @@ private:
     } else if (!known->is<payload_source>() && !out.path.empty()) {
       fail(start, std::string{known->name} + " has no fields");
     }
+  }
+
+  placeholder read_placeholder() {
+    const auto opening = at_ - 2;
+    skip_spaces();
+    placeholder out;
+    read_reference(out);
     skip_spaces();
     for (std::size_t count = 0; take("|"); ++count) {
       if (count == max_modifiers)

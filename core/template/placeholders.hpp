@@ -31,11 +31,19 @@ struct conversion {
 /// How an id or a time is written.
 enum class notation : std::uint8_t { usual, uuid, hex, seconds, milliseconds };
 
-struct placeholder {
+struct value_reference {
   std::string name; ///< with its path, for errors
   const named_value* value = nullptr;
   field_path path;
   notation written = notation::usual;
+};
+
+struct placeholder : value_reference {
+  /// Tried in turn while the value is missing or null.
+  std::vector<value_reference> alternatives;
+  /// `event_and_endpoint_id` replaces a value that is missing, or that several
+  /// deliveries would share.
+  bool per_endpoint = false;
   std::string fallback; ///< JSON for a missing or null value; empty: none
   bool optional = false;
   std::vector<conversion> conversions;

@@ -48,6 +48,14 @@ bool names_other_charset(std::string type) {
          && (type + ';').find(";charset=utf8;") == std::string::npos;
 }
 
+/// Receivers deduplicate by `webhook-id`, so only its notation may change.
+bool is_delivery_id_header(const element& field) {
+  const auto* lone = field.text.lone();
+  return same_header_name(field.name, "webhook-id") && lone
+         && lone->name == "delivery_id" && lone->conversions.empty()
+         && !lone->per_endpoint;
+}
+
 class template_reader {
 public:
   explicit template_reader(api::faults& found) : found_{found} {}
@@ -168,6 +176,8 @@ private:
   }
 
   void check_header(const element& given, const std::string& at) {
+    if (is_delivery_id_header(given))
+      return;
     header literal{given.name, given.text.tail};
     for (const auto& part : given.text.parts)
       literal.value += part.first;

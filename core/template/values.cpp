@@ -1,5 +1,6 @@
 #include "core/template/values.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "core/retry/reset.hpp"
 
 #include <array>
@@ -8,18 +9,16 @@ namespace postrider::templates {
 
 namespace {
 
-/// The parts of the public id, laid out as a version 4 UUID, which every
-/// validator accepts. The salt has the variant bits of its event's UUID.
-uuid delivery_uuid(const inputs& in) {
-  const auto ref = in.row.ref();
-  const auto high =
-      static_cast<std::uint64_t>(ref.id) << 16U | 0x4000U | ref.partition;
-  uuid out;
-  for (std::size_t i = 0; i < 8; ++i) {
-    out.bytes[i] = static_cast<std::uint8_t>(high >> (56 - 8 * i));
-    out.bytes[i + 8] = static_cast<std::uint8_t>(ref.salt >> (56 - 8 * i));
-  }
-  return out;
+std::string delivery_as_text(const inputs& in) {
+  return delivery_public_id(in.row.ref());
+}
+
+uuid delivery_as_uuid(const inputs& in) {
+  return delivery_uuid(in.row.ref());
+}
+
+bool is_replayed_delivery(const inputs& in) {
+  return in.row.ref().id > in.event.last_delivery;
 }
 
 template <std::string event_content::*Field>
@@ -31,10 +30,7 @@ constexpr auto value_table = std::to_array<named_value>({
     {"payload", payload_source{}},
     {"headers", header_source{}},
     {"type", &event_text<&event_content::type>},
-    {"kind",
-     +[](const inputs& in) -> std::string_view {
-       return in.event.kind == event_kind::command ? "command" : "event";
-     }},
+    {"kind", +[](const inputs& in) { return event_kind_name(in.event.kind); }},
     {"tenant",
      +[](const inputs& in) -> std::string_view { return in.to.tenant; }},
     {"event_key", +[](const inputs& in) { return in.event_key; }},
@@ -45,10 +41,9 @@ constexpr auto value_table = std::to_array<named_value>({
     {"event_id",
      id_source{[](const inputs& in) { return event_public_id(in.event.id); },
                [](const inputs& in) { return in.event.id; }}},
-    {"delivery_id", id_source{[](const inputs& in) {
-                                return delivery_public_id(in.row.ref());
-                              },
-                              delivery_uuid}},
+    {"delivery_id", id_source{delivery_as_text, delivery_as_uuid}},
+    {"replay_id",
+     id_source{delivery_as_text, delivery_as_uuid, is_replayed_delivery}},
     {"endpoint_id",
      id_source{
          [](const inputs& in) { return endpoint_public_id(in.to.public_id); },
@@ -75,6 +70,11 @@ constexpr auto value_table = std::to_array<named_value>({
 });
 
 } // namespace
+
+std::string event_and_endpoint_id(const inputs& in) {
+  return encode_hex(sha256(to_string(in.event.id) + to_string(in.to.public_id))
+                        .substr(0, 16));
+}
 
 std::span<const named_value> named_values() {
   return value_table;

@@ -28,6 +28,7 @@ using time_source = instant (*)(const inputs&);
 struct id_source {
   std::string (*as_text)(const inputs&);
   uuid (*as_uuid)(const inputs&);
+  bool (*exists)(const inputs&) = nullptr; ///< null: always
 };
 struct payload_source {};
 struct header_source {};
@@ -46,5 +47,8 @@ struct named_value {
 };
 
 std::span<const named_value> named_values();
+
+/// 32 hexadecimal digits that depend only on the event and the endpoint.
+std::string event_and_endpoint_id(const inputs& in);
 
 } // namespace postrider::templates

@@ -55,6 +55,8 @@ event_ptr read_event(const pg::rows& from, int row) {
         std::chrono::microseconds{from.micros(row, 12)}));
   if (from.boolean(row, 13))
     out->kind = event_kind::command;
+  out->deliveries = from.int4(row, 14);
+  out->last_delivery = from.int8(row, 15);
   std::string payload{from.bytes(row, 5)};
   POSTRIDER_IF_FAILS("defect.reprinted", std::erase(payload, ' '));
   out->payload = std::make_shared<const std::string>(std::move(payload));

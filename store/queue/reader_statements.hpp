@@ -237,7 +237,8 @@ inline constexpr pg::statement await_commits{
 inline constexpr pg::statement events{"events", R"(
 select id, type, content_type, headers::text, traceparent, payload,
        erased_at is not null, key, correlation_id, producer, schema_version,
-       ordering_key, occurred_at, kind = 'command'
+       ordering_key, occurred_at, kind = 'command', deliveries,
+       coalesce(last_delivery, 0)
 /*plain*/ from postrider.event
 where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid /*end*/
 /*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */)"};

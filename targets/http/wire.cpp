@@ -111,7 +111,10 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
                              std::span<const header> templated) {
   header_lines out;
   out.reserve(usual_size);
-  const auto id = webhook_id(of);
+  auto id = webhook_id(of);
+  for (const auto& [name, value] : templated)
+    if (same_header_name(name, "webhook-id"))
+      id = value;
   const auto event_id = event_public_id(event.id);
   const std::string_view prefix = options.header_prefix;
   out.add("content-type", event.content_type);
@@ -125,11 +128,15 @@ header_lines attempt_headers(const endpoint& to, const event_content& event,
     add_text(out, prefix, "Event-Key", targets::producer_event_id(event));
   if (!event.correlation_id.empty())
     add_text(out, prefix, "Correlation-Id", event.correlation_id);
+  // SQS has room for ten attributes, and this one would displace another.
+  if ((to.kind == target_kind::rabbitmq || to.kind == target_kind::kafka)
+      && !event.ordering_key.empty())
+    add_text(out, prefix, "Ordering-Key", event.ordering_key);
   if (of.sequence != 0)
     out.add(prefix, "Stream-Sequence", of.sequence);
   for (const auto& [name, value] : templated)
     if (!has_header_prefix(name, prefix) && !is_taken(to.extras.get(), name)
-        && format_allows(to, name))
+        && format_allows(to, name) && !same_header_name(name, "webhook-id"))
       out.add_valid(name, {}, value);
   if (!to.profile.empty())
     add_profile_headers(out, {to, event, of, now});
