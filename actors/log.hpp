@@ -25,6 +25,8 @@ struct log_fields {
   std::chrono::milliseconds duration{-1};
   std::string_view type = {}; ///< of the event
   std::string trace_id = {};
+  std::string event_key = {}; ///< the producer's own id
+  std::string_view kind = {};
 };
 
 /// Reports failed attempts, under a rate limit of its own.

@@ -2,6 +2,7 @@
 
 #include "actors/partition/attempt_spans.hpp"
 #include "core/public_id.hpp"
+#include "targets/format.hpp"
 #include "targets/http/wire.hpp"
 
 #include <string>
@@ -19,8 +20,11 @@ log_fields about(const work& what, const attempt_result* result,
   out.delivery = webhook_id(what.row);
   if (what.to)
     out.endpoint = endpoint_public_id(what.to->public_id);
-  if (what.event)
+  if (what.event) {
     out.type = what.event->type;
+    out.kind = event_kind_name(what.event->kind);
+    out.event_key = targets::producer_event_id(*what.event);
+  }
   out.attempt = what.row.attempts;
   if (result) {
     out.error = to_string(result->error);

@@ -49,6 +49,8 @@ std::string log_line(std::chrono::system_clock::time_point at,
   out.key("component").string(component);
   out.text_if("event", about.event);
   out.text_if("type", about.type);
+  out.text_if("kind", about.kind);
+  out.text_if("event_key", about.event_key);
   out.text_if("delivery", about.delivery);
   out.text_if("endpoint", about.endpoint);
   if (about.attempt >= 0)
