@@ -197,9 +197,13 @@ private:
     } else if (name == "type") {
       at.in = section::leaf;
       at.paths = {{"$type", "$type"}};
+    } else if (name == "kind") {
+      at.in = section::leaf;
+      at.paths = {{"$kind", "$kind"}};
     } else {
-      fail(at.pointer, "is not payload, headers, type or $or; fields of the "
-                       "payload belong inside \"payload\"");
+      fail(at.pointer,
+           "is not payload, headers, type, kind or $or; fields of the "
+           "payload belong inside \"payload\"");
       return false;
     }
     return head == name || descend(at, name.substr(head.size() + 1));
@@ -227,6 +231,10 @@ private:
             && item.text.find('*') != std::string_view::npos)
           return fail(at.pointer, "compares exactly: write [{\"wildcard\": "
                                       + std::string{item.text} + "}]");
+    if (at.paths.front().absolute == "$kind")
+      for (const auto& item : api::elements_of(value))
+        if (item.text != R"("event")" && item.text != R"("command")")
+          return fail(at.pointer, R"(can list only "event" and "command")");
     const auto any = compile_conditions(value, at.pointer, found_);
     comparisons_ += any.comparisons;
     std::string terms;

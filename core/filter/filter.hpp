@@ -17,7 +17,8 @@ inline constexpr int max_comparisons = 256;
 /// All three are empty for `{}`, which matches every event.
 struct compiled {
   std::string pattern; ///< the JSON without white space
-  /// An SQL/JSON path predicate on the payload `$`, `$headers` and `$type`.
+  /// An SQL/JSON path predicate on the payload `$`, `$headers`, `$type` and
+  /// `$kind`.
   std::string predicate;
   /// A JSON object: for each path, the comparisons made per value found there.
   std::string cost;
