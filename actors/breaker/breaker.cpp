@@ -2,6 +2,7 @@
 
 #include "actors/breaker/breaker_state.hpp"
 #include "core/public_id.hpp"
+#include "core/retry/delivery_rules.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -46,8 +47,7 @@ void breaker_state::adopt(const endpoint_ptr& fresh) {
 }
 
 void breaker_state::choose_rules() {
-  policy = effective_policy(to->health_policy, options.policy,
-                            to->custom_health.get());
+  policy = health_policy_for(*to, options.policy);
   if (mode == &mode_of(policy))
     return;
   mode = &mode_of(policy);

@@ -156,7 +156,7 @@ void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {
           answer(*of, problem{409, "order_group_conflict", cause.what()});
         } catch (const store::unsuitable_secret& cause) {
           answer(*of, invalid_field("/signature", "bad_secret", cause.what()));
-        } catch (const store::broker_change& cause) {
+        } catch (const store::operator_only& cause) {
           answer(*of, problem{403, "forbidden", cause.what()});
         } catch (const store::portal_refusal& cause) {
           answer(*of, problem{403, "forbidden", cause.what()});

@@ -13,7 +13,10 @@ constexpr const char* retry_text = R"({"anyOf":[
 {"type":"array","items":{"type":"string"}},
 {"type":"object","properties":{
 "waits":{"type":"array","items":{"type":"string"}},
-"max_attempts":{"type":"integer","minimum":1,"maximum":100},
+"max_attempts":{"anyOf":[{"type":"integer","minimum":1,"maximum":100},
+{"type":"string","enum":["unlimited"]}]},
+"on":{"type":"object",
+"additionalProperties":{"type":"array","items":{"type":"string"}}},
 "jitter":{"type":"string"},"max_age":{"type":"string"}},
 "additionalProperties":false}]})";
 

@@ -1,5 +1,6 @@
 #include "api/endpoints/retry_body.hpp"
 
+#include "api/common/names.hpp"
 #include "core/retry/retry.hpp"
 #include "core/text_encoding.hpp"
 
@@ -10,7 +11,7 @@ namespace {
 constexpr std::size_t longest_part = 32;
 
 const std::vector<std::string> members{"waits", "max_attempts", "jitter",
-                                       "max_age"};
+                                       "max_age", "on"};
 
 /// In the text form, "1h 30m" would be two delays.
 std::string as_one_word(std::string_view duration) {
@@ -55,6 +56,24 @@ void add_option(object_reader& from, const std::string& name,
   into += (into.empty() ? "" : " ") + name + "=" + *text;
 }
 
+/// Adds ` on=429 1m 10m` for `"on": {"429": ["1m", "10m"]}`.
+void add_error_classes(object_reader& from, std::string& into, faults& found) {
+  const auto* classes = from.present("on");
+  if (!classes)
+    return;
+  if (classes->kind != json_kind::object)
+    return from.wrong_type("on", "an object");
+  for (const auto& [name, waits] : members_of(*classes)) {
+    const auto at = pointer_to(from.at("on"), name);
+    if (waits.kind != json_kind::array
+        || name.find_first_of(" ,\t\r\n") != name.npos)
+      found.add(at, "bad_retry",
+                "must be one error class with an array of delays");
+    else
+      into += " on=" + name + ' ' + join_waits(waits, at, found).value_or("");
+  }
+}
+
 /// The text of an object; nothing when it is no policy.
 std::optional<std::string> read_object(const json_value& value,
                                        const std::string& at, faults& found) {
@@ -66,11 +85,15 @@ std::optional<std::string> read_object(const json_value& value,
     text = join_waits(*waits, from.at("waits"), found).value_or("");
   else if (waits && waits->kind != json_kind::null)
     from.wrong_type("waits", "an array of delays");
-  if (const auto attempts = from.whole("max_attempts", 1, 100))
+  if (const auto* limit = from.present("max_attempts");
+      limit && ascii_lower(limit->text) == R"("unlimited")")
+    text += " attempts=unlimited";
+  else if (const auto attempts = from.whole("max_attempts", 1, 100))
     text +=
         (text.empty() ? "attempts=" : " attempts=") + std::to_string(*attempts);
   add_option(from, "jitter", text);
   add_option(from, "max_age", text);
+  add_error_classes(from, text, found);
   if (found.count() != before)
     return {};
   const auto read = read_retry_policy(text);

@@ -107,7 +107,7 @@ health circuit::record_healthy(const health& current,
       return current;
     open(now);
   }
-  const auto next = next_round(current.state, result, now);
+  const auto next = next_round(current.state, policy, result, now);
   if (const auto stored_at = *since_ + policy.min_outage;
       now < stored_at && !auth_outage(policy, now)) {
     schedule(result,
@@ -136,7 +136,7 @@ health circuit::record_held(health current, const health_policy& policy,
     return enter(current, health_state::degraded, health_cause::trial, now);
   }
   count_failure(result, now);
-  schedule(result, next_round(current.state, result, now), now);
+  schedule(result, next_round(current.state, policy, result, now), now);
   current.trial_at = first_.at;
   if (degraded && auth_outage(policy, now))
     return enter(current, health_state::suspended, health_cause::auth_streak,
@@ -253,12 +253,13 @@ bool circuit::extends_round(const health_sign& failure, time_point now) const {
 
 /// Counted from the start of the request, so a timeout is not waited twice.
 circuit::time_point circuit::next_round(health_state state,
+                                        const health_policy& policy,
                                         const health_sign& failure,
                                         time_point now) const {
   const auto interval = std::min<std::chrono::nanoseconds>(
-      (failure.started - *since_) / 4, state == health_state::suspended
-                                           ? max_suspended_interval
-                                           : max_probe_interval);
+      {(failure.started - *since_) / 4, policy.max_backoff,
+       state == health_state::suspended ? max_suspended_interval
+                                        : max_probe_interval});
   const auto jittered =
       std::chrono::duration_cast<std::chrono::nanoseconds>(interval * jitter_);
   return std::max(failure.started + jittered, now + min_probe_interval);

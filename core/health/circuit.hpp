@@ -78,8 +78,8 @@ private:
   void open(time_point now);
   void schedule(const health_sign& failure, time_point next, time_point now);
   bool extends_round(const health_sign& failure, time_point now) const;
-  time_point next_round(health_state state, const health_sign& failure,
-                        time_point now) const;
+  time_point next_round(health_state state, const health_policy& policy,
+                        const health_sign& failure, time_point now) const;
   bool auth_outage(const health_policy& policy, time_point now) const;
   health enter(health current, health_state state, health_cause cause,
                time_point now) const;

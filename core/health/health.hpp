@@ -65,6 +65,8 @@ struct health_policy {
   /// What goes out in the first second after the return to healthy; each
   /// further one twice as much.
   int ramp_start = 10;
+  /// Adaptive: the longest time between two rounds of probes.
+  span max_backoff = std::chrono::hours{1};
 
   friend bool operator==(const health_policy&, const health_policy&) = default;
 };

@@ -33,9 +33,24 @@ refusal_of(const endpoint* to, const delivery& row, const event_content* event,
   return std::nullopt;
 }
 
+health_policy health_policy_for(const endpoint& to,
+                                const health_policy& configured) {
+  auto out =
+      effective_policy(to.health_policy, configured, to.custom_health.get());
+  out.adaptive = has_adaptive_health(to, configured);
+  if (to.retry.unlimited) {
+    out.shed = false;
+    out.max_suspended = std::chrono::years{100};
+    out.max_backoff = to.retry.waits.back();
+  }
+  return out;
+}
+
 bool has_adaptive_health(const endpoint& to, const health_policy& configured) {
-  return effective_policy(to.health_policy, configured, to.custom_health.get())
-      .adaptive;
+  return to.retry.unlimited
+         || effective_policy(to.health_policy, configured,
+                             to.custom_health.get())
+                .adaptive;
 }
 
 settlement_plan plan_attempt(const endpoint& to, const delivery& row,
@@ -52,7 +67,7 @@ settlement_plan plan_attempt(const endpoint& to, const delivery& row,
                               settings.retry_after_max);
   if (!verdict.recoverable || !has_adaptive_health(to, settings.health))
     return plan;
-  if (const auto wait = next_wait(policy, made, random);
+  if (const auto wait = next_wait(policy, made, random, verdict.failure);
       wait && *wait <= left) {
     plan.state = delivery_state::retrying;
     plan.reason = end_reason::none;

@@ -11,6 +11,8 @@ namespace postrider {
 
 /// Attempts in all: the row's own limit, or that of the endpoint's policy.
 inline int attempt_limit(const endpoint& to, const delivery& row) {
+  if (to.retry.unlimited) // those before a reset have used their numbers
+    return to.retry.max_attempts + std::min(row.max_attempts, 0);
   return row.max_attempts > 0 ? row.max_attempts : to.retry.max_attempts;
 }
 
@@ -49,6 +51,11 @@ struct retry_settings {
   const health_policy& health; ///< for endpoints that name no other
   std::chrono::milliseconds retry_after_max;
 };
+
+/// With unlimited attempts, the circuit breaker probes as often as the retry
+/// schedule, and neither sheds deliveries nor disables the endpoint.
+health_policy health_policy_for(const endpoint& to,
+                                const health_policy& configured);
 
 bool has_adaptive_health(const endpoint& to, const health_policy& configured);
 

@@ -50,6 +50,12 @@ classification classify_fault(attempt_error error) {
   case attempt_error::internal:
   case attempt_error::token_failure: // the receiver was never asked
     return {retry, end_reason::none, health_effect::none};
+  case attempt_error::connect_timeout:
+  case attempt_error::write_timeout:
+  case attempt_error::timeout_response:
+    return {.what = retry,
+            .health = health_effect::transient,
+            .failure = {.timed_out = true}};
   default:
     return {retry, end_reason::none, health_effect::transient};
   }
@@ -96,6 +102,8 @@ settlement_plan plan_settlement(const classification& verdict,
     plan.state = delivery_state::succeeded;
     return plan;
   case fail:
+    if (is_retried(verdict, policy))
+      break;
     return fails(verdict.reason);
   case defer:
     plan.state = delivery_state::queued;
@@ -103,7 +111,7 @@ settlement_plan plan_settlement(const classification& verdict,
   case retry:
     break;
   }
-  auto wait = next_wait(policy, made, random);
+  auto wait = next_wait(policy, made, random, verdict.failure);
   if (!wait)
     return fails(end_reason::exhausted);
   plan.extension = std::max(*wait, plan.pause) - *wait;

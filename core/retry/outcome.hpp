@@ -77,7 +77,19 @@ struct classification {
   bool recoverable = false;
   /// How long the receiver asks not to be sent anything; not capped yet.
   std::chrono::milliseconds retry_after{0};
+  /// With `fail`: the receiver or a setting of the endpoint asks for it, so
+  /// that not even unlimited attempts retry it.
+  bool deliberate = false;
+  attempt_failure failure = {};
 };
+
+/// Whether the policy retries such a failure, while attempts and time remain.
+inline bool is_retried(const classification& verdict,
+                       const retry_policy& policy) {
+  return verdict.what == classification::action::retry
+         || (verdict.what == classification::action::fail && policy.unlimited
+             && !verdict.deliberate);
+}
 
 /// Classifies an attempt that got no response, for any kind of target.
 classification classify_fault(attempt_error error);

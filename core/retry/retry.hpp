@@ -1,6 +1,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -8,6 +9,21 @@
 #include <vector>
 
 namespace postrider {
+
+/// What `attempts=unlimited` stands for, since attempt numbers have 15 bits.
+/// `next_wait` stretches the schedule so that `max_age` comes first.
+inline constexpr int unlimited_attempts = 32'000;
+
+/// How an attempt failed, as far as a retry schedule can depend on it.
+struct attempt_failure {
+  int status = 0; ///< 0: there was no HTTP response
+  bool timed_out = false;
+};
+
+/// Waits by error class: a status, `3xx`, `4xx`, `5xx`, `timeout`, or `network`
+/// for any failure without a status.
+using class_waits =
+    std::map<std::string, std::vector<std::chrono::milliseconds>>;
 
 /// When a delivery is tried again: one contract for every target (G8).
 struct retry_policy {
@@ -21,6 +37,10 @@ struct retry_policy {
   double jitter_high = 1.0;
   /// A delivery older than this is given up as expired.
   std::chrono::milliseconds max_age{0};
+  /// The most specific class of a failure replaces `waits`.
+  class_waits by_class = {};
+  /// Every failure is retried until `max_age`.
+  bool unlimited = false;
 
   friend bool operator==(const retry_policy&, const retry_policy&) = default;
 };
@@ -34,7 +54,8 @@ std::vector<std::string_view> retry_policy_names();
 
 /// Why a text is no retry policy.
 struct retry_fault {
-  std::string field; ///< `waits`, `attempts`, `jitter`, `max_age`; or none
+  std::string
+      field; ///< `waits`, `attempts`, `jitter`, `max_age`, `on`; or none
   std::string what;  ///< what is wrong and what would be right
 };
 
@@ -43,9 +64,10 @@ struct retry_fault {
 /// override those of a named policy:
 ///
 /// - `attempts=7`: 1 to 100 in all, one more than waits without it. The last
-///   wait repeats for those above.
+///   wait repeats for those above. `attempts=unlimited`: until `max_age`.
 /// - `jitter=20%`: each wait times 0.8 to 1.2; `jitter=50-150%`: 0.5 to 1.5.
 /// - `max_age=24h`: 1 s to 365 d; without it 96 h, or twice the waits' sum.
+/// - `on=429`: the waits that follow are for this error class; once per class.
 ///
 /// A policy that could not make its last attempt within its `max_age`, at its
 /// slowest, is refused.
@@ -76,7 +98,8 @@ parse_duration(std::string_view text, std::chrono::milliseconds longest);
 
 /// The wait after the `made`-th attempt failed (1 = the first), jittered by
 /// `random` in [0, 1). Nothing when no attempt is left.
-std::optional<std::chrono::milliseconds> next_wait(const retry_policy& policy,
-                                                   int made, double random);
+std::optional<std::chrono::milliseconds>
+next_wait(const retry_policy& policy, int made, double random,
+          attempt_failure failure = {});
 
 } // namespace postrider

@@ -17,6 +17,7 @@ using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
 constexpr std::size_t most_waits = 50;
+constexpr std::size_t most_error_classes = 10;
 constexpr int most_attempts = 100;
 constexpr int highest_factor = 200; // in percent
 constexpr milliseconds least_max_age = 96h;
@@ -30,6 +31,8 @@ struct parts {
   std::optional<int> attempts;
   std::optional<std::pair<int, int>> factors;
   std::optional<milliseconds> max_age;
+  class_waits by_class;
+  std::string last_class; ///< takes the waits that follow; empty: none
 };
 
 using result = std::optional<retry_fault>;
@@ -100,13 +103,14 @@ std::string age_above(milliseconds span) {
 }
 
 result read_attempts(std::string_view text, parts& into) {
-  into.attempts = whole(text, 1, most_attempts);
+  into.attempts = folded_word(text) == "unlimited"
+                      ? unlimited_attempts
+                      : whole(text, 1, most_attempts);
   if (into.attempts)
     return std::nullopt;
-  return fault(
-      "attempts",
-      quoted(text)
-          + " is not a valid number of attempts: 1 to 100, such as attempts=7");
+  return fault("attempts", quoted(text)
+                               + " is not a valid number of attempts: 1 to "
+                                 "100, such as attempts=7, or unlimited");
 }
 
 result read_jitter(std::string_view text, parts& into) {
@@ -145,12 +149,30 @@ result read_max_age(std::string_view text, parts& into) {
           + " is not a valid maximum age: 1s to 365d, such as max_age=24h");
 }
 
+result read_error_class(std::string_view text, parts& into) {
+  const auto name = folded_word(text);
+  if (!(name.size() == 3 && whole(name, 300, 599)) && name != "3xx"
+      && name != "4xx" && name != "5xx" && name != "timeout"
+      && name != "network")
+    return fault("on", quoted(text)
+                           + " is not an error class: use a status from 300 to "
+                             "599, 3xx, 4xx, 5xx, timeout or network");
+  if (!into.by_class.try_emplace(name).second)
+    return fault("on", "`on=" + name + "` is given twice");
+  if (into.by_class.size() > most_error_classes)
+    return fault("on", "at most 10 error classes are allowed");
+  into.last_class = name;
+  return std::nullopt;
+}
+
 result read_option(std::string_view name, std::string_view text, parts& into) {
   const auto once = [&](bool given, auto read) -> result {
     if (given)
       return fault(name, "`" + std::string{name} + "=` is given twice");
     return read(text, into);
   };
+  if (name == "on")
+    return read_error_class(text, into);
   if (name == "attempts")
     return once(into.attempts.has_value(), read_attempts);
   if (name == "jitter")
@@ -159,7 +181,7 @@ result read_option(std::string_view name, std::string_view text, parts& into) {
     return once(into.max_age.has_value(), read_max_age);
   return fault("", quoted(name)
                        + " is not a retry policy option: use attempts=7, "
-                         "jitter=20% or max_age=24h");
+                         "jitter=20%, max_age=24h or on=429");
 }
 
 std::string policy_names() {
@@ -171,10 +193,13 @@ std::string policy_names() {
 
 result read_wait(std::string_view text, parts& into) {
   const auto* named = find_retry_policy(folded_word(text));
-  if (into.named || (named && !into.waits.empty()))
-    return fault("waits",
-                 "a named policy can only be combined with attempts=, "
-                 "jitter= and max_age=, not with delays or another name");
+  const bool for_class = !into.last_class.empty();
+  if (for_class ? named != nullptr
+                : into.named || (named && !into.waits.empty()))
+    return fault(
+        "waits",
+        "a named policy can only be combined with attempts=, "
+        "jitter=, max_age= and a later on=, not with delays or another name");
   if (named) {
     into.named = named;
     into.waits = named->waits;
@@ -189,11 +214,12 @@ result read_wait(std::string_view text, parts& into) {
     return fault("waits", quoted(text)
                               + " is not a valid delay: 1ms to 30d, such as "
                                 "30s, 5m or 1h30m, separated by spaces");
-  if (into.waits.size() == most_waits)
+  auto& waits = for_class ? into.by_class[into.last_class] : into.waits;
+  if (waits.size() == most_waits)
     return fault(
         "waits",
         "at most 50 delays are allowed: the last one repeats up to attempts=");
-  into.waits.push_back(*wait);
+  waits.push_back(*wait);
   return std::nullopt;
 }
 
@@ -207,6 +233,12 @@ result read_parts(std::string_view text, parts& into) {
     if (wrong)
       return wrong;
   }
+  for (const auto& [name, waits] : into.by_class)
+    if (waits.empty())
+      return fault(
+          "on",
+          "`on=" + name
+              + "` must be followed by its delays, as in 5s 30s on=429 1m 10m");
   return std::nullopt;
 }
 
@@ -219,6 +251,8 @@ retry_policy assemble(parts from) {
                         : retry_policy{std::move(from.waits), attempts, 1.0,
                                        1.0, std::max(least_max_age, 2 * sum)};
   out.max_attempts = from.attempts.value_or(out.max_attempts);
+  out.unlimited = out.max_attempts == unlimited_attempts;
+  out.by_class = std::move(from.by_class);
   if (from.factors) {
     out.jitter_low = from.factors->first / 100.0;
     out.jitter_high = from.factors->second / 100.0;
@@ -252,12 +286,20 @@ std::string expanded_text(const retry_policy& policy) {
   std::string out;
   for (const auto wait : policy.waits)
     out += in_one_unit(wait) + ' ';
-  out += "attempts=" + std::to_string(policy.max_attempts);
+  out +=
+      "attempts="
+      + (policy.unlimited ? "unlimited" : std::to_string(policy.max_attempts));
   const auto low = std::lround(policy.jitter_low * 100);
   const auto high = std::lround(policy.jitter_high * 100);
   if (low != 100 || high != 100)
     out += " jitter=" + std::to_string(low) + '-' + std::to_string(high) + '%';
-  return out + " max_age=" + in_one_unit(policy.max_age);
+  out += " max_age=" + in_one_unit(policy.max_age);
+  for (const auto& [name, waits] : policy.by_class) {
+    out += " on=" + name;
+    for (const auto wait : waits)
+      out += ' ' + in_one_unit(wait);
+  }
+  return out;
 }
 
 /// Keeps a duration's unit if it is already canonical.
@@ -287,7 +329,7 @@ read_retry_policy(std::string_view text) {
     return fault("waits", "no delays specified: list them, such as 5s 30s 5m, "
                           "or use attempts=1 to disable retries");
   auto policy = assemble(std::move(given));
-  if (postrider::slowest(policy) > policy.max_age)
+  if (!policy.unlimited && postrider::slowest(policy) > policy.max_age)
     return too_slow(policy);
   return policy;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/destination.hpp"
+#include "core/retry/retry.hpp"
 #include "store/catalog/access/audit.hpp"
 #include "store/error.hpp"
 
@@ -22,20 +23,26 @@ inline void refuse_foreign(const author& by, const std::string& tenant) {
     throw foreign_change{};
 }
 
-/// A tenant's API key was about to create or change a broker endpoint.
-class broker_change : public error {
+/// A tenant's API key was about to do what only an operator may.
+class operator_only : public error {
 public:
-  broker_change()
-      : error{kind::conflict,
-              "only an operator's API key can create or change a broker "
-              "endpoint (guard.broker_endpoints)",
+  explicit operator_only(const std::string& action)
+      : error{kind::conflict, "only an operator's API key can " + action,
               error_class::other, remedy::refuse, "42501"} {}
 };
 
 /// Throws it when `by` may not change an endpoint with this URL.
 inline void refuse_broker_change(const author& by, std::string_view url) {
   if (!by.may_change_brokers && kind_of_url(url) != target_kind::http)
-    throw broker_change{};
+    throw operator_only{
+        "create or change a broker endpoint (guard.broker_endpoints)"};
+}
+
+/// Throws it when `by` may not choose this retry policy.
+inline void refuse_unlimited_retry(const author& by, std::string_view retry) {
+  if (by.tenant && parse_retry_policy(retry).value_or(retry_policy{}).unlimited)
+    throw operator_only{"choose attempts=unlimited, or a profile that has it, "
+                        "since that can hold up retention"};
 }
 
 } // namespace postrider::store

@@ -67,6 +67,11 @@ public:
     auto verdict =
         classify_at(result, attempt.now, retryable ? &*retryable : nullptr);
     verdict.payload_suspect = result.status == 500;
+    verdict.failure.status = result.status.value_or(0);
+    verdict.deliberate =
+        verdict.reason == end_reason::aborted
+        || (retryable && result.status >= 300 && result.status <= 599
+            && !retryable->has(verdict.failure.status));
     if (verdict.reason == end_reason::rejected
         || verdict.reason == end_reason::redirected)
       verdict.recoverable = retries_rejection(*result.status, attempt.to,

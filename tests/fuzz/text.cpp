@@ -33,7 +33,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
   if (const auto pause = parse_retry_after(text, now))
     always(*pause >= 0s, "no pause ends before it begins");
   if (const auto policy = parse_retry_policy(text)) {
-    always(policy->max_attempts >= 1 && policy->max_attempts <= 100,
+    always(policy->max_attempts >= 1
+               && (policy->max_attempts <= 100 || policy->unlimited),
            "attempts in bounds");
     always(parse_retry_policy(canonical_retry_text(text)) == policy,
            "the canonical text is the same policy");

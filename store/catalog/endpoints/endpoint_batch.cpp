@@ -71,6 +71,7 @@ void note_created(transaction& work, const author& by,
   std::vector<audit_change> changes;
   for (const auto& row : rows) {
     refuse_broker_change(by, row.url);
+    refuse_unlimited_retry(by, row.retry);
     changes.push_back({endpoint_public_id(row.id), row.tenant,
                        difference_of(std::nullopt, std::optional{row})});
   }
