@@ -1,6 +1,7 @@
 #include "core/destination.hpp"
 
 #include "core/ascii.hpp"
+#include "core/http/percent_encoding.hpp"
 
 #include <algorithm>
 #include <array>
@@ -110,6 +111,21 @@ std::string origin_of(std::string_view text) {
     return std::string{text.substr(0, text.find('/', text.find("//") + 2))};
   const auto& server = where->servers.front();
   return (server.tls ? "https://" : "http://") + server.authority();
+}
+
+std::optional<amqp_path> parse_amqp_path(const url& broker) {
+  const auto path = std::string_view{broker.target}.substr(1);
+  if (path.empty() || path == "/")
+    return amqp_path{"/", {}};
+  const auto slash = path.find('/');
+  const auto rest = slash == std::string_view::npos ? std::string_view{}
+                                                    : path.substr(slash + 1);
+  auto vhost = percent_decode(path.substr(0, slash));
+  auto exchange = percent_decode(rest);
+  if (slash == 0 || rest.find('/') != std::string_view::npos || !vhost
+      || !exchange || vhost->size() > 255 || exchange->size() > 255)
+    return std::nullopt;
+  return amqp_path{*std::move(vhost), *std::move(exchange)};
 }
 
 std::string member_or(const target_members& members, std::string_view name,

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -41,6 +42,14 @@ std::string origin_of(std::string_view text);
 
 /// Whether both are HTTP URLs with the same scheme, host and port.
 bool same_origin(std::string_view first, std::string_view second);
+
+/// The path of an AMQP URL: `/VHOST`, or `/VHOST/EXCHANGE` as Symfony has it.
+struct amqp_path {
+  std::string vhost;
+  std::string exchange; ///< empty: none
+};
+/// Nothing if it has more parts, or one exceeds 255 bytes.
+std::optional<amqp_path> parse_amqp_path(const url& broker);
 
 /// The endpoint field `target`: settings of one protocol, all text.
 using target_members = std::map<std::string, std::string, std::less<>>;

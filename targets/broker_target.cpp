@@ -21,7 +21,7 @@ message broker_target::encode(const attempt_context& attempt,
   return out;
 }
 
-classification broker_target::classify(const attempt_context& /*attempt*/,
+classification broker_target::classify(const attempt_context& attempt,
                                        const attempt_result& result) const {
   using enum classification::action;
   if (result.confirmed)
@@ -31,6 +31,9 @@ classification broker_target::classify(const attempt_context& /*attempt*/,
   // Unlike a tenant's internal URL, this is fixed by adding to `guard.brokers`.
   if (result.error == attempt_error::address_blocked)
     return {retry, end_reason::none, health_effect::transient};
+  if (result.error == attempt_error::broker_unroutable && attempt.to.broker
+      && member_or(attempt.to.broker->target, "unroutable") == "fail")
+    return {.what = fail, .reason = end_reason::rejected, .deliberate = true};
   // Messages with other routing keys may well have a queue.
   if (result.error == attempt_error::broker_unroutable)
     return {retry, end_reason::none, health_effect::none};

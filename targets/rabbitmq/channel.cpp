@@ -41,7 +41,13 @@ void channel::advance(steady::time_point now) {
 
 void channel::handle(const broker_frame& frame) {
   using enum broker_frame::kind;
-  if (frame.what == channel_opened && state_ == state::opening) {
+  if (frame.what == channel_opened && state_ == state::opening
+      && !waiting_.empty()
+      && waiting_.back().job.to->broker->target.contains("exchange_type")) {
+    // Awaits the answer, or a refusal would be blamed on the first message.
+    out_.declare_exchange(number_, *waiting_.back().job.to->broker);
+  } else if ((frame.what == channel_opened || frame.what == exchange_declared)
+             && state_ == state::opening) {
     out_.select_confirms(number_);
     last_tag_ = 0;
     state_ = state::open;

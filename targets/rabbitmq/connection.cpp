@@ -1,6 +1,5 @@
 #include "targets/rabbitmq/connection.hpp"
 
-#include "core/http/percent_encoding.hpp"
 #include "targets/broker_target.hpp"
 #include "targets/rabbitmq/librabbitmq.hpp"
 
@@ -23,13 +22,8 @@ Number lower_limit(Number offered, Number ours) {
 } // namespace
 
 std::optional<std::string> vhost_of(const url& broker) {
-  const auto path = std::string_view{broker.target}.substr(1);
-  if (path.empty() || path == "/")
-    return "/";
-  auto name = percent_decode(path);
-  if (path.find('/') != std::string_view::npos || (name && name->size() > 255))
-    return std::nullopt;
-  return name;
+  const auto path = parse_amqp_path(broker);
+  return path ? std::optional{path->vhost} : std::nullopt;
 }
 
 void connection::start(net::http_client& loop, const attempt_job& first) {

@@ -24,6 +24,8 @@ std::optional<broker_frame> read_method(field_cursor& in) {
     return broker_frame{channel_opened};
   case AMQP_CHANNEL_CLOSE_OK_METHOD:
     return broker_frame{channel_closed};
+  case AMQP_EXCHANGE_DECLARE_OK_METHOD:
+    return broker_frame{exchange_declared};
   case AMQP_CONNECTION_TUNE_METHOD:
     out.what = tune;
     out.channel_max = in.number<std::uint16_t>();

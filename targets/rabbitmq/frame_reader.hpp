@@ -24,6 +24,7 @@ struct broker_frame {
     channel_opened,
     channel_close,
     channel_closed,
+    exchange_declared,
     ack,
     nack,
     returned, ///< the properties of a message that no queue took

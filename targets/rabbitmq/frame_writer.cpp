@@ -93,6 +93,15 @@ bool describe(const attempt_job& job, amqp_basic_properties_t& out,
 
 } // namespace
 
+std::string exchange_of(const broker_settings& settings) {
+  if (const auto named = settings.target.find("exchange");
+      named != settings.target.end())
+    return named->second;
+  return parse_amqp_path(settings.servers.front())
+      .value_or(amqp_path{})
+      .exchange;
+}
+
 void frame_writer::frame(std::uint8_t type, std::uint16_t channel,
                          std::string_view head, std::string_view rest) {
   std::string start;
@@ -167,6 +176,17 @@ void frame_writer::open_channel(std::uint16_t channel) {
   method(channel, AMQP_CHANNEL_OPEN_METHOD, &fields);
 }
 
+void frame_writer::declare_exchange(std::uint16_t channel,
+                                    const broker_settings& settings) {
+  const auto name = exchange_of(settings);
+  const auto type = member_or(settings.target, "exchange_type");
+  amqp_exchange_declare_t fields{};
+  fields.exchange = bytes_of(name);
+  fields.type = bytes_of(type);
+  fields.durable = 1;
+  method(channel, AMQP_EXCHANGE_DECLARE_METHOD, &fields);
+}
+
 void frame_writer::select_confirms(std::uint16_t channel) {
   amqp_confirm_select_t fields{.nowait = 1};
   method(channel, AMQP_CONFIRM_SELECT_METHOD, &fields);
@@ -199,11 +219,12 @@ std::optional<std::string> frame_writer::publish(std::uint16_t channel,
     return std::nullopt;
   content.append(scratch().data(), static_cast<std::size_t>(size));
 
-  const auto exchange = member_or(job.to->broker->target, "exchange");
+  const auto exchange = exchange_of(*job.to->broker);
+  const bool drops = member_or(job.to->broker->target, "unroutable") == "drop";
   amqp_basic_publish_t fields{.ticket = 0,
                               .exchange = bytes_of(exchange),
                               .routing_key = bytes_of(job.route),
-                              .mandatory = 1,
+                              .mandatory = drops ? 0 : 1,
                               .immediate = 0};
   method(channel, AMQP_BASIC_PUBLISH_METHOD, &fields);
   frame(AMQP_FRAME_HEADER, channel, content);

@@ -12,6 +12,9 @@
 
 namespace postrider::targets::rabbitmq {
 
+/// `target.exchange`, or else the one in the URL.
+std::string exchange_of(const broker_settings& settings);
+
 /// Encodes what a publisher sends, with librabbitmq's codec. The library's own
 /// I/O blocks, so it is not used.
 class frame_writer {
@@ -28,11 +31,14 @@ public:
   void close_ok();
 
   void open_channel(std::uint16_t channel);
+  /// Durable, and of the type `target.exchange_type`.
+  void declare_exchange(std::uint16_t channel, const broker_settings& settings);
   void select_confirms(std::uint16_t channel);
   void close_channel(std::uint16_t channel);
   void close_channel_ok(std::uint16_t channel);
 
-  /// Persistent and mandatory. Returns the message id, or nothing, having
+  /// Persistent, and mandatory unless unroutable messages are dropped.
+  /// Returns the message id, or nothing, having
   /// written nothing, if the routing key or the headers are too long for AMQP.
   std::optional<std::string> publish(std::uint16_t channel,
                                      const attempt_job& job);

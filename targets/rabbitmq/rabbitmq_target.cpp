@@ -148,6 +148,30 @@ std::string_view type_as_written(const event_content& event) {
                                                                 : event.type;
 }
 
+std::optional<settings_error>
+check_amqp_choices(const broker_settings& settings) {
+  const auto& target = settings.target;
+  const auto id = member_or(target, "message_id", "delivery");
+  if (id != "delivery" && id != "event_key")
+    return settings_error{"/target/message_id",
+                          "must be delivery or event_key"};
+  const auto unroutable = member_or(target, "unroutable", "retry");
+  if (unroutable != "retry" && unroutable != "fail" && unroutable != "drop")
+    return settings_error{"/target/unroutable", "must be retry, fail or drop"};
+  if (!target.contains("exchange_type"))
+    return std::nullopt;
+  // An unknown type would close the connection, which other endpoints share.
+  const auto type = member_or(target, "exchange_type");
+  if (type != "topic" && type != "direct" && type != "fanout"
+      && type != "headers")
+    return settings_error{"/target/exchange_type",
+                          "must be topic, direct, fanout or headers"};
+  if (rabbitmq::exchange_of(settings).empty())
+    return settings_error{"/target/exchange_type",
+                          "cannot be set for the default exchange"};
+  return std::nullopt;
+}
+
 class amqp_target final : public broker_target {
 public:
   std::optional<settings_error>
@@ -155,12 +179,14 @@ public:
     const auto& target = settings.target;
     const auto& server = settings.servers.front();
     if (!rabbitmq::vhost_of(server))
-      return settings_error{"/url", "the path must be one virtual host of up "
-                                    "to 255 bytes; write / in it as %2F"};
+      return settings_error{"/url",
+                            "the path must be /VHOST or /VHOST/EXCHANGE, each "
+                            "of up to 255 bytes; write / in them as %2F"};
     if (auto error =
-            unknown_setting(target, {"exchange", "routing_key", "message_id"}))
+            unknown_setting(target, {"exchange", "routing_key", "message_id",
+                                     "exchange_type", "unroutable"}))
       return error;
-    if (!target.contains("exchange"))
+    if (!target.contains("exchange") && rabbitmq::exchange_of(settings).empty())
       return settings_error{"/target",
                             "must name the `exchange`, such as app.events; an "
                             "empty name is the default exchange"};
@@ -171,10 +197,8 @@ public:
       return settings_error{"/target/routing_key",
                             "can contain only the placeholders {type} and "
                             "{tenant}"};
-    const auto id = member_or(target, "message_id", "delivery");
-    if (id != "delivery" && id != "event_key")
-      return settings_error{"/target/message_id",
-                            "must be delivery or event_key"};
+    if (auto error = check_amqp_choices(settings))
+      return error;
     const auto auth = member_or(settings.auth, "type");
     if (auth != "basic" && !(auth.empty() && server.tls))
       return settings_error{"/auth", "must be of type basic, with the user "
