@@ -98,7 +98,8 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
       structs.types...);
   row({.name = "filter",
        .option = "--filter",
-       .help = "EventBridge event pattern over payload, headers and type that "
+       .help = "EventBridge event pattern over payload, headers, type and kind "
+               "that "
                "an event must match",
        .kind = text_kind::filter,
        .null_if = "every event of the endpoint's types is delivered"},
@@ -149,7 +150,7 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .help = "Request body: the payload itself, or an envelope around it",
        .kind = text_kind::choice,
        .choices = {"raw", "envelope", "standard", "cloudevents",
-                   "cloudevents-binary"}},
+                   "cloudevents-binary", "envelope-typed"}},
       structs.format...);
   row({.name = "batch",
        .option = "--batch",

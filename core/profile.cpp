@@ -31,6 +31,8 @@ struct built_in_profile {
   std::optional<int> max_in_flight = {};
   /// Applies by the profile's name, besides the endpoint's own template.
   std::string_view header_template = "{}";
+  std::string_view request_template = {};
+  std::string_view unroutable = {}; ///< for RabbitMQ
 };
 
 constexpr auto profile_table = std::to_array<built_in_profile>({
@@ -91,6 +93,68 @@ constexpr auto profile_table = std::to_array<built_in_profile>({
      .timeout = 30s,
      .ordering = "none",
      .signature = "v1 svix"},
+    {.name = "shopware",
+     .retry = "shop",
+     .retry_statuses = "404,408,429,500-599",
+     .health_policy = "shop",
+     .timeout = 20s,
+     .connect_timeout = 10s,
+     .signature = "shop",
+     .request_template = R"({
+       "headers": {
+         "X-Shopware-Event-Id":
+           "${event_key | or:payload.source.eventId | per_endpoint}",
+         "X-Shopware-Sequence": "${sequence}",
+         "X-Shopware-Attempt": "${attempt}"},
+       "set": {
+         "source.eventId":
+           "${event_key | or:payload.source.eventId | per_endpoint}",
+         "source.sequence": "${sequence}",
+         "timestamp": "${timestamp}"}})"},
+    {.name = "railhook",
+     .numbers_strict_streams = true,
+     .retry = "railhook-out",
+     .retry_statuses = "408,429,500-599",
+     .timeout = 30s,
+     .ordering = "none",
+     .signature = "v1 header=X-Signature stamp=ms",
+     .max_in_flight = 5,
+     .request_template = R"({"headers": {
+       "webhook-id": "${delivery_id | uuid}",
+       "X-Timestamp": "${timestamp_ms}",
+       "X-Event-Id": "${event_id | uuid}",
+       "X-Delivery-Id": "${delivery_id | uuid}",
+       "X-Sequence-Number": "${stream_sequence}",
+       "Idempotency-Key":
+         "${replay_id | uuid | or:event_key | or:event_id | uuid}-${endpoint_id | uuid}"}})"},
+    {.name = "railhook-forward",
+     .retry = "railhook-in",
+     .retry_statuses = "408,429,500-599",
+     .timeout = 30s,
+     .ordering = "none",
+     .max_in_flight = 5,
+     .request_template = R"({"headers": {
+       "X-Incoming-Event-Id": "${event_id | uuid}",
+       "X-Incoming-Request-Id": "${correlation_id | optional}",
+       "X-Forward-Attempt": "${attempt_number}",
+       "Idempotency-Key":
+         "${replay_id | uuid | or:event_id | uuid}-${endpoint_id | uuid}"}})"},
+    {.name = "outbox-relay",
+     .retry = "1s 2s 5s attempts=unlimited max_age=365d",
+     .retry_statuses = "300-599",
+     .timeout = 5s,
+     .ordering = "strict",
+     .gap_timeout = 0ms,
+     .format = "envelope-typed",
+     .unroutable = "fail"},
+    {.name = "gember",
+     .retry = "1s attempts=6",
+     .retry_statuses = "300-599",
+     .ordering = "none",
+     .request_template = R"({"headers": {
+       "X-Message-Id": "${event_key | or:event_id | uuid}",
+       "X-Message-Type": "${kind}",
+       "X-Message-Name": "${headers.X-Message-Name | or:type}"}})"},
 });
 
 const built_in_profile* find_built_in_profile(std::string_view name) {
@@ -111,6 +175,9 @@ endpoint_fields fields_of_profile(const built_in_profile& row) {
   out.format = row.format;
   out.signature = row.signature;
   out.max_in_flight = row.max_in_flight;
+  if (api::faults none; !row.request_template.empty())
+    out.request_template = templates::check(
+        {api::json_kind::object, row.request_template}, "", none);
   return out;
 }
 
@@ -237,6 +304,11 @@ bool has_profile_template(const endpoint_values& current,
                           std::string_view profile_fields) {
   return was_supplied(profile_fields,
                       template_digest(current.request_template));
+}
+
+std::string_view unroutable_under(std::string_view profile) {
+  const auto* row = find_built_in_profile(profile);
+  return row ? row->unroutable : std::string_view{};
 }
 
 void number_if_ordered(endpoint_fields& fields, std::string_view profile) {

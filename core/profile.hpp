@@ -45,7 +45,11 @@ void switch_profile(endpoint_fields& change, const endpoint_fields& preset,
 bool has_profile_template(const endpoint_values& current,
                           std::string_view profile_fields);
 
-/// Under `railhook-out`, `stream_sequence` follows `ordering` unless it is set.
+/// The `target.unroutable` that a RabbitMQ endpoint gets; may be empty.
+std::string_view unroutable_under(std::string_view profile);
+
+/// If the profile numbers strict streams, as Railhook does, `stream_sequence`
+/// follows `ordering` unless it is set.
 void number_if_ordered(endpoint_fields& fields, std::string_view profile);
 
 } // namespace postrider

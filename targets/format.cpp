@@ -57,12 +57,30 @@ void write_payload(json_writer& out, const std::string& name,
   out.key(name + "_base64").string(encode_base64(*event.payload));
 }
 
-void write_envelope(json_writer& out, const event_content& event) {
-  out.key("event_id").string(own_or_public_id(event));
+bool is_envelope_format(const endpoint& to) {
+  return to.format.starts_with("envelope");
+}
+
+/// Whether every JSON parser would read it as a number and print it the same.
+bool is_plain_integer(std::string_view text) {
+  return !text.empty() && text.size() <= 15
+         && text.find_first_not_of("0123456789") == std::string_view::npos
+         && (text.size() == 1 || text.front() != '0');
+}
+
+void write_envelope(json_writer& out, const endpoint& to,
+                    const event_content& event) {
+  const bool typed = to.format == "envelope-typed";
+  out.key("event_id")
+      .string(typed && event.key.empty() ? to_string(event.id)
+                                         : own_or_public_id(event));
   out.key("event_name").string(event.type);
   out.key("occurred_at").string(occurrence_time(event));
   out.text_if("producer", event.producer);
-  out.text_if("schema_version", event.schema_version);
+  if (typed && is_plain_integer(event.schema_version))
+    out.key("schema_version").raw(event.schema_version);
+  else
+    out.text_if("schema_version", event.schema_version);
   out.text_if("correlation_id", event.correlation_id);
   write_payload(out, "payload", event);
 }
@@ -162,8 +180,8 @@ void write_item(json_writer& out, const endpoint& to, const delivery& row,
   out.text_if("traceparent", event.traceparent);
   if (const auto headers = headers_object(to, event); !headers.empty())
     out.key("headers").raw(headers);
-  if (to.format == "envelope")
-    return write_envelope(out, event);
+  if (is_envelope_format(to))
+    return write_envelope(out, to, event);
   out.key("event_id").string(event_public_id(event.id));
   out.text_if("event_key", producer_event_id(event));
   out.text_if("correlation_id", event.correlation_id);
@@ -199,8 +217,8 @@ event_content in_format(const endpoint& to, const event_content& event) {
   json_writer body;
   body.begin_object();
   out.content_type = "application/json";
-  if (to.format == "envelope") {
-    write_envelope(body, event);
+  if (is_envelope_format(to)) {
+    write_envelope(body, to, event);
   } else if (to.format == "standard") {
     write_standard(body, event);
   } else {

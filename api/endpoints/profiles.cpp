@@ -4,6 +4,7 @@
 #include "config/nearest.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
+#include "store/pg/member_json.hpp"
 
 #include <fmt/format.h>
 
@@ -22,6 +23,18 @@ const endpoint_fields& profile_named(const std::string& name,
   if (!name.empty())
     found.add("/profile", "unknown_value", unknown_profile(name, policies));
   return empty;
+}
+
+/// Unlike a profile's fields, this setting applies to one protocol only.
+void fill_unroutable(endpoint_fields& change, const endpoint_values& current) {
+  const auto choice =
+      unroutable_under(change.profile.value_or(current.profile));
+  if (choice.empty()
+      || kind_of_url(change.url.value_or(current.url)) != target_kind::rabbitmq)
+    return;
+  auto target = store::parse_members(change.target.value_or(current.target));
+  if (target.emplace("unroutable", choice).second)
+    change.target = store::format_members(target);
 }
 
 } // namespace
@@ -53,6 +66,7 @@ void apply_profile_or_default(endpoint_fields& fields,
   if (body && !is_legacy_profile(*fields.profile))
     for_each_endpoint_field(reset_if_null, fields, preset, endpoint_values{});
   apply_profile(fields, preset);
+  fill_unroutable(fields, {});
   if (fields.headers && fields.headers->size() > most_headers)
     found.add("/headers", "too_many",
               "must contain at most 50 headers, including the profile's");
@@ -66,6 +80,7 @@ void apply_profile_change(endpoint_fields& change,
                    current, current.profile_fields);
   else if (change.ordering != current.ordering)
     number_if_ordered(change, current.profile);
+  fill_unroutable(change, current);
 }
 
 endpoint_values default_endpoint(const named_policies& policies) {

@@ -89,7 +89,7 @@ class Profiles(DeclaredTest):
         self.assertIn("X-House", headers)
         self.assert_refused(
             other.request("POST", "/v1/endpoints", self.draft(profile="house")),
-            422, "must be one of messages, ")
+            422, "must be one of gember, ")
         echo = settings(made)
         del echo["health_policy"]  # a node takes only policies that it has
         self.assertEqual(settings(other.call("PATCH", path_of(made), echo)),

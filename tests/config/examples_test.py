@@ -38,8 +38,8 @@ class Examples(DeclaredTest):
             relay = Path(__file__).parents[1] / f"sources/{name}_test.py"
             self.assertTrue(relay.exists() or f"test_{name}" in dir(self), name)
 
-    def test_shop(self):
-        with self.example("shop"):
+    def test_shopware(self):
+        with self.example("shopware"):
             self.sql("select postrider.publish('shop', type, '{}') "
                      "from unnest(%s) as type",
                      ["order.placed", "order.paid"] * 5)
@@ -50,25 +50,25 @@ class Examples(DeclaredTest):
         self.assertEqual(first.headers["shopware-shop-signature"],
                          hex_mac(first.body))
 
-    def test_relay(self):
-        with self.example("relay"):
+    def test_outbox_relay(self):
+        with self.example("outbox-relay"):
             body = json.loads(self.deliver("orders", "order.placed").body)
         self.assertEqual((body["event_name"], body["payload"]),
                          ("order.placed", {"order": 17}))
 
-    def test_railhook_out(self):
-        with self.example("railhook-out"):
+    def test_railhook(self):
+        with self.example("railhook"):
             webhook = self.deliver("project")
         stamp = webhook.headers["X-Timestamp"]
         self.assertIn(hex_mac(f"{stamp}.".encode() + webhook.body),
                       webhook.headers["X-Signature"])
         self.assertEqual(webhook.headers["X-Sequence-Number"], "1")
 
-    def test_railhook_in(self):
+    def test_railhook_forward(self):
         body = b'{"id": "evt_1", "type": "invoice.paid"}'
         now = int(time.time())
         signature = f"t={now},v1=" + hex_mac(f"{now}.".encode() + body)
-        with self.example("railhook-in") as api, closing(
+        with self.example("railhook-forward") as api, closing(
                 HTTPConnection("127.0.0.1", api.port)) as stripe:
             stripe.request("POST", "/in/stripe", body,
                            {"Stripe-Signature": signature, "X-Request-Id": "1"})
@@ -89,8 +89,8 @@ class Examples(DeclaredTest):
         self.assertEqual(webhook.headers["X-Acme-Topic"], "order.paid")
         self.assertEqual(json.loads(webhook.body)["data"], {"order": 17})
 
-    def test_messages(self):
-        with self.example("messages") as api:
+    def test_gember(self):
+        with self.example("gember") as api:
             self.assertEqual(self.deliver("app").path, "/events")
             api.call("POST", "/v1/events", {
                 "tenant": "app", "type": "command.ship", "kind": "command",

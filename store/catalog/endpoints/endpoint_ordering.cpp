@@ -1,9 +1,12 @@
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
 
 #include "core/destination.hpp"
+#include "core/filter/filter.hpp"
 #include "core/names.hpp"
+#include "core/retry/retry.hpp"
 #include "store/catalog/endpoints/order_group_conflict.hpp"
 #include "store/catalog/older_node.hpp"
+#include "store/pg/member_json.hpp"
 
 #include <fmt/core.h>
 
@@ -110,8 +113,31 @@ std::string newer_field(const endpoint_fields& to) {
   return to.profile.value_or("").empty() ? "" : "profile";
 }
 
+/// The label of a setting that needs the feature `system_profiles`, if any.
+std::string system_profile_setting(const endpoint_fields& to) {
+  if (const auto retry = parse_retry_policy(to.retry.value_or("default"));
+      retry && (retry->unlimited || !retry->by_class.empty()))
+    return "retry with attempts=unlimited or on=";
+  if (to.format == "envelope-typed")
+    return "the format envelope-typed";
+  if (const auto pattern = filter::compile(to.filter.value_or(""));
+      pattern && pattern->predicate.find("exists($kind") != std::string::npos)
+    return "a filter on kind";
+  const auto target = parse_members(to.target.value_or(""));
+  if (target.contains("unroutable") || target.contains("exchange_type"))
+    return "target with unroutable or exchange_type";
+  const auto parsed = parse_destination(to.url.value_or(""));
+  if (const auto* where = std::get_if<destination_url>(&parsed);
+      where && where->kind == target_kind::rabbitmq
+      && where->servers.front().target.find('/', 2) != std::string::npos)
+    return "a URL with an exchange";
+  return {};
+}
+
 /// The most recent feature in use: its label in errors, and its name.
 std::pair<std::string, const char*> newest_feature(const endpoint_fields& to) {
+  if (auto label = system_profile_setting(to); !label.empty())
+    return {std::move(label), "system_profiles"};
   if (!to.request_template.value_or("").empty())
     return {"template", "templates"};
   if (to.method.value_or("POST") != "POST")

@@ -137,6 +137,7 @@ const message = (isNew: boolean): Field[] => [
       raw: "The payload as it is",
       standard: "Standard Webhooks",
       envelope: "Envelope",
+      "envelope-typed": "Envelope with a UUID and a numeric version",
       cloudevents: "CloudEvents, structured",
       "cloudevents-binary": "CloudEvents, binary",
     },

@@ -14,11 +14,16 @@ export interface Profile {
 
 const systems = new Map([
   ["svix", "Svix"],
-  ["shop", "Shopware"],
-  ["railhook-out", "Railhook deliveries"],
-  ["railhook-in", "Railhook forwarding"],
-  ["relay", "Outbox relay"],
-  ["messages", "Gember outbox"],
+  ["shopware", "Shopware"],
+  ["railhook", "Railhook deliveries"],
+  ["railhook-forward", "Railhook forwarding"],
+  ["outbox-relay", "Outbox relay"],
+  ["gember", "Gember outbox"],
+  ["shop", "shop (legacy)"],
+  ["railhook-out", "railhook-out (legacy)"],
+  ["railhook-in", "railhook-in (legacy)"],
+  ["relay", "relay (legacy)"],
+  ["messages", "messages (legacy)"],
 ]);
 
 /**
