@@ -3,6 +3,7 @@
 #include "core/template/render.hpp"
 #include "targets/format.hpp"
 #include "targets/http/wire.hpp"
+#include "targets/inflated_event.hpp"
 
 namespace postrider::targets {
 
@@ -17,7 +18,10 @@ message formatted_message(const attempt_context& attempt,
                                    options, templated),
                    sent.payload};
   };
-  return is_raw(attempt.to) ? sign(event) : sign(in_format(attempt.to, event));
+  if (is_raw(attempt.to))
+    return sign(event);
+  const auto plain = inflated(event);
+  return sign(in_format(attempt.to, plain ? *plain : event));
 }
 
 } // namespace
@@ -27,16 +31,21 @@ message event_message(const attempt_context& attempt,
   const auto* from = attempt.to.compiled_template.get();
   if (!from)
     return formatted_message(attempt, event, options, {});
+  const auto plain = inflated(event);
+  const auto& readable = plain ? *plain : event;
   auto result =
-      templates::render(*from, {attempt.to, event, attempt.row, attempt.now,
+      templates::render(*from, {attempt.to, readable, attempt.row, attempt.now,
                                 producer_event_id(event)});
   if (!result.error.empty())
     return {{},
             nullptr,
             {},
             std::make_shared<const std::string>(std::move(result.error))};
-  auto changed = event;
-  changed.payload = std::move(result.body);
+  // An unchanged body stays compressed.
+  const bool is_same = result.body == readable.payload;
+  auto changed = is_same ? event : readable;
+  if (!is_same)
+    changed.payload = std::move(result.body);
   if (!from->content_type.empty())
     changed.content_type = from->content_type;
   return formatted_message(attempt, changed, options, result.headers);
