@@ -21,8 +21,8 @@ begin
        cancel_reasons, predicates, filtered
   from (select o, r.*
         from generate_subscripts(leaders, 1) as o
-        left join lateral routes_of(tenants[o] collate "C",
-                                    types[o] collate "C") as r on true
+        left join lateral event_routes(tenants[o] collate "C",
+                                       types[o] collate "C") as r on true
         where leaders[o] = o
           and (r.endpoint is not null
                or not exists (select from tenant as t

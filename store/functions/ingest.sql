@@ -1,4 +1,4 @@
--- A type may be followed by its original name, as for `patterns_of`.
+-- A type may be followed by its original name and endpoints; see `event_routes`.
 create or replace function postrider.ingest(
   tenants text[], types text[], kinds text[], payloads bytea[], keys text[],
   fingerprints bytea[], content_types text[], headers jsonb[],
@@ -33,6 +33,7 @@ declare
   first_routes int[];
   last_routes int[];
   original_types text[];
+  chosen text[];
   verdicts text[];
   ids uuid[];
   counts int[];
@@ -99,6 +100,7 @@ begin
   if strpos(array_to_string(types, '') collate "C", ' ') > 0 then
     for i in 1 .. n loop
       original_types[i] := nullif(split_part(types[i], ' ', 2), '');
+      chosen[i] := nullif(split_part(types[i], '@', 2), '');
       types[i] := split_part(types[i], ' ', 1);
     end loop;
   end if;
@@ -129,10 +131,10 @@ begin
       end loop;
       skipped := case when cardinality(asked) = 0 then '{}'
                       else filtered_out(asked, filters, types[i], headers[i],
-                                        payloads[i]) end;
+                                        payloads[i], kinds[i]) end;
     end if;
     counts[i] := hi - lo + 1 - cardinality(skipped);
-    if kinds[i] = 'command' and counts[i] <> 1 then
+    if kinds[i] = 'command' and counts[i] <> 1 or chosen[i] = '{}' then
       verdicts[i] := 'not_one_receiver';
       continue;
     end if;
@@ -221,12 +223,13 @@ begin
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
-    first_delivery, last_delivery, deliveries, payload, original_type)
+    first_delivery, last_delivery, deliveries, payload, original_type,
+    chosen_endpoints)
   select ids[o], tenant, coalesce(kind, 'event'), type, key,
          coalesce(content_type, 'application/json'), headers[o], ordering_key,
          correlation_id, producer, schema_version, traceparent, occurred_ats[o],
          first_deliveries[o], last_deliveries[o], counts[o], payload,
-         original_types[o]
+         original_types[o], chosen[o]
   /*plain*/
   from (select o, tenants[o], kinds[o], types[o], keys[o], content_types[o],
                ordering_keys[o], correlation_ids[o], producers[o],

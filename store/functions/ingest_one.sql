@@ -56,7 +56,7 @@ begin
   deliveries := coalesce(cardinality(endpoints), 0);
   if filtered then
     foreach skipped in array filtered_out(endpoints, predicates, type, headers,
-                                          payload) loop
+                                          payload, kind) loop
       -- Without an intake, neither insert below takes it.
       intakes[array_position(endpoints, skipped)] := null;
       deliveries := deliveries - 1;

@@ -1,7 +1,8 @@
 -- Gives each delivery that has none the next number of its stream, in the order
 -- of ids, and returns the numbers of all. A delivery that committed late is
 -- placed after those that are numbered already. A stream skips the numbers of
--- every jump since its endpoint or group was created.
+-- every jump since its endpoint or group was created, and those up to its
+-- `stream_floor`.
 create or replace function postrider.number_deliveries(
   partitions smallint[], ids bigint[], scopes bigint[], streams bigint[])
 returns table (id bigint, sequence bigint, stream_order bigint)
@@ -42,8 +43,10 @@ begin
         /*plain*/ for no key update /*end*/) as d
     ), numbered as materialized (
       select a.partition, a.id, a.scope, a.stream,
-             c.sequence + total_offset - c.sequence_offset
-               + row_number() over line as sequence,
+             greatest(c.sequence - c.sequence_offset,
+                      (select f.sequence from stream_floor as f
+                       where f.scope = a.scope))
+               + total_offset + row_number() over line as sequence,
              greatest(a.id * 16384, c.stream_order + row_number() over line)
                as place
       from asked as a

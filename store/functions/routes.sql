@@ -18,6 +18,6 @@ begin
         select t.id from tenant as t
         where t.id = u.tenant collate "C" offset 0) as t)
     select pair.tenant, pair.type, r.*
-    from pair left join lateral routes_of(pair.tenant, pair.type) as r
+    from pair left join lateral event_routes(pair.tenant, pair.type) as r
       on true;
 end $$;

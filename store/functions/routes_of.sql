@@ -20,5 +20,5 @@ language sql stable rows 1 as $$
   left join lateral (
     select h.intake from postrider.endpoint_health as h
     where h.endpoint = wanted.endpoint offset 0) as h on true
-  where e.deleted_at is null
+  where e.deleted_at is null and e.draining_since is null
 $$;

@@ -223,7 +223,8 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
       R"(
 with looked as materialized (
   select v.id, {} as tenant, v.kind, v.ordering_key, v.expires_at,
-         v.type || coalesce(' ' || v.original_type, '') as type,
+         v.type || coalesce(' ' || v.original_type, '')
+           || coalesce('  @' || v.chosen_endpoints, '') as type,
          octet_length(v.payload) as size, v.first_delivery, v.last_delivery
   from postrider.event v
   where v.id > {}::uuid and v.erased_at is null
@@ -246,7 +247,7 @@ with looked as materialized (
   select id, kind, subscribers,
          case when filtered is null then array[]::int8[]
               else (select postrider.filtered_out(filtered, predicates, k.type,
-                                                  k.headers, k.payload)
+                                                  k.headers, k.payload, k.kind)
                     from postrider.event_by_id(c.id) k) end as skipped
   from called c where c.upto - c.n < {}
 ), chosen as materialized (

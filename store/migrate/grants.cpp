@@ -37,7 +37,7 @@ select statement from (
   select 6, format('grant execute on function %s to postrider_producer',
                    oid::regprocedure)
   from routine, producer
-  where proname in ('publish', 'publish_batch', 'publish_many')
+  where proname in ('publish', 'publish_batch', 'publish_many', 'publish_to')
     and (has_function_privilege(role, oid, 'execute') is not true
          or has_function_privilege('public', oid, 'execute'))
 ) as repair (step, statement)

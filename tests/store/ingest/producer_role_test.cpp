@@ -68,7 +68,7 @@ TEST_F(ProducerRole, CallsNoFunctionButPublish) {
     EXPECT_EQ(may, publishes) << name;
     allowed += may ? 1 : 0;
   }
-  EXPECT_EQ(allowed, 23);
+  EXPECT_EQ(allowed, 24);
   EXPECT_EQ(db.state_of("select postrider.make_partitions(1)"), "42501");
 }
 
