@@ -43,6 +43,7 @@ void add_portal(CLI::App& root, action& chosen);
 void add_session(CLI::App& root, action& chosen);
 void add_secrets(CLI::App& root, action& chosen);
 void add_history(CLI::App& root, action& chosen);
+void add_sequence(CLI::App& root, action& chosen);
 void add_audit_log(CLI::App& root, action& chosen);
 void add_sources(CLI::App& root, action& chosen);
 void add_nodes(CLI::App& root, action& chosen);

@@ -69,6 +69,7 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_session(root, chosen);
   add_secrets(root, chosen);
   add_history(root, chosen);
+  add_sequence(root, chosen);
   add_audit_log(root, chosen);
   add_sources(root, chosen);
   add_nodes(root, chosen);

@@ -262,6 +262,11 @@ std::optional<int> object_reader::whole(std::string_view name, int lowest,
   return whole_from(name, lowest, highest);
 }
 
+std::optional<std::int64_t> object_reader::count(std::string_view name,
+                                                 std::int64_t highest) {
+  return whole_from(name, std::int64_t{0}, highest);
+}
+
 std::optional<std::int64_t> object_reader::bytes(std::string_view name,
                                                  std::int64_t highest) {
   return whole_from(name, std::int64_t{1}, highest);

@@ -61,6 +61,9 @@ public:
   /// So many bytes, 1 at least.
   std::optional<std::int64_t> bytes(std::string_view name,
                                     std::int64_t highest);
+  /// A whole number from 0.
+  std::optional<std::int64_t> count(std::string_view name,
+                                    std::int64_t highest);
   /// Whole or not.
   std::optional<double> number(std::string_view name, double lowest,
                                double highest);

@@ -8,6 +8,8 @@ namespace postrider {
 namespace {
 
 constexpr int most_looks = 3;
+// So many unread ids are most likely the gap of a raised sequence.
+constexpr std::int64_t longest_walk = 1 << 24;
 
 /// Less than half of what there was room for.
 bool is_little(std::size_t rows, const read_range& of) {
@@ -85,7 +87,8 @@ void read_window::saw(const transactions& now, std::int64_t allocated) {
 read_range read_window::range_of(std::int64_t after, std::int64_t upto,
                                  int limit, std::int64_t step,
                                  bool leap) const {
-  if (leap && !lagging_.empty() && upto - after > 2 * limits_.walk)
+  if (leap && (!lagging_.empty() || upto - after > longest_walk)
+      && upto - after > 2 * limits_.walk)
     return {after, upto - limits_.walk, 1, true};
   return {after, std::min(after + std::min(step, limits_.walk), upto), limit};
 }
