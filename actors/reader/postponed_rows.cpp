@@ -1,5 +1,7 @@
 #include "actors/reader/postponed_rows.hpp"
 
+#include "core/ordering/immediate.hpp"
+
 #include <algorithm>
 #include <limits>
 
@@ -90,7 +92,7 @@ bool postponed_rows::may_pass(const delivery& row, const endpoint& to,
   // A retry takes its turn if it has no number yet, since numbering it also
   // numbers the held rows before it.
   const bool unnumbered = to.stream_sequence && row.sequence == 0;
-  if (row.attempts > 0 && !unnumbered)
+  if ((row.attempts > 0 || is_immediate(row)) && !unnumbered)
     return true;
   if (unnumbered && row.due != 0 && !row.trial
       && row.id > window_.read_upto(row.endpoint))

@@ -12,6 +12,7 @@
 #include "core/text_encoding.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace postrider::api {
 
@@ -95,11 +96,51 @@ void read_schedule(object_reader& body, new_event& event) {
               std::string{fault->detail});
 }
 
+void read_chosen_endpoints(object_reader& body, new_event& event,
+                           faults& found) {
+  constexpr std::size_t most_chosen = 100;
+  const auto* given = body.present("endpoint_ids");
+  if (!given)
+    return;
+  if (given->kind != json_kind::array)
+    return body.wrong_type("endpoint_ids", "an array");
+  const auto ids = elements_of(*given);
+  if (ids.empty() || ids.size() > most_chosen)
+    return body.fail("endpoint_ids", ids.empty() ? "too_few" : "too_many",
+                     "must contain 1 to 100 ids; omit it to select all "
+                     "subscribed endpoints");
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const auto pointer = pointer_to(body.at("endpoint_ids"), std::to_string(i));
+    const auto text =
+        is_integer_literal(ids[i])
+            ? std::optional{std::string{ids[i].text}}
+            : plain_text(ids[i], ids[i].text.size(), pointer, found);
+    if (!text)
+      continue;
+    const auto id = trim_pasted(*text);
+    if (!is_id(id))
+      found.add(pointer, "bad_id", id_rule);
+    event.endpoint_ids.append(i == 0 ? "" : ",").append(id);
+  }
+}
+
 /// The length in front keeps `a`,`bc` apart from `ab`,`c`.
 void append(std::string& out, std::string_view part) {
   out += std::to_string(part.size());
   out += ':';
   out += part;
+}
+
+/// Their order and repetitions make no difference.
+void append_chosen_endpoints(std::string& out, std::string_view list) {
+  std::set<std::string_view> ids;
+  while (!list.empty()) {
+    const auto id = list.substr(0, list.find(','));
+    ids.insert(id);
+    list.remove_prefix(std::min(id.size() + 1, list.size()));
+  }
+  for (const auto id : ids)
+    append(out += '@', id);
 }
 
 } // namespace
@@ -155,6 +196,7 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   read_kind(body, event);
   event.occurred_at = body.time("occurred_at");
   read_schedule(body, event);
+  read_chosen_endpoints(body, event, found);
   if (auto* headers = body.present("headers"))
     event.headers = read_headers(*headers, body.at("headers"), found);
   read_traceparent(body, event);
@@ -191,6 +233,9 @@ const shape new_event_body{
      {"kind", one_of({"event", "command"}),
       "An event may have any number of receivers; a command is rejected unless "
       "it has exactly one."},
+     {"endpoint_ids", list_of(an_own_id),
+      "Ids or uids of 1 to 100 endpoints of the tenant. Only these get the "
+      "event, regardless of their subscriptions and filters."},
      {"ordering_key", free_text_up_to(255),
       "Endpoints that order by key receive events with the same key in order."},
      {"headers", some_headers, "Custom headers sent with each delivery."},
@@ -234,6 +279,8 @@ std::string fingerprint_of(const new_event& event) {
     append(text, field.name);
     append(text, field.value);
   }
+  if (!event.endpoint_ids.empty())
+    append_chosen_endpoints(text, event.endpoint_ids);
   return sha256(text);
 }
 

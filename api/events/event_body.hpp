@@ -28,7 +28,7 @@ new_event read_sample(const json_value& body, std::size_t max_payload,
                       faults& found);
 
 /// SHA-256 of what makes two requests with one key the same request: type,
-/// kind, payload, content type, ordering key and headers.
+/// kind, payload, content type, ordering key, headers and endpoints.
 std::string fingerprint_of(const new_event& event);
 
 } // namespace postrider::api

@@ -45,6 +45,11 @@ std::optional<problem> refusal_of(const ingest_result& result,
   case status::unknown_tenant:
     return unknown_tenant();
   case status::not_one_receiver:
+    if (result.unknown_endpoint > 0)
+      return invalid_field(
+          "/endpoint_ids/" + std::to_string(result.unknown_endpoint - 1),
+          "unknown_endpoint",
+          "is not an endpoint of the tenant, or is being deleted");
     return problem{
         422,
         "not_one_receiver",
@@ -59,13 +64,15 @@ std::optional<problem> refusal_of(const ingest_result& result,
     return problem{
         429,
         "tenant_quota",
-        "the tenant has reached its daily payload quota (daily_bytes)",
+        result.monthly
+            ? "the tenant has reached its monthly event quota (monthly_events)"
+            : "the tenant has reached its daily payload quota (daily_bytes)",
         {},
         {{"Retry-After", std::to_string(result.wait.count())}}};
   case status::older_node:
     return problem{409, "upgrade_in_progress",
-                   "deliver_at and expires_at cannot be used until every node "
-                   "has been upgraded or stopped"};
+                   "endpoint_ids, immediate, deliver_at and expires_at cannot "
+                   "be used until every node has been upgraded or stopped"};
   case status::deferred: // only for sources
     break;
   }

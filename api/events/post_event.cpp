@@ -143,6 +143,7 @@ void post_event(call_ptr request) {
     if (auto* refused = std::get_if<problem>(&asked))
       return answer(*request, std::move(*refused));
     wait = std::get<0>(asked);
+    event.immediate = wait && wait->immediate;
   }
   std::string key{unescaped_key(event.key)};
   std::vector<new_event> events;
@@ -190,7 +191,12 @@ std::vector<route> publish_routes() {
            .query =
                {{"wait", a_text,
                  "Waits up to this long for the deliveries to finish, such as "
-                 "`500ms` or `10s`; at most `60s`."}},
+                 "`500ms` or `10s`; at most `60s`."},
+                {"immediate", a_flag,
+                 "With `wait`: passes the backlog of endpoints without "
+                 "`strict` "
+                 "ordering, `commit_order` or `stream_sequence`, and responds "
+                 "after the first attempts."}},
            .body = &new_event_body,
            .example =
                R"({"tenant":"acme","type":"order.paid","id":"order-17-paid",)"

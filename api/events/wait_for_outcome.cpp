@@ -1,5 +1,6 @@
 #include "api/events/wait_for_outcome.hpp"
 
+#include "api/common/names.hpp"
 #include "api/common/query.hpp"
 #include "api/common/views.hpp"
 #include "api/events/waiting_room.hpp"
@@ -20,6 +21,7 @@ struct waiting_call {
   call_ptr request;
   stored_event event;
   patience until;
+  std::chrono::milliseconds pause{100}; ///< between looks for first attempts
 };
 using waiting_ptr = std::shared_ptr<waiting_call>;
 
@@ -28,6 +30,22 @@ bool is_open(const store::delivery_row& row) {
          || row.state == delivery_state::retrying
          || row.state == delivery_state::held
          || row.state == delivery_state::scheduled;
+}
+
+bool awaits_first_attempt(const store::delivery_row& row) {
+  return row.attempts == 0
+         && (row.state == delivery_state::queued
+             || row.state == delivery_state::retrying);
+}
+
+/// The waiting room hears only of deliveries that end, so an attempt that will
+/// be retried has to be looked for.
+std::chrono::steady_clock::time_point next_look(waiting_call& one) {
+  if (!one.until.immediate)
+    return one.until.deadline;
+  one.pause = std::min(one.pause * 2, std::chrono::milliseconds{1'000});
+  return std::min(one.until.deadline,
+                  std::chrono::steady_clock::now() + one.pause);
 }
 
 std::string_view word_for(const std::vector<store::delivery_row>& rows) {
@@ -62,12 +80,14 @@ void look(const waiting_ptr& one) {
         of.event = one->event.id;
         const auto rows = store::list_deliveries(db, of, {0, most_shown}).rows;
         // Another node has its outcome, or it was put back.
-        const bool early = std::any_of(rows.begin(), rows.end(), is_open)
-                           && std::chrono::steady_clock::now() < one->until;
+        const bool early =
+            std::ranges::any_of(
+                rows, one->until.immediate ? awaits_first_attempt : is_open)
+            && std::chrono::steady_clock::now() < one->until.deadline;
         if (early
-            && one->request->on->room->wait(one->event.id,
-                                            std::numeric_limits<int>::max(),
-                                            one->until, [one] { look(one); }))
+            && one->request->on->room->wait(
+                one->event.id, std::numeric_limits<int>::max(), next_look(*one),
+                [one] { look(one); }))
           return;
         finish(*one, word_for(rows), rows);
       },
@@ -82,6 +102,12 @@ std::variant<std::optional<patience>, problem> take_seat(const call& request) {
   if (auto* refused = std::get_if<problem>(&query))
     return std::move(*refused);
   const auto text = std::get<query_values>(query).find("wait");
+  const auto immediate = parse_boolean(
+      std::get<query_values>(query).find("immediate").value_or("false"));
+  if (!immediate)
+    return bad_query("immediate must be true or false");
+  if (*immediate && !text)
+    return bad_query("immediate needs wait, as in ?wait=10s&immediate=true");
   if (!text)
     return std::optional<patience>{};
   const auto span = parse_duration(*text, longest_wait);
@@ -92,7 +118,8 @@ std::variant<std::optional<patience>, problem> take_seat(const call& request) {
     return try_again("overloaded",
                      "too many requests are waiting for outcomes: nothing was "
                      "stored; retry later or without wait");
-  return std::optional{std::chrono::steady_clock::now() + *span};
+  return std::optional{
+      patience{std::chrono::steady_clock::now() + *span, *immediate}};
 }
 
 void wait_for_outcome(const call_ptr& request, stored_event event,
@@ -102,8 +129,8 @@ void wait_for_outcome(const call_ptr& request, stored_event event,
       waiting_call{request, std::move(event), until});
   if (one->event.deliveries == 0)
     return finish(*one, "no_receiver", {});
-  if (!request->on->room->wait(one->event.id, one->event.deliveries, until,
-                               [one] { look(one); }))
+  if (!request->on->room->wait(one->event.id, one->event.deliveries,
+                               next_look(*one), [one] { look(one); }))
     look(one);
 }
 

@@ -20,7 +20,10 @@ struct stored_event {
 };
 
 /// Until when a caller waits for the outcome of its event.
-using patience = std::chrono::steady_clock::time_point;
+struct patience {
+  std::chrono::steady_clock::time_point deadline;
+  bool immediate = false; ///< passes the queue; waits only for first attempts
+};
 
 /// What `wait` in the query asks for, with a seat in the waiting room: 503 when
 /// none is free, before anything is stored.

@@ -28,6 +28,9 @@ line_defaults::line_defaults(const send_options& options) : options_{options} {
   add("--deliver-at", "deliver_at", options.deliver_at);
   add("--expires-at", "expires_at", options.expires_at);
   add("--content-type", "content_type", options.content_type);
+  if (!options.endpoints.empty())
+    fields_.push_back(
+        {"--endpoint", "endpoint_ids", endpoint_ids_field(options)});
   if (options.given.contains("--data"))
     fields_.push_back({"--data", "payload", payload_field(options)});
 }

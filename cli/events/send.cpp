@@ -25,6 +25,15 @@ std::string payload_field(const send_options& options) {
   return fmt::format(R"("payload_base64":"{}")", encode_base64(bytes));
 }
 
+std::string endpoint_ids_field(const send_options& options) {
+  api::json_writer out;
+  out.begin_array();
+  for (const auto& id : options.endpoints)
+    out.string(id);
+  out.end_array();
+  return "\"endpoint_ids\":" + out.take();
+}
+
 std::string event_of(const send_options& options) {
   auto event =
       fmt::format("{{\"tenant\":{},\"type\":{}", json_quote(options.tenant),
@@ -38,6 +47,8 @@ std::string event_of(const send_options& options) {
   add("deliver_at", options.deliver_at);
   add("expires_at", options.expires_at);
   add("content_type", options.content_type);
+  if (!options.endpoints.empty())
+    event += ',' + endpoint_ids_field(options);
   return event + ',' + payload_field(options) + '}';
 }
 
@@ -46,7 +57,11 @@ namespace {
 int send_one(const send_options& options) {
   const auto event = event_of(options);
   api_session api{options};
-  const auto answer = api.call("POST", "/v1/events", event);
+  // The command does its own waiting, which can be interrupted.
+  const auto answer = api.call(
+      "POST",
+      options.immediate ? "/v1/events?wait=1ms&immediate=true" : "/v1/events",
+      event);
   const auto id = required_member(answer, "id");
   if (!options.deliver_at.empty() && !options.quiet
       && json_member(answer, "duplicate") != "true")
@@ -122,6 +137,11 @@ void add_send(CLI::App& root, action& chosen) {
   verb->add_option("--ordering-key", given->ordering_key,
                    "Stream, for endpoints with --ordering-key event")
       ->type_name("KEY");
+  verb->add_option("--endpoint", given->endpoints,
+                   "Send only to this endpoint, by ID or uid; repeatable")
+      ->allow_extra_args(false)
+      ->delimiter(',')
+      ->type_name("ID");
   verb->add_option("--deliver-at", given->deliver_at,
                    "Deliver at this time, or this long from now")
       ->type_name("TIME");
@@ -151,6 +171,10 @@ void add_send(CLI::App& root, action& chosen) {
       verb->add_flag("--wait", given->wait,
                      "Wait for the deliveries to finish and print the attempts")
           ->excludes(lines);
+  verb->add_flag("--immediate", given->immediate,
+                 "Pass the queue, and wait only for the first attempts")
+      ->needs(wait)
+      ->excludes(repeat);
   add_duration_option(
       *verb, "--wait-limit", given->wait_limit,
       "Exit with code 124 after waiting this long (default 60s)")

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace postrider::app {
 
@@ -16,6 +17,7 @@ struct send_options : client_options {
   std::string content_type;
   std::string id;
   std::string ordering_key;
+  std::vector<std::string> endpoints;
   std::string deliver_at;
   std::string expires_at;
   std::string lines; ///< a file of events, one a line
@@ -23,11 +25,15 @@ struct send_options : client_options {
   std::uint64_t repeat = 1;
   double rate = 0; ///< a second; 0: as fast as they are taken
   bool wait = false;
+  bool immediate = false;
   std::chrono::milliseconds wait_limit{60'000};
 };
 
 /// `--data` as the JSON field `payload` or `payload_base64`.
 std::string payload_field(const send_options& options);
+
+/// `--endpoint` as the JSON field `endpoint_ids`.
+std::string endpoint_ids_field(const send_options& options);
 
 /// The event that the options describe, as the API takes it.
 std::string event_of(const send_options& options);

@@ -20,15 +20,16 @@ struct standing {
   std::size_t succeeded = 0;
 };
 
-standing look(api_session& api, const std::string& event) {
+standing look(api_session& api, const std::string& event, bool immediate) {
   standing out;
   query_text query;
   query.add("event", event);
   api.each("/v1/deliveries" + query.text(), 0, [&](std::string_view row) {
     const auto state = json_member(row, "state");
     out.ids.push_back(json_member(row, "id"));
-    out.open += state == "queued" || state == "retrying" || state == "held"
-                || state == "scheduled";
+    const bool active = state == "queued" || state == "retrying";
+    out.open += immediate ? active && json_member(row, "attempts") == "0"
+                          : active || state == "held" || state == "scheduled";
     out.succeeded += state == "succeeded";
   });
   return out;
@@ -59,12 +60,12 @@ int wait_for_deliveries(api_session& api, const send_options& options,
   const auto deadline = std::chrono::steady_clock::now() + options.wait_limit;
   stop_signals signals;
   auto pause = 20ms;
-  auto now = look(api, event);
+  auto now = look(api, event, options.immediate);
   while (now.open > 0 && std::chrono::steady_clock::now() < deadline) {
     if (signals.wait_for(pause))
       return exit_interrupted;
     pause = std::min(pause * 2, 1'000ms);
-    now = look(api, event);
+    now = look(api, event, options.immediate);
   }
   print_attempts(api, options, now);
   if (now.ids.empty() && !options.quiet)

@@ -1,5 +1,7 @@
 #include "core/ordering/lines.hpp"
 
+#include "core/ordering/immediate.hpp"
+
 #include <algorithm>
 #include <cassert>
 #include <iterator>
@@ -296,7 +298,10 @@ void lines::offer(std::int64_t endpoint, lane& of, std::int64_t stream,
   if (!has_turn(of, in.waiting.front()))
     return;
   in.ready = true;
-  of.ready.push_back(stream);
+  if (is_immediate(in.waiting.front()))
+    of.ready.push_front(stream);
+  else
+    of.ready.push_back(stream);
   if (of.filling)
     stop_awaiting(endpoint);
   queue(endpoint, of);

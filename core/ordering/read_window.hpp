@@ -310,6 +310,7 @@ private:
   void note_given(std::span<const read_share> asked);
   bool is_known(std::int64_t id) const;
   bool has_room(const delivery& row);
+  bool admit_beyond_share(const delivery& row);
   bool payload_fits(std::int64_t endpoint, std::size_t size) const;
   bool admit_payload(const delivery& row);
   bool awaits_bytes(std::int64_t endpoint) const;
@@ -361,6 +362,7 @@ private:
   bool seen_ = false;
   std::unordered_map<std::int64_t, held> rows_;
   std::unordered_set<std::int64_t> departed_;
+  std::vector<std::int64_t> beyond_share_; ///< ids; some may have left
   std::unordered_map<std::int64_t, total> totals_;
   std::map<std::int64_t, lag> lagging_;
   std::map<std::int64_t, probe_read> trials_; ///< asked for, not read yet

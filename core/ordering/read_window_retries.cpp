@@ -1,5 +1,7 @@
 #include "core/ordering/read_window.hpp"
 
+#include "core/ordering/immediate.hpp"
+
 #include <algorithm>
 
 // Reads due retries: for all endpoints at once by due time, and separately for
@@ -22,6 +24,25 @@ std::vector<std::int64_t> read_window::due_skipped() const {
   return out;
 }
 
+/// An immediate delivery does not wait for room in its endpoint's share. At
+/// most 8 of one endpoint and 64 in all get in this way, in an eighth of the
+/// bytes.
+bool read_window::admit_beyond_share(const delivery& row) {
+  if (!is_immediate(row) || room() == 0)
+    return false;
+  std::erase_if(beyond_share_, [this](auto id) { return !rows_.contains(id); });
+  int own = 0;
+  auto size = static_cast<std::size_t>(std::max(row.size, 0));
+  for (const auto id : beyond_share_) {
+    own += rows_.at(id).endpoint == row.endpoint;
+    size += static_cast<std::size_t>(rows_.at(id).size);
+  }
+  if (own >= 8 || beyond_share_.size() >= 64 || size > limits_.bytes / 8)
+    return false;
+  beyond_share_.push_back(row.id);
+  return true;
+}
+
 std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
                                             std::int64_t upto,
                                             std::int64_t now) {
@@ -37,7 +58,7 @@ std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
       continue;
     }
     const bool parked = is_parked(row.endpoint);
-    if (parked || !has_room(row)) {
+    if (parked || !(has_room(row) || admit_beyond_share(row))) {
       const auto from = std::min(row.due - 1, now - due_overlap);
       if (parked || fills_share(row.endpoint))
         due_lagging_.try_emplace(

@@ -101,4 +101,11 @@ void add_schedule_parameters(pg::params& to, std::span<const new_event> batch) {
   }
 }
 
+void add_routing_parameters(pg::params& to, std::span<const new_event> batch) {
+  array immediates{type::boolean};
+  for (const auto& each : batch)
+    immediates.boolean(each.immediate);
+  to.add(texts(batch, &new_event::endpoint_ids)).add(std::move(immediates));
+}
+
 } // namespace postrider::store

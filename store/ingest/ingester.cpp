@@ -53,6 +53,15 @@ constexpr pg::statement ingest_scheduled{"ingest_scheduled",
          $15::timestamptz[], $16::timestamptz[])
        order by ordinal)"};
 
+constexpr pg::statement ingest_directed{"ingest_directed",
+                                        POSTRIDER_INGESTED R"(
+       from postrider.ingest_directed(
+         $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
+         $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
+         $11::text[], $12::text[], $13::text[], $14::timestamptz[],
+         $15::timestamptz[], $16::timestamptz[], $17::text[], $18::bool[])
+       order by ordinal)"};
+
 #undef POSTRIDER_INGESTED
 
 constexpr int made_column = 3;
@@ -60,6 +69,10 @@ constexpr int version_column = 4;
 
 bool has_schedule(const new_event& event) {
   return event.deliver_at || event.expires_at;
+}
+
+bool is_directed(const new_event& event) {
+  return !event.endpoint_ids.empty() || event.immediate;
 }
 
 ingest_result::status status_of(std::string_view word) {
@@ -70,6 +83,7 @@ ingest_result::status status_of(std::string_view word) {
       {"key_conflict", status::key_conflict},
       {"unknown_tenant", status::unknown_tenant},
       {"not_one_receiver", status::not_one_receiver},
+      {"unknown_endpoint", status::not_one_receiver},
       {"deferred", status::deferred},
       {"older_node", status::older_node}};
   for (const auto& [name, value] : words)
@@ -139,6 +153,9 @@ public:
       if (!rows.null(row, 1))
         result.id = rows.id(row, 1);
       result.deliveries = rows.int4(row, 2);
+      if (result.what == ingest_result::status::not_one_receiver
+          && rows.bytes(row, 0) == "unknown_endpoint")
+        result.unknown_endpoint = std::exchange(result.deliveries, 0);
     }
     if (std::ranges::any_of(out, [](const auto& one) {
           return one.what == ingest_result::status::duplicate;
@@ -165,6 +182,11 @@ private:
     if (const auto rule = batch.front().rule; rule != batch_rule::independent)
       return run_batch(ingest_rows,
                        given.boolean(tell).boolean(rule == batch_rule::strict));
+    if (std::ranges::any_of(batch, is_directed)) {
+      add_schedule_parameters(given, batch);
+      add_routing_parameters(given, batch);
+      return link_.run(ingest_directed, given);
+    }
     if (std::ranges::any_of(batch, has_schedule)) {
       add_schedule_parameters(given, batch);
       return link_.run(ingest_scheduled, given);
