@@ -15,6 +15,7 @@ using status = ingest_result::status;
 struct portion {
   std::string tenant;
   std::int64_t bytes = 0;
+  bool monthly = false; ///< it counts towards `monthly_events`
 };
 
 /// A call's events, of which some may be refused.
@@ -25,7 +26,8 @@ struct counted {
   std::vector<portion> portions; ///< one for each of them; 0 bytes: no limit
 };
 
-counted count_all(daily_intake& days, std::vector<new_event> events) {
+counted count_all(daily_intake& days, daily_intake& months,
+                  std::vector<new_event> events) {
   counted out;
   const auto now = daily_intake::time_point::clock::now();
   for (auto& event : events) {
@@ -42,20 +44,35 @@ counted count_all(daily_intake& days, std::vector<new_event> events) {
       result.wait = got.next_in;
       continue;
     }
-    out.portions.push_back({event.tenant, got.counted ? bytes : 0});
+    const auto month = months.take(event.tenant, 1, now);
+    if (!month.granted) {
+      if (got.counted)
+        days.give_back(event.tenant, bytes);
+      result.what = status::over_quota;
+      result.wait = month.next_in;
+      result.monthly = true;
+      continue;
+    }
+    out.portions.push_back(
+        {event.tenant, got.counted ? bytes : 0, month.counted});
     out.taken.push_back(std::move(event));
   }
   return out;
 }
 
 /// Only what is stored counts: no repeat, and nothing that was refused.
-void give_back(daily_intake& days, const std::vector<portion>& portions,
+void give_back(daily_intake& days, daily_intake& months,
+               const std::vector<portion>& portions,
                const ingest_answer& said) {
-  for (std::size_t i = 0; i < portions.size(); ++i)
-    if (portions[i].bytes > 0
-        && (said.what != ingest_status::stored
-            || said.results[i].what != status::accepted))
+  for (std::size_t i = 0; i < portions.size(); ++i) {
+    if (said.what == ingest_status::stored
+        && said.results[i].what == status::accepted)
+      continue;
+    if (portions[i].bytes > 0)
       days.give_back(portions[i].tenant, portions[i].bytes);
+    if (portions[i].monthly)
+      months.give_back(portions[i].tenant, 1);
+  }
 }
 
 /// Puts the engine's results where the events stood.
@@ -73,16 +90,16 @@ void ingest_pipeline::submit(std::vector<new_event> events,
   refresh_limits(intake_limits::time_point::clock::now());
   if (tracer_)
     done = trace_ingest(tracer_, events, std::move(done));
-  if (!days_.limited())
+  if (!days_.limited() && !months_.limited())
     return validated_.submit(std::move(events), std::move(done));
-  auto all = count_all(days_, std::move(events));
+  auto all = count_all(days_, months_, std::move(events));
   if (all.taken.empty())
     return done({ingest_status::stored, std::move(all.results)});
   auto taken = std::move(all.taken);
   validated_.submit(std::move(taken),
                     [of = shared_from_this(), all = std::move(all),
                      done = std::move(done)](ingest_answer said) mutable {
-                      give_back(of->days_, all.portions, said);
+                      give_back(of->days_, of->months_, all.portions, said);
                       if (said.what == ingest_status::stored) {
                         merge(all.results, std::move(said.results));
                         said.results = std::move(all.results);
@@ -94,19 +111,23 @@ void ingest_pipeline::submit(std::vector<new_event> events,
 void ingest_pipeline::share_counts() {
   using clock = daily_intake::time_point::clock;
   // Also while idle: a stale quota would turn a client away until midnight.
-  if (days_.limited())
+  if (days_.limited() || months_.limited())
     refresh_limits(clock::now());
-  auto told = days_.begin_exchange(clock::now());
-  if (!told || !query_)
-    return;
-  const auto of = shared_from_this();
-  query_(
-      {.tenant = "", .first = true},
-      [of, told = *std::move(told)](store::catalog& db) {
-        const auto heard = store::add_daily_bytes(db, told.fresh);
-        of->days_.end_exchange(told, heard, clock::now());
-      },
-      [of](const store::error&) { of->days_.miss_exchange(); });
+  const auto exchange = [this](daily_intake& quota, auto add_to_sums) {
+    auto told = quota.begin_exchange(clock::now());
+    if (!told || !query_)
+      return;
+    const std::shared_ptr<daily_intake> of{shared_from_this(), &quota};
+    query_(
+        {.tenant = "", .first = true},
+        [of, add_to_sums, told = *std::move(told)](store::catalog& db) {
+          const auto heard = add_to_sums(db, told.fresh);
+          of->end_exchange(told, heard, clock::now());
+        },
+        [of](const store::error&) { of->miss_exchange(); });
+  };
+  exchange(days_, store::add_daily_bytes);
+  exchange(months_, store::add_monthly_events);
 }
 
 } // namespace postrider

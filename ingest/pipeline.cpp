@@ -44,6 +44,9 @@ void ingest_pipeline::refresh_limits(intake_limits::time_point now) {
         self->rates_.override(std::move(own.ingest_rates));
         self->days_.override(std::move(own.daily_bytes));
         self->days_.correct(own.recreated);
+        self->months_.load(own.events_this_month,
+                           intake_limits::time_point::clock::now());
+        self->months_.override(std::move(own.monthly_events));
         self->refreshing_ = false;
       },
       // The previous limits stay in effect.

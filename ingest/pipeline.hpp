@@ -19,7 +19,7 @@ class tracer;
 namespace postrider {
 
 /// The path of every event into a node, whatever its source: the tenant's rate
-/// limit, its daily byte quota, the event type's schema, then the commit.
+/// limit, its quotas, the event type's schema, then the commit.
 /// Thread-safe and never blocks. Must be owned by a `shared_ptr`.
 class ingest_pipeline : public std::enable_shared_from_this<ingest_pipeline> {
 public:
@@ -45,9 +45,10 @@ public:
   void forget_tenant(const std::string& tenant) {
     rates_.forget(tenant);
     days_.forget(tenant);
+    months_.forget(tenant);
   }
 
-  /// Exchanges daily byte counts with the other nodes when that is due. Call it
+  /// Exchanges quota usage with the other nodes when that is due. Call it
   /// several times a second.
   void share_counts();
 
@@ -59,6 +60,7 @@ private:
   api::validating_ingest validated_;
   intake_limits rates_;
   daily_intake days_;
+  daily_intake months_; ///< counts events
   std::atomic<intake_limits::time_point> refresh_at_{
       intake_limits::time_point::min()};
   std::atomic<bool> refreshing_{false};

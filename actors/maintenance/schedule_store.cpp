@@ -23,6 +23,7 @@ struct schedule_store_state {
   static constexpr std::chrono::milliseconds longest_pause{500};
   // Deliveries that fall due close together are released in one transaction.
   static constexpr std::chrono::milliseconds shortest_pause{20};
+  static constexpr std::chrono::seconds between_deletions{2};
 
   explicit schedule_store_state(schedule_store_ptr owner) : self{owner} {}
 
@@ -42,6 +43,10 @@ struct schedule_store_state {
     const int count = next_due.count() == 0 ? scheduler->release() : 0;
     if (count > 0)
       released();
+    if (const auto now = std::chrono::steady_clock::now(); now >= delete_at) {
+      delete_at = now + between_deletions;
+      scheduler->delete_drained();
+    }
     if (count == store::scheduler::chunk)
       return {};
     return std::clamp(next_due, shortest_pause, longest_pause);
@@ -51,6 +56,7 @@ struct schedule_store_state {
   store_watch watch;
   std::function<void()> released;
   std::unique_ptr<store::scheduler> scheduler;
+  std::chrono::steady_clock::time_point delete_at;
 };
 
 schedule_store_actor::behavior_type

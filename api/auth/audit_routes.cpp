@@ -68,7 +68,7 @@ const shape entry_shown{
      {"actor", a_text,
       "An API key id, a portal link id, `configuration` for the API key set in "
       "the "
-      "configuration, `config_file` or `command_line`.",
+      "configuration, `config_file`, `node` or `command_line`.",
       always},
      {"name", a_text, "Name of the API key."},
      {"address", a_text, ""},

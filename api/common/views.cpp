@@ -161,6 +161,7 @@ void write_endpoint(json_writer& out, const store::endpoint_row& row,
   out.key("version").number(row.version);
   write_time(out, "created_at", row.created_at);
   write_time(out, "updated_at", row.updated_at);
+  write_time(out, "draining_since", row.draining_since);
   out.text_if("secret", secret);
   out.end_object();
 }
@@ -240,6 +241,9 @@ void write_tenant(json_writer& out, const store::tenant_row& row) {
   write_rate(out, "ingest_rate", row.limits.ingest_rate);
   out.key("daily_bytes");
   row.limits.daily_bytes ? out.number(*row.limits.daily_bytes) : out.null();
+  out.key("monthly_events");
+  row.limits.monthly_events ? out.number(*row.limits.monthly_events)
+                            : out.null();
   out.key("managed").boolean(row.managed);
   out.key("version").number(row.version);
   write_time(out, "created_at", row.created_at);

@@ -240,6 +240,16 @@ void delete_endpoint(call_ptr request) {
                  });
 }
 
+void delete_endpoint_when_drained(call_ptr request) {
+  ask_store_by_id(std::move(request), parse_endpoint_id, no_endpoint,
+                  [](call& of, store::catalog& db, const uuid& id) {
+                    const auto row = store::delete_when_drained(db, id);
+                    if (!row)
+                      return answer(of, no_endpoint());
+                    answer_endpoint(of, 202, *row);
+                  });
+}
+
 } // namespace
 
 std::vector<route> endpoint_routes() {
@@ -289,6 +299,14 @@ std::vector<route> endpoint_routes() {
                  .about = "Pending deliveries are recorded as cancelled.",
                  .statuses = {204},
                  .versioned = true}},
+      {"POST", "/v1/endpoints/{id}/delete-when-drained",
+       delete_endpoint_when_drained, scope::manage, belongs::to_endpoint,
+       operation{.id = "delete_endpoint_when_drained",
+                 .summary = "Delete an endpoint after its pending deliveries",
+                 .about = "It gets no new events, and is deleted once every "
+                          "delivery has finished, including retries.",
+                 .statuses = {202},
+                 .answer = &endpoint_shown}},
   };
 }
 

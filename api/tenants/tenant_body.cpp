@@ -4,6 +4,8 @@
 
 namespace postrider::api {
 
+constexpr int most_monthly_events = 2'000'000'000;
+
 const shape tenant_body{
     "TenantSettings",
     "In an update, omitted fields are unchanged and `null` restores the "
@@ -18,6 +20,9 @@ const shape tenant_body{
      {"daily_bytes", whole_number(1, store::most_daily_bytes),
       "Payload quota in bytes per UTC day, across all nodes. Excess requests "
       "get 429."},
+     {"monthly_events", whole_number(1, most_monthly_events),
+      "Event quota per UTC calendar month, across all nodes. Excess requests "
+      "get 429."},
      read_only("id", a_text),
      read_only("managed", a_flag),
      read_only("version", a_count),
@@ -30,6 +35,7 @@ store::tenant_change read_tenant_fields(object_reader& body) {
   out.rate = body.number("rate", 0.001, 1'000'000);
   out.ingest_rate = body.number("ingest_rate", 0.001, 1'000'000);
   out.daily_bytes = body.bytes("daily_bytes", store::most_daily_bytes);
+  out.monthly_events = body.whole("monthly_events", 1, most_monthly_events);
   if (body.is_null("name"))
     out.name = "";
   if (body.is_null("max_in_flight"))
@@ -40,6 +46,8 @@ store::tenant_change read_tenant_fields(object_reader& body) {
     out.ingest_rate = 0;
   if (body.is_null("daily_bytes"))
     out.daily_bytes = 0;
+  if (body.is_null("monthly_events"))
+    out.monthly_events = 0;
   return out;
 }
 
@@ -53,6 +61,8 @@ store::tenant_limits limits_of(const store::tenant_change& body) {
     out.ingest_rate = body.ingest_rate;
   if (body.daily_bytes.value_or(0) > 0)
     out.daily_bytes = body.daily_bytes;
+  if (body.monthly_events.value_or(0) > 0)
+    out.monthly_events = body.monthly_events;
   return out;
 }
 

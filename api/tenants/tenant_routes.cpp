@@ -152,6 +152,7 @@ const shape tenant_shown{
       "Null if the configured default applies.", always},
      {"daily_bytes", or_null(a_count),
       "Null if the configured default applies.", always},
+     {"monthly_events", or_null(a_count), "Null if unlimited.", always},
      {"managed", a_flag,
       "Whether a configuration file declares it. Applying the file reverts "
       "other changes.",

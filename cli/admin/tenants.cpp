@@ -16,6 +16,7 @@ struct tenant_options : get_options {
   std::string rate;
   std::string ingest_rate;
   std::string daily_bytes;
+  std::string monthly_events;
 };
 
 std::string body_of(const tenant_options& options) {
@@ -26,6 +27,7 @@ std::string body_of(const tenant_options& options) {
   write_number_or_none(out, "rate", options.rate);
   write_number_or_none(out, "ingest_rate", options.ingest_rate);
   write_size_or_none(out, "daily_bytes", options.daily_bytes);
+  write_number_or_none(out, "monthly_events", options.monthly_events);
   out.end_object();
   return out.take();
 }
@@ -74,6 +76,10 @@ void add_members(CLI::App& verb, tenant_options& into) {
                   "Daily payload quota, such as 10GiB, or none")
       ->check(size_or_none())
       ->type_name("SIZE");
+  verb.add_option("--monthly-events", into.monthly_events,
+                  "Events accepted per calendar month, or none")
+      ->check(number_or_none())
+      ->type_name("N");
 }
 
 struct removal : get_options {

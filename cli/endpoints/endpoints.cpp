@@ -13,6 +13,7 @@ std::string path_of(const std::string& id) {
 struct delete_options : client_options {
   std::vector<std::string> ids;
   std::optional<std::int64_t> expected;
+  bool when_drained = false;
 };
 
 int remove(const delete_options& options) {
@@ -21,22 +22,26 @@ int remove(const delete_options& options) {
   for (const auto& id : ids)
     api.get(path_of(id)); // nothing is done when one of them is not there
   const auto count = std::ssize(ids);
-  confirm(
-      options,
-      fmt::format("delete {} endpoint{} and cancel pending deliveries to {}",
-                  count, count == 1 ? "" : "s", count == 1 ? "it" : "them"),
-      count, options.expected);
+  confirm(options,
+          fmt::format("delete {} endpoint{} {} pending deliveries to {}", count,
+                      count == 1 ? "" : "s",
+                      options.when_drained ? "after the" : "and cancel",
+                      count == 1 ? "it" : "them"),
+          count, options.expected);
   for (std::size_t done = 0; done < ids.size(); ++done) {
     const auto& id = ids[done];
     try {
-      api.remove(path_of(id));
+      if (options.when_drained)
+        api.call("POST", path_of(id) + "/delete-when-drained");
+      else
+        api.remove(path_of(id));
     } catch (const failure& error) {
       if (done == 0)
         throw;
       throw error.with_note(fmt::format(
           "{} of {} were deleted: continue from {}", done, count, id));
     }
-    tell_done(options, "deleted", id);
+    tell_done(options, options.when_drained ? "draining" : "deleted", id);
   }
   return exit_done;
 }
@@ -87,6 +92,8 @@ void add_endpoints(CLI::App& root, action& chosen) {
   removing->add_option("id", remove_given->ids, "Endpoint IDs")
       ->required()
       ->type_name("ID");
+  removing->add_flag("--when-drained", remove_given->when_drained,
+                     "Take no new events, and delete after the last delivery");
   removing
       ->add_option("--expect", remove_given->expected,
                    "Abort unless exactly this many match")

@@ -109,6 +109,17 @@ void daily_intake::end_exchange(const report& told, const totals& heard,
   }
 }
 
+void daily_intake::load(const totals& stored, time_point now) {
+  const std::lock_guard lock{mutex_};
+  if (exchanging_) // the sums may or may not include its report
+    return;
+  day_ends_ = now + stored.left;
+  for (const auto& [tenant, sum] : stored.bytes) {
+    today_[tenant].all = sum;
+    add(tenant, 0);
+  }
+}
+
 void daily_intake::miss_exchange() {
   const std::lock_guard lock{mutex_};
   exchanging_ = false;

@@ -15,6 +15,7 @@ namespace postrider {
 /// for the sums of all: a tenant can be over its limit by what the others took
 /// since. A day is the database's. May be called from any thread; costs nothing
 /// while nobody has a limit. It remembers who has sent something today.
+/// The unit and period are the caller's, so it also counts events per month.
 class daily_intake {
 public:
   using time_point = std::chrono::steady_clock::time_point;
@@ -59,6 +60,9 @@ public:
   void end_exchange(const report& told, const totals& heard, time_point now);
   /// It may not have been heard, and will be told again.
   void miss_exchange();
+  /// Takes the sums as read from the database, also of tenants that have sent
+  /// nothing to this node.
+  void load(const totals& stored, time_point now);
 
 private:
   struct sent {

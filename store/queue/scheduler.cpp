@@ -1,5 +1,6 @@
 #include "store/queue/scheduler.hpp"
 
+#include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/pg/session.hpp"
 
 #include <fmt/core.h>
@@ -38,6 +39,10 @@ int scheduler::release() {
       ->execute(
           fmt::format("select postrider.release_scheduled({})", chunk))[0][0]
       .as<int>();
+}
+
+void scheduler::delete_drained() {
+  delete_drained_endpoints(*link_);
 }
 
 } // namespace postrider::store

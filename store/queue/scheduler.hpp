@@ -11,7 +11,7 @@ namespace postrider::store {
 class session;
 
 /// Queues scheduled deliveries when they are due, by the database's clock. Any
-/// number of nodes may call it at once. Each change is one statement, so a
+/// number of nodes may call it at once. A release is one statement, so a
 /// stalled caller holds no lock.
 /// Throws `error`; not thread-safe.
 class scheduler {
@@ -27,6 +27,9 @@ public:
 
   /// How many left the schedule; 0 while another node is releasing.
   int release();
+
+  /// Deletes the endpoints that were waiting for their last delivery.
+  void delete_drained();
 
 private:
   std::unique_ptr<session> link_;

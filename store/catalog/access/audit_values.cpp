@@ -63,6 +63,8 @@ members members_of(const tenant_row& row) {
       {"rate", plain(number_or_null(row.limits.rate))},
       {"ingest_rate", plain(number_or_null(row.limits.ingest_rate))},
       {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
+  out.emplace_back("monthly_events",
+                   plain(number_or_null(row.limits.monthly_events)));
   if (row.svix_uid)
     out.emplace_back("svix_uid", plain(*row.svix_uid));
   return out;

@@ -23,6 +23,7 @@ std::optional<resource_change> reconcile(catalog& db, transaction& work,
   compare_limit("rate", &tenant_limits::rate);
   compare_limit("ingest_rate", &tenant_limits::ingest_rate);
   compare_limit("daily_bytes", &tenant_limits::daily_bytes);
+  compare_limit("monthly_events", &tenant_limits::monthly_events);
   auto change = change_of(row ? std::optional{row->managed} : std::nullopt,
                           std::move(fields));
   if (!change)

@@ -1,3 +1,5 @@
+#include "core/public_id.hpp"
+#include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/access/portal_refusal.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
@@ -41,6 +43,12 @@ update postrider.endpoint_health
 set releasing = true,
     revision = nextval('postrider.endpoint_health_revision')
 where endpoint = any($1::int8[]) and not releasing)";
+
+constexpr const char* begin_draining_sql = R"(
+update postrider.endpoint
+set draining_since = now(), draining_xid = pg_current_xact_id()::xid
+where public_id = $1::uuid and deleted_at is null and draining_since is null
+returning tenant)";
 
 /// Each chunk commits, so that a long backlog holds no locks for long.
 void cancel_all(session& link, const char* chunk_sql, std::int64_t endpoint) {
@@ -109,6 +117,34 @@ bool delete_endpoint(catalog& db, const uuid& id,
     return false;
   cancel_open(db.state().link, marked);
   return true;
+}
+
+std::optional<endpoint_row> delete_when_drained(catalog& db, const uuid& id) {
+  return db.state().link.run([&](transaction& work) {
+    for (const auto& row : work.exec_params(begin_draining_sql, to_string(id)))
+      note(work, db.state().by, "endpoint.deletion_requested",
+           endpoint_public_id(id), text_of(row[0]), {});
+    return find_endpoint(work, id);
+  });
+}
+
+void delete_drained_endpoints(session& link) {
+  const auto keys = link.execute("select postrider.drained_endpoints(200)");
+  if (keys.empty())
+    return;
+  author node;
+  node.what = "node";
+  const auto marked = link.run([&](transaction& work) {
+    auto out = mark_deleted(work, keys);
+    for (const auto& one : out) {
+      const auto row = work.exec_params1(
+          "select tenant from postrider.endpoint where id = $1", one.key);
+      note(work, node, "endpoint.deleted", endpoint_public_id(one.id),
+           text_of(row[0]), {});
+    }
+    return out;
+  });
+  cancel_open(link, marked); // an operator may have retried one meanwhile
 }
 
 } // namespace postrider::store

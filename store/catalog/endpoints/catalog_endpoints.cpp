@@ -25,6 +25,7 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
        e.headers, e.version, e.auth, e.certificate, e.managed, e.health_rules,
        coalesce(e.metadata, '{}') as metadata, e.profile_fields,
        e.auth_from_url,
+       postrider.epoch_ms(e.draining_since) as draining_since,
        (select i.key from postrider.imported_endpoint i
         where i.endpoint = e.id) as import_key,
        postrider.epoch_ms(e.created_at) as created_at,
@@ -151,6 +152,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
   out.id = id_of(row["public_id"]);
   out.tenant = text_of(row["tenant"]);
   out.uid = text_of(row["uid"]);
+  out.draining_since = optional_time_of(row["draining_since"]);
   out.auth_from_url = row["auth_from_url"].as<bool>();
   read_endpoint_columns(out, [&](int index) { return row[index].c_str(); });
   if (!row["types"].is_null())
@@ -200,6 +202,8 @@ void note_endpoint(transaction& work, const author& by, std::string_view action,
   refuse_foreign(by, row.tenant);
   refuse_broker_change(by, row.url);
   refuse_broker_change(by, after ? after->url : "");
+  if (after && (!before || before->retry != after->retry))
+    refuse_unlimited_retry(by, after->retry);
   if (!what.none())
     note(work, by, action, endpoint_public_id(row.id), row.tenant, what);
 }

@@ -54,5 +54,7 @@ std::vector<deleted_endpoint> mark_deleted(transaction& work,
 /// Cancels their open deliveries on record once that has committed; what a node
 /// may have in flight is left to that node.
 void cancel_open(session& link, std::span<const deleted_endpoint> of);
+/// Completes `delete_when_drained` for up to 200 endpoints.
+void delete_drained_endpoints(session& link);
 
 } // namespace postrider::store

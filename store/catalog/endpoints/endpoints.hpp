@@ -31,6 +31,7 @@ struct endpoint_row : endpoint_values {
   std::string health_rules = {}; ///< see health_rules.hpp; may be empty
   std::string profile_fields = {}; ///< as in `endpoint_fields`
   std::string import_key = {};     ///< what it was imported as; may be empty
+  std::optional<time_ms> draining_since = {}; ///< see `delete_when_drained`
 };
 
 /// Of a new endpoint.
@@ -73,6 +74,10 @@ change_endpoint(catalog& db, const uuid& id, const endpoint_fields& fields,
 /// (H-01)
 bool delete_endpoint(catalog& db, const uuid& id,
                      std::optional<std::int64_t> expected = {});
+
+/// Routes no more events to it, and has a node delete it once its deliveries
+/// have finished. Nothing when there is no such endpoint.
+std::optional<endpoint_row> delete_when_drained(catalog& db, const uuid& id);
 
 /// What an operator does. Nothing when there is no such endpoint; `conflict`
 /// when `expected` is another version than the present one.

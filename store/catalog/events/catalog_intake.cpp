@@ -27,10 +27,53 @@ order by 1
 on conflict (tenant, day) do update set bytes = d.bytes + excluded.bytes
 returning tenant, bytes)";
 
+constexpr const char* monthly_usage_sql = R"(
+select t.id, t.monthly_events, coalesce(m.events, 0) from postrider.tenant t
+left join postrider.monthly_events m
+  on m.tenant = t.id and m.month >= date_trunc('month', now() at time zone 'UTC')
+where t.monthly_events is not null)";
+
+constexpr const char* add_events_sql = R"(
+insert into postrider.monthly_events as m (tenant, month, events)
+select t.id, date_trunc('month', now() at time zone 'UTC'), g.events
+from unnest($1::text[], $2::int8[]) as g(tenant, events)
+join postrider.tenant t on t.id = g.tenant
+order by 1
+on conflict (tenant) do update
+set month = greatest(m.month, excluded.month),
+    events = excluded.events
+             + case when m.month < excluded.month then 0 else m.events end
+returning tenant, events)";
+
 constexpr const char* left_sql = R"(
-select ceil(extract(epoch from date_trunc('day', now() at time zone 'UTC')
-                               + interval '1 day'
+select ceil(extract(epoch from date_trunc($1, now() at time zone 'UTC')
+                               + ('1 ' || $1)::interval
                                - (now() at time zone 'UTC')))::int8)";
+
+std::chrono::seconds rest_of_period(transaction& work,
+                                    const std::string& period) {
+  return std::chrono::seconds{
+      work.exec_params1(left_sql, period)[0].as<std::int64_t>()};
+}
+
+daily_intake::totals add_usage(catalog& db, const char* adding_sql,
+                               const char* period,
+                               const daily_intake::counts& fresh) {
+  std::vector<std::string> tenants;
+  std::vector<std::int64_t> bytes;
+  for (const auto& [tenant, count] : fresh) {
+    tenants.push_back(tenant);
+    bytes.push_back(count);
+  }
+  return db.state().link.run([&](transaction& work) {
+    daily_intake::totals out;
+    for (const auto& row :
+         work.exec_params(adding_sql, text_array(tenants), number_array(bytes)))
+      out.bytes.emplace(text_of(row[0]), row[1].as<std::int64_t>());
+    out.left = rest_of_period(work, period);
+    return out;
+  });
+}
 
 } // namespace
 
@@ -45,26 +88,25 @@ own_limits read_intake_limits(catalog& db) {
     }
     for (const auto& row : work.exec(recreated_sql))
       out.recreated.emplace(text_of(row[0]), row[1].as<std::int64_t>());
+    for (const auto& row : work.exec(monthly_usage_sql)) {
+      out.monthly_events.emplace(text_of(row[0]), row[1].as<std::int64_t>());
+      out.events_this_month.bytes.emplace(text_of(row[0]),
+                                          row[2].as<std::int64_t>());
+    }
+    if (!out.monthly_events.empty())
+      out.events_this_month.left = rest_of_period(work, "month");
     return out;
   });
 }
 
 daily_intake::totals add_daily_bytes(catalog& db,
                                      const daily_intake::counts& fresh) {
-  std::vector<std::string> tenants;
-  std::vector<std::int64_t> bytes;
-  for (const auto& [tenant, count] : fresh) {
-    tenants.push_back(tenant);
-    bytes.push_back(count);
-  }
-  return db.state().link.run([&](transaction& work) {
-    daily_intake::totals out;
-    for (const auto& row : work.exec_params(add_bytes_sql, text_array(tenants),
-                                            number_array(bytes)))
-      out.bytes.emplace(text_of(row[0]), row[1].as<std::int64_t>());
-    out.left = std::chrono::seconds{work.exec1(left_sql)[0].as<std::int64_t>()};
-    return out;
-  });
+  return add_usage(db, add_bytes_sql, "day", fresh);
+}
+
+daily_intake::totals add_monthly_events(catalog& db,
+                                        const daily_intake::counts& fresh) {
+  return add_usage(db, add_events_sql, "month", fresh);
 }
 
 } // namespace postrider::store

@@ -17,7 +17,7 @@ constexpr const char* select_tenant =
     "select id, name, postrider.epoch_ms(created_at), "
     "max_in_flight, rate, version, ingest_rate, daily_bytes, "
     "postrider.epoch_ms(updated_at), "
-    "coalesce(metadata, '{}'), managed, "
+    "coalesce(metadata, '{}'), managed, monthly_events, "
     "(select a.id from postrider.imported_application a "
     "where a.tenant = tenant.id) as svix_id, "
     "(select coalesce(u.uid, '') from postrider.application_uid u "
@@ -29,6 +29,7 @@ insert into postrider.tenant_reuse (tenant, cached_until)
 select id, now() + interval '6 s' from postrider.tenant t
 where id = $1
   and (ingest_rate is not null or daily_bytes is not null
+       or monthly_events is not null
        or exists (select from postrider.api_key where tenant = t.id)
        or exists (select from postrider.webhook_source where tenant = t.id)
        or exists (select from postrider.daily_bytes where tenant = t.id))
@@ -63,6 +64,7 @@ tenant_row read_tenant(const pqxx::row& row) {
     out.limits.ingest_rate = row[6].as<double>();
   if (!row[7].is_null())
     out.limits.daily_bytes = row[7].as<std::int64_t>();
+  out.limits.monthly_events = optional_int_of(row["monthly_events"]);
   out.updated_at = time_of(row[8]);
   out.metadata = text_of(row[9]);
   out.managed = row[10].as<bool>();
@@ -70,6 +72,11 @@ tenant_row read_tenant(const pqxx::row& row) {
   if (!row["svix_uid"].is_null())
     out.svix_uid = text_of(row["svix_uid"]);
   return out;
+}
+
+void require_monthly_quota(transaction& work, std::optional<int> events) {
+  if (events.value_or(0) > 0)
+    require_feature(work, "monthly_events", "monthly_events");
 }
 
 /// Holds the tenant until the end; nothing when there is none.
@@ -148,21 +155,24 @@ bool put_tenant(catalog& db, transaction& work, const std::string& id,
     throw error{error::kind::conflict, "tenant not found"};
   if (!was)
     require_id_support(work, id);
+  require_monthly_quota(work, limits.monthly_events);
   // A row that this statement has inserted has no updater yet.
   const bool made =
       work.exec_params1("insert into postrider.tenant "
                         "(id, name, max_in_flight, rate, ingest_rate, "
-                        "daily_bytes) values ($1, $2, $3::int4, $4::float8, "
-                        "$5::float8, $6::int8) "
+                        "daily_bytes, monthly_events) values ($1, $2, "
+                        "$3::int4, $4::float8, $5::float8, $6::int8, $7::int4) "
                         "on conflict (id) do update "
                         "set name = excluded.name, rate = excluded.rate, "
                         "max_in_flight = excluded.max_in_flight, "
                         "ingest_rate = excluded.ingest_rate, "
                         "daily_bytes = excluded.daily_bytes, "
+                        "monthly_events = excluded.monthly_events, "
                         "version = tenant.version + 1, updated_at = now() "
                         "returning xmax = 0",
                         id, name, limits.max_in_flight, limits.rate,
-                        limits.ingest_rate, limits.daily_bytes)[0]
+                        limits.ingest_rate, limits.daily_bytes,
+                        limits.monthly_events)[0]
           .as<bool>();
   note_tenant(work, db.state().by, was, find_tenant(work, id));
   return made;
@@ -180,13 +190,16 @@ bool add_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
                 const std::string& metadata) {
   require_id_support(work, id);
+  require_monthly_quota(work, limits.monthly_events);
   if (work.exec_params("insert into postrider.tenant "
                        "(id, name, max_in_flight, rate, ingest_rate, "
-                       "daily_bytes, metadata) values ($1, $2, $3::int4, "
-                       "$4::float8, $5::float8, $6::int8, $7::jsonb) "
+                       "daily_bytes, metadata, monthly_events) "
+                       "values ($1, $2, $3::int4, "
+                       "$4::float8, $5::float8, $6::int8, $7::jsonb, $8::int4) "
                        "on conflict (id) do nothing",
                        id, name, limits.max_in_flight, limits.rate,
-                       limits.ingest_rate, limits.daily_bytes, metadata)
+                       limits.ingest_rate, limits.daily_bytes, metadata,
+                       limits.monthly_events)
           .affected_rows()
       == 0)
     return false;
@@ -213,17 +226,19 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
     const auto was = hold(work, id, expected);
     if (!was)
       return was;
+    require_monthly_quota(work, to.monthly_events);
     work.exec_params0(
         "update postrider.tenant set name = coalesce($2, name), "
         "max_in_flight = nullif(coalesce($3::int4, max_in_flight), 0), "
         "rate = nullif(coalesce($4::float8, rate), 0), "
         "ingest_rate = nullif(coalesce($5::float8, ingest_rate), 0), "
         "daily_bytes = nullif(coalesce($6::int8, daily_bytes), 0), "
+        "monthly_events = nullif(coalesce($8::int4, monthly_events), 0), "
         "metadata = coalesce($7::jsonb, metadata), "
         "version = version + 1, updated_at = now() "
         "where id = $1",
         id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes,
-        to.metadata);
+        to.metadata, to.monthly_events);
     if (to.svix_uid) {
       require_feature(work, "svix_uids", "changing an application's uid");
       work.exec_params0("insert into postrider.application_uid "

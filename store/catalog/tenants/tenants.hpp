@@ -19,6 +19,7 @@ struct tenant_limits {
   std::optional<double> rate;              ///< attempts a second
   std::optional<double> ingest_rate;       ///< events a second that it may send
   std::optional<std::int64_t> daily_bytes; ///< of payload that it may send
+  std::optional<int> monthly_events = {};  ///< nothing: unlimited
 
   friend bool operator==(const tenant_limits&, const tenant_limits&) = default;
 };
@@ -46,6 +47,7 @@ struct tenant_change {
   std::optional<std::int64_t> daily_bytes;
   std::optional<std::string> metadata = {};
   std::optional<std::string> svix_uid = {}; ///< `conflict` if it is taken
+  std::optional<int> monthly_events = {};
 };
 
 /// The order of a list of tenants, and which ones it leaves out.
@@ -79,6 +81,8 @@ struct own_limits {
   std::unordered_map<std::string, std::int64_t> daily_bytes;
   /// Today's bytes of the tenants that took over a deleted tenant's id today.
   daily_intake::counts recreated;
+  daily_intake::counts monthly_events;
+  daily_intake::totals events_this_month;
 };
 /// What the tenants may send that have a limit of their own.
 own_limits read_intake_limits(catalog& db);
@@ -86,6 +90,9 @@ own_limits read_intake_limits(catalog& db);
 /// present day, and tells what all nodes together have.
 daily_intake::totals add_daily_bytes(catalog& db,
                                      const daily_intake::counts& fresh);
+/// The same for the events of the present month.
+daily_intake::totals add_monthly_events(catalog& db,
+                                        const daily_intake::counts& fresh);
 /// By id, those behind `after`; one more than `limit` where there are more.
 std::vector<tenant_row> list_tenants(catalog& db, const std::string& after,
                                      int limit, const tenant_listing& how = {});

@@ -15,6 +15,7 @@ export interface Tenant {
   rate: number | null;
   ingest_rate: number | null;
   daily_bytes: number | null;
+  monthly_events: number | null;
   managed: boolean;
   version: number;
   created_at: string;
@@ -25,6 +26,7 @@ const limitFields = [
   numberField("rate", "Requests per second and node", "Default"),
   numberField("ingest_rate", "Events per second and node", "Default"),
   numberField("daily_bytes", "Payload bytes per day", "Default"),
+  numberField("monthly_events", "Events per month", "Unlimited"),
 ];
 
 /** Edits `tenant`, or creates one. */

@@ -96,6 +96,7 @@ function Settings({ tenant }: { tenant: Tenant }): VNode {
             limit(tenant.ingest_rate, perNode("event", "a second")),
           ],
           ["Daily quota", limit(tenant.daily_bytes, formatBytes)],
+          ["Events per month", tenant.monthly_events ?? "Unlimited"],
           ["Created", <Time at={tenant.created_at} />],
         ]}
       />

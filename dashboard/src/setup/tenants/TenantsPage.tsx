@@ -10,8 +10,11 @@ import { useManagesPlatform } from "../parts";
 import { type Tenant, TenantDialog } from "./TenantDialog";
 
 const hasOwnLimits = (row: Tenant) =>
-  (row.max_in_flight ?? row.rate ?? row.ingest_rate ?? row.daily_bytes) !==
-  null;
+  (row.max_in_flight ??
+    row.rate ??
+    row.ingest_rate ??
+    row.daily_bytes ??
+    row.monthly_events) !== null;
 
 export function TenantsPage(): VNode {
   const create = useManagesPlatform() && (
