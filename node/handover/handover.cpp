@@ -38,8 +38,10 @@ endpoint_ptr broker_endpoint(const handover_request& request) {
 }
 
 /// Keeps the format, headers and signing keys, but not the credentials that
-/// were meant for the endpoint's receiver.
+/// were meant for the endpoint's receiver. `target` stays its HTTP URL.
 endpoint redirect_to(const endpoint& broker, endpoint original) {
+  if (original.kind != target_kind::http)
+    original.target.reset();
   original.kind = broker.kind;
   original.broker = broker.broker;
   std::erase_if(original.headers,
@@ -162,6 +164,12 @@ private:
     content.headers.add(prefix, "Endpoint-Id",
                         endpoint_public_id(to.public_id));
     content.headers.add(prefix, "Tenant", header_text(to.tenant));
+    if (const auto& url = to.target) {
+      content.headers.add(prefix, "Url",
+                          fmt::format("{}://{}{}", url->tls ? "https" : "http",
+                                      url->authority(), url->target));
+      content.headers.add(prefix, "Method", method_of(to));
+    }
     const ordered_publisher::stream_id stream{
         to.scope(), to.order == ordering::none ? row.id : row.stream};
     // Endpoints may have different ordering keys, but share this topic or

@@ -1,12 +1,15 @@
 """`postrider drain --to`, with a real RabbitMQ."""
 import json
 import subprocess
+import sys
 import tempfile
 import unittest
 import uuid
 from contextlib import ExitStack
+from pathlib import Path
+from urllib.parse import quote
 
-from harness import (BINARY, MASTER_KEY, TIMEOUT, environment,
+from harness import (BINARY, MASTER_KEY, TIMEOUT, TLS_CERT, environment,
                      migrated_database, node, poll, receiver, sql)
 from rabbitmq import AUTH, rabbitmq
 
@@ -58,6 +61,39 @@ class DrainToTest(unittest.TestCase):
 
     def numbers(self):
         return [int(body) for _, _, body in self.broker.take(self.queue)]
+
+    def test_the_sample_consumer_delivers_to_each_url(self):
+        self.broker.declare(self.queue)
+        statuses = {"/b": 503}
+        origin, received = self.enterContext(receiver(statuses))
+        with node(self.db) as (api, _):
+            self.create(api, url=origin + "/a%20a?shop=1")
+            self.create(api, url=origin.replace("//", "//me:secret@") + "/b")
+        self.publish(1, 3)
+        self.drain()
+
+        def consume():
+            received.clear()
+            login = f"//{AUTH['username']}:{quote(AUTH['password'])}@"
+            return subprocess.run(
+                [sys.executable, Path(__file__).resolve().parents[2]
+                 / "docs/examples/deliver_drained.py"], timeout=TIMEOUT,
+                env={"AMQP_URL": self.broker.url.replace("//", login),
+                     "QUEUE": self.queue, "SSL_CERT_FILE": TLS_CERT}).returncode
+
+        def bodies(path):
+            return [int(one.body) for one in received if one.path == path]
+
+        self.assertEqual((consume(), bodies("/a%20a?shop=1"), bodies("/b")),
+                         (1, [1, 2, 3], [1]))
+        statuses.clear()
+        self.assertEqual((consume(), bodies("/b"), len(received)),
+                         (0, [1, 2, 3], 3))
+        headers = received[0].headers
+        self.assertEqual(headers.get_all("Content-Type"), ["application/json"])
+        self.assertRegex(headers["webhook-signature"], "^v1,")
+        self.assertNotRegex(str(headers), "(?i)secret|authorization|-Url:")
+        self.assertEqual(self.numbers(), [])
 
     def test_applies_templates_without_their_credentials(self):
         self.broker.declare(self.queue)
