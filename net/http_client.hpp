@@ -56,6 +56,8 @@ struct http_client_options {
   /// Applies the search list of resolv.conf. Never for names from tenants.
   /// `apply` does not change it.
   bool search_domains = false;
+  /// An HTTP/1.1 response body may take the rest of the request's timeout.
+  bool await_body = false;
 };
 
 /// Options with the trust store made of them.

@@ -2,37 +2,15 @@
 
 #include "targets/broker_target.hpp"
 
-#include <array>
-#include <stdexcept>
-
 namespace postrider::targets::kafka {
 
 client::client(const producer_settings& settings,
                const std::function<void()>& wake)
     : wake_{wake},
-      connections_{settings.node.options->guard.for_brokers(), wake} {
-  owned<rd_kafka_conf_t> config{rd_kafka_conf_new()};
-  std::array<char, 512> error{}; // not shown: it may quote a value
-  for (const auto& [name, value] : settings.properties())
-    if (rd_kafka_conf_set(config.get(), name, value.c_str(), error.data(),
-                          error.size())
-        != RD_KAFKA_CONF_OK)
-      throw std::runtime_error{std::string{"librdkafka refused "} + name};
-  rd_kafka_conf_set_log_cb(config.get(), nullptr);
-  rd_kafka_conf_set_events(config.get(),
-                           RD_KAFKA_EVENT_DR | RD_KAFKA_EVENT_ERROR);
-  connections_.attach(config.get());
-  auto* given = config.release(); // the handle owns it, if there is one
-  handle_.reset(
-      rd_kafka_new(RD_KAFKA_PRODUCER, given, error.data(), error.size()));
-  if (!handle_) {
-    config.reset(given);
-    throw std::runtime_error{
-        std::string_view{error.data()}.starts_with("ssl.")
-            ? "could not load http.ca_file or the client certificate"
-            : "could not create a Kafka producer"};
-  }
-  events_.reset(rd_kafka_queue_get_main(handle_.get()));
+      connections_{settings.node.options->guard.for_brokers(), wake},
+      handle_{
+          open_handle(RD_KAFKA_PRODUCER, settings.properties(), connections_)},
+      events_{rd_kafka_queue_get_main(handle_.get())} {
   rd_kafka_queue_cb_event_enable(
       events_.get(),
       [](rd_kafka_t*, void* self) { static_cast<client*>(self)->wake_(); },

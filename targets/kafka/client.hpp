@@ -1,7 +1,6 @@
 #pragma once
 
-#include "targets/kafka/connections.hpp"
-#include "targets/kafka/settings.hpp"
+#include "targets/kafka/handle.hpp"
 
 #include <functional>
 #include <map>
@@ -38,19 +37,6 @@ public:
   const connections& brokers() const { return connections_; }
 
 private:
-  struct deleter {
-    void operator()(rd_kafka_conf_t* it) const { rd_kafka_conf_destroy(it); }
-    void operator()(rd_kafka_t* it) const { rd_kafka_destroy(it); }
-    void operator()(rd_kafka_queue_t* it) const { rd_kafka_queue_destroy(it); }
-    void operator()(rd_kafka_topic_t* it) const { rd_kafka_topic_destroy(it); }
-    void operator()(rd_kafka_event_t* it) const { rd_kafka_event_destroy(it); }
-    void operator()(rd_kafka_headers_t* it) const {
-      rd_kafka_headers_destroy(it);
-    }
-  };
-  template <class T>
-  using owned = std::unique_ptr<T, deleter>;
-
   outcome outcome_of(const rd_kafka_message_t& report) const;
 
   std::function<void()> wake_;

@@ -71,28 +71,17 @@ bool producer_settings::can_share_with(const producer_settings& other) const {
          && same_node_settings(node, other.node);
 }
 
-std::vector<std::pair<const char*, std::string>>
-producer_settings::properties() const {
+property_list producer_settings::properties() const {
   using namespace std::chrono_literals;
   const auto in_range = [](std::chrono::milliseconds time) {
     return std::to_string(
         std::clamp<std::chrono::milliseconds>(time, 1s, 15min).count());
   };
-  const auto& broker = *to->broker;
-  const bool tls = broker.servers.front().tls;
-  const bool sasl = !broker.auth.empty();
-  std::vector<std::pair<const char*, std::string>> out{
-      {"client.id", "postrider"},
-      {"bootstrap.servers", bootstrap_list(broker.servers)},
-      {"security.protocol",
-       std::string{sasl ? "sasl_" : ""} + (tls ? "ssl" : "plaintext")},
+  property_list out{
       {"acks", "all"},
       {"enable.idempotence", "true"},
       {"partitioner", "murmur2_random"},
-      {"allow.auto.create.topics", "false"},
-      {"topic.metadata.propagation.max.ms", "0"},
       {"linger.ms", "0"},
-      {"socket.nagle.disable", "true"},
       {"batch.size", "131072"},
       // The broker's limit decides which records are too large.
       {"message.max.bytes", std::to_string(max_topic_bytes)},
@@ -103,23 +92,43 @@ producer_settings::properties() const {
       // The second half is for late acknowledgements.
       {"message.timeout.ms", in_range(2 * timeout)},
       {"socket.connection.setup.timeout.ms", in_range(connect_timeout)},
+  };
+  add_connection_properties(*to->broker, node.options->ca_file,
+                            identity_of(*to), out);
+  return out;
+}
+
+void add_connection_properties(const broker_settings& broker,
+                               const std::string& ca_file,
+                               const client_identity* identity,
+                               property_list& out) {
+  const bool tls = broker.servers.front().tls;
+  const bool sasl = !broker.auth.empty();
+  const property_list common{
+      {"client.id", "postrider"},
+      {"bootstrap.servers", bootstrap_list(broker.servers)},
+      {"security.protocol",
+       std::string{sasl ? "sasl_" : ""} + (tls ? "ssl" : "plaintext")},
+      {"allow.auto.create.topics", "false"},
+      {"topic.metadata.propagation.max.ms", "0"},
+      {"socket.nagle.disable", "true"},
       {"reconnect.backoff.max.ms", "1000"},
   };
+  out.insert(out.end(), common.begin(), common.end());
   if (sasl) {
     out.emplace_back("sasl.mechanism", sasl_mechanism(broker));
     out.emplace_back("sasl.username", member_or(broker.auth, "username"));
     out.emplace_back("sasl.password", member_or(broker.auth, "password"));
   }
   if (!tls)
-    return out;
+    return;
   out.emplace_back("ssl.endpoint.identification.algorithm", "https");
-  if (!node.options->ca_file.empty())
-    out.emplace_back("ssl.ca.location", node.options->ca_file);
-  if (const auto* identity = identity_of(*to)) {
+  if (!ca_file.empty())
+    out.emplace_back("ssl.ca.location", ca_file);
+  if (identity) {
     out.emplace_back("ssl.certificate.pem", identity->certificate);
     out.emplace_back("ssl.key.pem", identity->key);
   }
-  return out;
 }
 
 } // namespace postrider::targets::kafka

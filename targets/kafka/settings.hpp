@@ -17,6 +17,9 @@ inline constexpr std::size_t max_queued_records = 100'000;
 inline constexpr std::size_t max_queued_bytes = 256 * 1024 * 1024;
 inline constexpr std::size_t max_topic_bytes = max_queued_bytes / 4;
 
+/// For librdkafka. Holds secrets: never log it.
+using property_list = std::vector<std::pair<const char*, std::string>>;
+
 /// The node's settings as one worker sees them.
 struct node_settings {
   std::shared_ptr<const net::http_client_options> options;
@@ -35,10 +38,15 @@ struct producer_settings {
   node_settings node;
 
   bool can_share_with(const producer_settings& other) const;
-  /// For librdkafka. Holds secrets: never log it.
-  std::vector<std::pair<const char*, std::string>> properties() const;
+  property_list properties() const;
 };
 
 std::string sasl_mechanism(const broker_settings& settings);
+
+/// Adds the servers, TLS and SASL. `identity` may be null.
+void add_connection_properties(const broker_settings& broker,
+                               const std::string& ca_file,
+                               const client_identity* identity,
+                               property_list& out);
 
 } // namespace postrider::targets::kafka

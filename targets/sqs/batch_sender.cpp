@@ -4,8 +4,8 @@
 #include "net/http_client.hpp"
 #include "targets/sqs/entry.hpp"
 #include "targets/sqs/queue.hpp"
+#include "targets/sqs/request.hpp"
 #include "targets/sqs/response.hpp"
-#include "targets/sqs/signature_v4.hpp"
 
 #include <map>
 #include <utility>
@@ -29,39 +29,17 @@ net::http_request batch_request(const attempt_job& like,
   json.key("Entries").begin_array();
   for (const auto& each : entries)
     json.raw(each);
-  auto body =
-      std::make_shared<const std::string>(json.end_array().end_object().take());
-
-  auto server = settings.servers.front();
-  server.target = "/";
-  const auto now = std::chrono::floor<std::chrono::seconds>(
-      std::chrono::system_clock::now());
-  std::vector<header> fields{{"content-type", "application/x-amz-json-1.0"},
-                             {"host", server.authority()},
-                             {"x-amz-date", amz_date(now)}};
-  if (auto token = member_or(settings.auth, "session_token"); !token.empty())
-    fields.push_back({"x-amz-security-token", std::move(token)});
-  fields.push_back({"x-amz-target", "AmazonSQS.SendMessageBatch"});
-  header_lines headers;
-  for (const auto& [name, value] : fields)
-    if (name != "host") // the client writes it
-      headers.add(name, value);
-  headers.add("user-agent", like.headers.find("user-agent"));
-  headers.add("authorization",
-              sign_post({member_or(settings.auth, "access_key_id"),
-                         member_or(settings.auth, "secret_access_key"),
-                         region_of(settings), "sqs"},
-                        fields, *body, now));
-  return {.target = std::move(server),
-          .headers = std::move(headers),
-          .body = std::move(body),
-          .connect_timeout = like.connect_timeout,
-          .timeout = like.timeout,
-          .begin_before = like.begin_before,
-          .extras = like.to->extras,
-          .abort_after = like.abort_after,
-          .whole_answer = true,
-          .tenant = like.to->tenant};
+  auto out = signed_request(settings, "SendMessageBatch",
+                            json.end_array().end_object().take());
+  out.headers.add("user-agent", like.headers.find("user-agent"));
+  out.connect_timeout = like.connect_timeout;
+  out.timeout = like.timeout;
+  out.begin_before = like.begin_before;
+  out.extras = like.to->extras;
+  out.abort_after = like.abort_after;
+  out.whole_answer = true;
+  out.tenant = like.to->tenant;
+  return out;
 }
 
 void fail_unfinished(batch& sent, const std::exception& error) {

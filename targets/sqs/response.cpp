@@ -1,11 +1,13 @@
 #include "targets/sqs/response.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "core/crypto/redaction.hpp"
 #include "core/json/json_text.hpp"
 #include "core/utf8.hpp"
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <optional>
 
 namespace postrider::targets::sqs {
@@ -98,7 +100,63 @@ entry_result request_failure(int status, const json_value& body,
                           body, fallback, auth);
 }
 
+json_value successful_body(const attempt_result& response,
+                           const auth_members& auth) {
+  if (!response.status)
+    throw consumer_error{response.error, response.detail};
+  const auto parsed = api::read_json(response.body_excerpt);
+  const auto* json = std::get_if<json_value>(&parsed);
+  if (response.status != 200) {
+    const auto [error, detail] =
+        request_failure(*response.status, json ? *json : json_value{}, auth);
+    throw consumer_error{error, detail};
+  }
+  if (!json)
+    throw consumer_error{attempt_error::malformed_response,
+                         "the response is incomplete or not JSON"};
+  return *json;
+}
+
+queue_message read_message(const json_value& listed) {
+  queue_message out;
+  out.body = text_field(listed, "Body");
+  out.ticket.handle = text_field(listed, "ReceiptHandle");
+  const auto system = field_of(listed, "Attributes");
+  out.properties = {
+      {"message_id", text_field(listed, "MessageId")},
+      {"group_id", text_field(system, "MessageGroupId")},
+      {"deduplication_id", text_field(system, "MessageDeduplicationId")}};
+  const auto sent = text_field(system, "SentTimestamp");
+  if (std::int64_t time = 0;
+      std::from_chars(sent.data(), sent.data() + sent.size(), time).ec
+      == std::errc{})
+    out.sent_at.emplace(std::chrono::milliseconds{time});
+  const auto attributes = field_of(listed, "MessageAttributes");
+  if (attributes.kind == json_kind::object)
+    for (const auto& [name, value] : api::members_of(attributes))
+      out.headers.push_back(
+          {name,
+           text_field(value, "StringValue")
+               + decode_base64(text_field(value, "BinaryValue")).value_or("")});
+  // A redelivery may list them in another order.
+  std::ranges::sort(out.headers, {}, &header::name);
+  return out;
+}
+
 } // namespace
+
+void require_success(const attempt_result& response, const auth_members& auth) {
+  successful_body(response, auth);
+}
+
+std::vector<queue_message> read_messages(const attempt_result& response,
+                                         const auth_members& auth) {
+  std::vector<queue_message> out;
+  for (const auto& one :
+       list_field(successful_body(response, auth), "Messages"))
+    out.push_back(read_message(one));
+  return out;
+}
 
 batch_result read_response(const attempt_result& response,
                            const std::vector<std::string>& ids,

@@ -2,6 +2,7 @@
 
 #include "core/attempt.hpp"
 #include "core/http/receiver_auth.hpp"
+#include "targets/consumer.hpp"
 
 #include <string>
 #include <vector>
@@ -19,10 +20,17 @@ struct batch_result {
   bool rejected_together = false;
 };
 
-/// Reads the response to `SendMessageBatch`. An entry is delivered only if the
+/// Reads the response to a batch request. An entry has succeeded only if the
 /// response lists it as successful. No detail shows a secret of `auth`.
 batch_result read_response(const attempt_result& response,
                            const std::vector<std::string>& ids,
                            const auth_members& auth);
+
+/// Throws `consumer_error` unless the response has status 200 and is JSON.
+void require_success(const attempt_result& response, const auth_members& auth);
+
+/// Reads the response to `ReceiveMessage`, or throws `consumer_error`.
+std::vector<queue_message> read_messages(const attempt_result& response,
+                                         const auth_members& auth);
 
 } // namespace postrider::targets::sqs

@@ -58,6 +58,7 @@ set(sources
   core/json/json_index.cpp
   core/json/json_parts.cpp
   core/json/json_place.cpp
+  core/json/json_pointer.cpp
   core/json/json_tame.cpp
   core/json/json_text.cpp
   core/json/json_tree.cpp
@@ -91,6 +92,9 @@ set(sources
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
   net/server/request_reader.cpp
+  sources/outbox/envelopes.cpp
+  sources/outbox/row_event.cpp
+  sources/outbox/row_headers.cpp
   sources/webhook/body_fields.cpp
   sources/webhook/described_signature.cpp
   sources/webhook/form.cpp
@@ -105,6 +109,7 @@ set(sources
   store/sources/mysql/mysql_url.cpp
   store/sources/replication/pgoutput.cpp
   targets/format.cpp
+  targets/rabbitmq/delivery_reader.cpp
   targets/rabbitmq/frame_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)

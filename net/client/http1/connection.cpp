@@ -103,7 +103,10 @@ void connection::take(std::string_view bytes) {
   if (reader_->finished())
     return complete();
   if (reader_->has_status() && body_deadline_ == steady::time_point::max())
-    body_deadline_ = std::min(work_->deadline, steady::now() + body_grace);
+    body_deadline_ =
+        settings_->options.await_body
+            ? work_->deadline
+            : std::min(work_->deadline, steady::now() + body_grace);
 }
 
 void connection::broken(transport::state how) {

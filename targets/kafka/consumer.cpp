@@ -1,0 +1,252 @@
+#include "targets/kafka/consumer.hpp"
+
+#include "targets/kafka/handle.hpp"
+
+#include <algorithm>
+#include <atomic>
+#include <map>
+#include <set>
+
+namespace postrider::targets::kafka {
+
+namespace {
+
+constexpr std::size_t max_received_bytes = std::size_t{8} << 20;
+constexpr std::chrono::seconds metadata_interval{5};
+constexpr int consumer_wait_ms = consumer_wait.count();
+
+property_list consumer_properties(const consumer_settings& settings) {
+  property_list out{
+      {"group.id", settings.queue.group},
+      {"enable.auto.commit", "false"},
+      {"enable.auto.offset.store", "false"},
+      {"auto.offset.reset", "earliest"},
+      {"isolation.level", "read_committed"},
+      {"enable.partition.eof", "true"},
+      {"check.crcs", "true"},
+      {"queued.min.messages", std::to_string(settings.queue.prefetch)},
+      {"queued.max.messages.kbytes", "65536"},
+      {"fetch.max.bytes", std::to_string(max_received_bytes)},
+      {"fetch.wait.max.ms", std::to_string(consumer_wait_ms)},
+      // How long a commit, and so closing, waits for a coordinator.
+      {"session.timeout.ms", "6000"},
+      {"socket.timeout.ms", "10000"},
+  };
+  add_connection_properties(settings.broker, settings.network.ca_file,
+                            settings.extras->identity.get(), out);
+  return out;
+}
+
+std::string copy_bytes(const void* data, std::size_t size) {
+  return data ? std::string{static_cast<const char*>(data), size} : "";
+}
+
+queue_message read_record(const rd_kafka_message_t& record,
+                          const std::string& topic) {
+  queue_message out;
+  out.body = copy_bytes(record.payload, record.len);
+  out.ticket = {record.partition, record.offset};
+  const auto partition = std::to_string(record.partition);
+  out.properties = {{"message_id", topic + ':' + partition + ':'
+                                       + std::to_string(record.offset)},
+                    {"topic", topic},
+                    {"partition", partition},
+                    {"key", copy_bytes(record.key, record.key_len)}};
+  out.sent_at.emplace(
+      std::chrono::milliseconds{rd_kafka_message_timestamp(&record, nullptr)});
+  rd_kafka_headers_t* headers = nullptr;
+  if (rd_kafka_message_headers(&record, &headers) != RD_KAFKA_RESP_ERR_NO_ERROR)
+    return out;
+  const char* name = nullptr;
+  const void* value = nullptr;
+  std::size_t size = 0;
+  while (
+      rd_kafka_header_get_all(headers, out.headers.size(), &name, &value, &size)
+      == RD_KAFKA_RESP_ERR_NO_ERROR)
+    out.headers.push_back({name, copy_bytes(value, size)});
+  return out;
+}
+
+/// Assigns itself every partition. The source's lease already selects one
+/// reader, so the group only stores offsets and no rebalance delays a takeover.
+class topic_consumer final : public consumer {
+public:
+  explicit topic_consumer(const consumer_settings& settings)
+      : name_{settings.queue.name},
+        connections_{settings.network.guard.for_brokers(), [] {}},
+        handle_{open_handle(RD_KAFKA_CONSUMER, consumer_properties(settings),
+                            connections_)},
+        events_{rd_kafka_queue_get_main(handle_.get())},
+        commits_{rd_kafka_queue_new(handle_.get())},
+        topic_{rd_kafka_topic_new(handle_.get(), name_.c_str(), nullptr)} {
+    if (!topic_)
+      require_ok(rd_kafka_last_error(), "open the topic");
+    count_partitions();
+  }
+
+  std::vector<queue_message> receive() override {
+    assign_new_partitions();
+    const auto deadline = clock::now() + consumer_timeout;
+    for (;;) {
+      auto out = poll_records();
+      if (!out.empty() || behind_.empty())
+        return out;
+      keep_waiting(deadline,
+                   "read partition " + std::to_string(*behind_.begin()));
+    }
+  }
+
+  void acknowledge(std::span<const receipt> done) override {
+    const std::string action = "commit offsets";
+    std::map<std::int32_t, std::int64_t> next;
+    for (const auto& one : done)
+      next[one.partition] = one.position + 1;
+    const partition_list offsets{rd_kafka_topic_partition_list_new(1)};
+    for (const auto& [partition, offset] : next)
+      rd_kafka_topic_partition_list_add(offsets.get(), name_.c_str(), partition)
+          ->offset = offset;
+    require_ok(rd_kafka_commit_queue(handle_.get(), offsets.get(),
+                                     commits_.get(), nullptr, nullptr),
+               action);
+    const auto deadline = clock::now() + consumer_timeout;
+    for (;;) {
+      const owned<rd_kafka_event_t> result{
+          rd_kafka_queue_poll(commits_.get(), consumer_wait_ms)};
+      if (!result) {
+        keep_waiting(deadline, action);
+        continue;
+      }
+      require_ok(rd_kafka_event_error(result.get()), action);
+      const auto* each = rd_kafka_event_topic_partition_list(result.get());
+      for (int i = 0; each && i < each->cnt; ++i)
+        require_ok(each->elems[i].err, action);
+      return;
+    }
+  }
+
+  void keep_alive() override {
+    check_connections();
+    if (clock::now() - counted_at_ >= metadata_interval)
+      count_partitions();
+  }
+
+  void interrupt() override { interrupted_ = true; }
+
+private:
+  using clock = std::chrono::steady_clock;
+  using partition_list = owned<rd_kafka_topic_partition_list_t>;
+
+  void count_partitions() {
+    const std::string action = "look up the topic";
+    const auto deadline = clock::now() + consumer_timeout;
+    const rd_kafka_metadata_t* found = nullptr;
+    for (int wait_ms = 1000;
+         rd_kafka_metadata(handle_.get(), 0, topic_.get(), &found, wait_ms)
+         != RD_KAFKA_RESP_ERR_NO_ERROR;
+         wait_ms = 2500) {
+      keep_waiting(deadline, action);
+      std::this_thread::sleep_for(consumer_wait);
+    }
+    const owned<const rd_kafka_metadata_t> metadata{found};
+    require_ok(metadata->topic_cnt == 1 ? metadata->topics->err
+                                        : RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC,
+               action);
+    partitions_ = metadata->topics->partition_cnt;
+    counted_at_ = clock::now();
+  }
+
+  void assign_new_partitions() {
+    if (assigned_ >= partitions_)
+      return;
+    const partition_list added{rd_kafka_topic_partition_list_new(1)};
+    for (; assigned_ < partitions_; ++assigned_) {
+      rd_kafka_topic_partition_list_add(added.get(), name_.c_str(), assigned_);
+      behind_.insert(assigned_);
+    }
+    const owned<rd_kafka_error_t> error{
+        rd_kafka_incremental_assign(handle_.get(), added.get())};
+    require_ok(rd_kafka_error_code(error.get()), "assign partitions");
+  }
+
+  std::vector<queue_message> poll_records() {
+    std::vector<queue_message> out;
+    std::size_t bytes = 0;
+    while (out.size() < max_received && bytes < max_received_bytes) {
+      const owned<rd_kafka_message_t> record{rd_kafka_consumer_poll(
+          handle_.get(), out.empty() ? consumer_wait_ms : 0)};
+      if (!record)
+        break;
+      if (record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
+        behind_.erase(record->partition);
+        continue;
+      }
+      require_ok(record->err, "read the topic");
+      behind_.insert(record->partition);
+      bytes += record->len + record->key_len;
+      for (const auto& one :
+           out.emplace_back(read_record(*record, name_)).headers)
+        bytes += one.name.size() + one.value.size();
+    }
+    return out;
+  }
+
+  void check_connections() {
+    // Long enough to try the other bootstrap servers.
+    constexpr std::chrono::seconds patience{3};
+    if (interrupted_)
+      throw consumer_error{attempt_error::cancelled, {}};
+    if (connections_.has_too_many_brokers())
+      throw consumer_error{"the cluster advertises more than "
+                           + std::to_string(max_brokers) + " brokers"};
+    while (const owned<rd_kafka_event_t> event{
+        rd_kafka_queue_poll(events_.get(), 0)})
+      connections_.note_error(rd_kafka_event_error(event.get()),
+                              rd_kafka_event_error_string(event.get()));
+    if (const auto since = connections_.down_since();
+        since && clock::now() - *since >= patience)
+      throw_connection_error();
+  }
+
+  void throw_connection_error() const {
+    if (const auto cause = connections_.recent_error())
+      throw consumer_error{cause->error, cause->detail};
+  }
+
+  void keep_waiting(clock::time_point deadline, const std::string& action) {
+    check_connections();
+    if (clock::now() < deadline)
+      return;
+    throw_connection_error();
+    require_ok(RD_KAFKA_RESP_ERR__TIMED_OUT, action);
+  }
+
+  static void require_ok(rd_kafka_resp_err_t code, std::string_view action) {
+    if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
+      return;
+    throw consumer_error{
+        "cannot " + std::string{action} + ": "
+        + (code == RD_KAFKA_RESP_ERR_UNKNOWN_MEMBER_ID
+               ? "the group has other consumers (stop them, or change group)"
+               : record_outcome(code).detail)};
+  }
+
+  const std::string name_;
+  connections connections_;
+  owned<rd_kafka_t> handle_;
+  owned<rd_kafka_queue_t> events_;
+  owned<rd_kafka_queue_t> commits_;
+  owned<rd_kafka_topic_t> topic_;
+  std::int32_t partitions_ = 0;
+  std::int32_t assigned_ = 0;
+  std::set<std::int32_t> behind_; ///< partitions that are not read to their end
+  clock::time_point counted_at_;
+  std::atomic<bool> interrupted_ = false;
+};
+
+} // namespace
+
+std::unique_ptr<consumer> open_consumer(const consumer_settings& settings) {
+  return std::make_unique<topic_consumer>(settings);
+}
+
+} // namespace postrider::targets::kafka

@@ -1,0 +1,165 @@
+#include "targets/sqs/consumer.hpp"
+
+#include "core/json/json_writer.hpp"
+#include "targets/sqs/queue.hpp"
+#include "targets/sqs/request.hpp"
+#include "targets/sqs/response.hpp"
+
+#include <atomic>
+#include <future>
+#include <thread>
+
+namespace postrider::targets::sqs {
+
+namespace {
+
+net::http_client_options for_receiving(net::http_client_options options) {
+  // Ten messages of 1 MiB, with every byte escaped.
+  options.body_limit = options.excerpt_limit = std::size_t{64} << 20;
+  options.await_body = true;
+  return options;
+}
+
+class polling_consumer final : public consumer {
+public:
+  explicit polling_consumer(consumer_settings settings)
+      : settings_{std::move(settings)},
+        loop_{for_receiving(settings_.network)} {
+    auto json = about_queue();
+    json.key("AttributeNames").raw(R"(["QueueArn"])");
+    require_success(await(call("GetQueueAttributes", json)),
+                    settings_.broker.auth);
+  }
+  polling_consumer(const polling_consumer&) = delete;
+  polling_consumer& operator=(const polling_consumer&) = delete;
+
+  ~polling_consumer() override {
+    try {
+      if (!held_.empty())
+        call_for_each("ChangeMessageVisibilityBatch", held_, 0)
+            .wait_for(5 * consumer_wait);
+    } catch (const std::exception&) {
+      held_.clear(); // their visibility timeout returns them
+    }
+  }
+
+  std::vector<queue_message> receive() override {
+    const auto until = clock::now() + consumer_wait;
+    if (!poll_.valid())
+      start_poll();
+    if (was_empty_ && poll_.wait_until(until) != std::future_status::ready)
+      return {};
+    auto out =
+        read_messages(await(std::exchange(poll_, {})), settings_.broker.auth);
+    for (const auto& one : out)
+      held_.push_back(one.ticket);
+    hidden_at_ = clock::now();
+    was_empty_ = out.empty();
+    if (was_empty_) // an emulator may not support long polling
+      std::this_thread::sleep_until(until);
+    return out;
+  }
+
+  void acknowledge(std::span<const receipt> done) override {
+    require_each(call_for_each("DeleteMessageBatch", done, std::nullopt),
+                 done.size());
+    held_.erase(held_.begin(), held_.begin() + std::ssize(done));
+  }
+
+  void keep_alive() override {
+    const auto timeout = settings_.queue.visibility_timeout;
+    if (held_.empty() || clock::now() - hidden_at_ < timeout / 3)
+      return;
+    hidden_at_ = clock::now();
+    require_each(
+        call_for_each("ChangeMessageVisibilityBatch", held_, timeout.count()),
+        held_.size());
+  }
+
+  void interrupt() override { interrupted_ = true; }
+
+private:
+  using clock = std::chrono::steady_clock;
+  using pending_response = std::future<attempt_result>;
+
+  void start_poll() {
+    const auto& queue = settings_.queue;
+    auto json = about_queue();
+    json.key("MaxNumberOfMessages")
+        .number(static_cast<std::int64_t>(queue.prefetch));
+    json.key("VisibilityTimeout").number(queue.visibility_timeout.count());
+    // Not the maximum of 20: a poll that we abandon can still take messages.
+    json.key("WaitTimeSeconds").number(was_empty_ ? 5 : 1);
+    json.key("AttributeNames").raw(R"(["All"])");
+    json.key("MessageAttributeNames").raw(R"(["All"])");
+    poll_ = call("ReceiveMessage", json);
+  }
+
+  api::json_writer about_queue() const {
+    api::json_writer json;
+    json.begin_object().key("QueueUrl").string(queue_url(settings_.broker));
+    return json;
+  }
+
+  pending_response call(const std::string& action, api::json_writer& json) {
+    auto request =
+        signed_request(settings_.broker, action, json.end_object().take());
+    request.timeout = consumer_timeout;
+    request.extras = settings_.extras;
+    const auto promise = std::make_shared<std::promise<attempt_result>>();
+    auto out = promise->get_future();
+    loop_.send(std::move(request), [promise](attempt_result result) {
+      promise->set_value(std::move(result));
+    });
+    return out;
+  }
+
+  pending_response
+  call_for_each(const std::string& action, std::span<const receipt> messages,
+                std::optional<std::int64_t> visibility_timeout) {
+    auto json = about_queue();
+    json.key("Entries").begin_array();
+    for (std::size_t i = 0; i < messages.size(); ++i) {
+      json.begin_object().key("Id").string(std::to_string(i));
+      json.key("ReceiptHandle").string(messages[i].handle);
+      if (visibility_timeout)
+        json.key("VisibilityTimeout").number(*visibility_timeout);
+      json.end_object();
+    }
+    return call(action, json.end_array());
+  }
+
+  attempt_result await(pending_response response) const {
+    while (response.wait_for(consumer_wait) != std::future_status::ready)
+      if (interrupted_)
+        throw consumer_error{attempt_error::cancelled, {}};
+    return response.get();
+  }
+
+  void require_each(pending_response response, std::size_t count) const {
+    std::vector<std::string> ids(count);
+    for (std::size_t i = 0; i < count; ++i)
+      ids[i] = std::to_string(i);
+    const auto result =
+        read_response(await(std::move(response)), ids, settings_.broker.auth);
+    for (const auto& [error, detail] : result.entries)
+      if (error != attempt_error::none)
+        throw consumer_error{error, detail};
+  }
+
+  const consumer_settings settings_;
+  net::http_client loop_;
+  pending_response poll_;
+  std::vector<receipt> held_;
+  clock::time_point hidden_at_;
+  bool was_empty_ = false;
+  std::atomic<bool> interrupted_ = false;
+};
+
+} // namespace
+
+std::unique_ptr<consumer> open_consumer(const consumer_settings& settings) {
+  return std::make_unique<polling_consumer>(settings);
+}
+
+} // namespace postrider::targets::sqs
