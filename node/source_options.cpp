@@ -1,5 +1,10 @@
 #include "node/source_options.hpp"
 
+#include "node/engine_settings.hpp"
+#include "sources/queue/queue_reader.hpp"
+
+#include <fmt/format.h>
+
 #include <utility>
 
 namespace postrider::app {
@@ -7,7 +12,18 @@ namespace postrider::app {
 actors::source_plan source_plan(const config::config& from) {
   if (from.node.role == "worker")
     return {};
-  return {from.sources, {from.api.max_body, from.delivery.header_prefix}};
+  auto open = [network =
+                   live_options(from).http](const source_settings& source) {
+    return is_queue(source.kind) ? sources::open_queue(source, network)
+                                 : store::open_outbox(source);
+  };
+  return {from.sources,
+          {from.api.max_body, from.delivery.header_prefix},
+          std::move(open),
+          fmt::format("{}|{}|{}|{}|{}|{}", fmt::join(from.guard.brokers, ","),
+                      fmt::join(from.guard.deny, ","),
+                      fmt::join(from.guard.ports, ","), from.http.ca_file,
+                      from.http.proxy, from.http.proxy_credentials)};
 }
 
 actors::source_supervisor_options

@@ -1,5 +1,7 @@
 #include "cli/config/source_check.hpp"
 
+#include "node/engine_settings.hpp"
+#include "sources/queue/queue_reader.hpp"
 #include "store/catalog/tenants/tenants.hpp"
 #include "store/error.hpp"
 #include "store/sources/outbox/outbox_reader.hpp"
@@ -26,6 +28,18 @@ bool is_unknown_tenant(const std::string& tenant, const config::reading& read) {
   }
 }
 
+std::vector<std::string> connection_problems(const source_settings& source,
+                                             const config::config& settings) {
+  if (!is_queue(source.kind))
+    return store::check_outbox(source);
+  try {
+    sources::open_queue(source, live_options(settings).http);
+    return {};
+  } catch (const std::runtime_error& error) {
+    return {error.what()};
+  }
+}
+
 } // namespace
 
 std::vector<store::finding> check_sources(const config::reading& read) {
@@ -33,13 +47,15 @@ std::vector<store::finding> check_sources(const config::reading& read) {
   std::vector<store::finding> out;
   for (const auto& source : read.whole.sources) {
     const auto name = "source " + source.name;
-    auto problems = store::check_outbox(source);
+    auto problems = connection_problems(source, read.whole);
     if (is_unknown_tenant(source.tenant, read))
       problems.push_back("tenant " + source.tenant
                          + " does not exist (declare it with [[tenant]], or "
                            "run postrider tenants create)");
     if (problems.empty())
-      out.push_back({name, source_grade::good, source.table + " is usable"});
+      out.push_back({name, source_grade::good,
+                     (is_queue(source.kind) ? source.queue.name : source.table)
+                         + " is usable"});
     for (auto& problem : problems)
       out.push_back({name, source_grade::bad, std::move(problem)});
   }

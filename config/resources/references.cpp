@@ -48,7 +48,7 @@ public:
     for (const auto& field : body.items()) {
       const auto& name = field.key();
       auto& content = field.value();
-      if (has_endpoint_fields() && content.is_object() && !holds_json(name))
+      if (content.is_object() && has_references(name))
         resolve_table(content, api::pointer_to("", name));
       in_.fields[name] = holds_json(name) && content.is_string()
                              ? checked_json(name, content.get<std::string>())
@@ -61,6 +61,12 @@ private:
   bool has_endpoint_fields() const {
     return in_.kind == resource_kind::endpoint
            || in_.kind == resource_kind::profile;
+  }
+
+  bool has_references(std::string_view table) const {
+    if (in_.kind == resource_kind::source)
+      return table == "auth" || table == "client_certificate";
+    return has_endpoint_fields() && !holds_json(table);
   }
 
   bool holds_json(std::string_view name) const {
@@ -80,7 +86,7 @@ private:
       take_credentials(bare);
       return content != bare;
     }
-    if (!in_.is_outbox())
+    if (!in_.is_outbox() || !parent.empty())
       return is_encrypted(parent, name);
     return name == "url" && content.is_string()
            && has_password(content.get<std::string>());

@@ -1,6 +1,7 @@
 #include "config/sources/load_sources.hpp"
 
 #include "config/resources/references.hpp"
+#include "config/sources/queue_source.hpp"
 #include "config/sources/source_table.hpp"
 
 #include <fmt/format.h>
@@ -13,11 +14,23 @@ namespace {
 
 bool both_consume_a_table(const source_settings& a, const source_settings& b) {
   using completion = source_settings::completion;
-  if (a.url != b.url || a.table != b.table || a.mode == completion::keep
-      || b.mode == completion::keep)
+  if (is_queue(a.kind) || a.url != b.url || a.table != b.table
+      || a.mode == completion::keep || b.mode == completion::keep
+      || are_disjoint(a.where, b.where))
     return false;
   return a.mode == completion::remove || b.mode == completion::remove
          || a.columns.published_at == b.columns.published_at;
+}
+
+bool both_consume_a_queue(const source_settings& a, const source_settings& b) {
+  return is_queue(a.kind) && a.url == b.url && a.queue.name == b.queue.name
+         && a.queue.group == b.queue.group;
+}
+
+source_settings read_source(const resource& table, std::vector<fault>& found) {
+  if (auto queue = read_queue_source(table, found))
+    return *std::move(queue);
+  return read_source_table(table, found);
 }
 
 void check_against(const source_settings& earlier, const source_settings& added,
@@ -29,6 +42,11 @@ void check_against(const source_settings& earlier, const source_settings& added,
     found.push_back(
         table.error("/slot", fmt::format("{} is also the slot of source {}",
                                          added.slot, earlier.name)));
+  else if (both_consume_a_queue(earlier, added))
+    found.push_back(
+        table.error("/url", fmt::format("source {} also reads {}, so each "
+                                        "would get only some of its messages",
+                                        earlier.name, added.queue.name)));
   else if (both_consume_a_table(earlier, added))
     found.push_back(table.error(
         "/table", fmt::format("source {} also reads {}, so each would get only "
@@ -52,7 +70,7 @@ void load_sources(reading& read, const environment& variables) {
     };
     source_settings source;
     if (is_valid())
-      source = read_source_table(table, found);
+      source = read_source(table, found);
     for (const auto& earlier : loaded)
       if (is_valid())
         check_against(earlier, source, table, found);

@@ -18,6 +18,7 @@
 #include "core/endpoint_field_table.hpp"
 #include "node/engine_settings.hpp"
 #include "node/resources/named_policies.hpp"
+#include "sources/queue/queue_reader.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -250,6 +251,15 @@ void validate_resources(config::reading& read,
                        plan.warnings.end());
 }
 
+/// `config` cannot do this, since the brokers' rules are a layer above it.
+void check_queue_sources(config::reading& read) {
+  for (const auto& source : read.whole.sources)
+    for (const auto& table : read.source_tables)
+      if (is_queue(source.kind) && table.text("name") == source.name)
+        if (const auto error = sources::check_queue_settings(source))
+          read.faults.push_back(table.error(error->pointer, error->what));
+}
+
 void check_default_profile(config::reading& read) {
   const auto policies = read_policies(read.resources, read.whole, read.faults);
   const auto& name = policies.default_profile;
@@ -272,6 +282,7 @@ void load_resources(config::reading& read,
   if (!read.faults.empty())
     return;
   config::load_sources(read, variables);
+  check_queue_sources(read);
   if (!read.resources.empty())
     validate_resources(read, variables);
   if (read.faults.empty())

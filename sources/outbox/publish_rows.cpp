@@ -1,5 +1,7 @@
 #include "sources/outbox/publish_rows.hpp"
 
+#include "sources/queue/message_event.hpp"
+
 #include <utility>
 
 namespace postrider::sources {
@@ -25,9 +27,12 @@ void apply_results(std::span<const ingest_result> results,
   for (std::size_t i = 0; i < submitted.size(); ++i) {
     const auto& [index, tenant] = submitted[i];
     if (results[i].what == status::over_quota)
-      return stop_at(out, index, source_state::throttled,
-                     "tenant " + tenant
-                         + " has reached its daily quota (daily_bytes)");
+      return stop_at(
+          out, index, source_state::throttled,
+          "tenant " + tenant
+              + (results[i].monthly
+                     ? " has reached its monthly quota (monthly_events)"
+                     : " has reached its daily quota (daily_bytes)"));
     if (results[i].what == status::deferred)
       return stop_at(out, index, source_state::running, {});
     out.rows[index] = {rejection_reason(results[i], tenant),
@@ -49,7 +54,9 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
   std::vector<new_event> events;
   std::vector<submitted_row> submitted;
   for (const auto& row : rows) {
-    auto converted = to_event(row, source, rules);
+    auto converted = is_queue(source.kind)
+                         ? message_to_event(row, source, rules)
+                         : to_event(row, source, rules);
     auto* event = std::get_if<new_event>(&converted);
     if (!event) {
       out.rows.push_back({std::get<std::string>(std::move(converted))});

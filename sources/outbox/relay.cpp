@@ -1,5 +1,8 @@
 #include "sources/outbox/relay.hpp"
 
+#include "sources/queue/publish_partitions.hpp"
+#include "targets/kafka/consumer.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -33,6 +36,8 @@ relay::relay(relay_options options, store::outbox_reader& reader,
       log_{log},
       ingest_{std::move(ingest)},
       counts_{counts} {
+  if (is_parallel())
+    options_.max_batch = targets::kafka::max_received;
   limits_.rows = options_.max_batch;
   limits_.payload = options_.rules.max_payload;
   load_failures();
@@ -55,8 +60,7 @@ void relay::load_failures() {
 }
 
 void relay::forget_deleted_rows() {
-  // Applications delete replicated rows at once; the record is the only copy.
-  if (is_replication())
+  if (is_stream())
     return;
   for (auto left = std::min(lookups_per_call, failed_ids_.size()); left > 0;
        --left) {
@@ -70,16 +74,23 @@ void relay::forget_deleted_rows() {
 }
 
 store::outbox_backlog relay::backlog() {
-  return reader_.backlog(skipped());
+  auto out = reader_.backlog(skipped());
+  if (is_blocked_by_message() && blocked_since_)
+    out.lag = std::max(out.lag,
+                       std::chrono::floor<std::chrono::milliseconds>(
+                           std::chrono::system_clock::now() - *blocked_since_));
+  return out;
 }
 
 relay_progress relay::relay_batch() {
+  if (is_blocked_by_message())
+    return retry_blocking_message();
   if (!options_.source.strict && failures_.size() >= options_.max_failures)
     return {source_state::blocked,
             "the limit of " + std::to_string(options_.max_failures)
                 + " failed rows is reached: retry or discard them",
             blocked_pause};
-  const auto rows = read_batch();
+  auto rows = read_batch();
   blocked_by_.reset();
   if (options_.source.strict && !rows.empty()
       && request_for(rows[0].id) == failure_request::discard) {
@@ -92,7 +103,10 @@ relay_progress relay::relay_batch() {
       forget(std::string{failed_ids_.back()});
   const bool is_full =
       rows.size() >= limits_.rows || payload_bytes(rows) >= limits_.bytes;
-  auto outcome = publish_rows(rows, options_.source, options_.rules, ingest_);
+  auto outcome =
+      is_parallel()
+          ? publish_partitions(rows, options_.source, options_.rules, ingest_)
+          : publish_rows(rows, options_.source, options_.rules, ingest_);
   const auto done = acknowledge(rows, outcome.rows);
   // Reading much more than can be published would only load the source.
   limits_.rows = std::clamp<std::size_t>(
@@ -105,16 +119,31 @@ relay_progress relay::relay_batch() {
     return {outcome.state, std::move(outcome.error),
             outcome.state == source_state::throttled ? throttled_pause
                                                      : blocked_pause};
-  // A replication reader waits for rows by itself.
-  if (is_replication() || is_full || done < rows.size())
+  // A stream's reader waits for rows by itself.
+  if (is_stream() || is_full || done < rows.size())
     return {.caught_up = rows.empty()};
   return {.pause = options_.source.poll, .caught_up = true};
+}
+
+/// The message is acknowledged, since a broker would not let us hold it for
+/// long. Its record blocks the source instead.
+relay_progress relay::retry_blocking_message() {
+  const auto id = failed_ids_.front();
+  if (request_for(id) == failure_request::discard)
+    discard(id, false);
+  else
+    retry(id);
+  const auto left = failures_.find(id);
+  if (left == failures_.end())
+    return {};
+  return {source_state::blocked, "message " + id + ": " + left->second.reason,
+          blocked_pause};
 }
 
 std::vector<store::outbox_row> relay::read_batch() {
   // The stream repeats a row as it was inserted, but it may have been fixed.
   std::optional<store::outbox_row> current;
-  if (blocked_by_ && is_replication())
+  if (blocked_by_ && is_stream())
     current = reader_.find(*blocked_by_, limits_);
   auto rows = reader_.read(limits_, skipped());
   if (current && !rows.empty() && rows[0].id == current->id)
@@ -139,6 +168,12 @@ std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
         forget(id);
       continue;
     }
+    // Even beyond the limit: later messages are published, and would be again.
+    if (is_queue(options_.source.kind)) {
+      record(rows[i], outcomes[i].failure);
+      failed.push_back(id);
+      continue;
+    }
     const bool has_room =
         failures_.size() < options_.max_failures || failures_.contains(id);
     if (has_room)
@@ -158,7 +193,7 @@ std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
 /// An operator may have cleared a row's mark, expecting it to be sent again.
 void relay::warn_of_duplicates(std::span<const std::string> ids) const {
   constexpr std::size_t shown = 10;
-  if (ids.empty() || is_replication() || !options_.on_warning)
+  if (ids.empty() || is_stream() || !options_.on_warning)
     return;
   options_.on_warning(fmt::format(
       "duplicate rows, already published and not sent again: {} ({}{}). To "
@@ -189,7 +224,7 @@ bool relay::serve_requests() {
 bool relay::retry(const std::string& id) {
   auto row = reader_.find(id, limits_);
   const bool in_table = row.has_value();
-  if (!in_table && is_replication())
+  if (!in_table && is_stream())
     row = log_.copy_of(id);
   if (!row) {
     forget(id);
@@ -221,11 +256,13 @@ void relay::discard(const std::string& id, bool in_reader) {
 void relay::record(const store::outbox_row& row, const std::string& reason) {
   const auto [entry, is_new] = failures_.try_emplace(row.id);
   auto& known = entry->second;
+  if (failures_.size() == 1 || row.id == failed_ids_.front())
+    blocked_since_ = row.occurred_at;
   const bool is_retry = known.requested == failure_request::retry;
   const bool is_news = known.reason != reason;
   if (!is_news && !is_retry)
     return;
-  log_.record(row, reason, is_replication());
+  log_.record(row, reason, is_stream());
   if (is_new)
     failed_ids_.push_back(row.id);
   known = {row.id, reason, is_retry ? failure_request::none : known.requested};
@@ -261,11 +298,22 @@ std::span<const std::string> relay::skipped() const {
 
 /// Whether failed rows come again by themselves, in their order.
 bool relay::rereads_failures() const {
-  return options_.source.strict && !is_replication();
+  return options_.source.strict && !is_stream();
 }
 
-bool relay::is_replication() const {
-  return options_.source.kind == source_kind::postgresql_replication;
+bool relay::is_blocked_by_message() const {
+  return is_queue(options_.source.kind) && options_.source.strict
+         && !failed_ids_.empty();
+}
+
+bool relay::is_parallel() const {
+  return options_.source.kind == source_kind::kafka && !options_.source.strict;
+}
+
+/// A stream has each row once, so the record of a failure keeps a copy.
+bool relay::is_stream() const {
+  return options_.source.kind == source_kind::postgresql_replication
+         || is_queue(options_.source.kind);
 }
 
 } // namespace postrider::sources

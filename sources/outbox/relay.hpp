@@ -40,9 +40,10 @@ struct relay_progress {
   bool caught_up = false;             ///< no further rows were waiting
 };
 
-/// Moves the rows of one outbox into the ingest pipeline. A row is acknowledged
-/// only after its event or its failure is committed. Blocking, for one thread.
-/// Any call may throw `store::error`; discard the relay and its reader then.
+/// Moves the rows of one outbox or queue into the ingest pipeline. A row is
+/// acknowledged only after its event or its failure is committed. Blocking, for
+/// one thread. Any call may throw `store::error`; discard the relay and its
+/// reader then.
 class relay {
 public:
   relay(relay_options options, store::outbox_reader& reader,
@@ -58,6 +59,7 @@ public:
 
 private:
   relay_progress relay_batch();
+  relay_progress retry_blocking_message();
   std::vector<store::outbox_row> read_batch();
   std::size_t acknowledge(std::span<const store::outbox_row> rows,
                           std::span<const row_outcome> outcomes);
@@ -71,7 +73,9 @@ private:
   store::failure_request request_for(const std::string& id) const;
   std::span<const std::string> skipped() const;
   bool rereads_failures() const;
-  bool is_replication() const;
+  bool is_stream() const;
+  bool is_parallel() const;
+  bool is_blocked_by_message() const;
 
   relay_options options_;
   store::outbox_reader& reader_;
@@ -82,7 +86,10 @@ private:
   std::unordered_map<std::string, store::failed_row> failures_;
   std::vector<std::string> failed_ids_;   ///< their keys, oldest first
   std::optional<std::string> blocked_by_; ///< the first row of a strict source
-  std::size_t next_lookup_ = 0;           ///< in `failed_ids_`
+  /// When the message that blocks a strict queue was sent.
+  std::optional<std::chrono::sys_time<std::chrono::milliseconds>>
+      blocked_since_;
+  std::size_t next_lookup_ = 0; ///< in `failed_ids_`
 };
 
 } // namespace postrider::sources

@@ -2,22 +2,10 @@
 import base64
 import hashlib
 import json
-import os
-import shutil
-import socket
-import subprocess
-import sys
 import unittest
-import urllib.request
-from pathlib import Path
 
 from broker_case import BrokerCase
-from harness import TIMEOUT, poll
-from ports import free_port
-
-TOOLS = Path(__file__).resolve().parents[2] / "build/tools/moto/bin"
-MOTO = shutil.which("moto_server", path=TOOLS) or shutil.which("moto_server")
-AUTH = {"type": "aws", "access_key_id": "test", "secret_access_key": "secret"}
+from sqs_server import AUTH, require_moto, sqs_server
 
 
 def attributes(message):
@@ -35,29 +23,9 @@ def body_of(message):
 class Sqs(BrokerCase):
     @classmethod
     def setUpClass(cls):
-        cls.port = free_port()
-        moto = cls.enterClassContext(subprocess.Popen(
-            [MOTO, "-H", "127.0.0.1", "-p", str(cls.port)],
-            env=os.environ | {"AWS_EC2_METADATA_DISABLED": "true"},
-            stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
-        cls.addClassCleanup(moto.kill)
+        server = cls.enterClassContext(sqs_server())
+        cls.port, cls.aws = server.port, server.call
         super().setUpClass()
-
-        def is_listening():
-            with socket.socket() as probe:
-                return probe.connect_ex(("127.0.0.1", cls.port)) == 0
-        assert poll(is_listening), "moto did not start"
-
-    def aws(self, action, **fields):
-        request = urllib.request.Request(
-            f"http://127.0.0.1:{self.port}/", json.dumps(fields).encode(), {
-                "Content-Type": "application/x-amz-json-1.0",
-                "X-Amz-Target": f"AmazonSQS.{action}",
-                "Authorization": "AWS4-HMAC-SHA256 Credential=test/20200101/"
-                                 "eu-west-1/sqs/aws4_request, Signature=0"})
-        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with direct.open(request, timeout=TIMEOUT) as response:
-            return json.loads(response.read() or "{}")
 
     def defaults(self):
         return {"url": f"sqs+http://127.0.0.1:{self.port}/123456789012/missing",
@@ -161,7 +129,5 @@ class Sqs(BrokerCase):
 
 
 if __name__ == "__main__":
-    if not MOTO:
-        print("skipped: moto_server is not in build/tools/moto or on PATH")
-        sys.exit(77)
+    require_moto()
     unittest.main()

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "sources/outbox/publish_rows.hpp"
+
+namespace postrider::sources {
+
+/// `publish_rows` for Kafka records, with two commits at a time, each of other
+/// partitions. Calls `ingest` from two threads. Moves the rows that have an
+/// outcome to the front, and keeps the order within each partition.
+batch_outcome publish_partitions(std::vector<store::outbox_row>& rows,
+                                 const source_settings& source,
+                                 const event_rules& rules,
+                                 const ingest_port& ingest);
+
+} // namespace postrider::sources

@@ -1,0 +1,90 @@
+"""Sources of kind kafka, on Apache Kafka."""
+import hashlib
+import subprocess
+import sys
+import unittest
+
+from harness import TIMEOUT, poll
+from kafka_mock import ensure_topic, kcat, records
+from kafka_server import ROOT, kafka, require_kafka
+
+sys.path.append(str(ROOT / "tests/sources"))
+import queue_case  # noqa: E402
+from runtime_case import table  # noqa: E402
+
+
+class KafkaSource(queue_case.QueueCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.broker = cls.enterClassContext(kafka(3))
+
+    def setUp(self):
+        super().setUp()
+        self.assertTrue(poll(lambda: ensure_topic(self.broker.address,
+                                                  self.name)))
+
+    def connection(self):
+        return {"kind": "kafka",
+                "url": f"kafka://{self.broker.address}/{self.name}",
+                "group": self.name}
+
+    def missing(self):
+        return {"url": f"kafka://{self.broker.address}/missing"}
+
+    def send(self, bodies, options=("-p1",), **headers):
+        subprocess.run(
+            ["kcat", "-P", "-b", self.broker.address, "-t", self.name,
+             "-Xmax.in.flight=1", *options,
+             *(f"-H{name}={value}" for name, value in headers.items())],
+            input="\n".join(bodies) + "\n", encoding="utf-8", timeout=TIMEOUT,
+            check=True)
+
+    def is_empty(self):
+        return not kcat(self.broker.address, self.name, "-C", "-e", "-ostored",
+                        f"-Xgroup.id={self.name}",
+                        "-Xauto.offset.reset=earliest",
+                        "-Xtopic.auto.commit.enable=false",
+                        "-Xenable.auto.commit=false")
+
+    def test_broker_is_killed(self):
+        self.check_broker_kill(self.broker)
+
+    def test_each_partition_keeps_its_order(self):
+        for partition, codec in enumerate(["gzip", "lz4", "zstd"]):
+            self.send(queue_case.numbered(0, 1200),
+                      [f"-p{partition}", f"-Xcompression.codec={codec}"])
+        self.assertFalse(self.is_empty())
+        self.start(self.config())
+        self.assertTrue(poll(self.is_empty))
+        self.assertEqual(
+            sorted(self.stored("key"), key=lambda key: key.split(":")[3]),
+            [f"outbox:shop:{self.name}:{partition}:{offset}"
+             for partition in range(3) for offset in range(1200)])
+
+    def test_keys_and_tombstones_with_sasl(self):
+        self.send(["a|1", "\0b|2", "a|"], ["-p0", "-K|", "-Z"])
+        url = f"kafka://relay:s3cret@{self.broker.sasl_address}/{self.name}"
+        self.start(self.config(url=url, allow_null_payload=True))
+        self.eventually(self.stored, ["1", "2", "null"])
+        self.assertEqual(self.stored("ordering_key"),
+                         ["a", hashlib.sha256(b"\0b").hexdigest(), "a"])
+        self.assertIn("broker_auth",
+                      self.check(self.config(url=url.replace("s3cret",
+                                                             "wrong"))))
+
+    def test_endpoint_writes_to_another_topic(self):
+        self.assertTrue(poll(lambda: ensure_topic(self.broker.address, "copy")))
+        self.send(["1", "2"])
+        self.start(self.config() + table(
+            "endpoint", tenant="acme", uid="copy", types=["order.*"],
+            ordering="strict",
+            url=f"kafka://{self.broker.address}/copy"))
+        self.eventually(
+            lambda: [one["payload"]
+                     for one in records(self.broker.address, "copy")],
+            ["1", "2"])
+
+
+if __name__ == "__main__":
+    require_kafka()
+    unittest.main()

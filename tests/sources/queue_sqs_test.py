@@ -1,0 +1,58 @@
+"""Sources of kind sqs, with moto in place of AWS."""
+import time
+import unittest
+import uuid
+
+import queue_case
+from sqs_server import AUTH, require_moto, sqs_server
+
+
+class SqsSource(queue_case.QueueCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.aws = cls.enterClassContext(sqs_server()).call
+
+    def setUp(self):
+        super().setUp()
+        self.url = self.aws("CreateQueue", QueueName=self.name + ".fifo",
+                            Attributes={"FifoQueue": "true"})["QueueUrl"]
+
+    def connection(self):
+        return {"kind": "sqs", "url": self.url, "region": "eu-west-1",
+                "auth": AUTH,
+                "visibility_timeout": "5s"}
+
+    def missing(self):
+        return {"url": self.url.replace(self.name, "missing")}
+
+    def send(self, bodies, **headers):
+        attributes = {name: {"DataType": "String", "StringValue": value}
+                      for name, value in headers.items()}
+        return [self.aws(
+            "SendMessage", QueueUrl=self.url, MessageBody=body,
+            MessageGroupId="g",
+            MessageDeduplicationId=str(uuid.uuid4()),
+            MessageAttributes=attributes)["MessageId"] for body in bodies]
+
+    def counts(self):
+        found = self.aws("GetQueueAttributes", QueueUrl=self.url,
+                         AttributeNames=["All"])["Attributes"]
+        return [int(found["ApproximateNumberOfMessages" + state])
+                for state in ("", "NotVisible")]
+
+    def is_empty(self):
+        return self.counts() == [0, 0]
+
+    def test_waiting_messages_stay_hidden(self):
+        ids = self.send(["1", "{", "2"])
+        node = self.start(self.config(strict=True))
+        self.await_error(node, "not valid JSON")
+        self.assertEqual(self.stored("array[key, ordering_key]"),
+                         [["outbox:shop:" + ids[0], "g"]])
+        time.sleep(5.5)  # beyond the visibility timeout
+        self.eventually(self.counts, [0, 1])
+
+
+if __name__ == "__main__":
+    require_moto()
+    unittest.main()
