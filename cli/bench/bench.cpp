@@ -49,6 +49,10 @@ void add_ingest(CLI::App& bench, action& chosen) {
               "Events per batch");
   add_bounded(*command, "--connections", own.connections, CLI::Range(1, 1000),
               "Concurrent connections");
+  command
+      ->add_option("--kafka", own.kafka,
+                   "Also read a new topic of this broker; needs kcat")
+      ->type_name("HOST:PORT");
   add_bench_options(*command, options->all);
   command->footer(
       "Closed loop: each connection waits for a response before its next "

@@ -1,6 +1,7 @@
 #include "bench/load/producer/payload.hpp"
 #include "bench/load/report/progress.hpp"
 #include "bench/load/scenarios/ingest_phase.hpp"
+#include "bench/load/scenarios/kafka_ingest.hpp"
 #include "bench/load/scenarios/scenarios.hpp"
 
 #include <fmt/format.h>
@@ -94,6 +95,10 @@ bench_report bench_ingest(bench_stage& stage, const ingest_options& options) {
     auto phase = measure_ingest(stage, options, way, how, number, report);
     accepted += phase.count;
     report.phases.push_back(std::move(phase));
+  }
+  if (!options.kafka.empty()) {
+    measure_kafka_ingest(stage, options, number, report);
+    accepted += options.events;
   }
   const auto stored =
       static_cast<std::uint64_t>(stage.database().open(stage.endpoint_ids()));

@@ -27,6 +27,7 @@ struct ingest_options {
                                  producer_way::sql, producer_way::sql_batch};
   std::uint64_t batch = 100;
   std::size_t connections = 32;
+  std::string kafka = {}; ///< bootstrap servers; empty: Kafka is not measured
 };
 
 /// Accepts events in each of the ways, one after the other, while nothing is
