@@ -53,6 +53,9 @@ void write_source(json_writer& out, const any_source& source) {
   out.text_if("last_error", row.last_error);
   if (row.last_error_at)
     out.key("last_error_at").string(to_rfc3339(*row.last_error_at));
+  out.text_if("slot_loss", row.slot_loss);
+  if (row.slot_lost_at)
+    out.key("slot_lost_at").string(to_rfc3339(*row.slot_lost_at));
   out.key("reported_at").string(to_rfc3339(row.reported_at));
   out.end_object();
 }
@@ -186,6 +189,22 @@ void discard_source_rows(call_ptr request) {
   request_for_rows(std::move(request), "discard");
 }
 
+void acknowledge_source_loss(call_ptr request) {
+  with_source(std::move(request), [](call& of, store::catalog& db,
+                                     const any_source& source) {
+    json_writer out;
+    out.begin_object().key("acknowledged");
+    out.boolean(store::acknowledge_slot_loss(db, name_of_source(source)));
+    out.end_object();
+    answer_json(of, 200, std::move(out));
+  });
+}
+
+const shape loss_acknowledged{
+    "SourceLossAcknowledged",
+    "The source no longer reports a lost slot.",
+    {{"acknowledged", a_flag, "False if it reported none.", always}}};
+
 const shape source_failure_shown{
     "SourceFailure",
     "An outbox row that could not be published.",
@@ -249,6 +268,14 @@ std::vector<route> source_routes() {
                  .example = R"({"row_ids":["17"]})",
                  .statuses = {202},
                  .answer = &rows_requested}},
+      {"POST", "/v1/sources/{id}/acknowledge", acknowledge_source_loss, admin,
+       platform,
+       operation{
+           .id = "acknowledge_source_loss",
+           .summary = "Acknowledge the loss of a replication slot",
+           .about =
+               "Clears `slot_loss` and ends the alert. It recovers no rows.",
+           .answer = &loss_acknowledged}},
   };
 }
 

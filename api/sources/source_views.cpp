@@ -31,6 +31,9 @@ const shape& source_shown() {
         {"failed_rows", a_count, ""},
         {"last_error", a_text, "The latest reason why it was not running."},
         {"last_error_at", a_time, ""},
+        {"slot_loss", a_text,
+         "Why rows may be missing. Present until acknowledged."},
+        {"slot_lost_at", a_time, "When that was last noticed."},
         {"reported_at", a_time, ""}};
     for (auto& one : webhook_source_members())
       members.push_back(std::move(one));

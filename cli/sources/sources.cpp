@@ -30,7 +30,8 @@ int list_sources(const list_options& options) {
                      {"FAILED", "failed_rows"},
                      {"LAST ERROR", "last_error"},
                      {"PROVIDER", "provider"},
-                     {"TENANT", "tenant"}});
+                     {"TENANT", "tenant"},
+                     {"SLOT LOST", "slot_lost_at"}});
 }
 
 int list_source_failures(const failure_list_options& options) {
@@ -93,6 +94,13 @@ void add_row_request(CLI::App& noun, action& chosen, const std::string& request,
   command->add_flag("--all", given->all, "Every failed row of the source");
 }
 
+int acknowledge_loss(const get_options& options) {
+  api_session api{options};
+  print_object(options,
+               api.call("POST", source_path(options.id) + "/acknowledge"));
+  return exit_done;
+}
+
 int delete_source(const get_options& options) {
   return confirm_and_delete(options, source_path(options.id),
                             "delete source " + options.id);
@@ -123,6 +131,11 @@ void add_sources(CLI::App& root, action& chosen) {
                   "Read failed rows again and publish them");
   add_row_request(*noun, chosen, "discard",
                   "Mark or delete failed rows without publishing them");
+  auto [acknowledging, loss_given] = add_client_command<get_options>(
+      *noun, chosen, "acknowledge",
+      "End the alert about a lost replication slot",
+      "  postrider sources acknowledge shop", acknowledge_loss);
+  add_id(*acknowledging, loss_given->id, "Source name");
   add_webhook_source_commands(*noun, chosen);
   auto [deleting, delete_given] = add_client_command<get_options>(
       *noun, chosen, "delete",

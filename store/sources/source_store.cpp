@@ -4,6 +4,7 @@
 #include "core/utf8.hpp"
 #include "store/error.hpp"
 #include "store/pg/pg.hpp"
+#include "store/sources/replication/slot_journal.hpp"
 
 #include <algorithm>
 #include <mutex>
@@ -16,13 +17,19 @@ namespace {
 constexpr pg::statement renew_source{"renew_source", R"(
 insert into postrider.source as s (
   name, kind, owner, owner_name, expires_at, state, lag_ms, retained_wal, error,
-  error_at)
+  error_at, slot_epoch)
 values ($1::text, $2::text, $3::uuid, $4::text,
         now() + $5::int8 * interval '1 ms', $6::text, $7::int8, $8::int8,
-        nullif($9::text, ''), case when $9::text <> '' then now() end)
+        nullif($9::text, ''), case when $9::text <> '' then now() end, 1)
 on conflict (name) do update
 set epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
                        is not true)::int,
+    slot_epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
+                            is not true)::int,
+    slot_position = case
+      when s.kind <> excluded.kind then null
+      when s.slot_epoch = s.epoch then s.slot_position
+      when s.slot_position is not null or s.retained_wal is not null then 0 end,
     kind = excluded.kind, owner = excluded.owner,
     owner_name = excluded.owner_name, expires_at = excluded.expires_at,
     reported_at = now(), state = excluded.state, lag_ms = excluded.lag_ms,
@@ -32,7 +39,8 @@ set epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
 where s.owner is null or s.owner = excluded.owner or s.expires_at <= now()
 returning epoch,
   (select count(requested) from postrider.source_failure where source = s.name),
-  (select count(*) from postrider.source_failure where source = s.name))"};
+  (select count(*) from postrider.source_failure where source = s.name),
+  (slot_lost_at is not null)::int::int8)"};
 
 constexpr pg::statement release_source{"release_source", R"(
 update postrider.source set owner = null
@@ -49,7 +57,23 @@ from postrider.source_failure
 where source = $1::text and sha256(row_id) = sha256($2::bytea)
   and read_error is not null)"};
 
-// These two return a row only if the lease is still ours.
+constexpr pg::statement read_slot_position{"read_slot_position", R"(
+select slot_position from postrider.source
+where name = $1::text and slot_position is not null)"};
+
+// These four return a row only if the lease is still ours.
+constexpr pg::statement record_slot_position{"record_slot_position", R"(
+update postrider.source set slot_position = $4::int8
+where name = $1::text and owner = $2::uuid and epoch = $3::int8
+returning true)"};
+
+constexpr pg::statement record_slot_loss{"record_slot_loss", R"(
+update postrider.source
+set slot_position = null, slot_lost_at = now(), slot_loss = $4::text,
+    error = $4::text, error_at = now()
+where name = $1::text and owner = $2::uuid and epoch = $3::int8
+returning true)"};
+
 constexpr pg::statement record_failure{"record_failure", R"(
 insert into postrider.source_failure as f (
   source, row_id, reason, type, payload, tenant, ordering_key, kind, headers,
@@ -113,7 +137,7 @@ struct shared_connection {
   pg::connection link;
 };
 
-class stored_failures : public failure_log {
+class stored_failures : public failure_log, public slot_journal {
 public:
   stored_failures(std::shared_ptr<shared_connection> connection,
                   std::string source, const uuid& owner, std::int64_t epoch)
@@ -137,8 +161,8 @@ public:
 
   void record(const outbox_row& row, const std::string& reason,
               bool keep_copy) override {
-    auto given = fenced(row.id);
-    given.bytes(storable_message(reason));
+    auto given = fenced();
+    given.bytes(row.id).bytes(storable_message(reason));
     for (const auto value : copied_values)
       (keep_copy && row.*value) ? given.bytes(*(row.*value)) : given.null();
     (keep_copy && row.occurred_at)
@@ -167,13 +191,31 @@ public:
   }
 
   void remove(const std::string& id) override {
-    write(remove_failure, fenced(id));
+    write(remove_failure, fenced().bytes(id));
+  }
+
+  slot_journal* journal() override { return this; }
+
+  std::optional<std::uint64_t> position() override {
+    const auto rows = run(read_slot_position, pg::params{}.bytes(source_));
+    if (rows.size() == 0)
+      return std::nullopt;
+    return static_cast<std::uint64_t>(rows.int8(0, 0));
+  }
+
+  void record_position(std::uint64_t reached) override {
+    write(record_slot_position,
+          fenced().int8(static_cast<std::int64_t>(reached)));
+  }
+
+  void record_loss(const std::string& reason) override {
+    write(record_slot_loss, fenced().bytes(storable_message(reason)));
   }
 
 private:
-  pg::params fenced(const std::string& row_id) const {
+  pg::params fenced() const {
     pg::params out;
-    out.bytes(source_).id(owner_).int8(epoch_).bytes(row_id);
+    out.bytes(source_).id(owner_).int8(epoch_);
     return out;
   }
 
@@ -229,7 +271,8 @@ std::optional<source_lease> source_store::renew(const source_settings& source,
   const auto rows = impl_->connection->run(renew_source, given);
   if (rows.size() == 0)
     return std::nullopt;
-  return source_lease{rows.int8(0, 0), rows.int8(0, 1), rows.int8(0, 2)};
+  return source_lease{rows.int8(0, 0), rows.int8(0, 1), rows.int8(0, 2),
+                      rows.int8(0, 3) != 0};
 }
 
 void source_store::release(const std::string& source) {

@@ -47,12 +47,14 @@ std::vector<api_audit::change> api_audit::own_changes() {
   const std::string portal = "/v1/tenants/acme/portal";
   const auto link =
       json_of(post(portal, "{}"), 201).at("id").get<std::string>();
+  const auto numbered = "/v1/endpoints/" + endpoint_for("acme");
   testing::sql db{url_};
   const std::string node = "0199aaaa-0000-7000-8000-000000000001";
   db("insert into postrider.node (id, name, version, migrations) values ('"
      + node + "', 'n1', '1', 1000)");
   db("insert into postrider.source (name, kind, owner_name, expires_at, state) "
      "values ('shop', 'mysql-outbox', 'n1', now(), 'running')");
+  db("update postrider.source set slot_lost_at = now(), slot_loss = 'gone'");
   db("insert into postrider.source_failure (source, row_id, reason) "
      "values ('shop', '17', 'the payload is null')");
   return {
@@ -81,6 +83,14 @@ std::vector<api_audit::change> api_audit::own_changes() {
        R"({"tenant":"other","expect_count":1})", "dead_letters.purged"},
       {"DELETE /v1/endpoints/{id}", "/v1/endpoints/" + endpoint_for("acme"), "",
        "endpoint.deleted"},
+      {"POST /v1/sequence/raise", "/v1/sequence/raise", R"({"last":500})",
+       "sequence.raised"},
+      {"PATCH /v1/endpoints/{id}", numbered, R"({"stream_sequence":true})",
+       "endpoint.changed"},
+      {"POST /v1/endpoints/{id}/sequence/raise", numbered + "/sequence/raise",
+       R"({"last":500})", "endpoint.sequence_raised"},
+      {"POST /v1/endpoints/{id}/delete-when-drained",
+       numbered + "/delete-when-drained", "", "endpoint.deletion_requested"},
       {"POST /v1/imports", "/v1/imports",
        R"({"items":[{"event_type":{"name":"imported"}}]})",
        "event_type.created"},
@@ -112,6 +122,8 @@ std::vector<api_audit::change> api_audit::own_changes() {
        R"({"all":true})", "source.rows_retried"},
       {"POST /v1/sources/{id}/discard", "/v1/sources/shop/discard",
        R"({"row_ids":["17"]})", "source.rows_discarded"},
+      {"POST /v1/sources/{id}/acknowledge", "/v1/sources/shop/acknowledge", "",
+       "source.loss_acknowledged"},
       {"DELETE /v1/sources/{id}", "/v1/sources/shop", "", "source.deleted"},
       {"POST /v1/deliveries/{id}/cancel",
        "/v1/deliveries/" + own_.delivery + "/cancel", "", "delivery.cancelled"},

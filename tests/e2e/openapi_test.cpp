@@ -43,9 +43,10 @@ protected:
     platform_.sql(R"(
       with added as (
         insert into postrider.source (name, kind, owner_name, expires_at, state,
-                                      retained_wal, error, error_at)
+                                      retained_wal, error, error_at,
+                                      slot_loss, slot_lost_at)
         values ('shop', 'postgresql-replication', 'a', now(), 'blocked', 1,
-                'row 17 failed', now())
+                'row 17 failed', now(), 'dropped', now())
         returning name)
       insert into postrider.source_failure (source, row_id, reason, requested)
       select name, '17', 'the payload is null', 'retry' from added

@@ -145,6 +145,23 @@ class Setup(ReplicationTest):
         with self.assertRaisesRegex(OutboxError, "is active"):
             self.open()
 
+    def test_rejects_a_skip_column_that_is_not_replicated(self):
+        self.sql("alter table t add skip int, add derived int "
+                 "generated always as (nullif(id, 1)) stored")
+        self.assert_problem('skip_if column "derived" is generated',
+                            columns={"skip_if": "derived"})
+        self.sql(f"create {PUBLICATION} for table t (id, body, done)")
+        self.assert_problem('omits the skip_if column "skip"',
+                            columns={"skip_if": "skip"})
+
+    def test_obeys_a_skip_column_that_was_renamed_since_the_insert(self):
+        self.sql("alter table t add old int")
+        self.crash(self.streaming(columns={"skip_if": "old"}))
+        self.sql("insert into t (id, old) values (1, 1), (2, null), (3, null); "
+                 "delete from t where id = 3; alter table t rename old to new")
+        self.assertEqual(self.open(columns={"skip_if": "new"}).take_ids(2),
+                         ["2", "3"])
+
     def test_rejects_inheritance(self):
         self.sql("create table child () inherits (t)")
         self.assert_problem("inheritance children")

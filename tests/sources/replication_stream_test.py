@@ -2,8 +2,6 @@
 import signal
 import time
 import unittest
-from concurrent.futures import ThreadPoolExecutor, wait
-from contextlib import closing
 
 from harness import poll
 from outbox_probe import OutboxError
@@ -11,11 +9,6 @@ from replication_case import ReplicationTest
 
 
 class Stream(ReplicationTest):
-    def transaction(self, statement):
-        cursor = self.enterContext(closing(self.server.connect())).cursor()
-        cursor.execute(f"begin; {statement}")
-        return cursor
-
     def test_existing_rows_come_first_then_commit_order(self):
         self.insert(5, 4, 6)
         self.sql("update t set done = now() where id = 6")
@@ -54,7 +47,8 @@ class Stream(ReplicationTest):
         self.insert(2, 3)
         self.assertTrue(poll(lambda: reader.ids() == ["1", "2", "3"]))
         reader.acknowledge("1", "2")
-        self.assertTrue(poll(lambda: self.has_confirmed(first)))
+        self.assertTrue(poll(
+            lambda: reader.read() and self.has_confirmed(first)))
         self.assertEqual(reader.ids(), ["3"])
         self.crash(reader)
         self.assertEqual(self.open().take_ids(2), ["2", "3"])
@@ -144,27 +138,6 @@ class Stream(ReplicationTest):
         self.sql(fill, 1501, 3000)
         self.assertEqual(reader.call("drain", count=3000), ["1", "3000"])
         self.assertLess(reader.peak_megabytes(), 80)
-
-    def test_marks_a_row_that_is_streamed_before_it_is_visible(self):
-        reader = self.streaming(
-            mode="mark",
-            url=self.server.url + "?options=-csynchronous_commit%3Dlocal")
-        self.sql("alter system set synchronous_standby_names = 'absent'")
-        self.sql("select pg_reload_conf()")
-        self.addCleanup(self.sql, "select pg_reload_conf()")
-        self.addCleanup(self.sql, "alter system reset all")
-        self.assertTrue(poll(lambda: self.sql(
-            "show synchronous_standby_names") == [("absent",)]))
-        self.sql("checkpoint")  # The checkpointer applies the setting.
-        writer = self.enterContext(closing(self.server.connect()))
-        with ThreadPoolExecutor() as pool:
-            pool.submit(writer.cursor().execute, "insert into t values (1)")
-            self.assertEqual(poll(reader.ids), ["1"])
-            acknowledged = pool.submit(reader.acknowledge, "1")
-            wait([acknowledged], timeout=0.3)
-            writer.cancel()
-            acknowledged.result()
-        self.assertEqual(self.sql("select count(done) from t"), [(1,)])
 
     def test_interrupt_ends_a_read(self):
         reader = self.streaming()

@@ -6,6 +6,7 @@
         server.start()
 """
 import signal
+import time
 from contextlib import closing
 from pathlib import Path
 from typing import Any
@@ -44,6 +45,17 @@ class PostgresServer(PrivateServer):
             cursor = connection.cursor()
             cursor.execute(statement, values or None)
             return cursor.fetchall() if cursor.description is not None else []
+
+    def configure(self, name: str, value: str) -> None:
+        """Changes a setting whose `value` is spelled as the server shows it."""
+        self.sql(f"alter system set {name} = %s", value)
+        self.sql("select pg_reload_conf()")
+        deadline = time.monotonic() + 60
+        while self.sql(f"show {name}") != [(value,)]:
+            assert time.monotonic() < deadline, name
+            time.sleep(0.01)
+        # The checkpointer decides whether commits wait for standbys.
+        self.sql("checkpoint")
 
     def install(self) -> None:
         self.run([str(self.programs / "initdb"), "--pgdata=data", "--no-sync",

@@ -1,19 +1,22 @@
 """The fixture of the logical replication tests."""
+from contextlib import closing
 from typing import Any
 
 from harness import poll
 from outbox_probe import OutboxTest, Probe
-from postgres_server import PostgresServer
+from postgres_server import PROGRAMS, PostgresServer
 
 
 class ReplicationTest(OutboxTest):
     """Each test starts with an empty table `t`, and no slot or publication."""
 
     server_settings: tuple[str, ...] = ()
+    programs = PROGRAMS
 
     @classmethod
     def setUpClass(cls) -> None:
-        cls.server = cls.enterClassContext(PostgresServer(*cls.server_settings))
+        cls.server = cls.enterClassContext(
+            PostgresServer(*cls.server_settings, programs=cls.programs))
         cls.sql = cls.server.sql
         cls.source = {
             "kind": "replication", "url": cls.server.url, "table": "t",
@@ -40,6 +43,11 @@ class ReplicationTest(OutboxTest):
     def insert(self, *ids: int) -> None:
         """In one transaction."""
         self.sql("insert into t select unnest(%s)", list(ids))
+
+    def transaction(self, statement: str) -> Any:
+        cursor = self.enterContext(closing(self.server.connect())).cursor()
+        cursor.execute(f"begin; {statement}")
+        return cursor
 
     def slots(self) -> list[str]:
         return [name for name, in self.sql(

@@ -14,6 +14,7 @@ select name, kind, lag_ms, retained_wal, error,
        case when owned then owner_name end as owner,
        postrider.epoch_ms(reported_at) as reported_at,
        postrider.epoch_ms(error_at) as error_at,
+       slot_loss, postrider.epoch_ms(slot_lost_at) as slot_lost_at,
        (select count(*) from postrider.source_failure
         where source = s.name) as failed_rows
 from postrider.source as s
@@ -52,6 +53,8 @@ std::vector<source_row> select_sources(catalog& db,
       one.failed_rows = row["failed_rows"].as<std::int64_t>();
       one.last_error = text_of(row["error"]);
       one.last_error_at = optional_time_of(row["error_at"]);
+      one.slot_loss = text_of(row["slot_loss"]);
+      one.slot_lost_at = optional_time_of(row["slot_lost_at"]);
     }
     return out;
   });
@@ -97,6 +100,24 @@ bool delete_source(catalog& db, const std::string& name) {
     if (!deleted.empty())
       note(work, db.state().by, "source.deleted", name, "", {});
     return !deleted.empty();
+  });
+}
+
+bool acknowledge_slot_loss(catalog& db, const std::string& name) {
+  return db.state().link.run([&](transaction& work) {
+    const auto lost = work.exec_params(
+        "select jsonb_build_object('slot_loss', slot_loss, 'slot_lost_at', "
+        "slot_lost_at) from postrider.source "
+        "where name = $1 and slot_lost_at is not null for update",
+        name);
+    if (lost.empty())
+      return false;
+    work.exec_params("update postrider.source set slot_lost_at = null, "
+                     "slot_loss = null where name = $1",
+                     name);
+    note(work, db.state().by, "source.loss_acknowledged", name, "",
+         {text_of(lost[0][0]), ""});
+    return true;
   });
 }
 

@@ -23,6 +23,8 @@ struct source_row {
   std::int64_t failed_rows = 0;
   std::string last_error;
   std::optional<time_ms> last_error_at;
+  std::string slot_loss; ///< empty once acknowledged
+  std::optional<time_ms> slot_lost_at;
 };
 
 struct source_failure_row {
@@ -41,6 +43,9 @@ std::optional<source_row> find_source(catalog& db, const std::string& name);
 /// Deletes a source's status and failed rows. False if it has an owner, or does
 /// not exist.
 bool delete_source(catalog& db, const std::string& name);
+
+/// Ends the report of a lost replication slot. False if there is none.
+bool acknowledge_slot_loss(catalog& db, const std::string& name);
 
 /// Up to `limit` failed rows whose number is above `after`.
 std::vector<source_failure_row> list_source_failures(catalog& db,

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 namespace postrider::store {
 
 namespace {
@@ -50,24 +48,33 @@ change_stream::next(std::chrono::steady_clock::time_point deadline) {
   return std::nullopt;
 }
 
-void change_stream::confirm(pgoutput::lsn position) {
-  confirmed_ = std::max(confirmed_, position);
+void change_stream::advance(pgoutput::lsn position) {
+  confirmed_ = position;
+  queue_status(position);
+  send_status();
 }
 
-void change_stream::report() {
+void change_stream::keep_alive() {
+  if (std::chrono::steady_clock::now() - reported_at_ >= status_interval)
+    send_status();
+}
+
+void change_stream::queue_status(pgoutput::lsn flushed) {
   const auto now = std::chrono::steady_clock::now();
-  if (confirmed_ == reported_ && now - reported_at_ < status_interval)
-    return;
-  const auto status = pgoutput::status_update(
-      confirmed_, now - silent_since_.value_or(now) > request_reply_after,
-      std::chrono::system_clock::now());
+  const auto status = pgoutput::status_update(confirmed_, flushed,
+                                              now - silent_since_.value_or(now)
+                                                  > request_reply_after,
+                                              std::chrono::system_clock::now());
   if (PQputCopyData(client_.handle(), status.data(),
                     static_cast<int>(status.size()))
       != 1)
     client_.fail_connection();
+}
+
+void change_stream::send_status() {
+  queue_status(0);
   exchange{client_.handle(), outbox_statement_timeout}.flush();
-  reported_ = confirmed_;
-  reported_at_ = now;
+  reported_at_ = std::chrono::steady_clock::now();
 }
 
 void change_stream::fail_at_end() {

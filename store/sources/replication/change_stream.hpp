@@ -6,6 +6,9 @@
 namespace postrider::store {
 
 /// The messages of a slot, from its confirmed position on.
+///
+/// The last status sent never has a flush position. A server does not choose
+/// such a client as a synchronous standby, so no commit waits for this one.
 class change_stream {
 public:
   change_stream(postgresql_client& client, const source_settings& source);
@@ -15,19 +18,20 @@ public:
   std::optional<pgoutput::message>
   next(std::chrono::steady_clock::time_point deadline);
 
-  /// Lets the slot advance, from the next `report` on.
-  void confirm(pgoutput::lsn position);
-  /// Sends a new position at once and an unchanged one every 250 ms, so the
-  /// server keeps the connection even while its keepalives are not read.
-  void report();
+  /// Lets the slot advance.
+  void advance(pgoutput::lsn position);
+  /// Sends a status at most every 250 ms, so the server keeps the connection
+  /// even while its keepalives are not read.
+  void keep_alive();
 
 private:
+  void queue_status(pgoutput::lsn flushed);
+  void send_status();
   [[noreturn]] void fail_at_end();
 
   postgresql_client& client_;
   std::unique_ptr<char, void (*)(void*)> buffer_{nullptr, &PQfreemem};
   pgoutput::lsn confirmed_ = 0;
-  pgoutput::lsn reported_ = 0;
   std::chrono::steady_clock::time_point reported_at_;
   /// When `next` first found nothing after the last message.
   std::optional<std::chrono::steady_clock::time_point> silent_since_;

@@ -1,8 +1,13 @@
 #include "store/sources/replication/initial_copy.hpp"
 
+#include "store/sources/replication/snapshot.hpp"
+#include "store/sources/replication/standbys.hpp"
+
+#include <thread>
+
 namespace postrider::store {
 
-initial_copy::initial_copy(postgresql_client& client, const outbox_table& table,
+initial_copy::initial_copy(postgresql_client& client, outbox_table& table,
                            const server_text& text, const std::string& new_slot)
     : client_{client}, table_{table}, text_{text} {
   client_.run("begin read only isolation level repeatable read",
@@ -10,15 +15,29 @@ initial_copy::initial_copy(postgresql_client& client, const outbox_table& table,
   if (new_slot.empty())
     return;
   client_.send("CREATE_REPLICATION_SLOT " + quote_name(new_slot)
-               + " LOGICAL pgoutput USE_SNAPSHOT");
+               + " LOGICAL pgoutput "
+               + (has_failover_slots(client_) ? "(SNAPSHOT 'use', FAILOVER)"
+                                              : "USE_SNAPSHOT"));
   phase_ = phase::creating_slot;
 }
 
 bool initial_copy::await_snapshot(
     std::chrono::steady_clock::time_point deadline) {
   while (phase_ == phase::creating_slot)
-    if (!advance(deadline, {}, phase::ready))
+    if (!advance(deadline, {}, phase::created))
       return false;
+  if (has_snapshot())
+    return true;
+  // A slot's snapshot can include a commit that still waits for a standby.
+  transaction_snapshot snapshot;
+  client_.run(transaction_snapshot::query, outbox_statement_timeout,
+              [&](sql_row row) { snapshot.add(row); });
+  while (snapshot.is_ahead_of(table_.database())) {
+    if (std::chrono::steady_clock::now() >= deadline)
+      return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds{50});
+  }
+  phase_ = phase::ready;
   return true;
 }
 

@@ -12,11 +12,12 @@ class initial_copy {
 public:
   /// With `new_slot`, it creates that slot and uses its snapshot: every row is
   /// then either copied or streamed. Otherwise a row can be both.
-  initial_copy(postgresql_client& client, const outbox_table& table,
+  initial_copy(postgresql_client& client, outbox_table& table,
                const server_text& text, const std::string& new_slot);
 
   /// False if the slot still waits for running transactions at the deadline.
   bool await_snapshot(std::chrono::steady_clock::time_point deadline);
+  bool has_snapshot() const { return phase_ >= phase::ready; }
   /// Nothing at the deadline or the end. The payload limit of the first call
   /// also applies to later ones.
   std::optional<outbox_row>
@@ -25,14 +26,20 @@ public:
   bool finished() const { return phase_ == phase::finished; }
 
 private:
-  enum class phase : std::uint8_t { creating_slot, ready, reading, finished };
+  enum class phase : std::uint8_t {
+    creating_slot,
+    created,
+    ready,
+    reading,
+    finished
+  };
 
   /// Handles one result. After the last, it enters the next phase.
   bool advance(std::chrono::steady_clock::time_point deadline,
                const sql_row_handler& on_row, phase following);
 
   postgresql_client& client_;
-  const outbox_table& table_;
+  outbox_table& table_;
   const server_text& text_;
   outbox_limits limits_;
   phase phase_ = phase::ready;

@@ -38,10 +38,13 @@ std::optional<outbox_row> insert_decoder::decode(const pgoutput::insert& insert,
   if (insert.values.size() != columns_.size())
     throw error{error::kind::broken,
                 "a replicated row does not match its table's description"};
-  for (const auto* name : {&names_.published_at, &names_.skip_if})
-    if (const auto* value = value_of(insert, *name))
-      if (value->is == value_form::text)
-        return std::nullopt;
+  bool lacks_mark = false;
+  for (const auto* name : {&names_.published_at, &names_.skip_if}) {
+    const auto* value = value_of(insert, *name);
+    if (value != nullptr && value->is == value_form::text)
+      return std::nullopt;
+    lacks_mark = lacks_mark || (value == nullptr && !name->empty());
+  }
   const auto* id = value_of(insert, names_.id);
   if (id == nullptr || id->is != value_form::text)
     throw error{
@@ -51,6 +54,9 @@ std::optional<outbox_row> insert_decoder::decode(const pgoutput::insert& insert,
                     "the slot to start again from the rows in the table",
                     table_.id().quoted)};
   auto row = row_with_id(table_.id(), bytes_of(insert, *id, table_.id()));
+  if (lacks_mark && !table_.fetch_pending({&row.id, 1}, limits).at(0)
+      && table_.find(row.id, limits))
+    return std::nullopt;
   for (const auto& field : table_.fields()) {
     const auto* value = value_of(insert, field.column.name);
     if (value == nullptr || value->is == value_form::omitted)

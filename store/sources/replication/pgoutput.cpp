@@ -130,13 +130,13 @@ std::optional<message> parse(std::string_view bytes) {
   return out;
 }
 
-std::string status_update(lsn confirmed, bool request_reply,
+std::string status_update(lsn written, lsn flushed, bool request_reply,
                           std::chrono::system_clock::time_point now) {
   const auto time = floor<std::chrono::microseconds>(now - year_2000).count();
   std::string out = "r";
   // Written, flushed and applied.
   for (const auto field :
-       {confirmed, confirmed, confirmed, static_cast<std::uint64_t>(time)})
+       {written, flushed, flushed, static_cast<std::uint64_t>(time)})
     for (int shift = 56; shift >= 0; shift -= 8)
       out += static_cast<char>(field >> shift);
   return out + (request_reply ? '\1' : '\0');

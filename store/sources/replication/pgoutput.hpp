@@ -61,8 +61,8 @@ using message =
 /// point. Returns nothing if it is malformed or of an unknown kind.
 std::optional<message> parse(std::string_view bytes);
 
-/// The status update that lets the slot advance to `confirmed`.
-std::string status_update(lsn confirmed, bool request_reply,
+/// The status update that lets the slot advance to `flushed`, unless that is 0.
+std::string status_update(lsn written, lsn flushed, bool request_reply,
                           std::chrono::system_clock::time_point now);
 
 } // namespace postrider::store::pgoutput

@@ -1,16 +1,17 @@
 #include "store/sources/replication/replication_reader.hpp"
 
-#include "store/sources/replication/change_stream.hpp"
 #include "store/sources/replication/initial_copy.hpp"
 #include "store/sources/replication/insert_decoder.hpp"
 #include "store/sources/replication/replication_setup.hpp"
+#include "store/sources/replication/slot_tracker.hpp"
+#include "store/sources/replication/standbys.hpp"
+#include "store/sources/replication/visible_stream.hpp"
 
 #include <fmt/format.h>
 
 #include <deque>
-#include <set>
-#include <thread>
 #include <unordered_set>
+#include <utility>
 
 namespace postrider::store {
 
@@ -22,7 +23,8 @@ using std::chrono::system_clock;
 constexpr std::chrono::milliseconds replication_read_wait{100};
 constexpr std::chrono::seconds slot_creation_wait{3};
 constexpr std::chrono::seconds setup_check_interval{2};
-constexpr std::chrono::seconds visibility_wait{2};
+constexpr std::chrono::seconds idle_advance_interval{1};
+constexpr std::chrono::seconds report_held_commit_after{1};
 
 // The copy and the slot's creation last as long as they have to. The other
 // settings fix the text form of values.
@@ -43,10 +45,14 @@ public:
         table_{std::move(table)},
         client_{source, postgresql_client::protocol::replication},
         text_{*database_, client_.server_encoding()},
-        decoder_{table_, text_, source.columns} {
+        decoder_{table_, text_, source.columns} {}
+
+  void start(slot_journal* journal) override {
+    tracker_ = slot_tracker{journal};
     create_missing_publication(*database_, source_, table_.layout());
     client_.run(replication_settings, outbox_statement_timeout);
-    if (find_slot(*database_, source_.slot)) {
+    if (const auto existing = find_slot(*database_, source_.slot)) {
+      reconcile(existing);
       start_stream();
       return;
     }
@@ -59,14 +65,14 @@ public:
                   fmt::format("replication slot \"{}\" is still being created; "
                               "it waits for running transactions to end",
                               name)};
-    copy_.emplace(client_, table_, text_, slot ? "" : name)
-        .await_snapshot(steady_clock::now() + slot_creation_wait);
+    reconcile(slot);
+    copy_.emplace(client_, table_, text_, slot ? "" : name);
+    await_slot(steady_clock::now() + slot_creation_wait);
   }
 
   std::vector<outbox_row> read(const outbox_limits& limits,
                                std::span<const std::string>) override {
     limits_ = limits;
-    check_setup();
     fill(limits, replication_read_wait);
     std::vector<outbox_row> rows;
     std::size_t bytes = 0;
@@ -84,20 +90,15 @@ public:
     std::unordered_multiset<std::string_view> done{published.begin(),
                                                    published.end()};
     done.insert(failed.begin(), failed.end());
-    std::set<std::uint32_t> transactions;
-    std::size_t count = 0;
-    for (; count < buffer_.size() && done.extract(buffer_[count].row.id);
-         ++count)
-      transactions.insert(buffer_[count].transaction);
-    complete(published, transactions);
-    for (; count > 0; --count) {
-      if (stream_)
-        stream_->confirm(buffer_.front().then_confirm);
+    if (source_.mode != source_settings::completion::keep)
+      table_.complete(published);
+    while (!buffer_.empty() && done.extract(buffer_.front().row.id)) {
+      confirmable_ = std::max(confirmable_, buffer_.front().then_confirm);
       buffered_bytes_ -= row_bytes(buffer_.front().row);
       buffer_.pop_front();
     }
-    if (stream_)
-      stream_->report();
+    advance_interval_ = replication_read_wait;
+    advance_slot();
   }
 
   std::optional<outbox_row> find(const std::string& id,
@@ -114,10 +115,38 @@ public:
                        opened_at_);
     else if (!buffer_.empty())
       out.lag = age_of({}, buffer_.front().committed_at);
+    else if (is_held())
+      out.lag = age_of({}, commit_time());
+    else if (!absent_standbys_.empty())
+      out.lag = age_of({}, standbys_seen_at_);
     if (const auto slot = find_slot(*database_, copy_ ? copy_slot_name(source_)
                                                       : source_.slot))
       out.retained_wal_bytes = slot->retained_bytes;
     return out;
+  }
+
+  std::optional<outbox_wait> waiting() override {
+    if (is_creating_slot())
+      return outbox_wait{
+          source_state::starting,
+          fmt::format("creating replication slot \"{}\" waits for open "
+                      "transactions to end{}; a row that is inserted and "
+                      "deleted before then is not published",
+                      source_.slot, blockers_)};
+    if (is_held())
+      return outbox_wait{source_state::throttled,
+                         "a commit waits for a synchronous standby (see "
+                         "synchronous_standby_names)"};
+    if (!absent_standbys_.empty())
+      return outbox_wait{source_state::throttled,
+                         "the server waits for inactive slots in "
+                         "synchronized_standby_slots: "
+                             + absent_standbys_};
+    return std::nullopt;
+  }
+
+  std::vector<std::string> take_warnings() override {
+    return std::exchange(warnings_, {});
   }
 
   void interrupt() override {
@@ -128,7 +157,6 @@ public:
 private:
   struct buffered_row {
     outbox_row row;
-    std::uint32_t transaction = 0;
     std::chrono::sys_time<std::chrono::milliseconds> committed_at{};
     /// Where the slot may advance once this row is acknowledged.
     pgoutput::lsn then_confirm = 0;
@@ -139,26 +167,52 @@ private:
     return rows >= limits.rows || (rows > 0 && bytes >= limits.bytes);
   }
 
+  bool is_creating_slot() const { return copy_ && !copy_->has_snapshot(); }
+
+  bool is_held() const {
+    return visible_ && visible_->held_for() > report_held_commit_after;
+  }
+
+  std::chrono::sys_time<std::chrono::milliseconds> commit_time() const {
+    return (visible_ ? visible_->transaction() : std::nullopt)
+        .value_or(pgoutput::begin{})
+        .committed_at;
+  }
+
+  void reconcile(const std::optional<slot_state>& slot) {
+    if (auto loss = tracker_.reconcile(source_.slot, slot))
+      warnings_.push_back(*std::move(loss));
+  }
+
+  bool await_slot(steady_clock::time_point deadline) {
+    if (!copy_ || copy_->has_snapshot())
+      return true;
+    if (!copy_->await_snapshot(deadline))
+      return false;
+    reconcile(find_slot(*database_, copy_slot_name(source_)));
+    return true;
+  }
+
   /// Buffers the rows that have arrived, waiting only for the first.
   void fill(const outbox_limits& limits, std::chrono::milliseconds wait) {
-    const auto start = steady_clock::now();
+    check_setup();
+    const auto began = steady_clock::now();
     // Changes to other tables can keep arriving without adding a row.
     while (!is_full(buffer_.size(), buffered_bytes_, limits)
-           && steady_clock::now() < start + replication_read_wait
-           && receive(limits, buffer_.empty() ? start + wait : start)) {
+           && steady_clock::now() < began + replication_read_wait
+           && receive(limits, buffer_.empty() ? began + wait : began)) {
     }
-    if (stream_)
-      stream_->report();
+    advance_slot();
   }
 
   bool receive(const outbox_limits& limits, steady_clock::time_point deadline) {
-    if (stream_) {
-      const auto message = stream_->next(deadline);
+    if (visible_) {
+      const auto message = visible_->next(deadline);
       if (message)
         apply(*message, limits);
       return message.has_value();
     }
-    if (!copy_)
+    if (!await_slot(deadline) || !copy_)
       return false;
     if (auto row = copy_->next(limits, deadline)) {
       push({std::move(*row)});
@@ -177,21 +231,14 @@ private:
 
   void apply(const pgoutput::message& message, const outbox_limits& limits) {
     if (const auto* insert = std::get_if<pgoutput::insert>(&message)) {
-      if (!transaction_)
-        throw error{error::kind::broken,
-                    "the server sent a row outside a transaction"};
-      const auto current = *transaction_;
       if (auto row = decoder_.decode(*insert, limits))
-        push({std::move(*row), current.transaction, current.committed_at});
+        push({std::move(*row), commit_time()});
     } else if (const auto* table = std::get_if<pgoutput::relation>(&message)) {
       decoder_.describe(*table);
-    } else if (const auto* begin = std::get_if<pgoutput::begin>(&message)) {
-      transaction_ = *begin;
     } else if (const auto* commit = std::get_if<pgoutput::commit>(&message)) {
-      transaction_.reset();
       confirm_after_buffer(commit->end);
     } else if (const auto* alive = std::get_if<pgoutput::keepalive>(&message)) {
-      if (!transaction_)
+      if (visible_ && !visible_->transaction())
         confirm_after_buffer(alive->sent);
     }
   }
@@ -204,27 +251,30 @@ private:
   void confirm_after_buffer(pgoutput::lsn position) {
     if (!buffer_.empty())
       buffer_.back().then_confirm = position;
-    else if (stream_)
-      stream_->confirm(position);
+    else
+      confirmable_ = std::max(confirmable_, position);
   }
 
-  /// A transaction is streamed just before it becomes visible, or long before
-  /// if it waits for a synchronous standby. Until then its rows cannot be
-  /// marked.
-  void complete(std::span<const std::string> ids,
-                const std::set<std::uint32_t>& transactions) {
-    if (source_.mode == source_settings::completion::keep)
+  /// Each step costs a write to the journal, so they are spaced out. A `read`
+  /// that waits in vain still confirms the rows acknowledged before it.
+  void advance_slot() {
+    if (!stream_)
       return;
-    if (table_.complete(ids) == ids.size() || !stream_ || transactions.empty())
-      return;
-    const auto running = fmt::format(
-        "select 1 from pg_locks where transactionid::text::bigint in ({})",
-        fmt::join(transactions, ","));
-    const auto deadline = steady_clock::now() + visibility_wait;
-    while (!database_->select_all(running).empty()
-           && steady_clock::now() < deadline)
-      std::this_thread::sleep_for(std::chrono::milliseconds{5});
-    table_.complete(ids);
+    auto& stream = *stream_;
+    if (confirmable_ == confirmed_
+        || steady_clock::now() < advanced_at_ + advance_interval_)
+      return stream.keep_alive();
+    tracker_.allow(confirmable_);
+    require_no(synchronous_standby_problem(*database_, client_, source_));
+    stream.advance(confirmable_);
+    confirmed_ = confirmable_;
+    advanced_at_ = steady_clock::now();
+    advance_interval_ = idle_advance_interval;
+  }
+
+  static void require_no(const std::string& problem) {
+    if (!problem.empty())
+      throw error{error::kind::broken, problem};
   }
 
   void start_stream() {
@@ -234,10 +284,16 @@ private:
         "where database = current_database() and slot_name = "
         + database_->text_literal(copy_slot_name(source_)));
     client_.run(text_.disable_conversion_sql(), outbox_statement_timeout);
-    auto& stream = stream_.emplace(client_, source_);
+    const auto slot =
+        find_slot(*database_, source_.slot).value_or(slot_state{});
+    // A copy does not inherit this. The command would wait for an active slot.
+    if (has_failover_slots(client_) && !slot.failover && !slot.active)
+      client_.run("ALTER_REPLICATION_SLOT " + quote_name(source_.slot)
+                      + " (FAILOVER)",
+                  outbox_statement_timeout);
+    visible_.emplace(stream_.emplace(client_, source_), *database_);
     // The first keepalives can be older, and would move the slot back.
-    if (const auto slot = find_slot(*database_, source_.slot))
-      stream.confirm(slot->confirmed);
+    confirmed_ = confirmable_ = slot.confirmed;
   }
 
   /// The stream is silent about a table that left the publication. And while a
@@ -246,10 +302,19 @@ private:
   void check_setup() {
     if (steady_clock::now() < next_setup_check_)
       return;
-    if (const auto problem =
-            publication_problem(*database_, source_, table_.layout());
-        !problem.empty())
-      throw error{error::kind::broken, problem};
+    require_no(publication_problem(*database_, source_, table_.layout()));
+    require_no(synchronous_standby_problem(*database_, client_, source_));
+    if (is_creating_slot())
+      blockers_ = database_
+                      ->select_all(fmt::format(
+                          "select ' (pid ' || "
+                          "nullif((pg_blocking_pids({}))[1], 0) || ')'",
+                          PQbackendPID(client_.handle())))
+                      .at(0)[0];
+    if (has_failover_slots(client_))
+      absent_standbys_ = absent_standby_slots(*database_);
+    if (absent_standbys_.empty())
+      standbys_seen_at_ = system_clock::now();
     next_setup_check_ = steady_clock::now() + setup_check_interval;
   }
 
@@ -261,12 +326,21 @@ private:
   insert_decoder decoder_;
   std::optional<initial_copy> copy_; ///< until `stream_` starts
   std::optional<change_stream> stream_;
-  std::optional<pgoutput::begin> transaction_; ///< the one being received
+  std::optional<visible_stream> visible_; ///< reads `stream_`
+  slot_tracker tracker_;
+  pgoutput::lsn confirmed_ = 0;
+  pgoutput::lsn confirmable_ = 0; ///< every row before it is acknowledged
+  steady_clock::time_point advanced_at_;
+  std::chrono::milliseconds advance_interval_ = idle_advance_interval;
   std::deque<buffered_row> buffer_;
   std::size_t buffered_bytes_ = 0;
   std::optional<outbox_limits> limits_; ///< of the last `read`
   system_clock::time_point opened_at_ = system_clock::now();
   steady_clock::time_point next_setup_check_;
+  std::string blockers_; ///< of the slot's creation
+  std::string absent_standbys_;
+  system_clock::time_point standbys_seen_at_ = opened_at_;
+  std::vector<std::string> warnings_;
 };
 
 } // namespace

@@ -10,7 +10,7 @@ namespace postrider::store {
 /// one batch in memory; the rest of a transaction waits in the server.
 ///
 /// Creating a slot waits for the transactions that are running. If that takes
-/// more than 3 s, it goes on during `read` and shows as lag.
+/// more than 3 s, it goes on during `read` and `waiting` says so.
 std::unique_ptr<outbox_reader>
 make_replication_reader(const source_settings& source,
                         std::shared_ptr<outbox_database> database,

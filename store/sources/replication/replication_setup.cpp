@@ -1,6 +1,6 @@
 #include "store/sources/replication/replication_setup.hpp"
 
-#include "store/sources/outbox/postgresql_client.hpp"
+#include "store/sources/replication/standbys.hpp"
 
 #include <fmt/format.h>
 
@@ -34,10 +34,9 @@ bool has_publication(outbox_database& database, const source_settings& source) {
 std::string connection_problem(outbox_database& database,
                                const source_settings& source,
                                const table_layout& layout) {
+  std::optional<postgresql_client> client;
   try {
-    const postgresql_client client{source,
-                                   postgresql_client::protocol::replication};
-    return "";
+    client.emplace(source, postgresql_client::protocol::replication);
   } catch (const error& failure) {
     // Managed services grant replication through a role instead, so the
     // attribute only explains a failure.
@@ -52,6 +51,7 @@ std::string connection_problem(outbox_database& database,
                        "ROLE {0} REPLICATION",
                        layout.user);
   }
+  return synchronous_standby_problem(database, *client, source);
 }
 
 } // namespace
@@ -65,12 +65,14 @@ std::optional<slot_state> find_slot(outbox_database& database,
   const auto rows = database.select_all(
       "select coalesce(pg_current_wal_lsn() - restart_lsn, 0), "
       "plugin = 'pgoutput' and database = current_database(), "
-      "wal_status = 'lost', coalesce(confirmed_flush_lsn - '0/0', 0) "
-      "from pg_replication_slots where slot_name = "
+      "wal_status = 'lost', coalesce(confirmed_flush_lsn - '0/0', 0), "
+      "active, to_jsonb(s) ->> 'failover' "
+      "from pg_replication_slots s where slot_name = "
       + database.text_literal(name));
   if (rows.empty())
     return std::nullopt;
-  slot_state out{std::stoll(rows[0][0]), std::stoull(rows[0][3]), ""};
+  slot_state out{std::stoll(rows[0][0]), std::stoull(rows[0][3]), "",
+                 rows[0][4] == "t", rows[0][5] == "true"};
   if (rows[0][1] != "t")
     out.problem = fmt::format("replication slot \"{}\" belongs to another "
                               "database or plugin; choose another name",
@@ -88,12 +90,14 @@ std::string publication_problem(outbox_database& database,
   // `to_jsonb` tolerates servers that are older than row filters.
   const auto rows = database.select_all(fmt::format(
       "select p.pubinsert, t.tablename is not null, "
-      "c.relkind = 'p' and not p.pubviaroot, to_jsonb(t) ->> 'rowfilter' "
+      "c.relkind = 'p' and not p.pubviaroot, to_jsonb(t) ->> 'rowfilter', "
+      "to_jsonb(t) -> 'attnames' ? {} "
       "from pg_publication p join pg_class c on c.oid = {}::regclass "
       "join pg_namespace n on n.oid = c.relnamespace "
       "left join pg_publication_tables t on t.pubname = p.pubname "
       "and t.schemaname = n.nspname and t.tablename = c.relname "
       "where p.pubname = {}",
+      database.text_literal(source.columns.skip_if),
       database.text_literal(layout.table),
       database.text_literal(source.publication)));
   const auto name = quote_name(source.publication);
@@ -119,6 +123,11 @@ std::string publication_problem(outbox_database& database,
     return fmt::format("publication {} has a row filter, which would skip "
                        "rows; use another publication",
                        name);
+  if (const auto* skip = layout.find(source.columns.skip_if);
+      skip != nullptr && !skip->generated && found[4] == "f")
+    return fmt::format("publication {} omits the skip_if column {}; add it to "
+                       "the column list",
+                       name, skip->quoted);
   return "";
 }
 
@@ -163,9 +172,14 @@ std::vector<std::string> replication_problems(outbox_database& database,
     add(fmt::format("table {} has inheritance children, whose rows would be "
                     "missed; poll it instead",
                     layout.table));
-  if (const auto* id = layout.find(source.columns.id); id && id->generated)
-    add(fmt::format("id column {} is generated, so it is not replicated",
-                    id->quoted));
+  for (const auto& [role, name] :
+       {std::pair{"id", &source.columns.id},
+        {"skip_if", &source.columns.skip_if},
+        {"published_at", &source.columns.published_at}})
+    if (const auto* column = layout.find(*name); column && column->generated)
+      add(fmt::format("{} column {} is generated, so it is not replicated; use "
+                      "an ordinary column, or poll the table",
+                      role, column->quoted));
 
   auto slot_name = source.slot;
   auto slot = find_slot(database, slot_name);

@@ -15,6 +15,8 @@ struct slot_state {
   std::int64_t retained_bytes = 0;
   pgoutput::lsn confirmed = 0; ///< 0 while it is being created
   std::string problem;         ///< why it cannot be used, and the fix
+  bool active = false;
+  bool failover = false; ///< standbys may synchronize it
 };
 
 /// Nothing if there is no such slot.

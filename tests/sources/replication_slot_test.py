@@ -1,0 +1,136 @@
+"""What nodes report about a slot that is lost or not ready."""
+import signal
+import unittest
+from contextlib import closing
+
+from harness import poll, sql
+from postgres_server import PROGRAMS, PostgresServer
+from runtime_case import OUTBOX, SourceCase
+
+DROP = "select pg_drop_replication_slot(slot_name) from pg_replication_slots"
+
+
+class SlotCase(SourceCase):
+    def start_stream(self, name="a", **keys):
+        return self.start(self.source(kind="postgresql-replication", **keys),
+                          name=name)
+
+    def await_stream(self):
+        self.eventually(lambda: sql(
+            self.app, "select slot_name, active from pg_replication_slots "
+            "where slot_type = 'logical'"), [("postrider_shop", True)])
+
+    def insert_and_delete(self, id):
+        sql(self.app, "insert into outbox (id, type, payload) values "
+            "(%s, 'a.b', '1'); delete from outbox where id = %s", id, id)
+
+    def await_events(self, *ids):
+        self.eventually(lambda: sorted(self.events()), sorted(ids))
+
+    def await_state(self, node, state, reason):
+        poll(lambda: reason in node.status().get("last_error", ""))
+        self.assertIn(reason, node.status().get("last_error", ""))
+        self.assertEqual(node.status()["state"], state)
+
+    def await_loss(self, node, reason):
+        self.eventually(lambda: node.metric("slot_lost"), 1)
+        self.assertIn(reason, node.status()["slot_loss"])
+
+
+class Slot(SlotCase):
+    programs = PROGRAMS
+
+    @classmethod
+    def setUpClass(cls):
+        cls.server = cls.enterClassContext(
+            PostgresServer(programs=cls.programs))
+
+    def setUp(self):
+        super().setUp()
+        self.app = self.server.url
+        self.await_disconnection()
+        sql(self.app, f"{DROP}; drop publication if exists postrider_shop; "
+            f"drop table if exists outbox; {OUTBOX}")
+
+    def await_disconnection(self):
+        self.eventually(
+            lambda: sql(self.app, "select from pg_stat_replication"), [])
+
+    def miss_a_row(self):
+        node = self.start_stream()
+        self.await_stream()
+        self.insert_and_delete("1")
+        self.await_events("1")
+        self.eventually(lambda: "retained_wal_bytes" in node.status(), True)
+        self.assertNotIn("slot_loss", node.status())
+        node.stop()
+        self.await_disconnection()
+        self.insert_and_delete("2")
+
+    def test_a_loss_is_reported_by_every_owner_until_acknowledged(self):
+        self.miss_a_row()
+        self.insert({"id": "3"})
+        sql(self.app, DROP)
+        node = self.start_stream("b")
+        self.await_loss(node, "was dropped")
+        self.await_events("1", "3")
+        self.await_stream()
+        self.assertIn("was dropped", node.log.read_text())
+        other = self.start_stream("c")
+        node.stop()
+        self.await_loss(other, "was dropped")
+        self.assertEqual(
+            other.cli("sources", "acknowledge", "shop").returncode, 0)
+        self.eventually(lambda: other.metric("slot_lost"), 0)
+        self.assertEqual(other.api.call("POST", "/v1/sources/shop/acknowledge"),
+                         {"acknowledged": False})
+        entry = other.api.call("GET", "/v1/audit-log")["data"][0]
+        self.assertIn("was dropped", entry["before"]["slot_loss"])
+        other.stop(signal.SIGKILL)
+        sql(self.db, "update postrider.source set expires_at = now()")
+        self.insert_and_delete("4")
+        node = self.start_stream()
+        self.await_events("1", "3", "4")
+        self.assertNotIn("slot_loss", node.status())
+
+    def test_a_slot_that_someone_else_recreated_is_a_loss(self):
+        self.miss_a_row()
+        sql(self.app, DROP + "; select pg_create_logical_replication_slot("
+            "'postrider_shop', 'pgoutput')")
+        self.await_loss(self.start_stream(), "recreated or advanced")
+
+    def test_an_older_node_may_advance_the_slot(self):
+        self.miss_a_row()
+        sql(self.db, "update postrider.source set epoch = epoch + 1")
+        sql(self.app, "select pg_replication_slot_advance('postrider_shop', "
+            "pg_current_wal_lsn())")
+        node = self.start_stream()
+        self.await_stream()
+        self.assertNotIn("slot_loss", node.status())
+
+    def test_a_slot_that_only_older_nodes_used_can_be_lost(self):
+        self.miss_a_row()
+        sql(self.db, "update postrider.source "
+            "set slot_epoch = null, slot_position = null")
+        sql(self.app, DROP)
+        self.await_loss(self.start_stream(), "was dropped")
+
+    def test_is_up_only_while_it_can_stream(self):
+        with closing(self.server.connect()) as slow:
+            slow.cursor().execute("begin; select pg_current_xact_id()")
+            node = self.start_stream()
+            self.await_state(node, "starting", f"(pid {slow.info.backend_pid})")
+            self.assertEqual(node.metric("up"), 0)
+        self.eventually(lambda: node.metric("up"), 1)
+        self.insert_and_delete("1")
+        self.await_events("1")
+        self.eventually(lambda: node.metric("unmatched_rows_total"), 1)
+        self.addCleanup(self.server.configure, "synchronous_standby_names", "")
+        self.server.configure("synchronous_standby_names", "*")
+        self.await_state(node, "failing", "synchronous_standby_names")
+        self.eventually(lambda: node.metric("up"), 0)
+        self.assertNotIn("slot_loss", node.status())
+
+
+if __name__ == "__main__":
+    unittest.main()
