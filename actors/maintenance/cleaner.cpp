@@ -77,6 +77,10 @@ milliseconds cleaner::look() {
   tell(found);
   meters().overdue_event_days = std::ssize(events);
   meters().overdue_attempt_days = std::ssize(attempts);
+  std::erase_if(undelivered_, [&](day which) {
+    return std::ranges::find(events, which) == events.end();
+  });
+  meters().undelivered_event_days = std::ssize(undelivered_);
   letters_from_ = first_kept(found.now, rules_.dead_letters);
   busy_ = false;
   for (const auto which : events)
@@ -97,6 +101,13 @@ milliseconds cleaner::drop(const task& what) {
                                : store_.drop_attempts(what.which);
   const auto which =
       (what.events ? "events of " : "attempts of ") + text_of(what.which);
+  if (what.events && how != answer::busy) {
+    if (how == answer::needed && store_.need() == day_need::open)
+      undelivered_.insert(what.which);
+    else
+      undelivered_.erase(what.which);
+    meters().undelivered_event_days = std::ssize(undelivered_);
+  }
   switch (how) {
   case answer::gone:
     (what.events ? meters().dropped_event_days : meters().dropped_attempt_days)

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <deque>
 #include <optional>
+#include <set>
 
 namespace postrider::actors {
 
@@ -37,6 +38,7 @@ private:
   store::retention store_;
   std::optional<day> letters_from_;
   std::deque<task> tasks_;
+  std::set<day> undelivered_; ///< expired, but kept for a pending delivery
   bool keys_left_ = false;
   bool busy_ = false; ///< something was, since the last look
 };

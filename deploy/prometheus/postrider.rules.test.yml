@@ -529,3 +529,39 @@ tests:
             exp_annotations:
               summary: "Source shop retains 3GiB of WAL"
               runbook: docs/runbook.md#source-wal-retained
+
+  - name: a slot is lost, the source changes owner, and the loss is acknowledged
+    interval: 1m
+    input_series:
+      - series: 'postrider_source_slot_lost{job="postrider",instance="a",source="shop"}'
+        values: '1x9 0x20'
+      - series: 'postrider_source_slot_lost{job="postrider",instance="b",source="shop"}'
+        values: '0x10 1x9 0x9'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: PostriderSourceSlotLost
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: critical, source: shop}
+            exp_annotations:
+              summary: "Source shop lost its replication slot and may have missed rows"
+              runbook: docs/runbook.md#source-slot-lost
+      - eval_time: 25m
+        alertname: PostriderSourceSlotLost
+        exp_alerts: []
+
+  - name: an undelivered event outlives its retention
+    interval: 1m
+    input_series:
+      - series: 'postrider_retention_undelivered_seconds{job="postrider",instance="a"}'
+        values: '0x20 86400x20'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: PostriderRetentionHeldUp
+        exp_alerts: []
+      - eval_time: 40m
+        alertname: PostriderRetentionHeldUp
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning}
+            exp_annotations:
+              summary: "Undelivered events keep expired data from being dropped"
+              runbook: docs/runbook.md#retention-held-up

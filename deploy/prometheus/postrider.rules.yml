@@ -246,6 +246,15 @@ groups:
         annotations:
           summary: "Expired {{ $labels.table }} data has not been dropped"
           runbook: docs/runbook.md#retention-overdue
+      - alert: PostriderRetentionHeldUp
+        expr: |
+            max by (job) (postrider_retention_undelivered_seconds) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Undelivered events keep expired data from being dropped"
+          runbook: docs/runbook.md#retention-held-up
       - alert: PostriderOldSnapshot
         expr: |
             max by (job) (postrider_database_oldest_snapshot_age_seconds) > 1800
@@ -300,6 +309,15 @@ groups:
         annotations:
           summary: "Source {{ $labels.source }} retains {{ $value | humanize1024 }}B of WAL"
           runbook: docs/runbook.md#source-wal-retained
+      - alert: PostriderSourceSlotLost
+        expr: |
+            max by (job, source) (max_over_time(postrider_source_slot_lost[2m])) > 0
+        for: 0m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Source {{ $labels.source }} lost its replication slot and may have missed rows"
+          runbook: docs/runbook.md#source-slot-lost
       - alert: PostriderFdsNearLimit
         expr: |
             process_open_fds / process_max_fds > 0.8 and on (job, instance) postrider_build_info

@@ -70,6 +70,10 @@ void add_retention(page& to, const sources& from) {
            {{"table", "event"}});
   to.gauge(overdue, "", static_cast<double>(of.overdue_attempt_days) * day,
            {{"table", "attempt"}});
+  to.gauge(
+      "postrider_retention_undelivered_seconds",
+      "Time span of the expired days of events kept for pending deliveries.",
+      static_cast<double>(of.undelivered_event_days) * day);
   constexpr auto oldest = "postrider_retention_oldest_timestamp_seconds";
   to.gauge(oldest, "Start time of the oldest retained day.",
            static_cast<double>(of.oldest_event_seconds), {{"table", "event"}});

@@ -75,12 +75,17 @@ TEST(RetentionOfANode, DropsWhatIsDoneWithAndNothingElse) {
   }));
   EXPECT_NE(node.log().find("keeping the events of"), std::string::npos);
   EXPECT_EQ(days_of(here, 50), "1");
+  const auto undelivered = [&] {
+    return sum_of(metrics_of(node), "postrider_retention_undelivered_seconds");
+  };
+  EXPECT_TRUE(eventually([&] { return undelivered() == 86'400; }));
 
   here.call("POST", "/v1/endpoints/" + held + "/resume", "{}");
   ASSERT_TRUE(shop.wait_for(3));
   EXPECT_EQ(shop.arrivals().back().body, R"({"kept": "as it came"})");
   EXPECT_TRUE(eventually([&] { return days_of(here, 50) == "0"; }, 30s))
       << node.log();
+  EXPECT_TRUE(eventually([&] { return undelivered() == 0; }));
   // It is counted a moment after it is gone.
   EXPECT_TRUE(eventually([&] {
     const auto page = metrics_of(node);
