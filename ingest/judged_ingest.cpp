@@ -1,5 +1,6 @@
 #include "ingest/judged_ingest.hpp"
 
+#include "core/http/gunzip.hpp"
 #include "core/json/json_text.hpp"
 #include "ingest/type_directory.hpp"
 
@@ -28,7 +29,9 @@ std::optional<schema_mismatch> judge(const known_type& type,
         {},
         {},
         "has a schema that this node cannot load: PUT the event type again"};
-  return judge_payload(*type.rules, event.payload, event.content_type);
+  const auto plain = inflated_payload(event.headers, event.payload);
+  return judge_payload(*type.rules, plain ? *plain : event.payload,
+                       event.content_type);
 }
 
 /// What became of a call's events before the engine is asked.

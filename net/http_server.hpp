@@ -82,6 +82,8 @@ struct http_server_options {
   /// Exempt from `max_connections_per_client`.
   std::vector<ip_network> trusted_proxies = {};
   server_tls tls = {}; ///< null: plain HTTP
+  /// Paths under it may have a gzip body, which the handler gets as it came.
+  std::string gzip_prefix = {};
 };
 
 /// An HTTP/1.1 server on threads of its own.

@@ -1,5 +1,6 @@
 #include "node/server_settings.hpp"
 
+#include "api/sources/incoming.hpp"
 #include "core/crypto/pem.hpp"
 #include "node/engine_settings.hpp"
 #include "node/process/cpu_count.hpp"
@@ -18,6 +19,7 @@ net::http_server_options listener_options(const config::api_config& from,
   out.address = where.address;
   out.port = where.port;
   out.bodies_on_demand = true;
+  out.gzip_prefix = api::incoming_prefix;
   // A batch may be larger than one event, and base64 and the envelope add to
   // it.
   const auto largest = std::max<std::size_t>(from.max_body * 16, 1 << 20);

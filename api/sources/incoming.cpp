@@ -3,6 +3,7 @@
 #include "api/events/ingest_answers.hpp"
 #include "api/sources/webhook_directory.hpp"
 #include "core/http/client_address.hpp"
+#include "core/http/gunzip.hpp"
 #include "core/names.hpp"
 #include "core/public_id.hpp"
 #include "sources/webhook/rejection_log.hpp"
@@ -126,15 +127,21 @@ std::optional<rejection> verify_webhook(const incoming_source& source,
   return webhook::verify(source->settings, source->previous_keys, in, time);
 }
 
+std::size_t webhook_body_limit(const call& request,
+                               const webhook::settings& source) {
+  const std::size_t limit = request.on->options.max_body;
+  return source.max_body_bytes > 0
+             ? std::min(limit, static_cast<std::size_t>(source.max_body_bytes))
+             : limit;
+}
+
 bool is_too_large(const call& request, const webhook::settings& source) {
   auto size = request.request.body.size();
   if (const auto declared = request.request.find("content-length");
       declared && request.request.read_body)
     std::from_chars(declared->data(), declared->data() + declared->size(),
                     size);
-  return size > request.on->options.max_body
-         || (source.max_body_bytes > 0
-             && std::cmp_greater(size, source.max_body_bytes));
+  return size > webhook_body_limit(request, source);
 }
 
 /// One pass over a request. It starts again after each wait, for the body or
@@ -173,6 +180,34 @@ private:
     const auto& from = request_->request;
     const webhook::request in{from.target, from.headers, from.body};
     const auto refused = verify_webhook(source, in, now_);
+    if (!refused && std::ranges::any_of(in.headers, declares_gzip))
+      return inflate(source, in);
+    respond(source, in, refused);
+  }
+
+  /// The id and type come from the inflated body; the event keeps the original.
+  void inflate(const incoming_source& source, webhook::request in) {
+    if (!sources_.allows_gzip())
+      return finish_incoming(
+          *request_, try_again("upgrade_in_progress",
+                               "gzip is accepted once every node is upgraded"));
+    const auto result =
+        gunzip(in.body, webhook_body_limit(*request_, source->settings));
+    if (const auto* plain = std::get_if<std::string>(&result)) {
+      in.body = *plain;
+      respond(source, in, std::nullopt);
+    } else if (std::get<gunzip_error>(result) == gunzip_error::too_large) {
+      reject(
+          source, rejection::too_large,
+          {413, "payload_too_large",
+           "the inflated body exceeds max_body_bytes, api.max_body or 4 MiB"});
+    } else {
+      reject(source, rejection::bad_encoding, {400, "malformed_request"});
+    }
+  }
+
+  void respond(const incoming_source& source, const webhook::request& in,
+               std::optional<rejection> refused) {
     if (auto reply =
             webhook::handshake_reply(source->settings.from, in, !refused)) {
       request_->on->options.meters->incoming.handshakes.add();

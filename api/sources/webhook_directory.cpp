@@ -94,6 +94,7 @@ void webhook_directory::apply(const store::webhook_source_changes& changes,
         rates.emplace(id, one->settings.rate);
     limits_.override(std::move(rates));
   }
+  allows_gzip_ = changes.allows_gzip;
   read_at_ = began;
 }
 

@@ -51,6 +51,9 @@ public:
   /// Call it after committing a change.
   void invalidate() { changed_at_ = clock::now(); }
 
+  /// False during a rolling upgrade.
+  bool allows_gzip() const { return allows_gzip_; }
+
   /// Counts a request against the source's rate.
   intake_limits::answer admit(const source& to, clock::time_point now) {
     return limits_.take(to.id, now);
@@ -69,6 +72,7 @@ private:
   query_fn query_;
   std::atomic<clock::time_point> read_at_{clock::time_point::min()};
   std::atomic<clock::time_point> changed_at_{clock::time_point::min()};
+  std::atomic<bool> allows_gzip_{false};
   intake_limits limits_;
 
   mutable std::shared_mutex sources_mutex_;

@@ -185,7 +185,8 @@ void connection::read_head() {
     return read_more();
   if (!std::exchange(started_, true)) {
     wait_until(options.header_timeout);
-    reader_.emplace(options.header_limit, loop_->shared().body_limit);
+    reader_.emplace(options.header_limit, loop_->shared().body_limit,
+                    options.gzip_prefix);
   }
   consume(reader_->read(text));
   if (reader_->fault())

@@ -66,15 +66,23 @@ std::optional<fault> judge_coding(const request_head& head) {
   return fault{400, "Transfer-Encoding is not exactly `chunked`"};
 }
 
-std::optional<fault> judge_content(const request_head& head) {
+std::optional<fault> judge_content(const request_head& head,
+                                   string_view gzip_prefix) {
   for (const auto& field : head) {
     if (field.name() == http::field::expect
         && !iequals(field.value(), "100-continue"))
       return fault{417, "only `Expect: 100-continue` is supported"};
-    if (field.name() == http::field::content_encoding
-        && !iequals(field.value(), "identity"))
+    if (field.name() != http::field::content_encoding
+        || iequals(field.value(), "identity"))
+      continue;
+    if (gzip_prefix.empty()
+        || !string_view{head.target()}.starts_with(gzip_prefix))
       return fault{415, "a compressed body is not accepted; send it without "
                         "Content-Encoding"};
+    if (head.count(http::field::content_encoding) > 1
+        || !(iequals(field.value(), "gzip")
+             || iequals(field.value(), "x-gzip")))
+      return fault{415, "only `Content-Encoding: gzip` is supported"};
   }
   return {};
 }
@@ -100,7 +108,8 @@ std::optional<fault> judge_request_line(const request_head& head) {
   return {};
 }
 
-std::optional<fault> judge_fields(const request_head& head) {
+std::optional<fault> judge_fields(const request_head& head,
+                                  string_view gzip_prefix) {
   if (std::distance(head.begin(), head.end()) > max_fields)
     return fault{431, "there are more than 100 headers"};
   auto hosts = head.count(http::field::host);
@@ -118,7 +127,7 @@ std::optional<fault> judge_fields(const request_head& head) {
                         "Transfer-Encoding"};
   if (auto found = judge_coding(head))
     return found;
-  return judge_content(head);
+  return judge_content(head, gzip_prefix);
 }
 
 } // namespace postrider::net::server

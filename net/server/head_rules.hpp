@@ -5,6 +5,7 @@
 #include <boost/beast/http/message.hpp>
 
 #include <optional>
+#include <string_view>
 
 namespace postrider::net::server {
 
@@ -16,6 +17,7 @@ std::optional<framing_fault> judge_request_line(const request_head& head);
 
 /// Holds the fields that frame a request to one spelling: Beast takes lists,
 /// repetitions and codings that it does not know.
-std::optional<framing_fault> judge_fields(const request_head& head);
+std::optional<framing_fault> judge_fields(const request_head& head,
+                                          std::string_view gzip_prefix);
 
 } // namespace postrider::net::server

@@ -37,8 +37,9 @@ framing_fault fault_of(const boost::beast::error_code& error,
 
 } // namespace
 
-request_reader::request_reader(std::size_t header_limit, std::size_t body_limit)
-    : header_limit_{header_limit} {
+request_reader::request_reader(std::size_t header_limit, std::size_t body_limit,
+                               std::string_view gzip_prefix)
+    : header_limit_{header_limit}, gzip_prefix_{gzip_prefix} {
   parser_.body_limit(body_limit);
   parser_.header_limit(static_cast<std::uint32_t>(header_limit));
 }
@@ -143,7 +144,7 @@ std::size_t request_reader::read_fields(std::string_view text) {
   auto used = feed(text.substr(0, line_ + 2));
   if (fault_)
     return used;
-  fault_ = judge_fields(parser_.get());
+  fault_ = judge_fields(parser_.get(), gzip_prefix_);
   // Of what does not come after all, no page is ever touched.
   parser_.get().body().reserve(missing(0) + body_slack);
   return used;

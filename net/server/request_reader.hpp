@@ -18,7 +18,8 @@ namespace postrider::net::server {
 /// request in the same bytes (RELIABILITY 6.2).
 class request_reader {
 public:
-  request_reader(std::size_t header_limit, std::size_t body_limit);
+  request_reader(std::size_t header_limit, std::size_t body_limit,
+                 std::string_view gzip_prefix = {});
 
   /// Takes what it can from the front of `text` and says how much that was;
   /// the rest has to stand at the front of the next call. Stops behind the
@@ -53,6 +54,7 @@ private:
 
   boost::beast::http::request_parser<boost::beast::http::string_body> parser_;
   std::size_t header_limit_;
+  std::string_view gzip_prefix_;
   std::optional<framing_fault> fault_;
   std::size_t head_size_ = 0; ///< of the request line, once it is read
   std::size_t line_ = 0;      ///< where the unfinished line starts

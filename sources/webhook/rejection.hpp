@@ -16,13 +16,14 @@ enum class rejection : std::uint8_t {
   rate_limited,
   tenant_quota,
   schema_mismatch,
+  bad_encoding,
 };
 
 struct rejection_text {
   std::string_view name;
   std::string_view detail;
 };
-inline constexpr std::array<rejection_text, 7> rejection_texts{{
+inline constexpr std::array<rejection_text, 8> rejection_texts{{
     {"missing_signature", "the request lacks the provider's signature header"},
     {"bad_signature", "the signature matches none of the source's secrets"},
     {"stale_timestamp",
@@ -30,8 +31,9 @@ inline constexpr std::array<rejection_text, 7> rejection_texts{{
     {"too_large", "the body exceeds max_body_bytes or api.max_body"},
     {"rate_limited",
      "the source's rate or its tenant's ingest_rate is used up"},
-    {"tenant_quota", "the tenant has reached its daily quota (daily_bytes)"},
+    {"tenant_quota", "the tenant has reached daily_bytes or monthly_events"},
     {"schema_mismatch", "the schema of the event type rejects the body"},
+    {"bad_encoding", "the body is declared as gzip, but is not valid gzip"},
 }};
 
 constexpr const rejection_text& text_of(rejection why) {

@@ -106,6 +106,24 @@ claim configured_claim(const settings& source, const request& in) {
   return out;
 }
 
+/// A source that is set up for an HMAC of the body also accepts the header
+/// `t=TIME,v1=HEX`, which signs `TIME.BODY`.
+std::optional<claim> stamped_claim(const settings& source, const request& in) {
+  claim out{in.find(source.signature_header)};
+  auto list = out.signature_header;
+  if (list.starts_with(source.signature_prefix + "t="))
+    list.remove_prefix(source.signature_prefix.size());
+  const auto times = tagged_values(list, ',', "t=");
+  if (times.empty() || source.signed_content != "{body}")
+    return std::nullopt;
+  out.algorithm = source.algorithm;
+  out.timestamp = times.front();
+  out.prefix = std::string{times.front()} + '.';
+  for (const auto mac : tagged_values(list, ',', "v1="))
+    out.add(decode_hex(mac));
+  return out;
+}
+
 struct verifier {
   const settings& source;
   std::span<const std::string> keys;
@@ -162,6 +180,14 @@ struct verifier {
     return check_time(signed_time(*found));
   }
 
+  std::optional<rejection> check_configured() const {
+    const auto result = check(configured_claim(source, in));
+    if (result == rejection::bad_signature)
+      if (const auto stamped = stamped_claim(source, in))
+        return check(*stamped);
+    return result;
+  }
+
   /// A hook can have a secret token, a signing token or both.
   std::optional<rejection> check_gitlab() const {
     const auto token = in.find("x-gitlab-token");
@@ -206,9 +232,8 @@ std::optional<rejection> verify(const settings& source,
   case provider::twilio:
     return with.check_twilio();
   case provider::hmac:
-    return source.scheme.headers.empty()
-               ? with.check(configured_claim(source, in))
-               : with.check(source.scheme);
+    return source.scheme.headers.empty() ? with.check_configured()
+                                         : with.check(source.scheme);
   default:
     return with.check(provider_scheme(source.from));
   }

@@ -58,6 +58,8 @@ std::vector<header> headers_to_forward(const settings& source,
   for (const auto& [from, name] : forwarded_headers)
     if (from == source.from)
       forward(name);
+  if (!same_header_name(in.find("content-encoding"), "identity"))
+    forward("Content-Encoding");
   for (const auto& name : source.forward_headers)
     forward(name);
   return out;

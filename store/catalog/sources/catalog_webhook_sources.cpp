@@ -30,7 +30,8 @@ with asked as (
   select case when $1::int8 <= max(version) then $1::int8 else 0 end as after
   from postrider.webhook_source)
 select after = 0 as is_complete, id, version, tenant, settings, secrets,
-       postrider.ms_until(previous_until) as previous_left
+       postrider.ms_until(previous_until) as previous_left,
+       (select postrider.older_node('gzip_payloads')) is null as allows_gzip
 from asked left join postrider.webhook_source on version > after
 order by version)";
 
@@ -235,6 +236,7 @@ webhook_source_changes read_webhook_sources(catalog& db, std::int64_t version) {
   webhook_source_changes out;
   for (const auto& row : rows) {
     out.is_complete = row["is_complete"].as<bool>();
+    out.allows_gzip = row["allows_gzip"].as<bool>();
     if (row["id"].is_null())
       continue;
     auto& one = out.rows.emplace_back();

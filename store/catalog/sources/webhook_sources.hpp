@@ -85,6 +85,7 @@ struct webhook_source_changes {
   /// `rows` has every source, and so replaces what the caller knows.
   bool is_complete = false;
   std::vector<webhook_source_change> rows; ///< by version
+  bool allows_gzip = false; ///< no running node would misread such an event
 };
 
 /// What changed after `version`. Complete if that is 0, or newer than the
