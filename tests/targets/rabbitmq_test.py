@@ -7,11 +7,13 @@ import time
 import unittest
 import uuid
 from contextlib import ExitStack
+from urllib.parse import quote
 
 from harness import migrated_database, node, poll, receiver, sql
 from rabbitmq import AUTH, rabbitmq
 
 FAST_RETRY = "200ms attempts=100"
+UNLIMITED = "200ms attempts=unlimited"
 
 
 class RabbitMqTest(unittest.TestCase):
@@ -126,6 +128,46 @@ class RabbitMqTest(unittest.TestCase):
         self.broker.declare(self.name, "stock.*")
         self.wait_for_successes(10)
         self.assertEqual(self.bodies(), [5])
+
+    def send_around_an_unroutable_message(self, **target):
+        self.broker.declare(self.name, "order.paid")
+        self.endpoint(profile="outbox-relay", format="raw", retry=UNLIMITED,
+                      target={"exchange": self.name, **target})
+        for number, name in enumerate(["paid", "cancelled", "paid"]):
+            self.send(number, type=f"order.{name}")
+
+    def test_relay_records_an_unroutable_message_and_continues(self):
+        self.send_around_an_unroutable_message()
+        self.wait_for_successes(2)
+        self.assertEqual(self.bodies(), [0, 2])
+        self.assertEqual(
+            [(a[1], a[3]) for a in self.attempts() if a[0] == "failed"],
+            [("broker_unroutable", True)])
+
+    def test_dropped_message_counts_as_delivered(self):
+        self.send_around_an_unroutable_message(unroutable="drop")
+        self.wait_for_successes(3)
+        self.assertEqual(self.bodies(), [0, 2])
+
+    def test_symfony_dsn_and_declared_exchange(self):
+        dsn = (f"amqp://{AUTH['username']}:{quote(AUTH['password'], safe='')}"
+               f"@127.0.0.1:{self.broker.port}/%2f/{self.name}")
+        self.endpoint(url=dsn, auth=None, target={"exchange_type": "topic"})
+        self.send(1, ordering_key="order 17", content_type="application/x+json")
+        # A missing exchange would be `broker_unavailable`.
+        self.wait_for_error("broker_unroutable")
+        self.broker.declare(self.name)
+        self.wait_for_successes(1)
+        [(_, properties, _)] = self.broker.take(self.name)
+        self.assertEqual(properties.content_type, "application/x+json")
+        self.assertEqual(properties.headers["X-Postrider-Ordering-Key"],
+                         "order 17")
+        other = self.try_endpoint(
+            url=dsn + "-overridden",
+            target={"exchange": self.name, "exchange_type": "fanout"})
+        self.assertEqual((other["error"], other["would_retry"]),
+                         ("broker_unavailable", True))
+        self.assertIn("inequivalent arg 'type'", other["detail"])
 
     def test_nack_blocks_a_strict_stream_until_the_queue_has_room(self):
         self.broker.declare(self.name, **{"x-max-length": 2,

@@ -1,5 +1,7 @@
 #include "core/retry/delivery_rules.hpp"
 
+#include "core/health/circuit.hpp"
+
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -135,6 +137,29 @@ TEST(DeliveryRules, HoldsOrCancelsOnlyARetry) {
         cancel_withdrawn_retry(plan, c.to, c.row);
         return plan;
       });
+}
+
+TEST(DeliveryRules, UnlimitedAttemptsKeepProbingThroughALongOutage) {
+  endpoint to;
+  to.retry = parse_retry_policy("1s 5s attempts=unlimited").value();
+  to.health_policy = "shop";
+  const auto policy = health_policy_for(to, {});
+  EXPECT_TRUE(policy.adaptive);
+  EXPECT_FALSE(policy.shed);
+  health state;
+  circuit breaker{state, policy};
+  health::time_point now{1h};
+  for (int failure = 0; failure < 400; ++failure) {
+    now += failure < 20 ? 1s : 24h;
+    const health_sign sign{.effect = health_effect::transient,
+                           .trial = holds(state.state),
+                           .probe = breaker.is_open(),
+                           .started = now};
+    state =
+        after_time(breaker.record(state, policy, sign, now, 0), policy, now);
+    ASSERT_LE(breaker.retry_probe_at(), now + 5s) << failure;
+  }
+  EXPECT_EQ(state.state, health_state::suspended);
 }
 
 } // namespace

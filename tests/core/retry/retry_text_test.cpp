@@ -57,6 +57,40 @@ TEST(RetryText, CanonicalTextChangesOnlyWhatOlderNodesCannotRead) {
             "5s 30s 5m 30m 4h attempts=6 max_age=24h");
 }
 
+TEST(RetryText, TheMostSpecificErrorClassGivesTheWait) {
+  const auto policy = policy_of(
+      "1s 2s 3s on=5xx 10s 20s on=503 1m ON=Network 7s on=timeout 8s");
+  EXPECT_EQ(next_wait(policy, 2, 0, {.status = 429}), 2s);
+  EXPECT_EQ(next_wait(policy, 3, 0, {.status = 500}), 20s);
+  EXPECT_EQ(next_wait(policy, 1, 0, {.status = 503}), 1min);
+  EXPECT_EQ(next_wait(policy, 1, 0, {}), 7s);
+  EXPECT_EQ(next_wait(policy, 1, 0, {.timed_out = true}), 8s);
+  EXPECT_EQ(next_wait(policy, 4, 0, {.status = 503}), std::nullopt);
+  EXPECT_EQ(slowest(policy), 3min);
+  const auto* named = "shop attempts=Unlimited on=429 1h30m, 2h";
+  EXPECT_EQ(policy_of(canonical_retry_text(named)), policy_of(named));
+  for (const auto* text :
+       {"1s on=429", "1s on=200 1s", "1s on= 1s", "1s on=5xx 1s on=5XX 2s"})
+    EXPECT_EQ(fault_of(text).field, "on") << text;
+  EXPECT_EQ(fault_of("on=429 1s").field, "waits");
+  EXPECT_EQ(fault_of("1s max_age=1h on=429 2h").field, "max_age");
+}
+
+TEST(RetryText, UnlimitedAttemptsOutlastEveryMaxAge) {
+  for (const std::string waits : {"1ms", "1s 2s 5s", "1h jitter=100%"})
+    for (const auto* age : {"1s", "1m", "1h", "96h", "365d"}) {
+      const auto policy =
+          policy_of(waits + " attempts=unlimited max_age=" + age);
+      auto elapsed = 0ms;
+      for (int made = 1; const auto wait = next_wait(policy, made, 0); ++made)
+        elapsed += *wait;
+      EXPECT_GT(elapsed, policy.max_age) << waits << ' ' << age;
+    }
+  EXPECT_EQ(
+      next_wait(policy_of("5s attempts=unlimited max_age=365d"), 19 * 720, 0),
+      5s);
+}
+
 TEST(RetryText, ReadsTheRangeOfTheFactor) {
   const auto policy = policy_of("1m jitter=50-150%");
   EXPECT_EQ(policy.jitter_low, 0.5);
