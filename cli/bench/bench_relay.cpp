@@ -25,7 +25,7 @@ void add_relay_sizes(CLI::App& command, relay_options& own) {
 
 void add_relay_targets(CLI::App& command, relay_options& own) {
   add_percent(command, "--min-share", own.min_share, 1000,
-              "Fail below this share of the bare publisher's rate");
+              "Fail below this share of the baseline's rate");
   add_bounded(command, "--min-speedup", own.min_speedup, CLI::Range(0.0, 1e6),
               "Fail below this multiple of pg-transactional-outbox's rate");
   add_bounded(command, "--max-memory", own.max_memory, CLI::Range(1.0, 1e6),
@@ -39,8 +39,10 @@ void add_bench_relay(CLI::App& bench, action& chosen) {
       "relay", "Measure outbox sources and RabbitMQ beside their baselines");
   auto options = std::make_shared<given<relay_options>>();
   auto& own = options->own;
-  command->add_option("--only", own.parts, "Parts to run (default: all)")
-      ->check(one_of({"sources", "rabbitmq", "memory"}))
+  command
+      ->add_option("--only", own.parts,
+                   "Parts to run (default: all but write-back)")
+      ->check(one_of({"sources", "rabbitmq", "memory", "write-back"}))
       ->type_name("PART")
       ->delimiter(',');
   add_relay_sizes(*command, own);

@@ -130,6 +130,13 @@ void bench_outbox::vacuum() {
   application_->execute("vacuum (analyze) outbox.outbox");
 }
 
+std::string bench_outbox::newest_pending_type() {
+  const auto rows = application_->execute(
+      "select routing_key from outbox.outbox where published_at is null "
+      "order by occurred_at desc limit 1");
+  return rows.empty() ? "" : rows[0][0].c_str();
+}
+
 bool bench_outbox::any_pending(layout columns) {
   return !application_
               ->execute(fmt::format(

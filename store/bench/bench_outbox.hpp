@@ -53,6 +53,8 @@ public:
   void publish(const std::string& tenant, const events& rows);
   void vacuum();
   bool any_pending(layout columns);
+  /// Of the layout `relay`; empty if no row is pending.
+  std::string newest_pending_type();
 
   /// One pass of a handwritten relay: locks the 100 oldest rows, calls `send`
   /// for each, marks them and commits. Returns their number.

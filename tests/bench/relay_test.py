@@ -69,6 +69,12 @@ class BenchRelayTest(unittest.TestCase):
                           if one["required"] and not one["met"]},
                          set(MEMORY_PHASES))
 
+    def test_compares_write_back_with_the_default(self):
+        report = self.report("--only", "write-back", code=0)
+        self.assertEqual([phase["count"] for phase in report["phases"]],
+                         [300, 400, 300, 400])
+        self.assertEqual([one["met"] for one in report["asserts"]], [True] * 3)
+
     def test_names_a_missing_program(self):
         self.assertIn("contains no rabbitmq-server",
                       self.bench("--rabbitmq", self.folder, code=1))

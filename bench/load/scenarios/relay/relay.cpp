@@ -49,6 +49,8 @@ bench_report bench_relay(bench_stage& stage, const relay_options& options) {
     measure_rabbitmq(run);
   if (has_part(options, "memory"))
     measure_memory(run);
+  if (has_part(options, "write-back"))
+    measure_write_back(run);
   run.outbox.clear();
   return run.report;
 }

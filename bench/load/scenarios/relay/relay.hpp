@@ -17,9 +17,9 @@ struct relay_options {
   std::uint64_t serial_events = 10'000; ///< where one is in flight at a time
   std::uint64_t peer_events = 10'000;
   std::size_t rounds = 1;
-  std::uint64_t waiting = 1'000'000;       ///< rows, for the memory part
+  std::uint64_t waiting = 1'000'000;       ///< rows, for memory and write-back
   std::chrono::milliseconds watch{10'000}; ///< for each memory measurement
-  double min_share = 70;                   ///< percent of the bare publisher
+  double min_share = 70;                   ///< percent of the baseline
   double min_speedup = 10;                 ///< over the peer
   double max_memory = 200;                 ///< MB
   std::string rabbitmq_folder;             ///< empty: search for it

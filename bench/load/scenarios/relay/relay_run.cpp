@@ -68,9 +68,10 @@ preset = "relay"
 columns = {{ ordering_key = "stream" }}
 tenant = "{}"
 mode = "{}"
+mark_when = "{}"
 )",
                             outbox.url(), store::bench_outbox::table,
-                            source.tenant, source.mode);
+                            source.tenant, source.mode, source.mark_when);
   config += source.slot.empty()
                 ? "kind = \"postgresql-outbox\"\n"
                 : fmt::format("kind = \"postgresql-replication\"\n"

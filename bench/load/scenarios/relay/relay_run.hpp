@@ -21,6 +21,7 @@ struct relay_source {
   std::string tenant;
   std::string slot = {}; ///< empty: polling
   std::string mode = "mark";
+  std::string mark_when = "published";
 };
 
 /// What the parts of `bench relay` share.
@@ -77,5 +78,7 @@ void measure_sources(relay_run& run);
 void measure_rabbitmq(relay_run& run);
 /// The node's peak memory with a large backlog in the outbox table.
 void measure_memory(relay_run& run);
+/// Both values of `mark_when`, while a large backlog cannot be delivered.
+void measure_write_back(relay_run& run);
 
 } // namespace postrider::app
