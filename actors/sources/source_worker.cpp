@@ -1,5 +1,7 @@
 #include "actors/sources/source_worker.hpp"
 
+#include "sources/outbox/followed_ingest.hpp"
+
 #include <algorithm>
 #include <condition_variable>
 #include <exception>
@@ -83,18 +85,27 @@ private:
   static constexpr milliseconds max_backoff{5'000};
   static constexpr milliseconds sample_interval{1'000};
 
+  std::shared_ptr<store::outbox_reader>
+  open_reader(sources::ingest_port& ingest) const {
+    const auto& source = options_.relay.source;
+    if (!source.mark_delivered)
+      return options_.open_reader(source);
+    auto reader = std::make_shared<store::write_back_reader>(
+        source, options_.database_url);
+    ingest = sources::followed_ingest(std::move(ingest), *reader);
+    return reader;
+  }
+
   void relay_until_stopped() {
-    const std::shared_ptr reader = options_.open_reader(options_.relay.source);
+    sources::ingest_port ingest{std::bind_front(&state::admit, this),
+                                std::bind_front(&state::submit, this)};
+    const auto reader = open_reader(ingest);
     use_reader(reader);
     if (!may_continue())
       return;
     reader->start(options_.failures->journal());
-    sources::relay relay{options_.relay,
-                         *reader,
-                         *options_.failures,
-                         {std::bind_front(&state::admit, this),
-                          std::bind_front(&state::submit, this)},
-                         *options_.counts};
+    sources::relay relay{options_.relay, *reader, *options_.failures,
+                         std::move(ingest), *options_.counts};
     time_point next_step;
     time_point next_sample;
     while (may_continue()) {

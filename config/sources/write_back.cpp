@@ -6,15 +6,24 @@ void read_write_back(source_fields& fields, source_settings& source) {
   using namespace std::chrono_literals;
   constexpr std::array<std::string_view, 2> moments{"published", "delivered"};
   source.mark_delivered = fields.choice("mark_when", moments) == 1U;
-  if (source.mark_delivered
-      && source.kind == source_kind::postgresql_replication)
-    fields.fail(
-        "/mark_when",
-        "delivered needs a polled table (use kind = \"postgresql-outbox\")");
   source.retain =
       fields.duration("retain", 1s, 3650 * 24h, R"(1s to 3650d, such as "7d")");
-  if (source.retain && source.mode != source_settings::completion::mark)
+  if (source.kind == source_kind::postgresql_replication
+      && (source.mark_delivered || source.retain))
+    fields.fail(source.retain ? "/retain" : "/mark_when",
+                R"(needs a polled table (use kind = "postgresql-outbox"))");
+  else if (source.retain && source.mode != source_settings::completion::mark)
     fields.fail("/retain", R"(deletes marked rows, so it needs mode = "mark")");
+  auto& columns = source.columns;
+  if (!source.mark_delivered || columns.failed_at.empty())
+    return;
+  // A reset is noticed because the row is pending again.
+  if (columns.skip_if.empty())
+    columns.skip_if = columns.failed_at;
+  else if (columns.skip_if != columns.failed_at)
+    fields.fail("/columns/skip_if",
+                "must be the same column as columns.failed_at, which is "
+                    + columns.failed_at);
 }
 
 } // namespace postrider::config

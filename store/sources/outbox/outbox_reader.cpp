@@ -6,6 +6,8 @@
 #include "store/sources/outbox/table_reader.hpp"
 #include "store/sources/replication/replication_reader.hpp"
 #include "store/sources/replication/replication_setup.hpp"
+#include "store/sources/write_back/outcome_columns.hpp"
+#include "store/sources/write_back/row_purge.hpp"
 
 #include <fmt/format.h>
 
@@ -29,25 +31,39 @@ inspected_outbox inspect_outbox(const source_settings& source) {
   if (out.problems.empty())
     out.problems =
         out.table.emplace(out.database, source, layout).statement_problems();
+  const auto add = [&](const std::vector<std::string>& more) {
+    out.problems.insert(out.problems.end(), more.begin(), more.end());
+  };
+  if (out.table && source.mark_delivered)
+    add(outcome_columns::problems(*out.table, source.columns));
+  if (out.table && source.retain)
+    add(row_purge{*out.table, *source.retain}.problems());
   if (source.kind == source_kind::postgresql_replication)
-    for (auto& problem : replication_problems(*out.database, source, layout))
-      out.problems.push_back(std::move(problem));
+    add(replication_problems(*out.database, source, layout));
   else if (source.mode == source_settings::completion::keep)
     out.problems.emplace_back("mode keep needs logical replication");
   return out;
 }
 
-} // namespace
-
-std::unique_ptr<outbox_reader> open_outbox(const source_settings& source) {
-  auto found = inspect_outbox(source);
+outbox_table usable_table(inspected_outbox& found) {
   if (!found.table || !found.problems.empty())
     throw error{error::kind::broken,
                 fmt::format("{}", fmt::join(found.problems, ". "))};
+  return *std::move(found.table);
+}
+
+} // namespace
+
+outbox_table open_outbox_table(const source_settings& source) {
+  auto found = inspect_outbox(source);
+  return usable_table(found);
+}
+
+std::unique_ptr<outbox_reader> open_outbox(const source_settings& source) {
+  auto found = inspect_outbox(source);
   if (source.kind == source_kind::postgresql_replication)
-    return make_replication_reader(source, std::move(found.database),
-                                   std::move(*found.table));
-  return make_table_reader(std::move(*found.table));
+    return make_replication_reader(source, found.database, usable_table(found));
+  return make_table_reader(usable_table(found), source);
 }
 
 std::vector<std::string> check_outbox(const source_settings& source) {

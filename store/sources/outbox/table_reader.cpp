@@ -1,8 +1,11 @@
 #include "store/sources/outbox/table_reader.hpp"
 
+#include "store/sources/write_back/row_purge.hpp"
+
 #include <algorithm>
 #include <deque>
 #include <unordered_set>
+#include <utility>
 
 namespace postrider::store {
 
@@ -15,10 +18,21 @@ using id_set = std::unordered_set<std::string_view>;
 
 class table_reader final : public outbox_reader {
 public:
-  explicit table_reader(outbox_table table) : table_{std::move(table)} {}
+  table_reader(outbox_table table, const source_settings& source,
+               table_scan scan_with)
+      : table_{std::move(table)},
+        scan_{std::move(scan_with)},
+        warnings_{table_.warnings()} {
+    if (!scan_)
+      scan_ = std::bind_front(&outbox_table::scan, &table_);
+    if (source.retain)
+      purge_.emplace(table_, *source.retain);
+  }
 
   std::vector<outbox_row> read(const outbox_limits& limits,
                                std::span<const std::string> failed) override {
+    if (auto warning = purge_ ? purge_->step() : std::nullopt)
+      warnings_.push_back(*std::move(warning));
     const id_set excluded{failed.begin(), failed.end()};
     auto rows = read_queued(limits, excluded);
     if (rows.empty()) {
@@ -57,6 +71,10 @@ public:
     return out;
   }
 
+  std::vector<std::string> take_warnings() override {
+    return std::exchange(warnings_, {});
+  }
+
   void interrupt() override { table_.interrupt(); }
 
 private:
@@ -69,7 +87,7 @@ private:
     queue_.clear();
     scanned_at_ = std::chrono::system_clock::now();
     std::size_t bytes = 0;
-    table_.scan(read_ahead_rows + excluded.size(), [&](outbox_row row) {
+    scan_(read_ahead_rows + excluded.size(), [&](outbox_row row) {
       if (bytes >= read_ahead_bytes || excluded.contains(row.id))
         return;
       bytes += row.id.size();
@@ -124,6 +142,9 @@ private:
   }
 
   outbox_table table_;
+  table_scan scan_;
+  std::vector<std::string> warnings_;
+  std::optional<row_purge> purge_;
   std::deque<queued_row> queue_;
   std::size_t handed_out_ = 0; ///< how much of `queue_` the caller has seen
   std::size_t typical_bytes_ = std::size_t{1} << 20;
@@ -132,8 +153,11 @@ private:
 
 } // namespace
 
-std::unique_ptr<outbox_reader> make_table_reader(outbox_table table) {
-  return std::make_unique<table_reader>(std::move(table));
+std::unique_ptr<outbox_reader> make_table_reader(outbox_table table,
+                                                 const source_settings& source,
+                                                 table_scan scan) {
+  return std::make_unique<table_reader>(std::move(table), source,
+                                        std::move(scan));
 }
 
 } // namespace postrider::store

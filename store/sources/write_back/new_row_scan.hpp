@@ -1,0 +1,39 @@
+#pragma once
+
+#include "store/sources/outbox/outbox_table.hpp"
+#include "store/sources/write_back/waiting_rows.hpp"
+
+#include <chrono>
+
+namespace postrider::store {
+
+/// Finds the pending rows that are not waiting.
+///
+/// Only a full scan finds them all, but it passes every waiting row, so it
+/// pauses in proportion to the time that those cost. In between, scans start
+/// after a value of the first order column that was the highest 10 s earlier.
+/// A strict source uses full scans only, so that no row is overtaken.
+class new_row_scan {
+public:
+  new_row_scan(outbox_table& table, const waiting_rows& waiting, bool strict);
+
+  /// As `outbox_table::scan`, but finds nothing during a pause.
+  void run(std::size_t count, const std::function<void(outbox_row)>& on_row);
+
+private:
+  using clock = std::chrono::steady_clock;
+
+  void advance_floor(std::string highest, clock::time_point began);
+  std::string after_floor();
+
+  outbox_table& table_;
+  const waiting_rows& waiting_;
+  const table_column* key_; ///< null if every scan has to be full
+  std::string floor_;       ///< empty if there is none yet
+  std::string next_floor_;
+  clock::time_point next_floor_at_;
+  clock::time_point next_scan_at_;
+  clock::time_point next_full_scan_at_;
+};
+
+} // namespace postrider::store

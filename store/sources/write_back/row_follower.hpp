@@ -1,0 +1,48 @@
+#pragma once
+
+#include "core/event_outcome.hpp"
+#include "store/sources/write_back/outcome_columns.hpp"
+#include "store/sources/write_back/row_ledger.hpp"
+#include "store/sources/write_back/waiting_rows.hpp"
+
+namespace postrider::store {
+
+/// A row whose event was just committed, or already existed.
+struct published_row {
+  std::string id;
+  std::string tenant;
+  std::string key;
+  uuid event;
+  /// Cleared by `follow` if the row is sent again.
+  bool duplicate = false;
+};
+
+/// Writes the outcomes of deliveries to their rows.
+///
+/// The table is always written before the ledger, with absolute values, so a
+/// crash at any point only repeats a write. A row that the ledger has as failed
+/// and that is pending again was therefore reset by an operator.
+class row_follower {
+public:
+  /// Loads the waiting rows.
+  row_follower(catalog& db, row_ledger& ledger, outbox_table& table,
+               const source_columns& names);
+
+  const waiting_rows& waiting() const { return waiting_; }
+  void follow(std::span<published_row> rows);
+  /// Brings rows of the ledger up to date. Returns how many had changed.
+  std::size_t update(std::span<const followed_row> rows);
+
+private:
+  void follow_again(std::span<published_row* const> rows);
+  void note_state(const followed_row& row);
+  bool stays_failed(const followed_row& row);
+
+  catalog& db_;
+  row_ledger& ledger_;
+  outbox_table& table_;
+  outcome_columns columns_;
+  waiting_rows waiting_;
+};
+
+} // namespace postrider::store

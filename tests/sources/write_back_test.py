@@ -1,0 +1,214 @@
+"""mark_when = "delivered" and retain."""
+import collections
+import random
+import signal
+import subprocess
+import time
+import unittest
+
+import harness
+from harness import poll, sql
+from runtime_case import SourceCase, table
+
+COLUMNS = {"order": "position", "attempts": "tries", "last_error": "error",
+           "failed_at": "dead_at"}
+RESET = "update outbox set tries = 0, dead_at = null"
+SHORT_LEASE = ["delivery.lease=3s", "http.timeout=1s",
+               "http.connect_timeout=1s"]
+
+
+class WriteBack(SourceCase):
+    def setUp(self):
+        super().setUp()
+        self.statuses = {}
+        self.origin, self.received = self.stack.enter_context(
+            harness.receiver(self.statuses))
+        sql(self.app, "alter table outbox add tries int not null default 0, "
+            "add error varchar(8), add dead_at timestamptz")
+
+    def config(self, *paths, **keys):
+        return "".join(
+            table("endpoint", tenant="acme", uid=path, retry="50ms",
+                  url=f"{self.origin}/{path}",
+                  types=["order.*", f"only.{path}"])
+            for path in paths) + self.source(
+                **{"mark_when": "delivered", "columns": COLUMNS} | keys)
+
+    def row(self):
+        return sql(self.app, """
+            select case when published_at is not null then 'marked' else '' end
+                   || case when dead_at is not null then 'dead' else '' end,
+                   tries from outbox where id = '1'""")[0]
+
+    def requests(self):
+        return collections.Counter(each.path for each in self.received)
+
+    def count(self, name):
+        return sql(self.db, f"select count(*) from postrider.{name}")[0][0]
+
+    def command(self, node, *words):
+        done = node.cli(*words)
+        self.assertEqual(done.returncode, 0, done.stderr)
+
+    def endpoint_id(self, node, uid):
+        return next(one["id"] for one in node.api.call(
+            "GET", "/v1/endpoints?tenant=acme")["data"] if one["uid"] == uid)
+
+    def dead_letter(self):
+        """Row 1 reaches /a, and fails twice at /b."""
+        self.statuses["/b"] = 500
+        self.insert({"id": "1"})
+        node = self.start(self.config("a", "b"))
+        self.eventually(self.row, ("dead", 2))
+        return node
+
+    def test_a_reset_repeats_the_schedule_for_the_failed_endpoint_only(self):
+        node = self.dead_letter()
+        self.assertEqual(sql(self.app, "select error from outbox"),
+                         [("HTTP 500",)])
+        sql(self.app, RESET)
+        self.eventually(self.row, ("dead", 2))
+        self.assertEqual(self.requests(), {"/a": 1, "/b": 4})
+        self.assertNotIn("not sent again", node.log.read_text())
+        node.stop()
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.start(self.config("a", "b"), name="b")
+        self.eventually(self.row, ("marked", 0))
+        self.assertEqual(self.requests(), {"/a": 1, "/b": 5})
+        self.eventually(lambda: self.count("source_row"), 0)
+
+    def test_a_replay_clears_the_failure_and_a_cleared_mark_is_reported(self):
+        node = self.dead_letter()
+        self.statuses.clear()
+        event, = node.api.call("GET", "/v1/events?tenant=acme")["data"]
+        node.api.call("POST", f"/v1/events/{event['id']}/replay", {})
+        self.eventually(self.row, ("marked", 2))
+        sql(self.app, "update outbox set published_at = null")
+        self.eventually(self.row, ("marked", 2))
+        self.assertTrue(poll(
+            lambda: "not sent again: 1 (1)" in node.log.read_text()))
+
+    def test_a_reset_after_a_purge_publishes_the_row_anew(self):
+        node = self.dead_letter()
+        self.command(node, "dead-letters", "purge", "--tenant", "acme", "--yes")
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.row, ("marked", 0))
+        self.assertEqual(self.requests(), {"/a": 2, "/b": 3})
+
+    def test_without_a_failure_column_the_row_waits_for_a_retry(self):
+        self.statuses["/b"] = 500
+        self.insert({"id": "1", "type": "only.b"})
+        node = self.start(self.config("a", "b", mode="delete",
+                                      columns=COLUMNS | {"failed_at": ""}))
+        self.eventually(self.row, ("", 2))
+        self.insert({"id": "2", "type": "only.a"}, {"id": "3", "type": "none"},
+                    {"id": "4", "payload": "{"})
+        self.eventually(self.pending, ["1", "4"])
+        self.eventually(lambda: list(node.failures()), ["4"])
+        self.command(node, "sources", "discard", "shop", "4", "--yes")
+        self.statuses.clear()
+        self.command(node, "dead-letters", "retry", "--tenant", "acme", "--yes")
+        self.eventually(self.pending, [])
+        self.assertEqual(self.requests(), {"/a": 1, "/b": 3})
+
+    def test_two_nodes_that_are_killed_mark_only_delivered_rows(self):
+        choose = random.Random(1)
+        text = self.config("a")
+        nodes = {name: self.start(text, *SHORT_LEASE, name=name)
+                 for name in "ab"}
+        ids = []
+        for turn in range(3):
+            ids += self.insert_numbered(40 * turn + 1, 40 * turn + 40)
+            self.eventually(lambda: ids[-1] in self.events(), True)
+            time.sleep(choose.random() / 4 * (turn % 2))
+            (owner,), = sql(self.db, "select owner_name from postrider.source")
+            nodes[owner].stop(signal.SIGKILL)
+            marked = set(ids) - set(self.pending())
+            self.assertLessEqual(marked, {
+                each.headers["X-Postrider-Event-Key"]
+                for each in list(self.received)})
+            nodes[owner] = self.start(text, *SHORT_LEASE, name=owner)
+        self.eventually(self.pending, [])
+        self.assertEqual(self.events(), ids)
+        self.eventually(lambda: self.count("source_row"), 0)
+
+    def test_each_write_to_the_ledger_can_be_interrupted(self):
+        """Every second statement fails, as if the node had died before it."""
+        sql(self.db, """
+            create sequence writes;
+            create function interrupt() returns trigger language plpgsql as $$
+            begin
+              if nextval('public.writes') % 2 = 1 then raise 'stop'; end if;
+              return null;
+            end $$;
+            create trigger interrupt before insert or delete
+              on postrider.source_row execute function interrupt()""")
+        self.dead_letter()
+        self.eventually(lambda: self.count("source_row where failed"), 1)
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.row, ("marked", 0))
+        self.eventually(lambda: self.count("source_row"), 0)
+        self.assertEqual(self.requests(), {"/a": 1, "/b": 3})
+
+    def test_rows_behind_and_among_waiting_ones_are_found(self):
+        sql(self.app, "create index on outbox (position)")
+        node = self.start(self.config("a", "b"))
+        self.command(node, "endpoints", "pause", self.endpoint_id(node, "b"))
+        self.insert(*({"id": f"w{n}", "type": "only.b"} for n in range(3000)))
+        self.eventually(lambda: self.count("source_row"), 3000)
+        sql(self.app, "insert into outbox (position, id, type, payload) "
+            "overriding system value values (0, 'late', 'only.a', '1'), "
+            "(9999, 'new', 'only.a', '2')")
+        self.eventually(lambda: len(self.pending()), 3000)
+        self.assertEqual(self.requests(), {"/a": 2})
+        self.assertEqual(
+            node.metric("rows_total", 'source="shop",result="duplicate"'), 0)
+
+    def test_retain_deletes_only_rows_that_were_marked_long_ago(self):
+        self.insert_numbered(1, 2500)
+        sql(self.app, "update outbox set published_at = now() - interval '2 d'")
+        self.insert({"id": "recent"}, {"id": "bad", "payload": "{"},
+                    {"id": "dead"})
+        sql(self.app, "update outbox set dead_at = '2000-01-01' "
+            "where id = 'dead'")
+        self.start(self.config("a", retain="1d"))
+        self.eventually(self.pending, ["bad", "dead"])
+        self.eventually(
+            lambda: sql(self.app, "select id from outbox order by id limit 4"),
+            [("bad",), ("dead",), ("recent",)])
+
+    def test_a_purge_that_fails_does_not_stop_the_source(self):
+        self.insert({"id": "old"})
+        sql(self.app, "update outbox set published_at = '2000-01-01';"
+            "create table note (id text references outbox);"
+            "insert into note values ('old')")
+        self.insert({"id": "1"})
+        node = self.start(self.source(retain="1d"))
+        self.eventually(self.pending, [])
+        self.assertTrue(poll(lambda: "foreign key" in node.log.read_text()))
+
+    def test_wrong_settings_are_named(self):
+        file = self.folder / "check.toml"
+        for keys, message in [
+                ({"mark_when": "deliverd"}, "published, delivered"),
+                ({"kind": "postgresql-replication"}, "needs a polled table"),
+                ({"retain": "0s"}, "1s to 3650d"),
+                ({"retain": "1d", "mode": "delete"}, 'needs mode = "mark"'),
+                ({"columns": COLUMNS | {"skip_if": "kind"}}, "same column"),
+                ({"columns": {"attempts": "n"}}, 'no column "n"'),
+                ({"columns": {"attempts": "error"}}, "must be an integer")]:
+            file.write_text(table("tenant", id="acme") + self.config(**keys))
+            done = subprocess.run(
+                [harness.BINARY, "check-config", str(file), "--connect",
+                 "--set", f"storage.secret_key_file={harness.MASTER_KEY}"],
+                env=harness.environment(self.db), capture_output=True,
+                text=True, timeout=harness.TIMEOUT, check=False)
+            self.assertEqual(done.returncode, 3, keys)
+            self.assertIn(message, done.stdout + done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
