@@ -1,5 +1,6 @@
 #include "cli/client/failure.hpp"
 #include "cli/command.hpp"
+#include "cli/config/embedded_start.hpp"
 #include "cli/options.hpp"
 #include "config/size.hpp"
 #include "node/node_config.hpp"
@@ -22,6 +23,7 @@ namespace {
 
 struct process_arguments : processor_options {
   std::string config;
+  std::string embedded;
   std::vector<std::string> settings;
   bool json = false;
   bool quiet = false;
@@ -78,8 +80,14 @@ void print_report(const process_arguments& given,
 int process_due(const process_arguments& given) {
   auto settings = given.settings;
   settings.emplace_back("node.role=worker");
-  auto read = read_node_config(
-      {{given.config, config::process_environment(), settings}, {}, {}});
+  node_sources sources{
+      {given.config, config::process_environment(), settings}, {}, {}};
+  const auto postgres = given.embedded.empty()
+                            ? nullptr
+                            : start_embedded(given.embedded, sources);
+  if (!given.embedded.empty() && !postgres)
+    return exit_config;
+  auto read = read_node_config(sources);
   if (!read.faults.empty()) {
     read.warnings.clear();
     print_faults(read, "nothing was started");
@@ -135,6 +143,10 @@ void add_process(CLI::App& root, action& chosen) {
   auto given = std::make_shared<process_arguments>();
   add_config_option(*command, given->config);
   add_set_option(*command, given->settings);
+  command
+      ->add_option("--embedded", given->embedded,
+                   "Run a private PostgreSQL in this directory")
+      ->type_name("DIR");
   add_pass_options(*command, *given);
   command->add_flag("--json", given->json, "Print the summary as JSON");
   command->add_flag("-q,--quiet", given->quiet, "Print no summary");

@@ -1,10 +1,9 @@
 #include "cli/command.hpp"
+#include "cli/config/embedded_start.hpp"
 #include "cli/options.hpp"
-#include "node/embedded/embedded_postgres.hpp"
 #include "node/node.hpp"
 #include "node/node_config.hpp"
 #include "node/process/exit_code.hpp"
-#include "node/resources/resource_plan.hpp"
 #include "store/error.hpp"
 #include "store/migrate/migrator.hpp"
 
@@ -70,18 +69,8 @@ int serve(const serve_options& options) {
       {options.config, config::process_environment(), settings}, {}, {}};
   if (options.embedded.empty())
     return run(sources, options.migrate);
-  // What is wrong with the file is said before a database is made.
-  auto first = config::read(sources.from);
-  load_resources(first, sources.from.variables);
-  if (!first.faults.empty()) {
-    print_faults(first, "nothing was started");
-    return exit_config;
-  }
-  embedded_postgres postgres{options.embedded};
-  sources.embedded = options.embedded;
-  sources.embedded_url = postgres.url();
-  store::migrator{postgres.url()}.up();
-  return run(sources, false);
+  const auto postgres = start_embedded(options.embedded, sources);
+  return postgres ? run(sources, false) : exit_config;
 }
 
 } // namespace

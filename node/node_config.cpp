@@ -42,7 +42,7 @@ config::reading read_node_config(const node_sources& sources) {
   const auto& file = sources.from.file;
   require(read, file, whole.storage.url, "storage.url",
           "_file (or storage.url) is not set: set the database URL, or use "
-          "--embedded with serve, apply, drain or check-config");
+          "--embedded with serve, process, apply, drain or check-config");
   require(
       read, file, whole.storage.secret_key, "storage.secret_key",
       "_file is not set (generate one: openssl rand -base64 32 > secret.key)");

@@ -4,6 +4,7 @@
 #include "core/limits/attempt_budget.hpp"
 #include "core/supervision/pass_progress.hpp"
 #include "node/engine_settings.hpp"
+#include "node/final_write_back.hpp"
 #include "node/log/log.hpp"
 #include "node/node_config.hpp"
 #include "node/process/own_memory.hpp"
@@ -70,7 +71,8 @@ public:
         stopped_by_.empty() || finish_by_ ? complete_pass() : "";
     if (options_.watch && stopped_by_.empty())
       watch();
-    const bool clean = stop();
+    const bool clean =
+        stop() && (hurry_ || write_back_outcomes(config_, lines_.sink()));
     if (stopped_by_.empty())
       apply_retention();
     const auto& done = engine_.state();
