@@ -8,7 +8,7 @@ interop_paths=()
 # Only these tests get the variables, since a node rejects unknown POSTRIDER_ ones.
 take_interop_paths() {
   local name
-  for name in POSTRIDER_SVIX_SERVER POSTRIDER_SVIX_SOURCE; do
+  for name in POSTRIDER_SVIX_SERVER POSTRIDER_SVIX_SOURCE POSTRIDER_SHOPWARE_SDK; do
     [ -n "${!name-}" ] || continue
     if [[ ${!name} != /* || ! -e ${!name} ]]; then
       echo "tests/run: $name must be an absolute path that exists: ${!name}" >&2
@@ -45,12 +45,29 @@ build_interop_go() (
     -o "$interop_folder/svix-go.test" github.com/svix/svix-webhooks/go
 )
 
+# install_interop_server FOLDER PACKAGE
+install_interop_server() {
+  if [ -d "$interop_folder/$1/bin" ] || ! command -v micromamba >/dev/null; then return; fi
+  micromamba create --quiet --yes --prefix "$interop_folder/$1" \
+    --override-channels --channel conda-forge "$2"
+}
+
+install_interop_kafka() {
+  local list=tests/interop/kafka/pom.xml folder=$interop_folder/kafka
+  if cmp -s "$list" "$folder/installed" || ! command -v mvn >/dev/null; then return; fi
+  rm -rf "$folder"
+  mvn --quiet --batch-mode --file "$list" -DoutputDirectory="$folder" \
+    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies
+  cp "$list" "$folder/installed"
+}
+
 install_interop_packages() {
   mkdir -p "$interop_folder"
   build_interop_go
-  if [[ ${interop_paths[*]} == *POSTRIDER_SVIX_SOURCE=* ]]; then
-    install_interop_python
-  fi
+  install_interop_python
+  install_interop_server postgresql postgresql=18
+  install_interop_server mysql mysql-server=8
+  install_interop_kafka
 }
 
 run_interop_tests() (
