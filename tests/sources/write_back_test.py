@@ -13,7 +13,7 @@ from runtime_case import SourceCase, table
 COLUMNS = {"order": "position", "attempts": "tries", "last_error": "error",
            "failed_at": "dead_at"}
 RESET = "update outbox set tries = 0, dead_at = null"
-SHORT_LEASE = ["delivery.lease=3s", "http.timeout=1s",
+SHORT_LEASE = ["delivery.lease=2s", "http.timeout=1s",
                "http.connect_timeout=1s"]
 
 
@@ -88,6 +88,13 @@ class WriteBack(SourceCase):
         self.eventually(self.row, ("marked", 2))
         self.assertTrue(poll(
             lambda: "not sent again: 1 (1)" in node.log.read_text()))
+
+    def test_the_ids_of_an_event_may_span_a_raised_sequence(self):
+        self.dead_letter()
+        sql(self.db, "update postrider.event set last_delivery = 1e13")
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.row, ("marked", 0))
 
     def test_a_reset_after_a_purge_publishes_the_row_anew(self):
         node = self.dead_letter()

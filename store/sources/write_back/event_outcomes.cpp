@@ -37,6 +37,12 @@ select event, delivery, partition, endpoint, 1, 0, null
 from postrider.packed_attempt
 where block = any($2::int8[]) and delivery = any($1::int8[]))";
 
+/// A wider range of ids, as around a raised sequence, is searched, not listed.
+constexpr int max_foreign_ids = 1000;
+const std::string attempted_ids_sql =
+    "select distinct delivery from "
+    + packs::attempts_of_event("$1::uuid", "$2::int8", "$3::int8") + " a";
+
 struct event_history {
   int endpoints = 0;
   std::vector<attempted_delivery> deliveries = {};
@@ -69,8 +75,17 @@ read_histories(transaction& work, const std::string& events) {
   std::vector<std::pair<std::int64_t, std::int64_t>> ranges;
   for (const auto& row : work.exec_params(id_ranges_sql, events)) {
     out[id_of(row[0])].endpoints = row[1].as<int>();
-    if (!row[2].is_null())
-      ranges.emplace_back(row[2].as<std::int64_t>(), row[3].as<std::int64_t>());
+    if (row[2].is_null())
+      continue;
+    const auto first = row[2].as<std::int64_t>();
+    const auto last = row[3].as<std::int64_t>();
+    if (last - first < row[1].as<int>() + max_foreign_ids)
+      ranges.emplace_back(first, last);
+    else
+      for (const auto& one :
+           work.exec_params(attempted_ids_sql, text_of(row[0]), first, last))
+        ranges.emplace_back(one[0].as<std::int64_t>(),
+                            one[0].as<std::int64_t>());
   }
   std::set<std::int64_t> replays;
   for (const auto& row : work.exec_params(later_deliveries_sql, events)) {
