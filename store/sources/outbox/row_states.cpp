@@ -56,7 +56,10 @@ row_states row_states_of(const source_settings& source,
       out.pending += fmt::format(" and ({0} is null or {0} <= {1})",
                                  column->quoted, limit);
   };
-  wait_for(names.due_at, layout.now);
+  // As an instant, a time in the hour that repeats would be the later one.
+  const auto* due = layout.find(names.due_at);
+  wait_for(names.due_at,
+           due != nullptr && due->zoneless ? "localtimestamp(6)" : layout.now);
   wait_for(names.claimed_at, database.time_ago(foreign_claim_timeout));
 
   const auto assign = [&](const table_column& column, const std::string& to) {
