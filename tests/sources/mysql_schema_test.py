@@ -1,8 +1,11 @@
 """Column types, grants and connection options of the MariaDB table reader."""
+import hashlib
+import ssl
 import subprocess
 import tempfile
 import unittest
 import uuid
+from contextlib import closing
 from pathlib import Path
 
 from harness import TLS_CERT
@@ -90,6 +93,25 @@ class Schema(OutboxTest):
         self.sql("insert into t (id) values ('b'), ('c'), ('a')")
         self.assertEqual(self.open().ids(), ["b", "c", "a"])
 
+    def test_the_partition_key_may_come_first(self):
+        for index in "", ", index (id)":
+            self.create(
+                f"id int, body text, day int, primary key (day, id){index}")
+            self.sql("alter table t partition by hash (day) partitions 2")
+            self.sql("insert into t values (1, '', 2), (2, '', 1)")
+            self.assertEqual(self.open().take_ids(2), ["1", "2"])
+            self.assertEqual(self.sql("select 1 from t"), [])
+
+    def test_sees_a_lock_that_was_taken_through_another_index(self):
+        self.create("n int primary key, id int not null unique, "
+                    "body text not null")
+        self.sql("insert into t values (1, 1, ''), (2, 2, '')")
+        with closing(self.server.connect()) as other:
+            other.cursor().execute("begin")
+            other.cursor().execute("select * from t where n = 1 for update")
+            with self.assertRaisesRegex(OutboxError, "connection lost"):
+                self.open().read(interrupt_after_ms=300)
+
     def test_a_mark_that_a_trigger_undoes_is_an_error(self):
         self.create("id int primary key, body text, done datetime")
         self.sql("insert into t (id) values (1)")
@@ -163,6 +185,11 @@ class Schema(OutboxTest):
             url = server.url_of("app", "relay:x")
             self.assertEqual(self.problems(url=url), [])
             self.assertEqual(self.problems(url=f"{url}?ssl-ca={cert}"), [])
+            pin = hashlib.sha1(ssl.PEM_cert_to_DER_cert(cert.read_text()))
+            for query in "ssl-mode=required", f"ssl-fp={pin.hexdigest()}":
+                self.assertEqual(self.problems(url=f"{url}?{query}"), [])
+            self.assert_problem("(?i)fingerprint",
+                                url=f"{url}?ssl-fp={40 * 'a'}")
             self.assert_problem("Access denied", url=f"{url}?ssl-mode=DISABLED")
             self.assert_problem("TLS", url=f"{url}?ssl-ca={TLS_CERT}")
             self.assert_problem("TLS", url=f"{url}?ssl-mode=VERIFY_IDENTITY")

@@ -1,4 +1,5 @@
 """Column types, grants, plans and pooling of the PostgreSQL table reader."""
+import random
 import runpy
 import unittest
 import uuid
@@ -123,6 +124,56 @@ class Schema(OutboxTest):
         self.sql("insert into t values ('b'), ('a'); "
                  "update t set body = '' where id = 'b'")
         self.assertEqual(self.open().ids(), ["b", "a"])
+
+    def bodies_by_time(self, **changes):
+        reader = self.open(columns={"occurred_at": "at"}, **changes)
+        return [int(row["payload"]) for row in reader.read()]
+
+    def test_a_serial_column_outranks_the_time(self):
+        self.create("id serial primary key, body text, at date")
+        self.sql("insert into t (body, at) values (0, 'today'), (1, 'epoch')")
+        self.assertEqual(self.bodies_by_time(), [0, 1])
+
+    def test_equal_times_keep_the_order_of_any_transactions(self):
+        choose = random.Random(1).choice
+        for time, separators in (
+                ("00:00:00", ["", "commit; begin;"]),
+                ("00:00:00.123456", ["", "release s; savepoint s;",
+                                     "savepoint t; {} release t;"])):
+            self.create("id uuid primary key default gen_random_uuid(), "
+                        "body serial, at timestamptz default now()")
+            self.sql("alter table t alter body type text")
+            insert = f"insert into t (at) values ('2020-01-01 {time}');"
+            script = "".join(insert + choose(separators).format(insert)
+                             for _ in range(50))
+            self.sql(f"begin; savepoint s; {script} commit")
+            self.assertEqual(self.bodies_by_time(),
+                             list(range(1, script.count(insert) + 1)))
+
+    def test_ordered_ids_keep_their_order_after_an_update(self):
+        for type, first, second in (
+                ("int", 1, 2), ("uuid", ID, ID.replace("c3d4", "c3d5"))):
+            self.create(f"id {type} primary key, body text, at date")
+            self.sql("insert into t values (%s, 0, 'epoch'), (%s, 1, 'epoch')",
+                     first, second)
+            self.sql("update t set at = at where body = '0'")
+            self.assertEqual(self.bodies_by_time(), [0, 1])
+
+    def test_grants_on_single_columns_are_enough(self):
+        self.create("id text primary key, body text, at date, secret text")
+        self.sql("insert into t values ('a', 1); create role few login password"
+                 " 'x'; grant select (id, body, at), delete on t to few")
+        self.assertEqual(self.bodies_by_time(
+            url=self.server.url_of("postgres", "few:x")), [1])
+
+    def test_the_partition_key_may_come_first(self):
+        self.create("id text, body text, day int, primary key (day, id) "
+                    "include (body)", "partition by list (day)")
+        self.sql("create table rest partition of t default; "
+                 "insert into t values ('b', '', 2), ('a', '', 1)")
+        self.assertEqual(self.open().take_ids(2), ["b", "a"])
+        self.assertEqual(self.sql("select from t"), [])
+        self.assert_problem("and the partition key", columns={"id": "body"})
 
     def test_a_mark_without_effect_is_an_error(self):
         self.sql("create role policed login password 'x'; "

@@ -1,0 +1,69 @@
+"""Polled outbox tables on Oracle's MySQL."""
+import hashlib
+import ssl
+import sys
+import unittest
+
+from mysql_server import MYSQLD, MySQL
+from outbox_probe import OutboxTest
+from outbox_table_cases import COLUMNS
+from svix_sdk import ROOT, skip
+
+sys.path.append(str(ROOT / "tests/sources"))
+
+import layouts_test  # noqa: E402
+import mysql_schema_test  # noqa: E402
+import mysql_table_test  # noqa: E402
+
+
+def setUpModule():
+    Shared.server = unittest.enterModuleContext(
+        MySQL("--default-time-zone=+03:00"))
+
+
+class Shared:
+    @classmethod
+    def setUpClass(cls):
+        cls.server.sql("drop table if exists outbox")
+        cls.source = {"kind": "mysql", "table": "outbox", "mode": "mark",
+                      "url": cls.server.url, "columns": COLUMNS}
+
+
+class Layouts(Shared, layouts_test.OnMysql):
+    pass
+
+
+class Table(Shared, mysql_table_test.Table):
+    pass
+
+
+class Schema(Shared, OutboxTest):
+    cases = mysql_schema_test.Schema
+    create = cases.create
+    test_partitions = cases.test_the_partition_key_may_come_first
+    test_locks = cases.test_sees_a_lock_that_was_taken_through_another_index
+    test_grants = cases.test_the_grants_that_the_check_names_are_enough
+    test_order = cases.test_an_auto_increment_column_gives_insertion_order
+
+    def setUp(self):
+        self.sql = self.server.sql
+        self.source = self.source | {
+            "table": "t", "mode": "delete",
+            "columns": {"id": "id", "payload": "body"}}
+
+    def test_tls_with_the_generated_certificate(self):
+        self.create("id int primary key, body text")
+        self.sql("create user secure identified by 'x' require ssl")
+        self.sql("grant select, delete on t to secure")
+        url = self.server.url_of("app", "secure:x")
+        pem = (self.server.folder / "data/server-cert.pem").read_text()
+        pin = hashlib.sha1(ssl.PEM_cert_to_DER_cert(pem.rstrip("\0"))).digest()
+        for query in "ssl-mode=REQUIRED", f"ssl-fp={pin.hex(':').upper()}":
+            self.assertEqual(self.problems(url=f"{url}?{query}"), [])
+        self.assert_problem("(?i)fingerprint", url=f"{url}?ssl-fp={40 * 'a'}")
+
+
+if __name__ == "__main__":
+    if not MYSQLD.exists():
+        skip(f"{MYSQLD} is missing; tests/run --interop installs it")
+    unittest.main()

@@ -1,0 +1,230 @@
+"""The presets and row options, from a table to a receiver."""
+import json
+import subprocess
+import unittest
+import uuid
+from datetime import datetime, timedelta, timezone
+from pathlib import Path
+
+import library_tables
+from harness import TIMEOUT, poll, sql
+from mariadb import MariaDB
+from postgres_server import PostgresServer
+from runtime_case import SourceCase
+
+TYPE = "X-Postrider-Event-Type"
+JSON = "application/json"
+PAST, FUTURE = "2020-01-01 09:00:00", "2099-01-01 00:00:00"
+IDS = [str(uuid.UUID(int=number)) for number in range(3)]
+
+
+class LayoutCases:
+    def add(self, table, **values):
+        names = ", ".join(f'"{name}"' for name in values)
+        self.sql(f"insert into {table} ({names}) values %s",
+                 tuple(values.values()))
+
+    def column(self, query):
+        return [value for value, in self.sql(query)]
+
+    def declare(self, **keys):
+        return self.source(**{"kind": self.kind, "url": self.server.url,
+                              "columns": None} | keys)
+
+    def relay(self, **keys):
+        return self.start(self.endpoint("*") + self.declare(**keys))
+
+    def expect(self, headers, *requests):
+        """Each request is its body and the values of `headers`."""
+        self.eventually(lambda: [
+            (one.body, *map(one.headers.get, headers))
+            for one in self.received], list(requests))
+        self.received.clear()
+
+    def test_symfony_messenger(self):
+        subprocess.run(
+            ["php", Path(__file__).with_name("symfony_producer.php"),
+             self.server.url], check=True, timeout=TIMEOUT)
+        bodies = [body.encode() for body in self.column(
+            "select body from messenger_messages order by id")]
+        # Symfony writes UTC from 6.3 on.
+        is_local = self.column("select id from messenger_messages where "
+                               "created_at > now() + interval '8' hour")
+        self.relay(preset="symfony-messenger", where={"queue_name": "webhooks"},
+                   timezone=self.tokyo if is_local else "UTC")
+        names = "App.Message.OrderPaid", r"App\Message\OrderPaid"
+        self.expect(["Content-Type", TYPE, "X-Message-Name"],
+                    (b'{"order":"json"}', JSON, *names),
+                    *((body, "application/x-php-serialized", *names)
+                      for body in bodies[4:]))
+        left = "select id from messenger_messages order by id"
+        self.eventually(lambda: self.column(left), [1, 2, 3])
+        self.sql("update messenger_messages set available_at = created_at, "
+                 "delivered_at = delivered_at - interval '61' minute")
+        self.expect([], (bodies[0],), (bodies[2],))
+        self.eventually(lambda: self.column(left), [2])
+
+    def check_watermill(self, **keys):
+        table = '"watermill_orders.paid"'
+        self.sql(f"drop table if exists {table}")
+        self.sql(self.tables["watermill"])
+        self.add(table, uuid="a", payload="1", metadata='{"host": "web1"}')
+        self.relay(preset="watermill", table=table, mode="delete", **keys)
+        headers = [TYPE, "Content-Type", "X-Message-Id", "X-Original-host"]
+        self.expect(headers, (b"1", "orders.paid", JSON, "a", "web1"))
+        self.add(table, uuid="b")
+        self.add(table, uuid="c", metadata="{}", payload=json.dumps({
+            "destination_topic": "stock", "uuid": "inner", "payload": "AP8=",
+            "metadata": {"host": "web2"}}))
+        self.expect(
+            headers, (b"null", "orders.paid", JSON, "b", None),
+            (b"\0\xff", "stock", "application/octet-stream", "inner", "web2"))
+        self.eventually(lambda: self.sql(f"select 1 from {table}"), [])
+
+    def test_watermill(self):
+        self.check_watermill()
+
+    def test_cap_in_local_time(self):
+        self.sql(self.tables["cap"])
+        now = datetime.now(timezone(timedelta(hours=-8))).replace(tzinfo=None)
+        for id, (status, expiry) in enumerate((
+                ("Succeeded", PAST), ("Failed", PAST),
+                ("Delayed", now + timedelta(hours=1)), ("Scheduled", None),
+                ("Delayed", PAST))):
+            self.add(self.cap, Id=id, Version="v1", Name="order.paid",
+                     Retries=0, Added=PAST, ExpiresAt=expiry, StatusName=status,
+                     Content=json.dumps({"Value": [id], "Headers": {
+                         "cap-callback-name": None, "cap-msg-id": str(id)}}))
+        self.relay(preset="cap", timezone="UTC-8")
+        self.expect([TYPE, "cap-msg-id"], (b"[3]", "order.paid", "3"),
+                    (b"[4]", "order.paid", "4"))
+        self.eventually(
+            lambda: self.column(
+                f'select "StatusName" from {self.cap} order by "Id"'),
+            ["Succeeded", "Failed", "Delayed", "Succeeded", "Succeeded"])
+        mark, = self.column(
+            f'select "ExpiresAt" from {self.cap} where "Id" = 3')
+        self.assertAlmostEqual(mark, now, delta=timedelta(minutes=30))
+        self.assertEqual(
+            sql(self.db, "select distinct occurred_at from postrider.event"),
+            [(datetime(2020, 1, 1, 17, tzinfo=timezone.utc),)])
+
+    def test_masstransit(self):
+        self.sql(self.tables["masstransit"])
+        types = "urn:message:Acme.Orders:Paid;urn:message:Acme:IEvent"
+        media = "application/vnd.masstransit+json"
+        for id, more in zip(IDS, (
+                {"InboxMessageId": IDS[0]}, {"EnqueueTime": FUTURE}, {})):
+            self.add('"OutboxMessage"', MessageId=id, SentTime=PAST, Body="{}",
+                     ContentType=media, MessageType=types, **more)
+        self.relay(preset="masstransit")
+        self.expect([TYPE, "X-Message-Name", "Content-Type", "X-Message-Id"],
+                    (b"{}", "Acme.Orders.Paid", types, media, IDS[2]))
+        self.eventually(lambda: self.column(
+            'select "MessageId" from "OutboxMessage" order by 1'), IDS[:2])
+
+    def test_spring_modulith_with_and_without_a_status(self):
+        def publish(number, listener):
+            self.add(self.spring, id=IDS[number], listener_id=listener,
+                     event_type="com.acme.Order$Paid", publication_date=PAST,
+                     serialized_event=str(number))
+
+        self.sql(self.tables["spring-modulith"])
+        publish(0, "Mail.on(Paid)")
+        publish(1, "Hooks.on(Paid)")
+        keys = {"preset": "spring-modulith",
+                "where": {"listener_id": "Hooks.on(Paid)"}}
+        node = self.relay(**keys)
+        self.expect([TYPE], (b"1", "com.acme.Order_Paid"))
+        self.eventually(
+            lambda: self.sql("select status, completion_date is null "
+                             f"from {self.spring} order by id"),
+            [(None, True), ("COMPLETED", False)])
+        node.stop()
+        self.sql(f"alter table {self.spring} drop column status")
+        publish(2, "Hooks.on(Paid)")
+        self.relay(**keys)
+        self.expect([], (b"2",))
+        self.eventually(lambda: self.column(
+            f"select id from {self.spring} where completion_date is null"),
+            IDS[:1])
+
+    def test_two_sources_share_a_table_with_a_flag(self):
+        self.sql("create table jobs (id serial primary key, queue text, "
+                 f"payload {self.binary}, sent {self.flag} default false)")
+        odd = "it's \\ {}"
+        for queue, payload in (("other", b"1"), (odd, b"\0\xff"), (odd, None)):
+            self.add("jobs", queue=queue, payload=payload)
+        keys = {"table": "jobs", "pending_status": False,
+                "published_status": True, "type": "job",
+                "columns": {"status": "sent", "type": "", "ordering_key": ""}}
+        media = "application/x-protobuf"
+        self.start(
+            self.endpoint("*")
+            + self.declare(where={"queue": odd}, content_type=media,
+                           allow_null_payload=True, **keys)
+            + self.declare(name="two", where={"queue": ["a", "b"]},
+                           type_from="json:/meta/0", **keys))
+        self.expect([TYPE, "Content-Type"], (b"\0\xff", "job", media),
+                    (b"", "job", media))
+        self.add("jobs", queue="a", payload=b'{"meta": ["a.b"]}')
+        self.add("jobs", queue="b", payload=b"{}")
+        self.expect([TYPE], (b'{"meta": ["a.b"]}', "a.b"), (b"{}", "job"))
+        self.eventually(
+            lambda: self.column("select id from jobs where not sent"), [1])
+
+    def test_names_what_the_database_cannot_do(self):
+        cases = {"zone": ({"timezone": "Asia/Tokio"}, "Asia/Tokio"),
+                 "name": ({"where": {"queu": "a"}}, 'no column "queu" (where)'),
+                 "number": ({"where": {"id": "a"}}, 'cannot hold "a"'),
+                 "due": ({"columns": {"due_at": "id"}}, "must be a timestamp")}
+        for name in cases:
+            self.sql(f"create table t_{name} (id int primary key, type text, "
+                     "payload text, aggregateid text)")
+        node = self.start("".join(
+            self.declare(name=name, table=f"t_{name}", mode="delete", **keys)
+            for name, (keys, _) in cases.items()))
+        for name, (_, expected) in cases.items():
+            self.assertIn(expected,
+                          poll(lambda: node.status(name).get("last_error")))
+
+    def test_warns_of_an_unknown_order_and_time_zone(self):
+        self.sql("create table outbox (id char(36) primary key, type text, "
+                 "payload text, aggregateid text, due date)")
+        node = self.relay(mode="delete", columns={"due_at": "due"})
+        for warning in "no serial column", "set timezone":
+            self.assertTrue(poll(lambda: warning in node.log.read_text()))
+
+
+class OnPostgresql(LayoutCases, SourceCase):
+    kind, tables = "postgresql-outbox", library_tables.POSTGRESQL
+    cap, spring = "cap.published", "event_publication"
+    binary, flag, tokyo = "bytea", "boolean", "Asia/Tokyo"
+
+    @classmethod
+    def setUpClass(cls):
+        cls.server = cls.enterClassContext(
+            PostgresServer("fsync=off", "timezone=UTC"))
+
+    def sql(self, statement, *values):
+        return self.server.sql(statement, *values)
+
+    def test_watermill_by_replication(self):
+        self.check_watermill(kind="postgresql-replication")
+
+
+class OnMysql(LayoutCases, SourceCase):
+    kind, tables = "mysql-outbox", library_tables.MYSQL
+    cap, spring = '"cap.published"', "EVENT_PUBLICATION"
+    binary, flag, tokyo = "blob", "bit(1)", "+0900"
+
+    @classmethod
+    def setUpClass(cls):
+        cls.server = cls.enterClassContext(MariaDB())
+
+    def sql(self, statement, *values):
+        return self.server.sql(statement.replace('"', "`"), *values)
+
+
+if __name__ == "__main__":
+    unittest.main()
