@@ -102,7 +102,7 @@ def traits_of(settings):
         "address": target["routing_key"] if target
         else settings["url"].rpartition("/")[2],
         "format": "standard" if batch and settings["format"] == "raw"
-        else settings["format"],
+        else settings["format"].removesuffix("-typed"),
         "batch": batch, "label": settings["headers"].get("X-Label"),
         "method": settings["method"],
         "template": template["headers"]["X-Template"] if template else "",

@@ -33,6 +33,8 @@ def subscribes(settings, event):
 
 
 def retry_option(settings, name, default):
+    if f"{name}=unlimited" in settings["retry"]:
+        return float("inf")
     found = re.search(rf"{name}=(\d+)s?\b", settings["retry"])
     return int(found[1]) if found else default
 

@@ -103,6 +103,9 @@ def has_cause(facts, delivery, attempt, since):
         case "exhausted":
             return facts.retries(delivery) or len(delivery.attempts) >= min(
                 retry_option(settings, "attempts", 2) for settings in versions)
+        case "rejected" if attempt.error == "broker_unroutable":
+            return any((settings["target"] or {}).get("unroutable") == "fail"
+                       for settings in versions)
         case "rejected":
             return attempt.status in (400, 401, 422) or attempt.status and any(
                 settings["retry_statuses"] for settings in versions)

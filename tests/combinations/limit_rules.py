@@ -8,8 +8,10 @@ UNITS = {"ms": 0.001, "s": 1, "h": 3600}
 
 def shortest_delay(settings, failures):
     """The least backoff after this many failed attempts."""
+    # The generator's error classes only have longer delays.
+    general = settings["retry"].partition(" on=")[0]
     delays = [int(count) * UNITS[unit] for count, unit
-              in re.findall(r"(?<![=\d])(\d+)(ms|s|h)\b", settings["retry"])]
+              in re.findall(r"(?<![=\d])(\d+)(ms|s|h)\b", general)]
     jitter = retry_option(settings, "jitter", 0) / 100
     return delays[min(failures, len(delays)) - 1] * (1 - jitter)
 

@@ -7,7 +7,8 @@ MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
 # URL of that scheme, and `target` and `client_certificate` with real values.
 ENDPOINT_FIELDS = {
     "url": ["http"] * 4 + ["https"] * 3 + ["amqp"],
-    "target": [{"message_id": "delivery"}, {"message_id": "event_key"}],
+    "target": [{"message_id": "delivery"}, {"message_id": "event_key"},
+               {"unroutable": "fail"}],
     "types": [["*"], ["*"], ["order.*"], ["order.paid", "users/*"]],
     "filter": [None] * 4 + [{"payload": {"key": ["a", "b"]}},
                             {"headers": {"X-Account": ["x"]}}],
@@ -20,16 +21,19 @@ ENDPOINT_FIELDS = {
     "commit_order": [False, False, True],
     "stream_sequence": [False, True],
     "format": ["raw", "raw", "envelope", "standard", "cloudevents",
-               "cloudevents-binary"],
+               "cloudevents-binary", "envelope-typed"],
     "batch": [None] * 5 + [
         {"max_events": 4, "max_bytes": 65536, "max_wait_ms": 0},
         {"max_events": 50, "max_bytes": 65536, "max_wait_ms": 200},
         {"max_events": 20, "max_bytes": 1024, "max_wait_ms": 20}],
     "profile": [None] * 15 + ["shop", "relay", "railhook-out", "railhook-in",
-                              "messages", "svix", "declared", "declared"],
+                              "messages", "svix", "declared", "declared",
+                              "shopware", "railhook", "outbox-relay"],
     "retry": ["500ms attempts=100", "200ms 1s attempts=50 jitter=20%",
               "1s attempts=30", "100ms attempts=3", "1s attempts=1",
-              "300ms 1h attempts=4", "500ms attempts=6 max_age=5s"],
+              "300ms 1h attempts=4", "500ms attempts=6 max_age=5s",
+              "300ms attempts=unlimited max_age=5s",
+              "200ms attempts=40 on=5xx 600ms on=timeout 1s"],
     "headers": [{"X-Label": label} for label in ("one", "two", "three")],
     "max_in_flight": [1, 4, 32],
     "rate": [None, None, None, 10, 100],
@@ -53,7 +57,8 @@ ENDPOINT_FIELDS = {
 }
 SET_BY_RUNNER = {"tenant", "uid", "secret"}
 # PATCH accepts these only so that a fetched endpoint can be sent back.
-READ_ONLY = {"id", "health", "managed", "version", "created_at", "updated_at"}
+READ_ONLY = {"id", "health", "managed", "version", "created_at", "updated_at",
+             "draining_since"}
 # The members of a group should agree on these (endpoints.md, "Order groups").
 GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]
 
