@@ -13,9 +13,9 @@ namespace postrider::api {
 
 namespace {
 
-constexpr auto echoed_fields =
-    std::to_array<std::string_view>({"id", "tenant", "uid", "health", "managed",
-                                     "version", "created_at", "updated_at"});
+constexpr auto echoed_fields = std::to_array<std::string_view>(
+    {"id", "tenant", "uid", "health", "managed", "version", "created_at",
+     "updated_at", "draining_since"});
 
 bool portal_may_set(std::string_view field) {
   return std::ranges::count(portal_endpoint_fields, field) > 0;
