@@ -3,7 +3,7 @@ import json
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from harness import poll, postrider, sql
+from harness import migrated_database, node, poll, postrider, sql
 from two_node_case import TwoNodeCase
 
 
@@ -57,6 +57,35 @@ class SequenceStart(TwoNodeCase):
         self.api.call("POST", f"/v1/deliveries/{delivery}/retry")
         first, *rest = self.numbers(4, header="Sequence")
         self.assertEqual(rest, [last + 1, first + 1, first])
+
+    def test_a_gap_inside_one_event(self):
+        endpoints = [self.endpoint(name) for name in "ab"]
+        sql(self.db, "alter sequence postrider.delivery_id increment %s",
+            10**11)
+        event = self.publish(1, "?wait=50s").json()
+        sql(self.db, "alter sequence postrider.delivery_id increment 1")
+        self.assertEqual(event["outcome"], "succeeded")
+        for path in "deliveries", "attempts":
+            for query in f"event={event['id']}", f"tenant={self.tenant}":
+                rows = self.api.call("GET", f"/v1/{path}?{query}")["data"]
+                self.assertCountEqual([one["endpoint"] for one in rows],
+                                      endpoints)
+        self.api.call("POST", "/v1/replays", {
+            "filter": {"tenant": self.tenant, "status": "succeeded"}})
+        for name in "ab":
+            self.assertEqual(self.payloads(2, name), [1, 1])
+        self.api.call("DELETE", f"/v1/events/{event['id']}/payload")
+
+    def test_a_node_starts_with_a_backlog_on_both_sides_of_a_gap(self):
+        with migrated_database() as db:
+            with node(db, "node.role=api") as (self.api, _):
+                self.tenant = self.new_tenant()
+                self.endpoint()
+                for number in range(3):
+                    self.publish(number)
+                    self.raise_to((number + 1) * 10**12)
+            with node(db):
+                self.assertEqual(self.payloads(3), [0, 1, 2])
 
     def test_every_stream_of_a_group_continues(self):
         ordered = {"stream_sequence": True, "ordering_key": "event"}
