@@ -38,6 +38,13 @@ def publish(rng, at, count=None):
     if step["via"] == "sql" and rng.random() < 0.1:
         step |= {"open_for": duration(rng, 0.05, 3),
                  "rollback": rng.random() < 0.25}
+    extra = random.Random(-1 - step["seed"])
+    if step["via"] == "api" and extra.random() < 0.3:
+        step["immediate"] = True
+    if step["via"] != "sql" and extra.random() < 0.2:
+        step["name_endpoints"] = True
+    if extra.random() < 0.01:
+        step["raise_sequence_by"] = extra.choice([1000, 10**9])
     return step
 
 

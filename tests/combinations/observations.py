@@ -43,6 +43,7 @@ class Event:
     ended: float = 0
     position: int = 0  # among the events of one call
     is_old: bool = False  # backdated, so that retention may drop it
+    is_immediate: bool = False
 
 
 @dataclass

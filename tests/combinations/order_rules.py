@@ -48,6 +48,11 @@ def streams(facts):
         versions = facts.settings(
             entry.endpoint, event.began,
             entry.first.arrived if event.deliver_at else event.began)
+        # events.md, "Passing the queue".
+        if event.is_immediate and not all(
+                settings["ordering"] == "strict" or settings["commit_order"]
+                or settings["stream_sequence"] for settings in versions):
+            continue
         if len({settings["ordering_key"] for settings in versions}) == 1:
             settings = versions[0]
             for scope in {entry.endpoint, settings["order_group"]} - {None}:

@@ -9,6 +9,7 @@ from contextlib import closing
 from datetime import datetime, timezone
 
 import psycopg2
+from facts import subscribes
 from observations import Event
 from settings import TYPES
 
@@ -82,6 +83,12 @@ class Producer:
 
     def publish(self, step):
         events = self.new_events(step)
+        if "raise_sequence_by" in step:
+            last = self.cluster.get("/v1/sequence")["last"]
+            call, response = self.cluster.request(
+                step["node"], "POST", "/v1/sequence/raise",
+                {"last": last + step["raise_sequence_by"]})
+            assert call.status == 200, response.body
         if step["via"] == "api":
             for event in events:
                 self.post(step, [event])
@@ -97,13 +104,26 @@ class Producer:
             self.connection.commit()
             self.accept(events)
 
+    def subscribers(self, event):
+        deleted = {call.endpoint for call in self.seen.calls
+                   if call.action == "delete"}
+        return [name for name, versions in self.seen.versions.items()
+                if name not in deleted
+                and subscribes(versions[-1].settings, event)]
+
     def post(self, step, events):
         bodies = [{name: value for name, value in self.fields(event).items()
                    if value}
                   | {"payload_base64": base64.b64encode(event.payload).decode()}
                   for event in events]
+        if "name_endpoints" in step:
+            for body, event in zip(bodies, events):
+                body["endpoint_ids"] = self.subscribers(event) or None
         path, body = (("/v1/events", bodies[0]) if step["via"] == "api"
                       else ("/v1/events/batch", bodies))
+        if "immediate" in step and step["via"] == "api":
+            path += "?wait=1ms&immediate=true"
+            events[0].is_immediate = True
         call, response = self.cluster.request(step["node"], "POST", path, body)
         assert call.status < 300, response.body
         results = response.json().get("results") or [response.json()]
