@@ -9,7 +9,7 @@ admission endpoint_gate::admit(const delivery& row) {
   case permit::mode::wait:
   case permit::mode::open:
     // What was read before the gate was set may be out of order.
-    return at_gate > 0 ? admission::back : admission::line;
+    return at_gate > 0 && !keeps_rows ? admission::back : admission::line;
   case permit::mode::trial:
     if (row.trial && trying == 0 && at_gate == 0) {
       trying = row.id;

@@ -41,8 +41,9 @@ struct endpoint_gate {
   std::uint64_t held_upto = 0;
   read_gate gate{}; ///< the latest change
   time_point gate_at{};
-  bool reading = false; ///< reopened, and the backlog is still being read
-  int reopened = 0;     ///< times reopened without progress
+  bool keeps_rows = false; ///< that change only repeats the one before
+  bool reading = false;    ///< reopened, and the backlog is still being read
+  int reopened = 0;        ///< times reopened without progress
   time_point asked_at{};
   bool gated = false;      ///< the gate is closed
   std::int64_t trying = 0; ///< the delivery that is its probe; 0: none

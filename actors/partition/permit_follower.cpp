@@ -64,7 +64,14 @@ void permit_follower::change_mode(endpoint_gate& of, permit::mode was) {
 /// Waiting deliveries return to the reader, which reads them again once the
 /// gate allows it.
 void permit_follower::set_gate(endpoint_gate& of, read_gate how) {
-  if (how != read_gate::trial) {
+  // What was read since a confirmed reopening is in order. If it were returned,
+  // the other members of its group would pass it.
+  of.keeps_rows = how == read_gate::reopen && of.gate == how
+                  && (of.at_gate == 0 || of.keeps_rows) && of.to->group != 0
+                  && of.to->order == ordering::fifo;
+  if (of.keeps_rows) {
+    of.reading = true;
+  } else if (how != read_gate::trial) {
     for (const auto& row : queues_.clear(of.to->id)) {
       auto& open = deliveries_.at(row.id);
       streams_.note_open(open.what);

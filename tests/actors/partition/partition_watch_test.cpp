@@ -174,5 +174,31 @@ TEST_F(PartitionWatch, TakesAReminderToReopenForNothingNewWhileItReads) {
   EXPECT_EQ(read_.gates.size(), 4u);
 }
 
+TEST_F(PartitionWatch, ARepeatedReopeningKeepsTheOrderOfAGroup) {
+  const auto member = [](std::int64_t id) {
+    auto out = std::make_shared<endpoint>(*sample_endpoint(id));
+    out->group = 9;
+    out->order = ordering::fifo;
+    return out;
+  };
+  actors::permit word;
+  word.what = actors::permit::mode::open;
+  word.reopen = true;
+  endpoint_ = member(1);
+  claim({sample_row(1)});
+  tell(partition_, atom::permit_v, endpoint_->id, word);
+  tell(partition_, atom::gate_v, endpoint_->id);
+  claim({sample_row(2)});
+  // The reminder crosses the report that everything was read.
+  tell(partition_, atom::own_v, endpoint_->id);
+  tell(partition_, atom::permit_v, endpoint_->id, word);
+  claim({sample_row(3)});
+  endpoint_ = member(2);
+  claim({sample_row(4, 2)});
+  for (std::size_t job = 0; job < jobs_.size(); ++job)
+    answer(job, answered(200));
+  EXPECT_EQ(sent(), (id_list{1, 2, 3, 4}));
+}
+
 } // namespace
 } // namespace postrider
