@@ -54,8 +54,9 @@ std::optional<outbox_row> insert_decoder::decode(const pgoutput::insert& insert,
                     "the slot to start again from the rows in the table",
                     table_.id().quoted)};
   auto row = row_with_id(table_.id(), bytes_of(insert, *id, table_.id()));
-  if (lacks_mark && !table_.fetch_pending({&row.id, 1}, limits).at(0)
-      && table_.find(row.id, limits))
+  const outbox_limits no_payload{.payload = 0}; // also takes no row lock
+  if (lacks_mark && !table_.fetch_pending({&row.id, 1}, no_payload).at(0)
+      && table_.find(row.id, no_payload))
     return std::nullopt;
   for (const auto& field : table_.fields()) {
     const auto* value = value_of(insert, field.column.name);
