@@ -188,18 +188,18 @@ private:
   /// rows that are known to share a transaction.
   std::string insertion_order(const source_columns& names,
                               const table_layout& layout) {
-    using category = table_column::category;
     std::string out;
     const auto* id = layout.find(names.id);
     const auto* time = layout.find(names.order.empty() ? names.occurred_at
                                                        : names.order.back());
     // The time in a UUIDv7 survives updates, such as of an attempt counter.
-    if (time != nullptr && id != nullptr && id->holds == category::text)
+    if (time != nullptr && id != nullptr
+        && id->holds == table_column::category::text)
       out += fmt::format("case when {0} like '________-____-7%' then left({0}, "
                          "13) end collate \"C\", ",
                          id->value);
     // Transactions hardly ever start in the same microsecond.
-    if (time != nullptr && time->holds == category::time
+    if (time != nullptr && time->holds == table_column::category::time
         && !select_all(fmt::format(defaults_to_now_query, layout.oid,
                                    text_literal(time->name)))
                 .empty())
