@@ -24,13 +24,14 @@ def setUpModule():
 class Shared:
     @classmethod
     def setUpClass(cls):
-        cls.server.sql("drop table if exists outbox")
         cls.source = {"kind": "mysql", "table": "outbox", "mode": "mark",
                       "url": cls.server.url, "columns": COLUMNS}
 
 
-class Layouts(Shared, layouts_test.OnMysql):
-    pass
+class Layouts(layouts_test.OnMysql):
+    @classmethod
+    def setUpClass(cls):
+        cls.server = Shared.server
 
 
 class Table(Shared, mysql_table_test.Table):

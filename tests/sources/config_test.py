@@ -42,7 +42,8 @@ class Config(SourceCase):
         for keys, expected in (
                 ({"kind": "postgres-outbox"}, "postrider.toml:3:1: error: "
                  "source.kind: must be one of postgresql-outbox, mysql-outbox, "
-                 "postgresql-replication (did you mean postgresql-outbox?)"),
+                 "postgresql-replication, rabbitmq, kafka, sqs "
+                 "(did you mean postgresql-outbox?)"),
                 ({"kind": None}, "source.kind: is missing"),
                 ({"name": "a:b"}, "source.name: must be 1 to 48"),
                 ({"stict": True}, "unknown field (did you mean strict?)"),

@@ -189,6 +189,7 @@ class LayoutCases:
                           poll(lambda: node.status(name).get("last_error")))
 
     def test_warns_of_an_unknown_order_and_time_zone(self):
+        self.sql("drop table if exists outbox")
         self.sql("create table outbox (id char(36) primary key, type text, "
                  "payload text, aggregateid text, due date)")
         node = self.relay(mode="delete", columns={"due_at": "due"})
