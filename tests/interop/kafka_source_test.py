@@ -1,16 +1,21 @@
 """Sources of kind kafka, on Apache Kafka."""
 import hashlib
+import socket
+import struct
 import subprocess
 import sys
 import unittest
 
 from harness import TIMEOUT, poll
-from kafka_mock import ensure_topic, kcat, records
+from kafka_front import read_frame, sized
+from kafka_mock import ensure_topic, records
 from kafka_server import ROOT, kafka, require_kafka
 
 sys.path.append(str(ROOT / "tests/sources"))
 import queue_case  # noqa: E402
 from runtime_case import table  # noqa: E402
+
+OFFSET_FETCH = 9
 
 
 class KafkaSource(queue_case.QueueCase):
@@ -20,6 +25,7 @@ class KafkaSource(queue_case.QueueCase):
 
     def setUp(self):
         super().setUp()
+        self.sent = 0
         self.assertTrue(poll(lambda: ensure_topic(self.broker.address,
                                                   self.name)))
 
@@ -32,6 +38,7 @@ class KafkaSource(queue_case.QueueCase):
         return {"url": f"kafka://{self.broker.address}/missing"}
 
     def send(self, bodies, options=("-p1",), **headers):
+        self.sent += len(bodies)
         subprocess.run(
             ["kcat", "-P", "-b", self.broker.address, "-t", self.name,
              "-Xmax.in.flight=1", *options,
@@ -40,11 +47,16 @@ class KafkaSource(queue_case.QueueCase):
             check=True)
 
     def is_empty(self):
-        return not kcat(self.broker.address, self.name, "-C", "-e", "-ostored",
-                        f"-Xgroup.id={self.name}",
-                        "-Xauto.offset.reset=earliest",
-                        "-Xtopic.auto.commit.enable=false",
-                        "-Xenable.auto.commit=false")
+        """Sends OffsetFetch itself, since kcat would move the offsets."""
+        name = sized(self.name.encode(), 2)
+        with socket.create_connection(
+                tuple(self.broker.address.split(":")), TIMEOUT) as peer:
+            peer.sendall(sized(
+                struct.pack(">hhih", OFFSET_FETCH, 1, 0, 0) + name
+                + struct.pack(">i", 1) + name + struct.pack(">4i", 3, 0, 1, 2)))
+            partitions = read_frame(peer)[12 + len(name):]
+        return self.sent == sum(max(offset, 0) for _, offset, _, _
+                                in struct.iter_unpack(">iqhh", partitions))
 
     def test_broker_is_killed(self):
         self.check_broker_kill(self.broker)

@@ -116,10 +116,10 @@ class QueueCase(SourceCase):
         self.eventually(lambda: node.status()["state"], "blocked")
         self.assertEqual(self.stored(), ["1"])
         [row] = node.failures()
-        node.cli("sources", "discard", "shop", row).check_returncode()
+        node.cli("sources", "discard", "shop", row, "--yes").check_returncode()
         self.await_error(node, "does not exist")
         self.assertEqual(self.stored(), ["1", "2"])
-        node.api.call("POST", "/v1/tenants", {"id": "later"})
+        node.api.call("PUT", "/v1/tenants/later", {})
         self.eventually(self.stored, ["1", "2", "4"])
         self.eventually(lambda: node.metric("lag_seconds"), 0)
 
