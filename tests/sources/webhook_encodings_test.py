@@ -1,4 +1,5 @@
 """Incoming webhooks with a gzip body, or a time inside the signature header."""
+import base64
 import gzip
 import json
 import time
@@ -42,6 +43,9 @@ class Encodings(WebhookCase):
             "schema": {"required": ["id"]}, "validate": "reject"})
         for path, keys in {
                 "/format": {"format": "standard"},
+                "/binary": {"format": "cloudevents-binary"},
+                "/both": {"format": "standard",
+                          "template": {"body": "${payload}"}},
                 "/body": {"template": {"body": {"n": "${payload.id}"}}},
                 "/head": {"template": {"headers": {"N": "${payload.id}"}}},
         }.items():
@@ -53,15 +57,16 @@ class Encodings(WebhookCase):
         self.assertTrue(self.send(members, "X-GZIP").json()["duplicate"])
         self.assertEqual(
             self.send(gzip.compress(b'{"type":"order.paid"}')).status, 422)
-        got = {one.path: one for one in self.delivered(4)}
+        got = {one.path: one for one in self.delivered(6)}
         self.assertEqual(
             {path: one.body for path, one in got.items()
              if one.headers["Content-Encoding"] == "gzip"},
-            {"/hook": PACKED, "/head": PACKED})
+            {"/hook": PACKED, "/head": PACKED, "/binary": PACKED})
         self.assertEqual(got["/head"].headers["N"], "a")
+        self.assertIn(b'"data":' + PLAIN, got["/both"].body)
         self.assertEqual(got["/body"].body, b'{"n":"a"}')
-        self.assertEqual(json.loads(got["/format"].body)["data"],
-                         json.loads(PLAIN))
+        self.assertEqual(json.loads(got["/format"].body)["data_base64"],
+                         base64.b64encode(PACKED).decode())
 
     def test_rejects_what_does_not_inflate_within_the_limit(self):
         for body, status in (
