@@ -20,8 +20,11 @@ message formatted_message(const attempt_context& attempt,
   };
   if (is_raw(attempt.to))
     return sign(event);
-  const auto plain = inflated(event);
-  return sign(in_format(attempt.to, plain ? *plain : event));
+  auto formatted = in_format(attempt.to, event);
+  // The JSON around a gzip payload is not compressed.
+  if (formatted.payload != event.payload)
+    std::erase_if(formatted.headers, declares_gzip);
+  return sign(formatted);
 }
 
 } // namespace
