@@ -11,12 +11,12 @@ from postgres_server import PROGRAMS
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 
 
-def commands(page: str, heading: str) -> list[str]:
-    """The `sh` blocks between a heading and the next one."""
+def commands(page: str, heading: str, language: str = "sh") -> list[str]:
+    """The code blocks between a heading and the next one."""
     sections = re.split(r"(?m)^##+ (.*)\n", (DOCS / page).read_text("utf-8"))
     text = sections[sections.index(heading) + 1]
     return [textwrap.dedent(block) for block in
-            re.findall(r"(?ms)^ *```sh\n(.*?)^ *```", text)]
+            re.findall(rf"(?ms)^ *```{language}\n(.*?)^ *```", text)]
 
 
 def shell(script: str, folder: Path, **variables: str) -> str:

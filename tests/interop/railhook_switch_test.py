@@ -1,0 +1,29 @@
+"""docs/switching-railhook.md, with Railhook's SDK verifying each request."""
+import json
+import sys
+import unittest
+from base64 import b64encode
+from importlib import import_module
+from pathlib import Path
+
+from svix_sdk import TOOLS, skip
+
+sys.path += map(str, [Path(__file__).resolve().parents[1] / "switching",
+                      *TOOLS.glob("python/lib/*/site-packages")])
+try:
+    import railhook
+except ImportError:
+    skip("needs the PyPI package railhook, which tests/run --interop installs")
+
+
+class RailhookSdk(import_module("railhook_test").Railhook):
+    def verify(self, body, headers, secret):
+        event = railhook.construct_event(body, headers, secret)
+        self.assertEqual((event.delivery_id, event.data),
+                         (headers["webhook-id"], json.loads(body)))
+        self.assertTrue(railhook.verify_standard_webhook(
+            body, headers, "whsec_" + b64encode(secret.encode()).decode()))
+
+
+if __name__ == "__main__":
+    unittest.main()
