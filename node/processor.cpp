@@ -109,7 +109,11 @@ private:
   /// Waits until no source has rows that it could publish now, so that the pass
   /// includes their deliveries. False if one failed.
   bool relay_sources() {
-    const auto is_busy = [](const actors::source_reading& one) {
+    const auto expired_by = steady_clock::now() + config_.delivery.lease + 2s;
+    const auto is_busy = [&](const actors::source_reading& one) {
+      if (one.status.state == source_state::unowned) // its owner may have died
+        return !options_.watch && steady_clock::now() < expired_by
+               && !due_.is_relayed(one.name);
       return (one.status.state == source_state::starting
               || one.status.state == source_state::running)
              && !one.status.caught_up;

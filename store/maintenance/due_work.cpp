@@ -70,6 +70,16 @@ void due_work::begin_pass() {
   });
 }
 
+bool due_work::is_relayed(const std::string& source) {
+  constexpr const char* sql = R"(
+select from postrider.source
+where name = $1 and state <> 'starting'
+  and reported_at > timestamptz 'epoch' + $2::int8 * interval '1 us')";
+  return link_->run([&](transaction& work) {
+    return !work.exec_params(sql, source, began_).empty();
+  });
+}
+
 due_work::remainder due_work::remaining() {
   return link_->run([this](transaction& work) {
     work.exec0("set local jit = off");

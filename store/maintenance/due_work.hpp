@@ -33,6 +33,8 @@ public:
   void begin_pass();
   /// Reads the queue of every partition that is not excluded.
   remainder remaining();
+  /// Whether a node has reported running this source since the pass began.
+  bool is_relayed(const std::string& source);
 
 private:
   std::unique_ptr<session> link_;

@@ -31,6 +31,14 @@ class Process(SourceCase):
         self.assertEqual(sql(self.db, "select owner from postrider.source"),
                          [(None,)])
 
+    def test_a_run_waits_for_the_lease_of_a_killed_owner(self):
+        self.insert_numbered(1, 1)
+        sql(self.db, """insert into postrider.source (
+            name, kind, owner, owner_name, expires_at, state)
+            values ('shop', 'postgresql-outbox', gen_random_uuid(), 'killed',
+                    now() + interval '3 s', 'running')""")
+        self.assertEqual(json.loads(self.process().stdout)["succeeded"], 1)
+
     def test_a_failing_source_fails_the_run(self):
         sql(self.app, "drop table outbox")
         done = self.process()
