@@ -15,19 +15,21 @@ namespace {
 using row_list = std::vector<store::outbox_row>;
 
 constexpr std::size_t rows_per_commit = 1000;
+/// More than ingest has connections by default, so that one group's rows are
+/// converted while another's are committed.
+constexpr std::size_t partition_groups = 4;
 
-/// Two lists of similar size that share no partition.
-std::array<row_list, 2> split_by_partition(row_list rows) {
+/// Lists of similar size that share no partition.
+std::array<row_list, partition_groups> split_by_partition(row_list rows) {
   std::map<std::string, row_list> partitions;
   for (auto& row : rows) {
     auto& own = partitions[std::string{partition_of(row)}];
     own.push_back(std::move(row));
   }
-  std::array<row_list, 2> out;
+  std::array<row_list, partition_groups> out;
   for (auto& [name, own] : partitions)
-    std::ranges::move(
-        own,
-        std::back_inserter(out[0].size() <= out[1].size() ? out[0] : out[1]));
+    std::ranges::move(own, std::back_inserter(*std::ranges::min_element(
+                               out, {}, std::ranges::size)));
   return out;
 }
 
@@ -56,16 +58,21 @@ batch_outcome publish_partitions(row_list& rows, const source_settings& source,
   };
   if (rows.size() <= rows_per_commit)
     return publish_all(rows);
-  auto halves = split_by_partition(std::exchange(rows, {}));
-  auto second =
-      std::async(std::launch::async, [&] { return publish_all(halves[1]); });
-  auto out = publish_all(halves[0]);
-  const auto done_of_first = std::ssize(out.rows);
-  append_outcome(out, second.get());
-  rows = std::move(halves[0]);
-  rows.insert(rows.begin() + done_of_first,
-              std::make_move_iterator(halves[1].begin()),
-              std::make_move_iterator(halves[1].end()));
+  auto groups = split_by_partition(std::exchange(rows, {}));
+  std::array<std::future<batch_outcome>, partition_groups> running;
+  for (std::size_t i = 0; i < groups.size(); ++i)
+    running[i] =
+        std::async(std::launch::async, publish_all, std::span{groups[i]});
+  batch_outcome out;
+  row_list left_over;
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    auto part = running[i].get();
+    const auto end = groups[i].begin() + std::ssize(part.rows);
+    std::move(groups[i].begin(), end, std::back_inserter(rows));
+    std::move(end, groups[i].end(), std::back_inserter(left_over));
+    append_outcome(out, std::move(part));
+  }
+  std::ranges::move(left_over, std::back_inserter(rows));
   return out;
 }
 
