@@ -164,12 +164,16 @@ class WriteBack(SourceCase):
         sql(self.app, "create index on outbox (position)")
         node = self.start(self.config("a", "b"))
         self.command(node, "endpoints", "pause", self.endpoint_id(node, "b"))
-        self.insert(*({"id": f"w{n}", "type": "only.b"} for n in range(3000)))
-        self.eventually(lambda: self.count("source_row"), 3000)
-        sql(self.app, "insert into outbox (position, id, type, payload) "
-            "overriding system value values (0, 'late', 'only.a', '1'), "
-            "(9999, 'new', 'only.a', '2')")
-        self.eventually(lambda: len(self.pending()), 3000)
+        # Enough for polls to start near the end of the table.
+        self.insert(*({"id": f"w{n}", "type": "only.b"} for n in range(21000)))
+        self.eventually(lambda: self.count("source_row"), 21000)
+        for position in 99999, 0:
+            sql(self.app, "insert into outbox (position, id, type, payload) "
+                "overriding system value values (%s, %s, 'only.a', '1')",
+                position, position)
+            self.eventually(lambda: sql(
+                self.app, "select count(*) from outbox where type = 'only.a' "
+                "and published_at is null"), [(0,)])
         self.assertEqual(self.requests(), {"/a": 2})
         self.assertEqual(
             node.metric("rows_total", 'source="shop",result="duplicate"'), 0)

@@ -9,6 +9,10 @@ namespace postrider::store {
 namespace {
 
 constexpr std::chrono::seconds late_commit_window{10};
+/// Stands in for that window until it has passed once.
+constexpr std::int64_t late_commit_rows = 10'000;
+/// The reader's memory limit has room for so many ids of any valid length.
+constexpr std::size_t surely_queued_rows = 30'000;
 
 const table_column* first_order_column(const outbox_table& table) {
   for (const auto& column : table.layout().columns)
@@ -37,6 +41,8 @@ void new_row_scan::run(std::size_t count,
   std::size_t found = 0;
   std::int64_t passed = 0;
   std::string highest = is_full ? "" : floor_;
+  std::string milestone;
+  std::string previous_milestone;
   table_.database().select(
       fmt::format("select {}, {} from {} where {} and {} order by {} limit {}",
                   table_.id().value, key_ ? key_->quoted : "null",
@@ -47,18 +53,19 @@ void new_row_scan::run(std::size_t count,
         if (values[1])
           highest = *values[1];
         auto row = row_with_id(table_.id(), values[0].value_or(""));
-        if (waiting_.contains(row.id))
-          ++passed;
-        else if (found++ < count)
-          on_row(std::move(row));
+        if (!waiting_.contains(row.id)) {
+          if (found++ < count)
+            on_row(std::move(row));
+        } else if (++passed % late_commit_rows == 0) {
+          previous_milestone = std::exchange(milestone, highest);
+        }
       });
-  if (found
-      >= count) { // rows are left over, which later ones must not overtake
-    floor_.clear();
-    next_floor_.clear();
+  // Rows may be left over, which the next scan has to find first.
+  if (found >= std::min(count, surely_queued_rows))
     return;
-  }
   advance_floor(std::move(highest), began);
+  if (floor_.empty())
+    floor_ = std::move(previous_milestone);
   const auto now = clock::now();
   // A scan can also be slow for reasons other than the waiting rows.
   const auto cost = std::min<clock::duration>(
