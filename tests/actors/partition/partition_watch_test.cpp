@@ -178,7 +178,7 @@ TEST_F(PartitionWatch, ARepeatedReopeningKeepsTheOrderOfAGroup) {
   const auto member = [](std::int64_t id) {
     auto out = std::make_shared<endpoint>(*sample_endpoint(id));
     out->group = 9;
-    out->order = ordering::fifo;
+    out->partition = 7;
     return out;
   };
   actors::permit word;
