@@ -1,7 +1,9 @@
 #include "actors/partition/attempt_log.hpp"
 
 #include "actors/partition/attempt_spans.hpp"
+#include "core/event_key.hpp"
 #include "core/public_id.hpp"
+#include "core/unique_id.hpp"
 #include "targets/format.hpp"
 #include "targets/http/wire.hpp"
 
@@ -13,6 +15,12 @@ namespace {
 
 constexpr std::string_view component = "partition";
 
+/// Any other id is free text, which can hold personal data.
+bool may_be_row_id(std::string_view key) {
+  return is_globally_unique(key)
+         || (key.starts_with(outbox_key_prefix) && unescaped_key(key) == key);
+}
+
 log_fields about(const work& what, const attempt_result* result,
                  std::chrono::milliseconds duration) {
   log_fields out;
@@ -23,7 +31,8 @@ log_fields about(const work& what, const attempt_result* result,
   if (what.event) {
     out.type = what.event->type;
     out.kind = event_kind_name(what.event->kind);
-    out.event_key = targets::producer_event_id(*what.event);
+    if (may_be_row_id(what.event->key))
+      out.event_key = targets::producer_event_id(*what.event);
   }
   out.attempt = what.row.attempts;
   if (result) {

@@ -9,6 +9,7 @@
 #include "core/names.hpp"
 #include "core/original_type.hpp"
 #include "core/text/text_decoder.hpp"
+#include "core/unique_id.hpp"
 #include "core/utf8.hpp"
 #include "sources/outbox/envelopes.hpp"
 #include "sources/outbox/row_headers.hpp"
@@ -30,18 +31,6 @@ std::string in_quotes(std::string_view value) {
 /// Without the padding of a CHAR column; empty for null.
 std::string_view unpadded(const std::optional<std::string>& value) {
   return value ? trim_whitespace(*value) : std::string_view{};
-}
-
-/// A UUID, with or without hyphens, or a ULID. Digits alone may be a counter.
-bool is_globally_unique(std::string_view id) {
-  const auto has_only = [&](std::string_view alphabet) {
-    return fold_case(id).find_first_not_of(alphabet) == std::string::npos;
-  };
-  if (std::ranges::all_of(id, is_digit))
-    return false;
-  return parse_uuid(id) || (id.size() == 32 && has_only("0123456789abcdef"))
-         || (id.size() == 26 && id[0] <= '7'
-             && has_only("0123456789abcdefghjkmnpqrstvwxyz"));
 }
 
 /// With dots between namespaces, and without the assembly or base types that

@@ -69,6 +69,7 @@ class WriteBack(SourceCase):
         sql(self.app, RESET)
         self.eventually(self.row, ("dead", 2))
         self.assertEqual(self.requests(), {"/a": 1, "/b": 4})
+        self.assertIn('"event_key":"1"', node.log.read_text())
         self.assertNotIn("not sent again", node.log.read_text())
         node.stop()
         self.statuses.clear()

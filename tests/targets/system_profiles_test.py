@@ -231,12 +231,13 @@ class SystemProfiles(BrokerCase):
     def test_failure_warning_names_the_row_and_the_kind(self):
         self.respond(400)
         self.endpoint(profile="gember")
-        self.publish(id="row-41", kind="command")
+        row = str(uuid.uuid4())
+        self.publish(id=row, kind="command")
         lines = poll(lambda: [line for line in self.api.log.read_text()
-                              .split("\n")[:-1] if "row-41" in line])
+                              .split("\n")[:-1] if row in line])
         entry = json.loads(lines[0])
         self.assertEqual((entry["level"], entry["event_key"], entry["kind"]),
-                         ("warn", "row-41", "command"))
+                         ("warn", row, "command"))
 
     def test_new_settings_wait_for_older_nodes(self):
         sql(self.db, """
