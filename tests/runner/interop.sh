@@ -65,6 +65,8 @@ install_interop_packages() {
   mkdir -p "$interop_folder"
   build_interop_go
   install_interop_python
+  # These servers and their tests would add five minutes to a full run.
+  [ "${mode-}" = --interop ] || return 0
   install_interop_server postgresql postgresql=18
   install_interop_server mysql mysql-server=8
   install_interop_kafka
