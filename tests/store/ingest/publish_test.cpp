@@ -165,7 +165,7 @@ TEST_F(Publish, KeepsEverythingItWasGiven) {
       R"("content_type": "text/plain; charset=utf-8", )"
       R"("ordering_key": "o", "last_delivery": null, "original_type": null, )"
       R"("correlation_id": "c", "first_delivery": null, )"
-      R"("schema_version": "s"})");
+      R"("schema_version": "s", "chosen_endpoints": null})");
   EXPECT_EQ(db.one("select occurred_at = '2026-01-02T03:04:05.678Z' "
                    "and traceparent like '00-%-01' from postrider.event"),
             "t");
