@@ -9,6 +9,12 @@ from rabbitmq import AUTH
 from wire import decode
 
 
+def connect(port):
+    return pika.BlockingConnection(pika.ConnectionParameters(
+        "127.0.0.1", port, heartbeat=0, stack_timeout=TIMEOUT,
+        credentials=pika.PlainCredentials(AUTH["username"], AUTH["password"])))
+
+
 class BrokerReceiver:
     """Appends to `requests`. One queue keeps the order across endpoints."""
 
@@ -18,10 +24,7 @@ class BrokerReceiver:
         self.exchange = self.queue = uuid.uuid4().hex
         self.full_queue = self.queue + "-full"
         self.flushed = threading.Event()
-        self.connection = pika.BlockingConnection(pika.ConnectionParameters(
-            "127.0.0.1", port, heartbeat=0, stack_timeout=TIMEOUT,
-            credentials=pika.PlainCredentials(AUTH["username"],
-                                              AUTH["password"])))
+        self.connection = connect(port)
         self.channel = self.connection.channel()
         self.channel.exchange_declare(self.exchange, "topic")
         self.channel.queue_declare(self.queue, exclusive=True)

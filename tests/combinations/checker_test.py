@@ -1,11 +1,12 @@
 """Each rule fires on a small history, and allows the documented exception."""
 import base64
+import math
 import unittest
 
 from checker import check
 from delivery_rules import traits_of
 from observations import (Attempt, Call, Delivery, Event, Item, Observations,
-                          Request, Version)
+                          Request, Row, Version)
 
 SETTINGS = {
     "url": "http://127.0.0.1/a.0", "target": None, "types": ["*"],
@@ -155,6 +156,31 @@ class DeliveryRules(HistoryCase):
         self.expect("sent-while-stopped")
         self.call(3, "resume")
         self.expect()
+
+    def test_a_draining_endpoint_gets_nothing_new_and_loses_nothing(self):
+        last = self.publish(1)
+        self.call(2, "drain")
+        self.send(4, last)
+        self.expect()
+        self.send(5, self.publish(3))
+        self.expect("unexpected")
+        self.setUp()
+        self.call(2, "drain")
+        self.end(3, self.publish(1), "endpoint_deleted")
+        self.expect("false-reason")
+
+    def test_only_a_draining_endpoint_may_vanish_and_it_must(self):
+        self.call(2, "pause", status=404)
+        self.expect("api-error")
+        self.call(1, "drain")
+        self.expect()
+        self.seen.draining.add("a")
+        self.expect("stuck")
+
+    def test_a_filter_finds_no_field_in_a_gzip_payload(self):
+        self.endpoint(filter={"payload": {"key": ["a"]}})
+        self.send(2, self.publish(1, source="gzip"))
+        self.expect("unexpected")
 
     def test_api_error(self):
         self.call(1, "cancel", "0", status=409)
@@ -307,6 +333,13 @@ class OrderRules(HistoryCase):
         self.endpoint(commit_order=True)
         self.expect("order")
 
+    def test_only_one_source_orders_what_it_has_not_read_yet(self):
+        for other, rules in ("outbox", []), ("queue", ["order"]):
+            self.setUp()
+            self.swap(self.publish(1, takes=3, source="queue"),
+                      self.publish(2, source=other))
+            self.expect(*rules)
+
     def test_scheduled_delivery_blocks_nothing(self):
         self.swap(self.publish(1, deliver_at=3), self.publish(2))
         self.seen.requests[-1].items[0].sequence = 2
@@ -422,6 +455,82 @@ class OrderRules(HistoryCase):
         self.send(2, delivery, 500, number=1)
         self.send(3, delivery, number=2)
         self.expect("renumbered")
+
+
+class SourceRules(HistoryCase):
+    def setUp(self):
+        super().setUp()
+        self.first = self.publish(1, source="write_back")
+        self.seen.sourced["row"] = self.seen.events["e0"]
+        self.seen.event_ids["row"] = ["e0"]
+
+    def another(self, endpoint):
+        """A further delivery of the row: a replay, if `endpoint` has one."""
+        if endpoint in self.seen.versions:
+            self.seen.operations.append({"state": "done", "done": 1})
+        else:
+            self.endpoint(endpoint)
+        delivery = Delivery(str(len(self.seen.deliveries)), "e0", endpoint,
+                            "queued", 0)
+        self.seen.deliveries.append(delivery)
+        return delivery
+
+    def expect_only(self, state, *others):
+        """Every other state of the row breaks the rule."""
+        for row in (Row("row"), Row("row", 9), Row("row", None, True),
+                    Row("row", 9, True)):
+            self.seen.rows = [row]
+            self.expect(*others, *["write-back"] * (row.state != state))
+
+    def test_exactly_one_event(self):
+        self.send(2, self.first)
+        for ids, *rules in ((["e0"],), ([], "lost"),
+                            (["e0", "x"], "republished")):
+            self.seen.event_ids["row"] = ids
+            self.expect(*rules)
+
+    def test_marked_once_every_endpoint_has_accepted(self):
+        self.send(2, self.first)
+        second = self.another("b")
+        self.seen.rows = [Row("row", 9)]
+        self.expect("stuck", "write-back")
+        self.send(3, second)
+        self.expect_only("marked")
+
+    def test_marked_without_a_subscriber(self):
+        self.endpoint(types=["user.*"])
+        self.seen.deliveries.clear()
+        self.expect_only("marked")
+
+    def test_failed_until_a_replay_succeeds(self):
+        self.send(2, self.another("b"))
+        self.send(2, self.first, 400, reason="rejected")
+        self.expect_only("failed")
+        self.send(4, self.another("a"))
+        self.expect_only("marked")
+
+    def test_a_deleted_endpoint_is_ignored_if_another_accepted(self):
+        self.call(2, "delete")
+        self.end(3, self.first, "endpoint_deleted")
+        self.expect_only("failed")
+        self.send(4, self.another("b"))
+        self.expect_only("marked")
+
+    def test_marked_before_the_last_endpoint_accepted(self):
+        self.send(2, self.first)
+        second = self.another("b")
+        self.send(3, second, 500)
+        self.send(5, second)
+        for at, *rules in (4, "marked-early"), (6,):
+            self.seen.rows = [Row("row", at)]
+            self.expect(*rules)
+
+    def test_a_reset_row_reopens_its_delivery(self):
+        self.send(2, self.first, 400, reason="rejected")
+        self.send(4, self.first)
+        self.expect("reopened")
+        self.seen.calls.append(Call("reset_row", 3, math.inf, subject="e0"))
+        self.expect()
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@ import http.client
 import json
 import re
 import time
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, closing, suppress
 from datetime import datetime
 
 import harness
@@ -44,9 +44,14 @@ def unix_time(text):
     return datetime.fromisoformat(text).timestamp()
 
 
+def toml(keys):
+    return "".join(f"{key} = {json.dumps(value)}\n"
+                   for key, value in keys.items())
+
+
 class Node:
-    def __init__(self, name, role, config, db, folder):
-        self.name, self.role = name, role
+    def __init__(self, name, role, config, sources, db, folder):
+        self.name, self.role, self.sources = name, role, sources
         self.file = folder / f"{name}.toml"
         self.log = folder / f"{name}.log"
         self.config = CONFIG | {"node.name": name, "node.role": role}
@@ -58,10 +63,21 @@ class Node:
 
     def configure(self, config):
         self.config |= config
-        self.file.write_text("".join(
-            f"{key} = {json.dumps(value)}\n"
-            for key, value in self.config.items())
-            + FIXED_PROBE_SCHEDULE + PROFILE)
+        self.file.write_text(
+            toml(self.config) + FIXED_PROBE_SCHEDULE + PROFILE
+            + "".join("[[source]]\n" + toml(one) for one in self.sources))
+
+    def request(self, method, path, body, headers):
+        """With `headers`, sends `body` as it is and without the API key."""
+        if not headers:
+            return self.api.request(method, path, body)
+        with closing(http.client.HTTPConnection(
+                "127.0.0.1", self.api.port,
+                timeout=harness.TIMEOUT)) as connection:
+            connection.request(method, path, body, headers)
+            response = connection.getresponse()
+            return harness.Response(response.status, response.headers,
+                                    response.read())
 
     def stop(self, gracefully):
         process = self.api.process
@@ -80,16 +96,17 @@ class Node:
 class Cluster:
     """One thread changes the membership; any thread may send requests."""
 
-    def __init__(self, db, config, folder):
+    def __init__(self, db, config, sources, folder):
         self.db, self.config, self.folder = db, config, folder
+        self.sources = sources
         self.started = []
         self.live = []
         self.calls = []
         self.kills = []
 
     def join(self, role):
-        node = Node(f"n{len(self.started)}-{role}", role, self.config, self.db,
-                    self.folder)
+        node = Node(f"n{len(self.started)}-{role}", role, self.config,
+                    self.sources, self.db, self.folder)
         self.started.append(node)
         self.live = [*self.live, node]
         return node
@@ -120,14 +137,14 @@ class Cluster:
         live = self.live
         return live[number % len(live)] if live else None
 
-    def request(self, number, method, path, body=None):
+    def request(self, number, method, path, body=None, headers=None):
         """Repeats a request until a node answers; returns Call and Response."""
         began = time.time()
         repeated = False
         while time.time() < began + harness.TIMEOUT:
             if node := self.node(number):
                 with suppress(OSError, http.client.HTTPException):
-                    response = node.api.request(method, path, body)
+                    response = node.request(method, path, body, headers)
                     if response.status != 503:
                         return Call("", began, time.time(), response.status,
                                     node=node.name, repeated=repeated), response

@@ -24,6 +24,8 @@ def stuck(facts):
     for operation in facts.seen.operations:
         if operation["state"] != "done":
             yield Violation("stuck", f"operation {operation}")
+    for endpoint in facts.seen.draining:
+        yield Violation("stuck", "not deleted once drained", endpoint)
 
 
 def unexpected(facts):
@@ -154,6 +156,11 @@ def api_errors(facts):
         may_conflict = call.subject or call.action in (
             "retry_all", "replay", "rotate_secret") or (
             call.action == "delete" and call.repeated)
+        # events.md, "A last event before deletion".
+        if call.status == 404 and any(
+                drain.began < call.began or drain is call and call.repeated
+                for drain in facts.calls(call.endpoint, "drain")):
+            continue
         if call.status >= 300 and not (
                 may_conflict and call.status in (404, 409, 410)):
             yield Violation("api-error", f"{call.action} got {call.status}: "

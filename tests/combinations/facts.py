@@ -25,7 +25,8 @@ def violation(rule, message, *deliveries):
 
 
 def subscribes(settings, event):
-    values = {"payload": event.is_json and event.key, "headers": event.account}
+    values = {"payload": event.has_fields and event.key,
+              "headers": event.account}
     return (any(fnmatchcase(event.type, name) for name in settings["types"])
             and all(values[part] in allowed
                     for part, pattern in (settings["filter"] or {}).items()
@@ -77,7 +78,7 @@ class Facts:
     def is_routed(self, event, endpoint):
         return subscribes(self.settings_at(endpoint, event.began), event) \
             and not any(call.began < event.began
-                        for call in self.calls(endpoint, "delete"))
+                        for call in self.calls(endpoint, "delete", "drain"))
 
     def calls(self, endpoint, *actions):
         return [call for action in actions
@@ -92,7 +93,8 @@ class Facts:
                 in (delivery.id, delivery.event, delivery.endpoint)]
 
     def retries(self, delivery):
-        return self.calls_on(delivery, "retry", "reset", "retry_all")
+        return self.calls_on(delivery, "retry", "reset", "retry_all",
+                             "reset_row")
 
     def reopenings(self, delivery):
         """The retries that may have found the delivery finished."""

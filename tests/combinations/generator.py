@@ -8,7 +8,7 @@ import math
 import random
 
 from settings import (AT_START, ENDPOINT_FIELDS, GROUP_FIELDS, RELOADABLE,
-                      draw)
+                      SOURCES, draw)
 
 SECONDS = 14
 TENANTS = 10
@@ -27,10 +27,15 @@ def duration(rng, shortest, longest):
 
 def publish(rng, at, count=None):
     step = {"at": at, "do": "publish", "seed": rng.randrange(10**6),
-            "via": rng.choice(["api", "batch", "sql"]),
+            "via": rng.choice(["api", "batch", "sql"] * 3
+                              + ["write_back"] * 2 + SOURCES),
             "count": count or rng.choice([1, 1, 2, 3, 8])}
-    if step["via"] == "api" and step["count"] > 3:
+    if step["via"] in ("api", "gzip") and step["count"] > 3:
         step["via"] = "batch"
+    if rng.random() < 0.01:
+        step["raise_sequence_by"] = rng.choice([1000, 10**9])
+    if step["via"] in SOURCES:
+        return step
     if rng.random() < 0.1:
         step["deliver_in"] = duration(rng, 0.1, 4)
     if rng.random() < 0.15:
@@ -38,13 +43,10 @@ def publish(rng, at, count=None):
     if step["via"] == "sql" and rng.random() < 0.1:
         step |= {"open_for": duration(rng, 0.05, 3),
                  "rollback": rng.random() < 0.25}
-    extra = random.Random(-1 - step["seed"])
-    if step["via"] == "api" and extra.random() < 0.3:
+    if step["via"] == "api" and rng.random() < 0.3:
         step["immediate"] = True
-    if step["via"] != "sql" and extra.random() < 0.2:
+    if step["via"] != "sql" and rng.random() < 0.2:
         step["name_endpoints"] = True
-    if extra.random() < 0.01:
-        step["raise_sequence_by"] = extra.choice([1000, 10**9])
     return step
 
 
@@ -92,7 +94,8 @@ def on_endpoint(rng, at, endpoint):
         {"do": "enable"}, {"do": "rotate_secret"},
         {"do": "replay", "status": rng.choice(["failed", "cancelled"])},
         {"do": "retry_all"},
-        {"do": "delete" if at > SECONDS * 0.7 else "retry_all"}])
+        {"do": "delete" if at > SECONDS * 0.7 else "retry_all"},
+        {"do": "drain" if at > SECONDS * 0.5 else "retry_all"}])
     return [{"at": at, **step, "endpoint": endpoint}]
 
 
@@ -131,6 +134,8 @@ def tenant(rng, name, flooded):
     shared = {field: rng.choice(ENDPOINT_FIELDS[field])
               for field in GROUP_FIELDS}
     steps = [publish(rng, rng.uniform(0, SECONDS)) for _ in range(10)]
+    steps += [{"at": rng.uniform(2, SECONDS), "do": "reset_row",
+               "index": rng.randrange(20)} for _ in range(3)]
     for endpoint, fields in endpoints.items():
         if fields["order_group"]:
             fields |= shared

@@ -5,7 +5,8 @@ import unittest
 from generator import generate
 from harness import migrated_database, node
 from report import script_text
-from settings import unknown_fields
+from seeds_test import SHORT_SEEDS
+from settings import SOURCES, unknown_fields
 from shrinker import shrink
 
 
@@ -22,6 +23,14 @@ class Generator(unittest.TestCase):
     def test_a_seed_gives_one_script_that_survives_saving(self):
         self.assertEqual(json.loads(script_text(generate(1))), generate(1))
         self.assertNotEqual(generate(1), generate(2))
+
+    def test_the_fixed_seeds_use_every_source_while_a_node_is_killed(self):
+        used = {step.get("via", step["do"])
+                for script in map(generate, SHORT_SEEDS)
+                if any(step["do"] == "kill" for step in script["steps"])
+                for tenant in script["tenants"].values()
+                for step in tenant["steps"]}
+        self.assertLessEqual({*SOURCES, "reset_row", "drain"}, used)
 
     def test_shrinking_keeps_only_the_cause(self):
         def failing_tenants(script):

@@ -139,7 +139,7 @@ def cancellations_hold(facts):
             if call.status >= 300:
                 continue
             retried = min((later.began for later in facts.retries(delivery)
-                           if later.began > call.began
+                           if later.ended > call.began
                            and call.action == "cancel"), default=math.inf)
             # events.md, "Cancelling a delivery" and "Erasing a payload": only
             # 200 is immediate, otherwise a node takes about a second.

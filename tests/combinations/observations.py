@@ -40,10 +40,29 @@ class Event:
     id: str = ""
     began: float = 0
     written: float = 0  # before `ended` if its transaction stayed open
-    ended: float = 0
+    ended: float = 0  # for a source's event, when it was seen to exist
     position: int = 0  # among the events of one call
     is_old: bool = False  # backdated, so that retention may drop it
     is_immediate: bool = False
+    source: str = ""  # the step's `via`, if a source published it
+
+    @property
+    def has_fields(self):
+        """For filters and ordering keys (incoming.md, "Compressed bodies")."""
+        return self.is_json and self.source != "gzip"
+
+
+@dataclass
+class Row:
+    """An outbox row that gets its outcome written back."""
+    key: str
+    marked_at: float | None = None
+    has_failed: bool = False
+
+    @property
+    def state(self):
+        return " and ".join(["marked"] * bool(self.marked_at)
+                            + ["failed"] * self.has_failed) or "waiting"
 
 
 @dataclass
@@ -110,10 +129,16 @@ class Observations:
     tenant: str
     versions: dict[str, list[Version]] = field(default_factory=dict)
     events: dict[str, Event] = field(default_factory=dict)
+    # What was handed to sources, and the events that each key has in the end.
+    sourced: dict[str, Event] = field(default_factory=dict)
+    event_ids: dict[str, list[str]] = field(default_factory=dict)
+    rows: list[Row] = field(default_factory=list)
     calls: list[Call] = field(default_factory=list)
     requests: list[Request] = field(default_factory=list)
     deliveries: list[Delivery] = field(default_factory=list)
     health: dict[str, dict] = field(default_factory=dict)
+    # The endpoints that were to be deleted once drained, and still exist.
+    draining: set[str] = field(default_factory=set)
     # Per endpoint: the time and new state of each health transition.
     transitions: dict[str, list] = field(default_factory=dict)
     operations: list[dict] = field(default_factory=list)

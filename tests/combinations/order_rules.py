@@ -10,9 +10,10 @@ NEIGHBOURS = 40
 
 
 def key_of(settings, event):
-    return {"endpoint": None, "event": event.key,
+    return {"endpoint": None,
+            "event": None if event.source == "gzip" else event.key,
             "header:X-Account": event.account,
-            "json:/key": event.key if event.is_json else None
+            "json:/key": event.key if event.has_fields else None
             }[settings["ordering_key"]]
 
 
@@ -69,6 +70,9 @@ def published_before(first, second):
         # A call may be committed in parts, on either side of its due time.
         return a.position < b.position and not (
             a.deliver_at and a.deliver_at < a.ended)
+    # sources.md, "Order"; queues.md, "Guarantees".
+    if a.source and a.source == b.source:
+        return a.began < b.began
     if a.deliver_at:
         return bool(b.deliver_at) and max(
             a.deliver_at, a.ended, b.ended) < b.deliver_at

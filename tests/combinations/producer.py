@@ -1,4 +1,4 @@
-"""Publishes one tenant's events through the API or SQL."""
+"""Publishes one tenant's events through the API, SQL or a source."""
 import base64
 import json
 import random
@@ -11,7 +11,7 @@ from datetime import datetime, timezone
 import psycopg2
 from facts import subscribes
 from observations import Event
-from settings import TYPES
+from settings import SOURCES, TYPES
 
 # Unlike publish_many, this name also exists in release 0.2.0.
 PUBLISH = """
@@ -51,8 +51,8 @@ def random_event(rng, name):
 
 
 class Producer:
-    def __init__(self, cluster, seen):
-        self.cluster, self.seen = cluster, seen
+    def __init__(self, cluster, seen, sources):
+        self.cluster, self.seen, self.sources = cluster, seen, sources
         self.count = 0
         self.connection = psycopg2.connect(cluster.db)
         self.background = ThreadPoolExecutor(8)
@@ -89,7 +89,9 @@ class Producer:
                 step["node"], "POST", "/v1/sequence/raise",
                 {"last": last + step["raise_sequence_by"]})
             assert call.status == 200, response.body
-        if step["via"] == "api":
+        if step["via"] in SOURCES:
+            self.sources.publish(step, events, list(map(self.fields, events)))
+        elif step["via"] == "api":
             for event in events:
                 self.post(step, [event])
         elif step["via"] == "batch":
@@ -106,7 +108,7 @@ class Producer:
 
     def subscribers(self, event):
         deleted = {call.endpoint for call in self.seen.calls
-                   if call.action == "delete"}
+                   if call.action in ("delete", "drain")}
         return [name for name, versions in self.seen.versions.items()
                 if name not in deleted
                 and subscribes(versions[-1].settings, event)]
@@ -179,3 +181,4 @@ class Producer:
             transaction.result()
         self.background.shutdown()
         self.connection.close()
+        self.sources.await_events()

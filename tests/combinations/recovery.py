@@ -55,19 +55,22 @@ def remaining_work(tenant, enables):
     def count(path):
         return len(list(tenant.cluster.rows(f"{path}&tenant={tenant.name}")))
 
-    work = [count("/v1/operations?state=running"),
+    rows = tenant.sources.outboxes.rows(tenant.name)
+    work = [sum(row.state == "waiting" for row in rows),
+            count("/v1/operations?state=running"),
             count("/v1/deliveries?state=scheduled")]
     for endpoint, public_id in tenant.ids.items():
-        if endpoint not in tenant.fields:
+        health = endpoint in tenant.fields and tenant.read(
+            endpoint, f"/v1/endpoints/{public_id}/health")
+        if not health:
             work += [count(f"/v1/deliveries?endpoint={public_id}&state={state}")
                      for state in ("queued", "retrying", "held")]
             continue
-        health = tenant.cluster.get(f"/v1/endpoints/{public_id}/health")
         tenant.seen.health[endpoint] = health
         work.append(health["open"])
         if health["open"]:
             skip_long_waits(tenant, endpoint, health, enables)
-    return tuple(work)
+    return (*work, len(tenant.seen.draining))
 
 
 def recover(tenant):

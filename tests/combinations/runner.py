@@ -1,4 +1,5 @@
 """Runs a script on real nodes and returns what could be observed."""
+import re
 import time
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
@@ -6,10 +7,14 @@ from contextlib import closing
 
 from broker_receiver import BrokerReceiver
 from cluster import LEASE_LOSS, Cluster, unix_time
-from harness import migrated_database
+from facts import Facts
+from harness import database, migrated_database, poll
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
+from outboxes import TABLES, Outboxes
 from recovery import recover
+from source_queue import SourceQueue
+from source_rules import rows_show_outcomes
 from tenant import Tenant
 
 LOG_LIMIT = 50  # lines per second and component (operating.md)
@@ -53,6 +58,23 @@ def read_history(tenant):
                                   for row in page["data"]]
 
 
+def read_sources(tenant):
+    seen = tenant.seen
+    for row in tenant.cluster.rows(f"/v1/events?tenant={tenant.name}"):
+        key = re.split("[: ]", row["key"])[-1]
+        if event := seen.sourced.get(key):
+            seen.event_ids.setdefault(key, []).append(row["id"])
+            event.id = row["id"]
+            seen.events[event.id] = event
+    facts = Facts(seen)
+
+    def is_written_back():
+        seen.rows = tenant.sources.outboxes.rows(tenant.name)
+        return not any(rows_show_outcomes(facts))
+
+    poll(is_written_back)
+
+
 def splits_of(tenant):
     """A split is logged, unless its component has reached the log's limit."""
     logged = tenant.cluster.logged('"level":"info".*"component":"partition"')
@@ -65,12 +87,20 @@ def splits_of(tenant):
                 and entry["msg"].startswith("splitting a batch")]]
 
 
-def set_up(script, cluster, receiver, broker):
+def sources_of(script, outboxes, queue):
+    """Only those that the script uses."""
+    used = {step.get("via") for part in script["tenants"].values()
+            for step in part["steps"]}
+    return [source for source in [*map(outboxes.source, TABLES), queue.source]
+            if source["name"] in used]
+
+
+def set_up(script, cluster, *peers):
     for role in script["nodes"]:
         cluster.join(role)
     tenants = []
     for name, part in script["tenants"].items():
-        tenant = Tenant(name, cluster, receiver, broker)
+        tenant = Tenant(name, cluster, *peers)
         for endpoint, fields in part["endpoints"].items():
             tenant.create(endpoint, fields)
         tenants.append(tenant)
@@ -85,8 +115,11 @@ def run(script, broker_port, folder):
     requests = []
     with migrated_database() as db, http_receiver(requests) as receiver, \
             closing(BrokerReceiver(broker_port, requests)) as broker, \
-            closing(Cluster(db, script["config"], folder)) as cluster:
-        tenants = set_up(script, cluster, receiver, broker)
+            database() as app_db, closing(Outboxes(app_db)) as outboxes, \
+            closing(SourceQueue(broker_port)) as queue, \
+            closing(Cluster(db, script["config"], sources_of(
+                script, outboxes, queue), folder)) as cluster:
+        tenants = set_up(script, cluster, receiver, broker, outboxes, queue)
         start = time.time()
         with ThreadPoolExecutor(len(tenants)) as pool:
             plays = [pool.submit(play_tenant, tenant,
@@ -96,6 +129,7 @@ def run(script, broker_port, folder):
         for tenant, played in zip(tenants, plays):
             played.result()
             read_history(tenant)
+            read_sources(tenant)
     requests.sort(key=lambda request: request.arrived)
     crashes = cluster.kills + [at for at, _ in cluster.logged(LEASE_LOSS)]
     for tenant in tenants:

@@ -8,7 +8,8 @@ from harness import BINARY
 from http_receiver import NGINX
 from rabbitmq import rabbitmq
 
-SEEDS = "1-16" if "POSTRIDER_LONG" in os.environ else "1-4"
+SHORT_SEEDS = range(1, 5)
+SEEDS = range(1, 17) if "POSTRIDER_LONG" in os.environ else SHORT_SEEDS
 
 if __name__ == "__main__":
     if not NGINX:
@@ -19,4 +20,5 @@ if __name__ == "__main__":
     with rabbitmq() as broker:
         sys.exit(subprocess.call([
             Path(__file__).with_name("run"), "--binary", BINARY, "--no-shrink",
-            "--seeds", SEEDS, "--jobs", "2", "--broker", str(broker.port)]))
+            "--seeds", ",".join(map(str, SEEDS)), "--jobs", "2",
+            "--broker", str(broker.port)]))

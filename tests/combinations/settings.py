@@ -1,7 +1,9 @@
-"""The values that the generator gives to endpoint fields and node settings."""
+"""The values that the generator gives to steps, endpoints and nodes."""
 
 TYPES = ["order.line-item", "order.paid", "users/create"]
 MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
+# The ways to publish besides the API and SQL; `gzip` is an incoming webhook.
+SOURCES = ["outbox", "write_back", "replication", "queue", "gzip"]
 
 # A repeated value is more likely. The runner replaces `url` with a receiver's
 # URL of that scheme, and `target` and `client_certificate` with real values.

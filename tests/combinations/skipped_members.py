@@ -52,7 +52,7 @@ def failing(facts, endpoint):
 
     # A deleted endpoint has no health history, and a suspension ends only with
     # the second success.
-    is_deleted = bool(facts.calls(endpoint, "delete"))
+    is_deleted = bool(facts.calls(endpoint, "delete", "drain"))
     for failed in failures:
         ended = next_success(failed)
         yield failed, next_success(ended) if is_deleted else ended

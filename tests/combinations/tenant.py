@@ -5,6 +5,7 @@ from harness import TLS_CERT, TLS_KEY
 from observations import Call, Observations, Version
 from producer import Producer
 from rabbitmq import AUTH
+from source_producer import SourceProducer
 from wire import SECRET
 
 # For the fields that a shrunk script leaves out.
@@ -13,11 +14,12 @@ DEFAULTS = {"url": "http", "types": ["*"], "retry": "500ms attempts=100",
 
 
 class Tenant:
-    def __init__(self, name, cluster, receiver, broker):
+    def __init__(self, name, cluster, receiver, broker, outboxes, queue):
         self.name, self.cluster = name, cluster
         self.receiver, self.broker = receiver, broker
         self.seen = Observations(name)
-        self.producer = Producer(cluster, self.seen)
+        self.sources = SourceProducer(cluster, self.seen, outboxes, queue)
+        self.producer = Producer(cluster, self.seen, self.sources)
         self.ids = {}
         self.fields = {}  # as in the script; without deleted endpoints
         self.revisions = {}
@@ -85,9 +87,24 @@ class Tenant:
             self.seen.versions[endpoint].append(
                 Version(call.began, call.ended, response.json()))
 
+    def forget(self, endpoint):
+        del self.fields[endpoint]
+        self.seen.draining.discard(endpoint)
+
+    def read(self, endpoint, path):
+        """Like `Cluster.get`, but None once a draining endpoint is gone."""
+        _, response = self.cluster.request(0, "GET", path)
+        if response.status == 404 and endpoint in self.seen.draining:
+            self.forget(endpoint)
+            return None
+        assert response.status == 200, f"GET {path}: {response.body!r}"
+        return response.json()
+
     def perform(self, step):
         if step["do"] == "publish":
             self.producer.publish(step)
+        elif step["do"] == "reset_row":
+            self.sources.reset_row(step)
         elif step["endpoint"] not in self.fields:
             return
         elif "pick" not in step:
@@ -99,6 +116,9 @@ class Tenant:
         endpoint = step["endpoint"]
         scope = {"endpoint": self.ids[endpoint]}
         path = f"/v1/endpoints/{self.ids[endpoint]}"
+        # Otherwise it would be unknown where a source's event belongs.
+        if step["do"] in ("patch", "delete", "drain"):
+            self.sources.await_events()
         match step["do"]:
             case "respond":
                 self.receiver.modes[endpoint] = step["mode"]
@@ -110,7 +130,10 @@ class Tenant:
                 self.patch(step, path)
             case "delete":
                 self.call(step, "DELETE", path)
-                del self.fields[endpoint]
+                self.forget(endpoint)
+            case "drain":
+                self.call(step, "POST", f"{path}/delete-when-drained", {})
+                self.seen.draining.add(endpoint)
             case "rotate_secret":
                 self.call(step, "POST", f"{path}/secret/rotate", {})
             case "replay":

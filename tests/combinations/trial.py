@@ -61,6 +61,7 @@ def try_script(name, script, options):
     totals = ", ".join(
         f"{sum(len(getattr(seen, part)) for seen in observations)} {label}"
         for part, label in (("versions", "endpoints"),
+                            ("sourced", "events from sources"),
                             ("deliveries", "deliveries"),
                             ("requests", "requests")))
     totals += f", {time.time() - began:.0f} s"

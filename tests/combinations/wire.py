@@ -1,9 +1,11 @@
 """Decodes a webhook or broker message, as the manual describes them."""
 import base64
+import gzip
 import hmac
 import json
 import re
 import time
+import zlib
 
 from observations import Item, Request
 
@@ -14,8 +16,14 @@ EMBEDDED_PAYLOAD = re.compile(
     rb'"(?:data|payload)(?:":(\{[^}]*\})|_base64":"([^"]*)")')
 
 
+def decoded(text):
+    """incoming.md, "Compressed bodies": base64 has the compressed bytes."""
+    payload = base64.b64decode(text)
+    return gzip.decompress(payload) if payload[:2] == b"\x1f\x8b" else payload
+
+
 def embedded_payloads(body):
-    return [text or base64.b64decode(encoded)
+    return [text or decoded(encoded)
             for text, encoded in EMBEDDED_PAYLOAD.findall(body)]
 
 
@@ -33,6 +41,8 @@ def number(value):
 
 
 def items_of(headers, body):
+    if headers.get("content-encoding") == "gzip":
+        body = gzip.decompress(body)
     payloads = embedded_payloads(body)
     if "x-postrider-batch-size" not in headers:
         return [Item(headers["webhook-id"],
@@ -82,6 +92,6 @@ def decode(address, headers, body, method="POST"):
                 "ed25519": "v1a," in headers.get("webhook-signature", ""),
                 "http2": headers.get("x-protocol") == "HTTP/2.0",
                 "certificate": "x-certificate" in headers})
-    except (KeyError, ValueError):
+    except (KeyError, ValueError, EOFError, gzip.BadGzipFile, zlib.error):
         return Request(endpoint, [], 0, arrived, is_authentic=False,
                        traits={"headers": headers, "body": body[:500]})
