@@ -124,9 +124,10 @@ endpoint_patch read_endpoint_patch(const json_value& value,
       patch.echo = value.text;
   patch.fields = read_given_fields(body, guard, found, policies);
   reset(body, patch.fields);
-  if (const auto* target = body.present("target");
-      target && patch.fields.target) {
+  if (patch.fields.target && !body.is_null("target")) // or set by the URL
     patch.target_removals.emplace();
+  if (const auto* target = body.present("target");
+      target && target->kind == json_kind::object && patch.target_removals) {
     for (const auto& [name, value] : members_of(*target))
       if (value.kind == json_kind::null)
         patch.target_removals->push_back(name);

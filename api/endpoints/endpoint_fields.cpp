@@ -134,6 +134,7 @@ endpoint_fields read_given_fields(object_reader& body,
                                   const address_guard& guard, faults& found,
                                   const named_policies& policies) {
   endpoint_fields fields;
+  amqp_options from_url;
   const auto read = [&]<class T>(const endpoint_field& field,
                                  std::optional<T>& out) {
     if constexpr (std::is_same_v<T, std::string>)
@@ -152,9 +153,10 @@ endpoint_fields read_given_fields(object_reader& body,
     else
       static_assert(std::is_same_v<T, std::vector<header>>);
     if (field.kind == text_kind::url)
-      check_url(body, guard, fields);
+      from_url = check_url(body, guard, fields);
   };
   for_each_endpoint_field(read, fields);
+  apply_amqp_options(std::move(from_url), fields);
   if (fields.profile)
     fields.profile = ascii_lower(*fields.profile);
   if (fields.profile == no_profile || body.is_null("profile"))

@@ -1,6 +1,7 @@
 // A URL gets the SSRF rules for brokers exactly if its scheme is a broker's,
 // and its origin names the same servers without the path.
 #include "core/destination.hpp"
+#include "core/amqp_options.hpp"
 #include "core/http/url_credentials.hpp"
 #include "tests/fuzz/pieces.hpp"
 
@@ -21,6 +22,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
   auto twice = bare;
   take_credentials(twice);
   always(twice == bare, "no credentials remain");
+  take_amqp_options(twice);
+  always(twice == bare || twice.find('?') == std::string::npos,
+         "a converted DSN has no query");
+  always(where == nullptr || twice == text, "only a query is converted");
   if (!where)
     return 0;
   always(where->kind == kind_of_url(text), "the scheme decides the kind");
