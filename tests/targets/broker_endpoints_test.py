@@ -34,7 +34,7 @@ class BrokerEndpointsTest(unittest.TestCase):
         for fields, pointer, detail in (
                 ({"url": "amqp://u:p@127.0.0.2/"}, "/auth", "conflicts"),
                 ({"url": "amqp://u:p/q@127.0.0.2/"}, "/url", "percent-encoded"),
-                ({"url": "amqp://127.0.0.2/?heartbeat=1"}, "/url", "`target`"),
+                ({"url": "kafka://127.0.0.2/t?acks=1"}, "/url", "`target`"),
                 ({"url": "amqp://127.0.0.2/a/b/c"}, "/url", "%2F"),
                 ({"target": {"exchange": "x", "unroutable": "skip"}},
                  "/target/unroutable", "retry, fail or drop"),
@@ -71,6 +71,67 @@ class BrokerEndpointsTest(unittest.TestCase):
         self.assertEqual((shown["url"], shown["auth"]["username"]),
                          ("amqp://127.0.0.2/%2F", "ann"))
 
+    def test_a_symfony_query_becomes_the_path_and_fields(self):
+        self.start()
+        for rest, path, expected in (
+                ("/%2f/m?heartbeat=60&auto_setup=false&", "/%2f/m", {}),
+                ("/v/m?", "/v/m", {}),
+                ("?exchange[name]=a.b&queues[q][binding_keys][]=k&cacert=/c",
+                 "/%2F/a.b", {}),
+                ("/v/m?exchange%5Bname%5D=a/b+c?", "/v/a%2Fb%20c%3F", {}),
+                ("/v/m?vhost=/&confirm_timeout=0", "/%2F/m", {}),
+                ("/v?exchange[name]=", "/v", {"target": {"exchange": ""}}),
+                ("/v/m?exchange[type]=x-hash&exchange[flags]=0&auto_setup=0",
+                 "/v/m", {}),
+                ("/v/m?exchange[type]=topic&confirm_timeout=2.5"
+                 "&connect_timeout=3&exchange[default_publish_routing_key]=k",
+                 "/v/m", {
+                     "timeout_seconds": 2.5, "connect_timeout_seconds": 3,
+                     "target": {"exchange_type": "topic",
+                                "routing_key": "k"}})):
+            with self.subTest(rest):
+                made = self.api.call("POST", "/v1/endpoints", AMQP | {
+                    "url": "amqp://127.0.0.2" + rest, "target": None})
+                self.assertEqual(made["url"], "amqp://127.0.0.2" + path)
+                self.assertEqual({name: made[name] for name in (
+                    "target", "timeout_seconds", "connect_timeout_seconds")
+                    if made.get(name)}, expected)
+
+    def test_fields_take_precedence_over_a_query(self):
+        self.start()
+        url = "amqp://127.0.0.2/v?exchange[type]=topic&confirm_timeout=2"
+        made = self.api.call("POST", "/v1/endpoints", AMQP | {
+            "url": url, "timeout_seconds": 9,
+            "target": {"exchange": "e", "exchange_type": "direct"}})
+        self.assertEqual((made["timeout_seconds"], made["target"]),
+                         (9, {"exchange": "e", "exchange_type": "direct"}))
+        changed = self.api.call("PATCH", f"/v1/endpoints/{made['id']}",
+                                {"url": url})
+        self.assertEqual((changed["timeout_seconds"], changed["target"]),
+                         (2, {"exchange": "e", "exchange_type": "topic"}))
+
+    def test_names_an_unsupported_option_but_not_its_value(self):
+        self.start()
+        for rest, detail in (
+                ("127.0.0.2?password=hunter2", "`password`"),
+                ("127.0.0.2?hartbeat=hunter2", "`hartbeat`"),
+                ("127.0.0.2?exchange[nme]=hunter2", "`exchange[nme]`"),
+                ("127.0.0.2?cacert=/hunter2", "http.ca_file"),
+                ("127.0.0.2?verify=false", "`verify`"),
+                ("127.0.0.2?exchange[type]=topic&exchange[flags]=0",
+                 "auto_setup=false"),
+                ("127.0.0.2?confirm_timeout=nan", "`confirm_timeout`"),
+                ("127.0.0.2?connect_timeout=61", "`connect_timeout`"),
+                ("127.0.0.2?heartbeat=%", "percent-encoded"),
+                ("ann:p?hunter2@127.0.0.2", "percent-encoded")):
+            with self.subTest(rest):
+                response = self.api.request(
+                    "POST", "/v1/endpoints", AMQP | {"url": "amqps://" + rest})
+                [error] = response.json()["errors"]
+                self.assertEqual(error["pointer"], "/url")
+                self.assertIn(detail, error["detail"])
+                self.assertNotIn(b"hunter2", response.body)
+
     def test_patch_merges_target_and_checks_the_result(self):
         self.start()
         path = self.create(AMQP)
@@ -100,7 +161,8 @@ class BrokerEndpointsTest(unittest.TestCase):
     def test_tenant_key_can_only_read_a_broker_endpoint(self):
         self.start()
         key = self.tenant_key()
-        broker, own = self.create(AMQP), self.create(HTTP)
+        broker = self.create(AMQP | {"stream_sequence": True})
+        own = self.create(HTTP)
         svix = "/api/v1/app/acme/endpoint/" + broker.rpartition("/")[2]
         before = self.api.call("GET", broker, key=key)
         for method, path, body in (
@@ -112,6 +174,8 @@ class BrokerEndpointsTest(unittest.TestCase):
                 ("POST", broker + "/pause", {}),
                 ("POST", broker + "/disable", {}),
                 ("POST", broker + "/secret/rotate", {}),
+                ("POST", broker + "/sequence/raise", {"last": 9}),
+                ("POST", broker + "/delete-when-drained", {}),
                 ("DELETE", broker, None),
                 ("PATCH", svix, {"url": HTTP["url"]}),
                 ("DELETE", svix, None)):

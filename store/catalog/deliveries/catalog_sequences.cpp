@@ -18,7 +18,7 @@ select coalesce(pg_sequence_last_value('postrider.delivery_id'), 0)
 from postrider.history)";
 
 constexpr const char* last_in_streams_sql = R"(
-select e.tenant, coalesce(
+select e.tenant, e.url, coalesce(
          greatest((select max(c.sequence - c.sequence_offset)
                    from postrider.stream_counter c
                    where c.scope = coalesce(e.group_id, e.id)),
@@ -81,6 +81,7 @@ std::int64_t raise_stream_sequence(catalog& db, const uuid& endpoint,
     const auto row = work.exec_params1(last_in_streams_sql, id);
     const auto tenant = text_of(row["tenant"]);
     refuse_foreign(db.state().by, tenant);
+    refuse_broker_change(db.state().by, text_of(row["url"]));
     const auto before = row["last"].as<std::int64_t>();
     if (work.exec_params(raise_floor_sql, id, last).affected_rows() > 0)
       note(work, db.state().by, "endpoint.sequence_raised",

@@ -3,6 +3,7 @@
 #include "store/catalog/access/portal_refusal.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
+#include "store/catalog/foreign.hpp"
 #include "store/error.hpp"
 #include "store/queue/endings.hpp"
 
@@ -48,7 +49,7 @@ constexpr const char* begin_draining_sql = R"(
 update postrider.endpoint
 set draining_since = now(), draining_xid = pg_current_xact_id()::xid
 where public_id = $1::uuid and deleted_at is null and draining_since is null
-returning tenant)";
+returning tenant, url)";
 
 /// Each chunk commits, so that a long backlog holds no locks for long.
 void cancel_all(session& link, const char* chunk_sql, std::int64_t endpoint) {
@@ -121,9 +122,13 @@ bool delete_endpoint(catalog& db, const uuid& id,
 
 std::optional<endpoint_row> delete_when_drained(catalog& db, const uuid& id) {
   return db.state().link.run([&](transaction& work) {
-    for (const auto& row : work.exec_params(begin_draining_sql, to_string(id)))
+    for (const auto& row :
+         work.exec_params(begin_draining_sql, to_string(id))) {
+      refuse_foreign(db.state().by, text_of(row["tenant"]));
+      refuse_broker_change(db.state().by, text_of(row["url"]));
       note(work, db.state().by, "endpoint.deletion_requested",
-           endpoint_public_id(id), text_of(row[0]), {});
+           endpoint_public_id(id), text_of(row["tenant"]), {});
+    }
     return find_endpoint(work, id);
   });
 }
