@@ -4,6 +4,7 @@
 #include "actors/supervision/ending.hpp"
 #include "core/endpoint_versions.hpp"
 #include "core/ordering/stream_rules.hpp"
+#include "core/retry/delivery_rules.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -172,10 +173,12 @@ void circuit_breakers::report(endpoint_gate& of, const open_attempt& leader,
     if (plan.effect == health_effect::none && plan.pause.count() == 0)
       return;
   }
-  // Retries do not open the circuit, except those of a split batch: they follow
-  // each other without a backoff.
-  const bool first =
-      row.attempts == 0 || of.splitter.current(leader.batch.part) != 0;
+  // Retries do not open the circuit, except those of a split batch or a broker
+  // outage: they follow each other without a growing backoff.
+  const bool first = row.attempts == 0
+                     || of.splitter.current(leader.batch.part) != 0
+                     || is_broker_outage(to, context_.options.health,
+                                         plan.effect, result.error);
   context_.self->send(
       of.breaker, atom::report_v,
       health_report{.sign = {.effect = plan.effect,

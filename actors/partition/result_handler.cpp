@@ -123,9 +123,9 @@ settlement_plan result_handler::plan_for(const open_attempt& open,
   const auto& row = open.what.row;
   const auto verdict = targets::target_of(to).classify(
       {to, row, options.around.wall_clock(), open.probe || row.trial}, result);
-  return plan_attempt(to, row, verdict,
-                      time_left(row, context_.now() - open.what.read_at),
-                      random, {options.health, options.retry_after_max});
+  return plan_attempt(
+      to, row, verdict, time_left(row, context_.now() - open.what.read_at),
+      random, {options.health, options.retry_after_max}, result.error);
 }
 
 /// Whether this node is to blame, not the receiver.

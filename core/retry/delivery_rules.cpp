@@ -3,7 +3,53 @@
 #include "core/ordering/withdrawal.hpp"
 #include "core/retry/reset.hpp"
 
+#include <algorithm>
+
 namespace postrider {
+
+namespace {
+
+/// With its jitter it stays within RabbitMQ's request timeout, so that the gap
+/// timeout lets nothing pass the retry.
+constexpr std::chrono::seconds broker_outage_wait{4};
+
+bool has_default_broker_retry(const endpoint& to) {
+  static const auto& standard = *find_retry_policy("default");
+  return to.kind != target_kind::http && to.retry == standard;
+}
+
+/// Those before a reset have used their numbers.
+int unlimited_attempts_of(const delivery& row) {
+  return std::max(unlimited_attempts + std::min(row.max_attempts, 0),
+                  row.max_attempts);
+}
+
+retry_policy broker_outage_policy(const endpoint& to, const delivery& row) {
+  auto out = to.retry;
+  out.waits = {broker_outage_wait};
+  out.max_attempts = unlimited_attempts_of(row);
+  out.unlimited = true;
+  return out;
+}
+
+/// The most attempts that the schedule can have made by this age.
+int attempts_by_age(const retry_policy& policy, std::chrono::milliseconds age) {
+  int made = 1;
+  while (const auto wait = next_wait(policy, made, 0)) {
+    if ((age -= *wait).count() < 0)
+      break;
+    ++made;
+  }
+  return made;
+}
+
+} // namespace
+
+int attempt_limit(const endpoint& to, const delivery& row) {
+  if (to.retry.unlimited)
+    return unlimited_attempts_of(row);
+  return row.max_attempts > 0 ? row.max_attempts : to.retry.max_attempts;
+}
 
 std::optional<end_reason> cancellation_of(const endpoint* to,
                                           const delivery& row,
@@ -26,11 +72,20 @@ refusal_of(const endpoint* to, const delivery& row, const event_content* event,
     return settlement_plan{delivery_state::cancelled, *why};
   if (!event || !usable)
     return settlement_plan{delivery_state::failed, end_reason::unusable};
-  if (attempts_since_reset(row) >= attempt_limit(*to, row))
+  if (attempts_since_reset(row) >= attempt_limit(*to, row)
+      && !has_default_broker_retry(*to))
     return settlement_plan{delivery_state::failed, end_reason::exhausted};
   if (left.count() <= 0)
     return settlement_plan{delivery_state::failed, end_reason::expired};
   return std::nullopt;
+}
+
+bool is_broker_outage(const endpoint& to, const health_policy& configured,
+                      health_effect effect, attempt_error error) {
+  // A nack can come from one full queue, while others take their messages.
+  return effect == health_effect::transient
+         && error != attempt_error::broker_nack && has_default_broker_retry(to)
+         && has_adaptive_health(to, configured);
 }
 
 health_policy health_policy_for(const endpoint& to,
@@ -42,6 +97,8 @@ health_policy health_policy_for(const endpoint& to,
     out.shed = false;
     out.max_suspended = std::chrono::years{100};
     out.max_backoff = to.retry.waits.back();
+  } else if (has_default_broker_retry(to)) {
+    out.max_backoff = broker_outage_wait;
   }
   return out;
 }
@@ -56,13 +113,20 @@ bool has_adaptive_health(const endpoint& to, const health_policy& configured) {
 settlement_plan plan_attempt(const endpoint& to, const delivery& row,
                              const classification& verdict,
                              std::chrono::milliseconds left, double random,
-                             const retry_settings& settings) {
-  // A copy allocates, so only a row with a limit of its own gets one.
+                             const retry_settings& settings,
+                             attempt_error error) {
+  int made = attempts_since_reset(row) + 1;
+  // A copy allocates, so only a row with a policy of its own gets one.
   std::optional<retry_policy> own;
-  if (const int limit = attempt_limit(to, row); limit != to.retry.max_attempts)
+  if (is_broker_outage(to, settings.health, verdict.health, error))
+    own = broker_outage_policy(to, row);
+  else if (const int limit = attempt_limit(to, row);
+           limit != to.retry.max_attempts)
     own.emplace(to.retry).max_attempts = limit;
+  else if (made > 1 && has_default_broker_retry(to))
+    // The attempts of an outage do not use up the schedule.
+    made = std::min(made, attempts_by_age(to.retry, to.retry.max_age - left));
   const auto& policy = own ? *own : to.retry;
-  const int made = attempts_since_reset(row) + 1;
   auto plan = plan_settlement(verdict, policy, made, left, random,
                               settings.retry_after_max);
   if (!verdict.recoverable || !has_adaptive_health(to, settings.health))

@@ -10,11 +10,7 @@
 namespace postrider {
 
 /// Attempts in all: the row's own limit, or that of the endpoint's policy.
-inline int attempt_limit(const endpoint& to, const delivery& row) {
-  if (to.retry.unlimited) // those before a reset have used their numbers
-    return to.retry.max_attempts + std::min(row.max_attempts, 0);
-  return row.max_attempts > 0 ? row.max_attempts : to.retry.max_attempts;
-}
+int attempt_limit(const endpoint& to, const delivery& row);
 
 /// Until the deadline; negative once it has passed.
 inline std::chrono::milliseconds
@@ -52,8 +48,15 @@ struct retry_settings {
   std::chrono::milliseconds retry_after_max;
 };
 
-/// With unlimited attempts, the circuit breaker probes as often as the retry
-/// schedule, and neither sheds deliveries nor disables the endpoint.
+/// Whether a whole broker failed, and its endpoint has the default retry policy
+/// and an adaptive circuit breaker. Such an attempt is repeated every few
+/// seconds until `max_age`, outside the schedule.
+bool is_broker_outage(const endpoint& to, const health_policy& configured,
+                      health_effect effect, attempt_error error);
+
+/// The circuit breaker probes as often as unlimited attempts or a broker outage
+/// are retried. With the former, it neither sheds deliveries nor disables the
+/// endpoint.
 health_policy health_policy_for(const endpoint& to,
                                 const health_policy& configured);
 
@@ -64,7 +67,8 @@ bool has_adaptive_health(const endpoint& to, const health_policy& configured);
 settlement_plan plan_attempt(const endpoint& to, const delivery& row,
                              const classification& verdict,
                              std::chrono::milliseconds left, double random,
-                             const retry_settings& settings);
+                             const retry_settings& settings,
+                             attempt_error error = attempt_error::none);
 
 /// Adjusts the plan for an endpoint whose deliveries are being held.
 void hold_retry(settlement_plan& plan, const endpoint& to,

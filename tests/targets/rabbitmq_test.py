@@ -10,6 +10,7 @@ from contextlib import ExitStack
 from urllib.parse import quote
 
 from harness import migrated_database, node, poll, receiver, sql
+from ports import free_port
 from rabbitmq import AUTH, rabbitmq
 
 FAST_RETRY = "200ms attempts=100"
@@ -152,7 +153,8 @@ class RabbitMqTest(unittest.TestCase):
     def test_symfony_dsn_and_declared_exchange(self):
         dsn = (f"amqp://{AUTH['username']}:{quote(AUTH['password'], safe='')}"
                f"@127.0.0.1:{self.broker.port}/%2f/{self.name}")
-        self.endpoint(url=dsn, auth=None, target={"exchange_type": "topic"})
+        self.endpoint(url=dsn + "?heartbeat=60&exchange[type]=topic", auth=None,
+                      target=None)
         self.send(1, ordering_key="order 17", content_type="application/x+json")
         # A missing exchange would be `broker_unavailable`.
         self.wait_for_error("broker_unroutable")
@@ -168,6 +170,47 @@ class RabbitMqTest(unittest.TestCase):
         self.assertEqual((other["error"], other["would_retry"]),
                          ("broker_unavailable", True))
         self.assertIn("inequivalent arg 'type'", other["detail"])
+
+    def begin_long_outage(self, count, **fields):
+        """With the default `retry`. Returns the call that ends the outage."""
+        made = self.endpoint(url=f"amqp://127.0.0.1:{free_port()}", retry=None,
+                             **fields)
+        for number in range(count):
+            self.send(number)
+        self.wait_for_error("connect_refused")
+        # Far more failures than the default schedule has attempts.
+        self.assertTrue(poll(lambda: sql(self.db, """
+            update postrider.delivery d set attempts = 40
+            from postrider.endpoint e
+            where e.id = d.endpoint and e.tenant = %s and d.attempts > 0
+              and d.due_at > now() + interval '1 s'
+            returning d.id""", self.name)))
+        return lambda: self.api.call("PATCH", f"/v1/endpoints/{made['id']}",
+                                     {"url": self.broker.url})
+
+    def test_an_outage_neither_slows_nor_uses_up_the_default_retries(self):
+        self.broker.declare(self.name)
+        end_outage = self.begin_long_outage(3, ordering="strict")
+        later = poll(lambda: sql(self.db, """
+            select distinct a.final from postrider.attempt a
+            join postrider.endpoint e on e.id = a.endpoint
+            where e.tenant = %s and (a.number >= 40 or a.final)""", self.name))
+        self.assertEqual(later, [(False,)])
+        end_outage()
+        self.wait_for_successes(3)
+        self.assertEqual(self.bodies(), [0, 1, 2])
+
+    def test_other_failures_after_an_outage_keep_the_default_schedule(self):
+        self.broker.declare(self.name, "unbound")
+        self.begin_long_outage(1)()
+        self.wait_for_error("broker_unroutable")
+        [(state, wait)] = sql(self.db, """
+            select s.state, extract(epoch from s.due_at - now())
+            from postrider.delivery_status s
+            join postrider.endpoint e on e.id = s.endpoint
+            where e.tenant = %s""", self.name)
+        self.assertEqual(state, "retrying")
+        self.assertLess(wait, 400)
 
     def test_nack_blocks_a_strict_stream_until_the_queue_has_room(self):
         self.broker.declare(self.name, **{"x-max-length": 2,
