@@ -22,16 +22,28 @@ bool is_json(std::string_view content_type) {
              && same_header_name(trimmed.substr(trimmed.size() - 5), "+json"));
 }
 
-std::optional<schema_mismatch> judge(const known_type& type,
-                                     const new_event& event) {
+/// `inflatable` is what the call's events may still inflate to, so that a batch
+/// of small payloads cannot cost gigabytes of work.
+std::optional<schema_mismatch>
+judge(const known_type& type, const new_event& event, std::size_t& inflatable) {
   if (!type.rules)
     return schema_mismatch{
         {},
         {},
         "has a schema that this node cannot load: PUT the event type again"};
-  const auto plain = inflated_payload(event.headers, event.payload);
-  return judge_payload(*type.rules, plain ? *plain : event.payload,
-                       event.content_type);
+  if (!event.payload.starts_with("\x1f\x8b")
+      || std::ranges::none_of(event.headers, declares_gzip))
+    return judge_payload(*type.rules, event.payload, event.content_type);
+  const auto result = gunzip(event.payload, inflatable);
+  if (const auto* plain = std::get_if<std::string>(&result)) {
+    inflatable -= plain->size();
+    return judge_payload(*type.rules, *plain, event.content_type);
+  }
+  inflatable = 0; // the failure may have cost as much
+  return schema_mismatch{
+      {},
+      {},
+      "is not valid gzip, or the request's payloads inflate to over 4 MiB"};
 }
 
 /// What became of a call's events before the engine is asked.
@@ -45,6 +57,9 @@ sorted judge_all(const known_types& types, std::vector<new_event> events) {
   using status = ingest_result::status;
   sorted out;
   out.results.reserve(events.size());
+  // One budget for each name, since an event can have a schema under both.
+  auto for_type = max_inflated_size;
+  auto for_original = max_inflated_size;
   for (auto& event : events) {
     auto& result = out.results.emplace_back();
     if (event.rule == batch_rule::strict
@@ -56,7 +71,8 @@ sorted judge_all(const known_types& types, std::vector<new_event> events) {
       const auto type = types.find(*name);
       if (type == types.end() || result.what == status::schema_mismatch)
         continue;
-      if (auto found = judge(type->second, event)) {
+      if (auto found = judge(type->second, event,
+                             name == &event.type ? for_type : for_original)) {
         result.mismatch =
             std::make_shared<const schema_mismatch>(*std::move(found));
         if (type->second.validate == store::validation::reject)

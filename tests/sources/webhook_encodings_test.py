@@ -68,6 +68,20 @@ class Encodings(WebhookCase):
         self.assertEqual(json.loads(got["/format"].body)["data_base64"],
                          base64.b64encode(PACKED).decode())
 
+    def test_a_batch_shares_one_limit_for_its_schema_checks(self):
+        self.node.api.call("PUT", "/v1/event-types/large", {
+            "schema": {"type": "string"}, "validate": "reject"})
+        packed = gzip.compress(b'"%s"' % (b"x" * 1_500_000))
+        event = {"tenant": "acme", "type": "large",
+                 "content_type": "application/json",
+                 "headers": {"Content-Encoding": "gzip"},
+                 "payload_base64": base64.b64encode(packed).decode()}
+        response = self.node.api.request("POST", "/v1/events/batch",
+                                         [event] * 5)
+        self.assertEqual(response.body.count(b"inflate to over 4 MiB"), 3,
+                         response.body)
+        self.assertEqual(self.types(), ["large"] * 2)
+
     def test_rejects_what_does_not_inflate_within_the_limit(self):
         for body, status in (
                 (gzip.compress(b"x" * 50_000), 200),
