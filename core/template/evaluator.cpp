@@ -84,8 +84,10 @@ evaluator::first_present(const placeholder& wanted) {
   for (const auto& other : wanted.alternatives)
     if (!found || found->is_null())
       found = look_up(other);
+  // An empty id would make a receiver drop all such events but the first.
   if (wanted.per_endpoint
-      && (!found || found->is_null() || in_.event.deliveries != 1))
+      && (!found || found->is_null() || as_text(*found).empty()
+          || in_.event.deliveries != 1))
     return keep(event_and_endpoint_id(in_));
   return found;
 }

@@ -72,8 +72,9 @@ class SystemProfiles(BrokerCase):
         self.publish(id="given")
         self.publish(payload={"source": {"eventId": "in-the-body"}})
         self.publish(payload={"source": {"eventId": None}})
-        self.assertRegex(" ".join(self.header("X-Shopware-Event-Id", 3)),
-                         "^given in-the-body [0-9a-f]{32}$")
+        self.publish(payload={"source": {"eventId": ""}})
+        self.assertRegex(" ".join(self.header("X-Shopware-Event-Id", 4)),
+                         "^given in-the-body( [0-9a-f]{32}){2}$")
 
     def test_shopware_gives_each_endpoint_a_stable_id(self):
         for _ in range(2):
