@@ -53,6 +53,7 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
   batch_outcome out;
   std::vector<new_event> events;
   std::vector<submitted_row> submitted;
+  events.reserve(rows.size());
   for (const auto& row : rows) {
     auto converted = is_queue(source.kind)
                          ? message_to_event(row, source, rules)

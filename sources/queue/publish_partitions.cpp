@@ -3,33 +3,32 @@
 #include "sources/queue/message_row.hpp"
 
 #include <algorithm>
-#include <array>
 #include <future>
 #include <iterator>
-#include <map>
 
 namespace postrider::sources {
 
 namespace {
 
-using row_list = std::vector<store::outbox_row>;
+using row_span = std::span<store::outbox_row>;
 
 constexpr std::size_t rows_per_commit = 1000;
 /// More than ingest has connections by default, so that one group's rows are
 /// converted while another's are committed.
 constexpr std::size_t partition_groups = 4;
 
-/// Lists of similar size that share no partition.
-std::array<row_list, partition_groups> split_by_partition(row_list rows) {
-  std::map<std::string, row_list> partitions;
-  for (auto& row : rows) {
-    auto& own = partitions[std::string{partition_of(row)}];
-    own.push_back(std::move(row));
+/// Sorts the rows, and cuts them between partitions into groups of similar
+/// size.
+std::vector<row_span> group_by_partition(row_span rows) {
+  std::ranges::stable_sort(rows, {}, partition_of);
+  const auto share = (rows.size() + partition_groups - 1) / partition_groups;
+  std::vector<row_span> out;
+  while (!rows.empty()) {
+    const auto last = partition_of(rows[std::min(share, rows.size()) - 1]);
+    out.emplace_back(rows.begin(),
+                     std::ranges::upper_bound(rows, last, {}, partition_of));
+    rows = rows.subspan(out.back().size());
   }
-  std::array<row_list, partition_groups> out;
-  for (auto& [name, own] : partitions)
-    std::ranges::move(own, std::back_inserter(*std::ranges::min_element(
-                               out, {}, std::ranges::size)));
   return out;
 }
 
@@ -43,7 +42,7 @@ void append_outcome(batch_outcome& to, batch_outcome part) {
 
 } // namespace
 
-batch_outcome publish_partitions(row_list& rows, const source_settings& source,
+batch_outcome publish_partitions(row_span rows, const source_settings& source,
                                  const event_rules& rules,
                                  const ingest_port& ingest) {
   const auto publish_all = [&](std::span<const store::outbox_row> all) {
@@ -58,21 +57,18 @@ batch_outcome publish_partitions(row_list& rows, const source_settings& source,
   };
   if (rows.size() <= rows_per_commit)
     return publish_all(rows);
-  auto groups = split_by_partition(std::exchange(rows, {}));
-  std::array<std::future<batch_outcome>, partition_groups> running;
-  for (std::size_t i = 0; i < groups.size(); ++i)
-    running[i] =
-        std::async(std::launch::async, publish_all, std::span{groups[i]});
+  const auto groups = group_by_partition(rows);
+  std::vector<std::future<batch_outcome>> running;
+  for (const auto group : groups)
+    running.push_back(std::async(std::launch::async, publish_all, group));
   batch_outcome out;
-  row_list left_over;
   for (std::size_t i = 0; i < groups.size(); ++i) {
     auto part = running[i].get();
-    const auto end = groups[i].begin() + std::ssize(part.rows);
-    std::move(groups[i].begin(), end, std::back_inserter(rows));
-    std::move(end, groups[i].end(), std::back_inserter(left_over));
+    // Moves its finished rows before what the earlier groups have left over.
+    auto* const first = groups[i].data();
+    std::rotate(rows.data() + out.rows.size(), first, first + part.rows.size());
     append_outcome(out, std::move(part));
   }
-  std::ranges::move(left_over, std::back_inserter(rows));
   return out;
 }
 
