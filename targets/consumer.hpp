@@ -69,6 +69,8 @@ public:
   /// Checks the connection and keeps hold of the unacknowledged messages. Call
   /// it about once a second.
   virtual void keep_alive() = 0;
+  /// Warnings for the operator since the last call.
+  virtual std::vector<std::string> take_warnings() { return {}; }
   /// Makes a blocked call on another thread throw soon.
   virtual void interrupt() = 0;
 };

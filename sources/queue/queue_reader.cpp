@@ -69,6 +69,10 @@ public:
     return out;
   }
 
+  std::vector<std::string> take_warnings() override {
+    return consumer_->take_warnings();
+  }
+
   void interrupt() override { consumer_->interrupt(); }
 
 private:

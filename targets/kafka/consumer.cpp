@@ -6,12 +6,14 @@
 #include <atomic>
 #include <map>
 #include <set>
+#include <utility>
 
 namespace postrider::targets::kafka {
 
 namespace {
 
 constexpr std::size_t max_received_bytes = std::size_t{8} << 20;
+constexpr std::size_t small_batch = 256;
 constexpr std::chrono::seconds metadata_interval{5};
 constexpr int consumer_wait_ms = consumer_wait.count();
 
@@ -24,6 +26,9 @@ property_list consumer_properties(const consumer_settings& settings) {
       {"isolation.level", "read_committed"},
       {"enable.partition.eof", "true"},
       {"check.crcs", "true"},
+      {"log.queue", "true"},
+      {"log.thread.name", "false"},
+      {"log_level", "4"}, // warnings
       {"queued.min.messages", std::to_string(settings.queue.prefetch)},
       {"queued.max.messages.kbytes", "65536"},
       {"fetch.max.bytes", std::to_string(max_received_bytes)},
@@ -81,6 +86,8 @@ public:
         topic_{rd_kafka_topic_new(handle_.get(), name_.c_str(), nullptr)} {
     if (!topic_)
       require_ok(rd_kafka_last_error(), "open the topic");
+    require_ok(rd_kafka_set_log_queue(handle_.get(), events_.get()),
+               "read the client's log");
     count_partitions();
   }
 
@@ -128,6 +135,10 @@ public:
     check_connections();
     if (clock::now() - counted_at_ >= metadata_interval)
       count_partitions();
+  }
+
+  std::vector<std::string> take_warnings() override {
+    return std::exchange(warnings_, {});
   }
 
   void interrupt() override { interrupted_ = true; }
@@ -182,6 +193,9 @@ private:
       }
       require_ok(record->err, "read the topic");
       behind_.insert(record->partition);
+      // Growing in steps would fault in new pages each time.
+      if (out.size() == small_batch)
+        out.reserve(max_received);
       bytes += record->len + record->key_len;
       for (const auto& one :
            out.emplace_back(read_record(*record, name_)).headers)
@@ -200,11 +214,25 @@ private:
                            + std::to_string(max_brokers) + " brokers"};
     while (const owned<rd_kafka_event_t> event{
         rd_kafka_queue_poll(events_.get(), 0)})
-      connections_.note_error(rd_kafka_event_error(event.get()),
-                              rd_kafka_event_error_string(event.get()));
+      note_event(*event);
     if (const auto since = connections_.down_since();
         since && clock::now() - *since >= patience)
       throw_connection_error();
+  }
+
+  void note_event(rd_kafka_event_t& event) {
+    const char* facility = nullptr;
+    const char* text = nullptr;
+    int level = 0;
+    if (rd_kafka_event_log(&event, &facility, &text, &level) != 0)
+      connections_.note_error(rd_kafka_event_error(&event),
+                              rd_kafka_event_error_string(&event));
+    // librdkafka reports an automatic offset reset only in its log.
+    else if (std::string_view{facility} == "OFFSET")
+      warnings_.push_back(
+          std::string{"the broker no longer has the next offset, so any unread "
+                      "records there are lost; reading from the oldest one: "}
+          + text);
   }
 
   void throw_connection_error() const {
@@ -240,6 +268,7 @@ private:
   std::int32_t assigned_ = 0;
   std::set<std::int32_t> behind_; ///< partitions that are not read to their end
   clock::time_point counted_at_;
+  std::vector<std::string> warnings_;
   std::atomic<bool> interrupted_ = false;
 };
 

@@ -15,7 +15,7 @@ sys.path.append(str(ROOT / "tests/sources"))
 import queue_case  # noqa: E402
 from runtime_case import table  # noqa: E402
 
-OFFSET_FETCH = 9
+OFFSET_FETCH, DELETE_RECORDS = 9, 21
 
 
 class KafkaSource(queue_case.QueueCase):
@@ -46,15 +46,18 @@ class KafkaSource(queue_case.QueueCase):
             input="\n".join(bodies) + "\n", encoding="utf-8", timeout=TIMEOUT,
             check=True)
 
+    def request(self, key, version, body):
+        with socket.create_connection(
+                tuple(self.broker.address.split(":")), TIMEOUT) as peer:
+            peer.sendall(sized(struct.pack(">hhih", key, version, 0, 0) + body))
+            return read_frame(peer)
+
     def is_empty(self):
         """Sends OffsetFetch itself, since kcat would move the offsets."""
         name = sized(self.name.encode(), 2)
-        with socket.create_connection(
-                tuple(self.broker.address.split(":")), TIMEOUT) as peer:
-            peer.sendall(sized(
-                struct.pack(">hhih", OFFSET_FETCH, 1, 0, 0) + name
-                + struct.pack(">i", 1) + name + struct.pack(">4i", 3, 0, 1, 2)))
-            partitions = read_frame(peer)[12 + len(name):]
+        partitions = self.request(
+            OFFSET_FETCH, 1, name + struct.pack(">i", 1) + name
+            + struct.pack(">4i", 3, 0, 1, 2))[12 + len(name):]
         return self.sent == sum(max(offset, 0) for _, offset, _, _
                                 in struct.iter_unpack(">iqhh", partitions))
 
@@ -72,6 +75,22 @@ class KafkaSource(queue_case.QueueCase):
             sorted(self.stored("key"), key=lambda key: key.split(":")[3]),
             [f"outbox:shop:{self.name}:{partition}:{offset}"
              for partition in range(3) for offset in range(1200)])
+
+    def test_records_deleted_before_they_are_read_are_reported(self):
+        lost = "no longer has the next offset"
+        self.send(["0", "1"])
+        node = self.start(self.config())
+        self.assertTrue(poll(self.is_empty))
+        self.assertEqual(node.stop(), 0)
+        self.assertNotIn(lost, node.log.read_text())
+        self.send(["2", "3", "4"])
+        self.request(DELETE_RECORDS, 1, struct.pack(">i", 1)
+                     + sized(self.name.encode(), 2)
+                     + struct.pack(">iiqi", 1, 1, 4, 10_000))
+        node = self.start(self.config())
+        self.eventually(self.stored, ["0", "1", "4"])
+        self.assertTrue(poll(lambda: lost in node.log.read_text()))
+        self.assertRegex(node.log.read_text(), lost + r".*\[1\].*offset 2\b")
 
     def test_keys_and_tombstones_with_sasl(self):
         self.send(["a|1", "\0b|2", "a|"], ["-p0", "-K|", "-Z"])
