@@ -1,6 +1,7 @@
 #include "config/sources/message_mapping.hpp"
 
 #include "core/http/header.hpp"
+#include "core/http/media_type.hpp"
 #include "core/json/json_pointer.hpp"
 #include "core/names.hpp"
 #include "core/text/text_decoder.hpp"
@@ -61,6 +62,8 @@ public:
     for (const auto& name : out.headers)
       if (const auto error = refuse_header({name, ""}))
         fields_.fail("/headers", *error);
+      else if (name != "*" && name.find('*') != name.npos)
+        fields_.fail("/headers", "takes whole names or \"*\", not patterns");
     return out;
   }
 
@@ -100,7 +103,15 @@ private:
       std::ranges::transform(defaults, std::back_inserter(out), parse_selector);
     for (const auto& text : texts(key)) {
       out.push_back(parse_selector(text));
-      if (const auto error = selector_error(key, out.back()); !error.empty())
+      // A mistyped prefix must not turn a selector into a constant.
+      if (const auto colon = text.find(':');
+          colon != text.npos && out.back() == message_selector{.text = text})
+        fields_.fail("/" + key,
+                     fmt::format("has the unknown prefix `{}` (use header:, "
+                                 "property:, json: or constant:)",
+                                 text.substr(0, colon + 1)));
+      else if (const auto error = selector_error(key, out.back());
+               !error.empty())
         fields_.fail("/" + key, error);
     }
     return out;
@@ -129,6 +140,9 @@ private:
     if (from == selector_origin::constant && key == "type"
         && !is_event_type(text))
       return event_type_rule;
+    if (from == selector_origin::constant && key == "content_type"
+        && !is_media_type(text))
+      return "must be a media type, such as application/json";
     return {};
   }
 

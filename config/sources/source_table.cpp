@@ -49,6 +49,13 @@ public:
   using source_fields::source_fields;
 
   source_settings read() {
+    out_.name = name();
+    if (!body().contains("kind"))
+      fail("/kind", fmt::format("is missing (use one of {})",
+                                fmt::join(source_kind_names, ", ")));
+    const auto kind = choice("kind", source_kind_names);
+    if (!kind)
+      return out_;
     reject_unknown(body(), "",
                    {"name",
                     "kind",
@@ -72,13 +79,6 @@ public:
                     "content_type",
                     "allow_null_payload",
                     "timezone"});
-    out_.name = name();
-    if (!body().contains("kind"))
-      fail("/kind", fmt::format("is missing (use one of {})",
-                                fmt::join(source_kind_names, ", ")));
-    const auto kind = choice("kind", source_kind_names);
-    if (!kind)
-      return out_;
     out_.kind = static_cast<source_kind>(*kind);
     read_url();
     const auto index = choice("preset", source_preset_names).value_or(0);

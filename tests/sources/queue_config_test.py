@@ -30,6 +30,11 @@ class QueueConfig(unittest.TestCase):
                 ({"id": "order-id"}, "id: cannot be a constant"),
                 ({"id": ["header:id", "none"]}, "id: cannot be a constant"),
                 ({"type": None}, "type: is missing"),
+                ({"type": "headers:type"}, "type: has the unknown prefix `headers:`"),
+                ({"ordering_key": ["header:k", "body:/id"]},
+                 "ordering_key: has the unknown prefix `body:`"),
+                ({"content_type": "json"}, "content_type: must be a media type"),
+                ({"headers": ["X-*"]}, "headers: takes whole names"),
                 ({"tenant": "json:tenant"}, "tenant: must have a JSON pointer"),
                 ({"type": "property:routing_key"},
                  "type: names an unknown property"),
@@ -50,6 +55,15 @@ class QueueConfig(unittest.TestCase):
                 self.assertEqual(done.returncode, 3)
                 self.assertIn(error, done.stderr)
                 self.assertNotIn("hunter2", done.stderr)
+
+    def test_a_constant_can_have_a_colon(self):
+        done = check(table("source", **KAFKA | {"type": "constant:order:paid"}))
+        self.assertEqual(done.returncode, 0, done.stderr)
+
+    def test_keys_are_not_blamed_for_a_wrong_kind(self):
+        done = check(table("source", **KAFKA | {"kind": "amqp", "queue": "q"}))
+        self.assertIn("kind: ", done.stderr)
+        self.assertNotIn("unknown field", done.stderr)
 
     def test_two_sources_need_two_groups(self):
         both = table("source", **KAFKA) + table("source",
