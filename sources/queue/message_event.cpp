@@ -1,9 +1,11 @@
 #include "sources/queue/message_event.hpp"
 
 #include "core/crypto/base64.hpp"
+#include "core/http/gunzip.hpp"
 #include "core/json/json_pointer.hpp"
 #include "core/json/json_writer.hpp"
 #include "core/names.hpp"
+#include "core/text/text_decoder.hpp"
 #include "core/text_encoding.hpp"
 #include "core/utf8.hpp"
 #include "sources/queue/message_row.hpp"
@@ -28,6 +30,35 @@ public:
     for (const auto& one : selectors)
       if (auto value = select(one); !value.empty())
         return value;
+    return {};
+  }
+
+  /// Call it first. Returns an error, or nothing.
+  std::string decompress_body(std::size_t limit) {
+    const auto declared = fold_case(
+        find_header(fields_.properties, "content_encoding")
+            .value_or(
+                find_header(fields_.headers, "content-encoding").value_or("")));
+    // Producers also put a charset here, alone or as in `gzip, UTF-8`.
+    const auto coding = trim(
+        std::string_view{declared}.substr(0, declared.find_first_of(",:")));
+    for (const auto* other : {"deflate", "zip", "br", "zstd"})
+      if (coding == other)
+        return "the content encoding " + std::string{coding}
+               + " is not supported; only gzip is";
+    if ((coding != "gzip" && coding != "x-gzip") || body_.empty())
+      return {};
+    auto inflated = gunzip(body_, limit);
+    if (const auto* error = std::get_if<gunzip_error>(&inflated))
+      return *error == gunzip_error::malformed
+                 ? "the body is not valid gzip"
+                 : "the inflated body exceeds "
+                       + std::to_string(std::min(limit, max_inflated_size))
+                       + " bytes (api.max_body, at most 4 MiB)";
+    body_ = inflated_ = std::get<std::string>(std::move(inflated));
+    std::erase_if(fields_.headers, [](const header& one) {
+      return same_header_name(one.name, "content-encoding");
+    });
     return {};
   }
 
@@ -68,6 +99,7 @@ private:
   }
 
   std::string_view body_;
+  std::string inflated_;
   message_fields fields_;
   std::optional<api::json_value> json_;
   bool is_invalid_json_ = false;
@@ -125,6 +157,8 @@ message_to_event(const store::outbox_row& message,
                  const source_settings& source, const event_rules& rules) {
   const auto& mapping = source.queue.mapping;
   message_values values{message};
+  if (auto error = values.decompress_body(rules.max_payload); !error.empty())
+    return error;
   store::outbox_row row;
   row.id = "-"; // replaced below
   row.occurred_at = message.occurred_at;

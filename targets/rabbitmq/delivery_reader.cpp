@@ -1,11 +1,8 @@
 #include "targets/rabbitmq/delivery_reader.hpp"
 
-#include "targets/rabbitmq/field_cursor.hpp"
+#include "targets/rabbitmq/field_table.hpp"
 #include "targets/rabbitmq/librabbitmq.hpp"
 
-#include <fmt/format.h>
-
-#include <bit>
 #include <utility>
 
 namespace postrider::targets::rabbitmq {
@@ -14,48 +11,12 @@ namespace {
 
 constexpr std::uint64_t max_message_size = std::uint64_t{512} << 20;
 
-std::string read_field_value(field_cursor& in) {
-  switch (in.number<std::uint8_t>()) {
-  case AMQP_FIELD_KIND_VOID:
-    return {};
-  case AMQP_FIELD_KIND_BOOLEAN:
-    return in.number<std::uint8_t>() != 0 ? "true" : "false";
-  case AMQP_FIELD_KIND_I8:
-    return std::to_string(in.number<std::int8_t>());
-  case AMQP_FIELD_KIND_U8:
-    return std::to_string(in.number<std::uint8_t>());
-  case AMQP_FIELD_KIND_I16:
-    return std::to_string(in.number<std::int16_t>());
-  case AMQP_FIELD_KIND_U16:
-    return std::to_string(in.number<std::uint16_t>());
-  case AMQP_FIELD_KIND_I32:
-    return std::to_string(in.number<std::int32_t>());
-  case AMQP_FIELD_KIND_U32:
-    return std::to_string(in.number<std::uint32_t>());
-  case AMQP_FIELD_KIND_I64:
-    return std::to_string(in.number<std::int64_t>());
-  case AMQP_FIELD_KIND_U64:
-  case AMQP_FIELD_KIND_TIMESTAMP:
-    return std::to_string(in.number<std::uint64_t>());
-  case AMQP_FIELD_KIND_F32:
-    return fmt::to_string(std::bit_cast<float>(in.number<std::uint32_t>()));
-  case AMQP_FIELD_KIND_F64:
-    return fmt::to_string(std::bit_cast<double>(in.number<std::uint64_t>()));
-  case AMQP_FIELD_KIND_DECIMAL:
-    return std::string{in.take(1 + 4)};
-  default:
-    return std::string{in.take(in.number<std::uint32_t>())};
-  }
-}
-
 std::vector<header> read_header_table(field_cursor in) {
-  std::vector<header> out;
-  while (!in.rest.empty()) {
-    header one{std::string{in.short_text()}, read_field_value(in)};
-    // A quorum queue adds these, which would make a redelivery look new.
-    if (one.name != "x-delivery-count" && one.name != "x-acquired-count")
-      out.push_back(std::move(one));
-  }
+  auto out = read_field_table(in);
+  // A quorum queue adds these, which would make a redelivery look new.
+  std::erase_if(out, [](const header& one) {
+    return one.name == "x-delivery-count" || one.name == "x-acquired-count";
+  });
   return out;
 }
 

@@ -110,6 +110,7 @@ set(sources
   store/sources/replication/pgoutput.cpp
   targets/format.cpp
   targets/rabbitmq/delivery_reader.cpp
+  targets/rabbitmq/field_table.cpp
   targets/rabbitmq/frame_reader.cpp)
 list(TRANSFORM sources PREPEND "${CMAKE_SOURCE_DIR}/")
 find_package(ZLIB REQUIRED)

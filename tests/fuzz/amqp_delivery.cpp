@@ -1,5 +1,7 @@
 // A broker's bytes give messages or an error.
+#include "core/json/json_text.hpp"
 #include "targets/rabbitmq/delivery_reader.hpp"
+#include "targets/rabbitmq/field_table.hpp"
 #include "targets/rabbitmq/frame_reader.hpp"
 #include "tests/fuzz/pieces.hpp"
 
@@ -8,6 +10,12 @@ using namespace targets::rabbitmq;
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
                                       std::size_t size) {
+  // One field whose value is a table that has all of the input.
+  const auto table =
+      std::string{"\0F\x7f\0\0\0", 6}.append(fuzz::text_of(data, size));
+  fuzz::always(std::holds_alternative<api::json_value>(
+                   api::read_json(read_field_table({table}).at(0).value)),
+               "a nested table becomes valid JSON");
   frame_reader frames;
   delivery_reader deliveries;
   const auto take = [&](std::uint8_t type, std::string_view payload) {
