@@ -1,9 +1,12 @@
 """Polled outbox tables on Oracle's MySQL."""
 import hashlib
+import signal
 import ssl
 import sys
 import unittest
+from contextlib import closing
 
+from harness import TLS_CERT, poll
 from mysql_server import MYSQLD, MySQL
 from outbox_probe import OutboxTest
 from outbox_table_cases import COLUMNS
@@ -59,9 +62,26 @@ class Schema(Shared, OutboxTest):
         url = self.server.url_of("app", "secure:x")
         pem = (self.server.folder / "data/server-cert.pem").read_text()
         pin = hashlib.sha1(ssl.PEM_cert_to_DER_cert(pem.rstrip("\0"))).digest()
-        for query in "ssl-mode=REQUIRED", f"ssl-fp={pin.hex(':').upper()}":
+        verify = "ssl-mode=VERIFY_CA&ssl-ca="
+        for query in ("ssl-mode=REQUIRED", f"ssl-fp={pin.hex(':').upper()}",
+                      f"{verify}{self.server.folder}/data/ca.pem"):
             self.assertEqual(self.problems(url=f"{url}?{query}"), [])
         self.assert_problem("(?i)fingerprint", url=f"{url}?ssl-fp={40 * 'a'}")
+        self.assert_problem("TLS.*certificate", url=f"{url}?{verify}{TLS_CERT}")
+
+    def test_a_node_that_freezes_in_a_transaction_loses_its_locks(self):
+        self.create("id int primary key, body text")
+        self.sql("insert into t values (1, '')")
+        reader = self.open()
+        with closing(self.server.connect()) as other:
+            other.cursor().execute("begin")
+            other.cursor().execute("select * from t for update")
+            print('{"call": "acknowledge", "published": ["1"]}',
+                  file=reader.process.stdin, flush=True)
+            self.assertTrue(poll(lambda: self.sql(
+                "select 1 from performance_schema.data_lock_waits")))
+            reader.process.send_signal(signal.SIGSTOP)
+        self.assertEqual(self.sql("select id from t for update"), [(1,)])
 
 
 if __name__ == "__main__":

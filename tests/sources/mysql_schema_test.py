@@ -160,7 +160,8 @@ class Schema(OutboxTest):
                 ("postgresql://127.0.0.1/app", "must start with mysql://"),
                 ("mysql://127.0.0.1:99999/app", "the port must be"),
                 (f"{url}?sslmode=require", "the parameters are"),
-                (f"{url}?ssl-mode=VERIFY_CA", "ssl-mode must be.*ssl-fp"),
+                (f"{url}?ssl-mode=VERIFY", "ssl-mode must be"),
+                (f"{url}?ssl-mode=VERIFY_CA", "needs ssl-ca"),
                 (f"{url}?ssl-mode=REQUIRED", "does not offer TLS"),
                 (f"{url}?ssl-fp={40 * 'a'}", "cannot connect.*SSL"),
                 (f"{url}?ssl-fp=ab", "40 hexadecimal digits"),
@@ -168,6 +169,12 @@ class Schema(OutboxTest):
                 (self.server.url_of(""), "name the database"),
                 (self.server.url_of("nope"), "Unknown database 'nope'")):
             self.assert_problem(expected, url=bad)
+
+    def test_verify_ca_sends_no_login_to_a_server_without_tls(self):
+        # The server would respond to this login with "Access denied".
+        url = self.server.url_of("app", "nobody:x")
+        self.assert_problem("SSL is required",
+                            url=f"{url}?ssl-mode=VERIFY_CA&ssl-ca={TLS_CERT}")
 
     def test_tls_verifies_the_issuer_and_the_host(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -195,6 +202,11 @@ class Schema(OutboxTest):
             self.assert_problem("TLS", url=f"{url}?ssl-mode=VERIFY_IDENTITY")
             self.assert_problem("TLS", url=f"{url}?ssl-ca={cert}".replace(
                 "127.0.0.1", "localhost"))
+            query = "?ssl-mode=VERIFY_CA&ssl-ca="
+            by_name = url.replace("127.0.0.1", "localhost")
+            self.assertEqual(self.problems(url=f"{by_name}{query}{cert}"), [])
+            self.assert_problem("TLS.*self.signed", url=(
+                f"{server.url_of('app', 'nobody:x')}{query}{TLS_CERT}"))
 
 
 if __name__ == "__main__":

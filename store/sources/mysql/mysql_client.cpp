@@ -43,10 +43,18 @@ error error_of_mysql(MYSQL* handle) {
   }
 }
 
+/// libmariadb 3.3 checks the issuer whenever it has a CA file. From 3.4 on it
+/// does so only together with the host name.
+bool can_verify_issuer_alone() {
+  return std::string_view{mysql_get_client_info()}.starts_with("3.3.");
+}
+
 void set_mysql_tls(MYSQL* handle, const mysql_url& url) {
   const my_bool use = url.tls != mysql_url::tls_mode::disabled ? 1 : 0;
+  const bool issuer_alone =
+      url.tls == mysql_url::tls_mode::verify_ca && can_verify_issuer_alone();
   const my_bool verify =
-      url.tls == mysql_url::tls_mode::verify_identity ? 1 : 0;
+      url.tls >= mysql_url::tls_mode::verify_ca && !issuer_alone ? 1 : 0;
   mysql_options(handle, MYSQL_OPT_SSL_ENFORCE, &use);
   mysql_options(handle, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, &verify);
   const auto set_file = [&](mysql_option option, const std::string& path) {
@@ -56,7 +64,9 @@ void set_mysql_tls(MYSQL* handle, const mysql_url& url) {
   set_file(MYSQL_OPT_SSL_CA, url.ca_file);
   set_file(MYSQL_OPT_SSL_CERT, url.cert_file);
   set_file(MYSQL_OPT_SSL_KEY, url.key_file);
-  if (!url.fingerprint.empty())
+  // An empty fingerprint pins nothing, but like any other it makes libmariadb
+  // refuse a server without TLS before it sends the login.
+  if (!url.fingerprint.empty() || issuer_alone)
     mysql_options(handle, MARIADB_OPT_TLS_PEER_FP, url.fingerprint.c_str());
   // Unless it verifies the server, libmariadb logs in even if that has no TLS,
   // so allow only the methods that do not reveal the password.
@@ -90,12 +100,13 @@ mysql_ptr connect_to_mysql(const mysql_url& url) {
     throw error{error::kind::transient,
                 fmt::format("cannot connect: {}", mysql_error(out.get())),
                 error_class::connection};
-  if (url.tls == mysql_url::tls_mode::required
+  if (url.tls >= mysql_url::tls_mode::required
       && mysql_get_ssl_cipher(out.get()) == nullptr)
-    throw error{error::kind::transient,
-                "cannot connect: ssl-mode is REQUIRED, but the server does not "
-                "offer TLS",
-                error_class::connection};
+    throw error{
+        error::kind::transient,
+        "cannot connect: ssl-mode requires TLS, but the server does not "
+        "offer TLS",
+        error_class::connection};
   return out;
 }
 
@@ -111,17 +122,11 @@ mysql_client::mysql_client(const mysql_url& url)
       "set names utf8mb4, time_zone = '+00:00', sql_mode = '', autocommit = 1, "
       "completion_type = 0, sql_safe_updates = 0, sql_big_selects = 1, "
       "sql_auto_is_null = 0, sql_select_limit = 18446744073709551615, "
-      "innodb_lock_wait_timeout = {0}, lock_wait_timeout = {0}, ",
+      "innodb_lock_wait_timeout = {0}, lock_wait_timeout = {0}",
       outbox_lock_timeout.count());
   // MariaDB would turn a list of 1,000 ids into a join.
-  settings +=
-      mariadb_connection(handle_.get()) != 0
-          ? fmt::format(
-              "max_statement_time = {}, idle_transaction_timeout = {}, "
-              "in_predicate_conversion_threshold = 0",
-              outbox_scan_timeout.count(), outbox_statement_timeout.count())
-          : fmt::format("max_execution_time = {}",
-                        outbox_scan_timeout.count() * 1000);
+  if (mariadb_connection(handle_.get()) != 0)
+    settings += ", in_predicate_conversion_threshold = 0";
   run(settings, outbox_statement_timeout);
   // READ COMMITTED takes no gap locks, which would block the application's
   // inserts, but a statement-based binary log forbids it.
@@ -136,6 +141,20 @@ mysql_client::mysql_client(const mysql_url& url)
 std::uint64_t mysql_client::run(const std::string& sql,
                                 std::chrono::seconds timeout,
                                 const sql_row_handler& on_row) {
+  if (timeout != server_timeout_) {
+    send(mariadb_connection(handle_.get()) != 0
+             ? fmt::format("set max_statement_time = {}", timeout.count())
+             : fmt::format("set max_execution_time = {}",
+                           timeout.count() * 1000),
+         outbox_statement_timeout);
+    server_timeout_ = timeout;
+  }
+  return send(sql, timeout, on_row);
+}
+
+std::uint64_t mysql_client::send(const std::string& sql,
+                                 std::chrono::seconds timeout,
+                                 const sql_row_handler& on_row) {
   deadline_.begin(timeout + outbox_timeout_grace);
   const bool succeeded =
       mysql_real_query(handle_.get(), sql.data(), sql.size()) == 0

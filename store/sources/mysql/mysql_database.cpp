@@ -171,12 +171,17 @@ public:
   }
 
   std::uint64_t begin_change(const std::string& sql) override {
+    // Otherwise a node that vanishes now would keep its locks for hours.
+    client_.run(
+        fmt::format("set wait_timeout = {}", outbox_statement_timeout.count()),
+        outbox_statement_timeout);
     client_.run("start transaction", outbox_statement_timeout);
     return client_.run(sql, outbox_statement_timeout);
   }
 
   void end_change(bool commit) override {
     client_.run(commit ? "commit" : "rollback", outbox_statement_timeout);
+    client_.run("set wait_timeout = default", outbox_statement_timeout);
   }
 
   void interrupt() override { client_.interrupt(); }

@@ -54,11 +54,11 @@ mysql_url::tls_mode mysql_tls_mode(std::string name) {
     return mysql_url::tls_mode::preferred;
   if (name == "REQUIRED")
     return mysql_url::tls_mode::required;
-  // VERIFY_CA is not offered: libmariadb would log in to a server without TLS.
+  if (name == "VERIFY_CA")
+    return mysql_url::tls_mode::verify_ca;
   if (name != "VERIFY_IDENTITY")
-    reject_mysql_url(
-        "ssl-mode must be DISABLED, PREFERRED, REQUIRED or VERIFY_IDENTITY; to "
-        "verify a certificate that lacks the host name, set ssl-fp");
+    reject_mysql_url("ssl-mode must be DISABLED, PREFERRED, REQUIRED, "
+                     "VERIFY_CA or VERIFY_IDENTITY");
   return mysql_url::tls_mode::verify_identity;
 }
 
@@ -97,6 +97,10 @@ void read_mysql_parameters(std::string_view query, mysql_url& url) {
   if (!url.ca_file.empty())
     url.tls = mysql_url::tls_mode::verify_identity;
   url.tls = tls.value_or(url.tls);
+  // Anyone can get a certificate from the system's authorities.
+  if (url.tls == mysql_url::tls_mode::verify_ca && url.ca_file.empty())
+    reject_mysql_url("ssl-mode=VERIFY_CA needs ssl-ca, such as the ca.pem in "
+                     "the server's data directory");
   if (url.fingerprint.empty())
     return;
   if (url.tls == mysql_url::tls_mode::disabled)

@@ -11,6 +11,7 @@ struct mysql_url {
     disabled,
     preferred,
     required,
+    verify_ca,
     verify_identity
   };
 
