@@ -2,7 +2,9 @@
 
 #include "core/public_id.hpp"
 
+#include <chrono>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -36,6 +38,8 @@ struct event_outcome {
   int failures = 0; ///< failed attempts, summed over the deliveries
   std::string error;
   std::vector<delivery_ref> dead_letters;
+  /// As the event was published; not set by `outcome_of`.
+  std::optional<std::chrono::sys_time<std::chrono::milliseconds>> occurred_at;
 };
 
 /// An event is delivered once each of its `endpoints` has accepted it or a

@@ -14,16 +14,6 @@ void read_write_back(source_fields& fields, source_settings& source) {
                 R"(needs a polled table (use kind = "postgresql-outbox"))");
   else if (source.retain && source.mode != source_settings::completion::mark)
     fields.fail("/retain", R"(deletes marked rows, so it needs mode = "mark")");
-  auto& columns = source.columns;
-  if (!source.mark_delivered || columns.failed_at.empty())
-    return;
-  // A reset is noticed because the row is pending again.
-  if (columns.skip_if.empty())
-    columns.skip_if = columns.failed_at;
-  else if (columns.skip_if != columns.failed_at)
-    fields.fail("/columns/skip_if",
-                "must be the same column as columns.failed_at, which is "
-                    + columns.failed_at);
 }
 
 } // namespace postrider::config

@@ -3,14 +3,15 @@ import json
 import subprocess
 import unittest
 import uuid
+from contextlib import closing
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import library_tables
-from harness import TIMEOUT, poll, sql
+from harness import TIMEOUT, poll, receiver, sql
 from mariadb import MariaDB
 from postgres_server import PostgresServer
-from runtime_case import SourceCase
+from runtime_case import SourceCase, table
 
 TYPE = "X-Postrider-Event-Type"
 JSON = "application/json"
@@ -23,6 +24,10 @@ class LayoutCases:
         names = ", ".join(f'"{name}"' for name in values)
         self.sql(f"insert into {table} ({names}) values %s",
                  tuple(values.values()))
+
+    def create(self, preset, table):
+        self.sql(f"drop table if exists {table}")
+        self.sql(self.tables[preset])
 
     def column(self, query):
         return [value for value, in self.sql(query)]
@@ -66,8 +71,7 @@ class LayoutCases:
 
     def check_watermill(self, **keys):
         table = '"watermill_orders.paid"'
-        self.sql(f"drop table if exists {table}")
-        self.sql(self.tables["watermill"])
+        self.create("watermill", table)
         self.add(table, uuid="a", payload="1", metadata='{"host": "web1"}')
         self.relay(preset="watermill", table=table, mode="delete", **keys)
         headers = [TYPE, "Content-Type", "X-Message-Id", "X-Original-host"]
@@ -85,7 +89,7 @@ class LayoutCases:
         self.check_watermill()
 
     def test_cap_in_local_time(self):
-        self.sql(self.tables["cap"])
+        self.create("cap", self.cap)
         now = datetime.now(timezone(timedelta(hours=-8))).replace(tzinfo=None)
         for id, (status, expiry) in enumerate((
                 ("Succeeded", PAST), ("Failed", PAST),
@@ -173,16 +177,101 @@ class LayoutCases:
         self.eventually(
             lambda: self.column("select id from jobs where not sent"), [1])
 
+    def write_back(self, **keys):
+        """Starts a node whose endpoint fails while `statuses` has its path."""
+        self.statuses = {"/": 500}
+        origin, self.received = self.enterContext(receiver(self.statuses))
+        return self.start(
+            table("endpoint", tenant="acme", uid="hook", url=origin + "/",
+                  types=["*"], retry="50ms")
+            + self.declare(mark_when="delivered", **keys))
+
+    def wait_for_failed_rows(self, count):
+        self.eventually(lambda: sql(
+            self.db, "select count(*) from postrider.source_row where failed"),
+            [(count,)])
+
+    def retry_dead_letters(self, node, count):
+        self.statuses.clear()
+        done = node.cli("dead-letters", "retry", "--tenant", "acme", "--yes",
+                        "--expect", str(count))
+        self.assertEqual(done.returncode, 0, done.stderr)
+
+    def test_write_back_to_a_status_when_due(self):
+        self.create("cap", self.cap)
+        for id, (status, due) in enumerate((
+                ("Scheduled", None), ("Delayed", FUTURE), ("Failed", None))):
+            self.add(self.cap, Id=id, Name="order.paid", Version="v1",
+                     Retries=0, Added=PAST, ExpiresAt=due, StatusName=status,
+                     Content=json.dumps({"Value": id, "Headers": {}}))
+        node = self.write_back(preset="cap", timezone="UTC")
+
+        def rows():
+            return self.sql('select "StatusName", "Retries" '
+                            f'from {self.cap} order by "Id"')
+
+        self.wait_for_failed_rows(1)
+        self.assertEqual(rows(),
+                         [("Scheduled", 2), ("Delayed", 0), ("Failed", 0)])
+        self.retry_dead_letters(node, 1)
+        self.eventually(rows, [("Succeeded", 2), ("Delayed", 0), ("Failed", 0)])
+        self.sql(f'update {self.cap} set "ExpiresAt" = %s where "Id" = 1', PAST)
+        self.eventually(rows,
+                        [("Succeeded", 2), ("Succeeded", 0), ("Failed", 0)])
+        self.expect([], (b"0",), (b"0",), (b"0",), (b"1",))
+
+    def test_write_back_deletes_no_row_that_took_over_an_id(self):
+        def add(id, queue="hooks", time=PAST, body="1"):
+            self.add("messages", id=id, queue_name=queue, body=body,
+                     headers='{"type": "Paid"}', created_at=time,
+                     available_at=PAST)
+
+        self.sql(f"""create table messages (
+            id bigint primary key, body text, headers text, queue_name text,
+            created_at {self.time}, available_at {self.time},
+            delivered_at {self.time})""")
+        add(1, queue="mail")
+        for id in 2, 3, 4:
+            add(id)
+        node = self.write_back(preset="symfony-messenger", table="messages",
+                               where={"queue_name": "hooks"}, timezone="UTC")
+        self.wait_for_failed_rows(3)
+        left = "select id from messages order by id"
+        self.assertEqual(self.column(left), [1, 2, 3, 4])
+        self.sql("update messages set created_at = %s where id = 3", FUTURE)
+        self.sql("delete from messages where id = 4")
+        add(4, time=FUTURE, body="2")
+        self.retry_dead_letters(node, 3)
+        self.eventually(lambda: self.column(left), [1, 4])
+        self.assertIn("another type or payload", poll(node.failures)["4"])
+
+    def test_rows_before_a_locked_one_are_published(self):
+        self.sql("create table locked (id int primary key, type text, "
+                 "payload text, aggregateid text)")
+        for id in 1, 2, 3:
+            self.add("locked", id=id, type="a", payload=str(id))
+        with closing(self.server.connect()) as other:
+            execute = other.cursor().execute
+            execute("begin")
+            execute("select 1 from locked where id = 2 for update")
+            self.relay(table="locked", mode="delete", columns={"order": "id"})
+            self.expect([], (b"1",))
+        self.expect([], (b"2",), (b"3",))
+
     def test_names_what_the_database_cannot_do(self):
         cases = {"zone": ({"timezone": "Asia/Tokio"}, "Asia/Tokio"),
                  "name": ({"where": {"queu": "a"}}, 'no column "queu" (where)'),
                  "number": ({"where": {"id": "a"}}, 'cannot hold "a"'),
+                 "long": ({"mode": "mark", "columns": {"status": "type"},
+                           "pending_status": "éééé",
+                           "published_status": "final"}, 'cannot hold "final"'),
                  "due": ({"columns": {"due_at": "id"}}, "must be a timestamp")}
         for name in cases:
-            self.sql(f"create table t_{name} (id int primary key, type text, "
-                     "payload text, aggregateid text)")
+            self.sql(f"create table t_{name} (id int primary key, "
+                     "type varchar(4), payload text, aggregateid text)")
         node = self.start("".join(
-            self.declare(name=name, table=f"t_{name}", mode="delete", **keys)
+            self.declare(name=name, table=f"t_{name}",
+                         **{"mode": "delete"} | keys)
             for name, (keys, _) in cases.items()))
         for name, (_, expected) in cases.items():
             self.assertIn(expected,
@@ -201,6 +290,7 @@ class OnPostgresql(LayoutCases, SourceCase):
     kind, tables = "postgresql-outbox", library_tables.POSTGRESQL
     cap, spring = "cap.published", "event_publication"
     binary, flag, tokyo = "bytea", "boolean", "Asia/Tokyo"
+    time = "timestamp"
 
     @classmethod
     def setUpClass(cls):
@@ -218,6 +308,7 @@ class OnMysql(LayoutCases, SourceCase):
     kind, tables = "mysql-outbox", library_tables.MYSQL
     cap, spring = '"cap.published"', "EVENT_PUBLICATION"
     binary, flag, tokyo = "blob", "bit(1)", "+0900"
+    time = "datetime"
 
     @classmethod
     def setUpClass(cls):
@@ -225,6 +316,21 @@ class OnMysql(LayoutCases, SourceCase):
 
     def sql(self, statement, *values):
         return self.server.sql(statement.replace('"', "`"), *values)
+
+
+class SlowMariadb(SourceCase):
+    def test_a_purge_that_times_out_does_not_stop_the_source(self):
+        server = self.enterContext(MariaDB())
+        server.sql("create table outbox (id int primary key, type text, "
+                   "payload text, aggregateid text, published_at datetime)")
+        server.sql("insert into outbox values (1, 'a', '1', '', %s), "
+                   "(2, 'a', '2', '', null)", PAST)
+        server.sql("create trigger slow before delete on outbox for each row "
+                   "set @slept = sleep(50)")
+        node = self.start(self.source(kind="mysql-outbox", url=server.url,
+                                      columns=None, retain="1d"))
+        self.eventually(self.events, ["2"])
+        self.assertTrue(poll(lambda: "cannot delete" in node.log.read_text()))
 
 
 if __name__ == "__main__":

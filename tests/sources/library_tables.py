@@ -7,7 +7,7 @@ POSTGRESQL = {
         payload json default null, metadata json default null,
         transaction_id xid8 not null default pg_current_xact_id(),
         primary key (transaction_id, "offset"))""",
-    "cap": """create schema cap; create table cap.published (
+    "cap": """create schema if not exists cap; create table cap.published (
         "Id" bigint primary key not null, "Version" varchar(20) not null,
         "Name" varchar(200) not null, "Content" text null,
         "Retries" int not null, "Added" timestamp not null,

@@ -1,5 +1,6 @@
 """mark_when = "delivered" and retain."""
 import collections
+import json
 import random
 import signal
 import subprocess
@@ -26,10 +27,10 @@ class WriteBack(SourceCase):
         sql(self.app, "alter table outbox add tries int not null default 0, "
             "add error varchar(8), add dead_at timestamptz")
 
-    def config(self, *paths, **keys):
+    def config(self, *paths, batch=None, **keys):
         return "".join(
             table("endpoint", tenant="acme", uid=path, retry="50ms",
-                  url=f"{self.origin}/{path}",
+                  url=f"{self.origin}/{path}", batch=batch,
                   types=["order.*", f"only.{path}"])
             for path in paths) + self.source(
                 **{"mark_when": "delivered", "columns": COLUMNS} | keys)
@@ -105,6 +106,52 @@ class WriteBack(SourceCase):
         self.eventually(self.row, ("marked", 0))
         self.assertEqual(self.requests(), {"/a": 2, "/b": 3})
 
+    def test_a_row_fails_if_a_dead_letter_was_purged_while_it_waited(self):
+        self.statuses["/b"] = 500
+        node = self.start(self.config("a", "b") + table(
+            "endpoint", tenant="acme", uid="c", url=self.origin, types=["c"]))
+        for uid in "a", "c":
+            self.command(node, "endpoints", "pause",
+                         self.endpoint_id(node, uid))
+        self.insert({"id": "1"}, {"id": "2", "type": "c"})
+        self.eventually(self.row, ("", 2))
+        self.command(node, "dead-letters", "purge", "--tenant", "acme", "--yes")
+        self.command(node, "endpoints", "resume", self.endpoint_id(node, "a"))
+        self.eventually(self.row, ("dead", 2))
+        self.assertEqual(sql(self.app, "select error from outbox order by id"),
+                         [("purged",), (None,)])
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.pending, ["2"])
+
+    def test_a_batch_marks_only_the_rows_that_it_delivered(self):
+        self.statuses["/b"] = 400
+        ids = self.insert_numbered(2, 799)
+        sql(self.app, "update outbox set type = 'only.a'")
+        self.insert({"id": "1"}, {"id": "last"})
+        # Only hundreds of successes at once are stored as a pack.
+        self.start(self.config(
+            "a", "b", batch={"max_events": 400, "max_wait_ms": 1000}))
+        self.eventually(self.pending, ["1", "last"])
+        self.eventually(lambda: self.count("source_row where failed"), 2)
+        self.assertGreater(self.count("packed_attempt"), 0)
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.pending, [])
+        self.assertEqual(
+            [item["event_key"] for each in self.received if each.path == "/a"
+             for item in json.loads(each.body)], [*ids, "1", "last"])
+
+    def test_failed_at_and_skip_if_may_differ(self):
+        self.statuses["/b"] = 500
+        self.insert({"id": "skipped", "kind": "event"}, {"id": "1"})
+        self.start(self.config("b", columns=COLUMNS | {"skip_if": "kind"}))
+        self.eventually(self.row, ("dead", 2))
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.pending, ["skipped"])
+        self.assertEqual(self.requests(), {"/b": 3})
+
     def test_without_a_failure_column_the_row_waits_for_a_retry(self):
         self.statuses["/b"] = 500
         self.insert({"id": "1", "type": "only.b"})
@@ -141,6 +188,26 @@ class WriteBack(SourceCase):
         self.eventually(self.pending, [])
         self.assertEqual(self.events(), ids)
         self.eventually(lambda: self.count("source_row"), 0)
+
+    def test_a_second_node_takes_over_waiting_and_failed_rows(self):
+        self.statuses["/b"] = 500
+        text = self.config("a", "b")
+        first = self.start(text, *SHORT_LEASE)
+        paused = self.endpoint_id(first, "a")
+        self.command(first, "endpoints", "pause", paused)
+        self.insert({"id": "1", "type": "only.b"},
+                    {"id": "2", "type": "only.a"})
+        self.eventually(lambda: self.count("source_row where failed"), 1)
+        second = self.start(text, *SHORT_LEASE, name="b")
+        first.stop(signal.SIGKILL)
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.pending, ["2"])
+        self.command(second, "endpoints", "resume", paused)
+        self.eventually(self.pending, [])
+        self.eventually(lambda: self.count("source_row"), 0)
+        self.assertEqual(self.events(), ["1", "2"])
+        self.assertEqual(self.requests(), {"/a": 1, "/b": 3})
 
     def test_each_write_to_the_ledger_can_be_interrupted(self):
         """Every second statement fails, as if the node had died before it."""
@@ -204,12 +271,13 @@ class WriteBack(SourceCase):
 
     def test_wrong_settings_are_named(self):
         file = self.folder / "check.toml"
+        sql(self.app, "alter table outbox add at timestamptz not null")
         for keys, message in [
                 ({"mark_when": "deliverd"}, "published, delivered"),
                 ({"kind": "postgresql-replication"}, "needs a polled table"),
                 ({"retain": "0s"}, "1s to 3650d"),
                 ({"retain": "1d", "mode": "delete"}, 'needs mode = "mark"'),
-                ({"columns": COLUMNS | {"skip_if": "kind"}}, "same column"),
+                ({"columns": {"failed_at": "at"}}, "must allow null"),
                 ({"columns": {"attempts": "n"}}, 'no column "n"'),
                 ({"columns": {"attempts": "error"}}, "must be an integer")]:
             file.write_text(table("tenant", id="acme") + self.config(**keys))

@@ -57,7 +57,7 @@ outbox_table::outbox_table(std::shared_ptr<outbox_database> database,
       states_{row_states_of(source, layout_, *database_)} {
   // With stale statistics, an index of the pending rows looks empty, and the
   // planner would read all of it instead of looking up the ids.
-  pending_by_id_ = without_index(pending());
+  pending_by_id_ = without_index(states_.pending);
 }
 
 std::vector<std::string> outbox_table::warnings() const {
@@ -122,40 +122,76 @@ std::vector<std::string> outbox_table::statement_problems() {
   return problems;
 }
 
-void outbox_table::scan(std::size_t count,
-                        const std::function<void(outbox_row)>& on_row) {
+const table_column* outbox_table::order_key() const {
+  const auto* column = layout_.find(order_.first);
+  return column != nullptr
+                 && (column->holds == table_column::category::number
+                     || column->holds == table_column::category::time)
+             ? column
+             : nullptr;
+}
+
+void outbox_table::scan(
+    std::size_t count, const std::string& after,
+    const std::function<void(outbox_row, std::string_view)>& on_row) {
+  const auto* key = order_key();
+  auto condition = states_.pending;
+  if (key != nullptr && !after.empty())
+    condition += fmt::format(" and {} > {}", key->quoted,
+                             database_->literal_for(*key, after));
   database_->select(
-      fmt::format("select {} from {} where {} order by {} limit {}", id_.value,
-                  layout_.table, pending(), order(), count),
-      outbox_scan_timeout,
-      [&](sql_row row) { on_row(row_with_id(id_, row[0].value_or(""))); });
+      fmt::format("select {}, {} from {} where {} order by {} limit {}",
+                  id_.value, key != nullptr ? key->quoted : "null",
+                  layout_.table, condition, order_.terms, count),
+      outbox_scan_timeout, [&](sql_row row) {
+        on_row(row_with_id(id_, row[0].value_or("")), row[1].value_or(""));
+      });
+}
+
+std::span<const std::string>
+outbox_table::unlocked_prefix(std::span<const std::string> ids) {
+  while (!ids.empty() && database_->any_locked(id_condition(ids)))
+    ids = ids.first(ids.size() / 2);
+  return ids;
+}
+
+/// Polls, since queueing for a lock could deadlock with the application.
+void outbox_table::wait_until_unlocked(const std::string& id) {
+  const auto deadline = std::chrono::steady_clock::now() + outbox_lock_timeout;
+  while (unlocked_prefix({&id, 1}).empty()) {
+    if (std::chrono::steady_clock::now() >= deadline)
+      throw error{
+          error::kind::transient,
+          fmt::format("row {} of table {} is locked by another transaction; "
+                      "check whether another relay is running",
+                      id, layout_.table),
+          error_class::timeout};
+    std::this_thread::sleep_for(locked_row_pause);
+  }
 }
 
 std::vector<std::optional<outbox_row>>
 outbox_table::fetch_pending(std::span<const std::string> ids,
                             const outbox_limits& limits) {
-  return fetch(limits.payload == 0 ? ids : unlocked_prefix(ids), limits,
-               pending_by_id_);
+  return fetch(ids, limits, pending_by_id_);
 }
 
-/// Polls, since queueing for a lock could deadlock with the application.
-std::span<const std::string>
-outbox_table::unlocked_prefix(std::span<const std::string> ids) {
-  const auto deadline = std::chrono::steady_clock::now() + outbox_lock_timeout;
-  while (database_->any_locked(id_condition(ids))) {
-    if (ids.size() > 1)
-      ids = ids.first(ids.size() / 2);
-    else if (std::chrono::steady_clock::now() < deadline)
-      std::this_thread::sleep_for(locked_row_pause);
-    else
-      throw error{
-          error::kind::transient,
-          fmt::format("row {} of table {} is locked by another transaction; "
-                      "check whether another relay is running",
-                      ids.front(), layout_.table),
-          error_class::timeout};
-  }
-  return ids;
+std::vector<outbox_row>
+outbox_table::fetch_times(std::span<const std::string> ids) {
+  std::vector<outbox_row> rows;
+  if (ids.empty())
+    return rows;
+  const auto* time = layout_.find(source_.columns.occurred_at);
+  database_->select(
+      fmt::format("select {}, {} from {} where {} and {}", id_.value,
+                  time != nullptr ? time->value : "null", layout_.table_by_id,
+                  id_condition(ids), pending_by_id_),
+      outbox_statement_timeout, [&](sql_row values) {
+        auto& row = rows.emplace_back(row_with_id(id_, values[0].value_or("")));
+        if (values[1])
+          row.occurred_at = time_of_column(*values[1]);
+      });
+  return rows;
 }
 
 std::optional<outbox_row> outbox_table::find(const std::string& id,
@@ -230,9 +266,9 @@ std::uint64_t outbox_table::complete(std::span<const std::string> ids) {
 }
 
 std::string outbox_table::pending_rows_sql(const outbox_limits& limits) const {
-  return rows_sql(
-      fmt::format("{} where {} order by {}", layout_.table, pending(), order()),
-      limits);
+  return rows_sql(fmt::format("{} where {} order by {}", layout_.table,
+                              states_.pending, order_.terms),
+                  limits);
 }
 
 outbox_row outbox_table::decode(

@@ -26,15 +26,24 @@ public:
   /// One line for each risk of polling the table as it is, with its fix.
   std::vector<std::string> warnings() const;
 
-  /// Passes on the first pending rows in order, with only their ids.
-  void scan(std::size_t count, const std::function<void(outbox_row)>& on_row);
+  /// The first order column if it holds numbers or times; otherwise null.
+  const table_column* order_key() const;
+  /// Passes on the first pending rows in order, with only their ids, and the
+  /// text of their `order_key`, which exceeds `after` unless that is empty.
+  void scan(std::size_t count, const std::string& after,
+            const std::function<void(outbox_row, std::string_view)>& on_row);
+  /// The ids before the first row that another transaction has locked.
+  std::span<const std::string>
+  unlocked_prefix(std::span<const std::string> ids);
+  /// Throws after `outbox_lock_timeout`.
+  void wait_until_unlocked(const std::string& id);
   /// One element for each id of a prefix of `ids`, which ends when
   /// `limits.bytes` are reached. It is empty for a row that is gone or no
-  /// longer pending. The prefix also ends before a row that another transaction
-  /// has locked; if that is the first, the call waits, and throws after
-  /// `outbox_lock_timeout`. It ignores locks if `limits.payload` is 0.
+  /// longer pending.
   std::vector<std::optional<outbox_row>>
   fetch_pending(std::span<const std::string> ids, const outbox_limits& limits);
+  /// The pending rows among `ids`, with only their id and `occurred_at`.
+  std::vector<outbox_row> fetch_times(std::span<const std::string> ids);
   std::optional<outbox_row> find(const std::string& id,
                                  const outbox_limits& limits);
   /// Marks or deletes rows, and returns how many it changed. Throws, and
@@ -50,13 +59,9 @@ public:
 
   /// An SQL condition for the rows with these ids.
   std::string id_condition(std::span<const std::string> ids);
-  /// An SQL condition for the pending rows.
-  const std::string& pending() const { return states_.pending; }
   /// An SQL condition for the source's rows that were marked more than `age`
   /// ago. Empty if the table does not have the time of a mark.
   std::string published_before(std::chrono::milliseconds age) const;
-  /// The terms of `order by`.
-  const std::string& order() const { return order_.terms; }
   outbox_database& database() { return *database_; }
   const table_layout& layout() const { return layout_; }
   const table_column& id() const { return id_; }
@@ -64,8 +69,6 @@ public:
   void interrupt() { database_->interrupt(); }
 
 private:
-  std::span<const std::string>
-  unlocked_prefix(std::span<const std::string> ids);
   std::vector<std::optional<outbox_row>> fetch(std::span<const std::string> ids,
                                                const outbox_limits& limits,
                                                const std::string& condition);
@@ -81,7 +84,7 @@ private:
   std::vector<row_field> fields_;
   row_order order_;
   row_states states_;
-  std::string pending_by_id_; ///< `pending()` in a form that matches no index
+  std::string pending_by_id_; ///< a form of the condition that fits no index
 };
 
 } // namespace postrider::store

@@ -38,8 +38,11 @@ row_order row_order_of(const source_settings& source,
   const auto* serial = serial_column(layout, id);
   const auto* time = layout.find(names.occurred_at);
   std::vector<std::string> terms;
+  std::string first;
   bool has_id = false;
   const auto add = [&](const table_column& column) {
+    if (terms.empty())
+      first = column.name;
     // Qualified, since a bare name could mean an output column.
     if (!has_id)
       terms.push_back(layout.table + "." + column.quoted);
@@ -61,7 +64,7 @@ row_order row_order_of(const source_settings& source,
   add(id);
   const bool is_known = !names.order.empty() || serial != nullptr
                         || (time == nullptr && layout.knows_commit_order);
-  return {fmt::format("{}", fmt::join(terms, ", ")),
+  return {fmt::format("{}", fmt::join(terms, ", ")), first,
           is_known ? "" : unknown_order_warning(source, layout)};
 }
 

@@ -6,6 +6,7 @@ namespace postrider::store {
 
 struct row_order {
   std::string terms;   ///< of `order by`
+  std::string first;   ///< the column of the first term; empty if it is none
   std::string warning; ///< if they may differ from the order of inserts
 };
 

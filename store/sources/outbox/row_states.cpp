@@ -47,9 +47,15 @@ row_states row_states_of(const source_settings& source,
   } else {
     out.published = "false";
   }
-  if (const auto* skip = layout.find(names.skip_if))
-    for (auto* condition : {&out.pending, &out.published})
-      *condition += " and " + skip->quoted + " is null";
+  const auto skip_if = [&](const std::string& name) {
+    if (const auto* column = layout.find(name))
+      for (auto* condition : {&out.pending, &out.published})
+        *condition += " and " + column->quoted + " is null";
+  };
+  skip_if(names.skip_if);
+  // Write-back notices a reset because the row is pending again.
+  if (source.mark_delivered && names.failed_at != names.skip_if)
+    skip_if(names.failed_at);
 
   const auto wait_for = [&](const std::string& name, const std::string& limit) {
     if (const auto* column = layout.find(name))

@@ -67,9 +67,7 @@ void row_field::assign(outbox_row& row, std::string_view bytes,
         member == &outbox_row::payload ? "the payload" : "a value",
         column.quoted, size, max_size(limits));
   } else if (member == nullptr) {
-    row.occurred_at = parse_time(bytes);
-    if (!row.occurred_at)
-      row.occurred_at = parse_time(std::string{bytes} + 'Z');
+    row.occurred_at = time_of_column(bytes);
   } else if (!header.empty()) {
     add_json_header(row, header, row_with_id(column, bytes).id);
   } else if (is_key && column.holds == table_column::category::binary) {
@@ -113,6 +111,12 @@ outbox_row row_with_id(const table_column& id, std::string_view bytes) {
     row.error = "the id is not UTF-8 text; it is shown in hexadecimal";
   }
   return row;
+}
+
+std::optional<std::chrono::sys_time<std::chrono::milliseconds>>
+time_of_column(std::string_view text) {
+  const auto time = parse_time(text);
+  return time ? time : parse_time(std::string{text} + 'Z');
 }
 
 void record_data_error(outbox_row& row, const error& failure) {

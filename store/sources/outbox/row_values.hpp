@@ -37,6 +37,10 @@ std::vector<row_field> row_fields(const source_columns& names,
 /// with an error.
 outbox_row row_with_id(const table_column& id, std::string_view bytes);
 
+/// A time without an offset is UTC. Nothing if the text is no time.
+std::optional<std::chrono::sys_time<std::chrono::milliseconds>>
+time_of_column(std::string_view text);
+
 /// Sets the row's error if `failure` is a data exception, such as a character
 /// that has no UTF-8 equivalent. Throws any other failure.
 void record_data_error(outbox_row& row, const error& failure);

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <charconv>
 #include <strings.h>
 
 namespace postrider::store {
@@ -39,12 +41,20 @@ void check_id_column(const table_column& id, const table_layout& layout,
         fmt::format("id column {} allows null; make it NOT NULL", id.quoted));
 }
 
-/// MySQL would silently take such a value for 0 or the empty string.
+bool is_too_long(std::string_view value, const table_column& column) {
+  const auto longest = longest_text(column);
+  const auto characters = std::ranges::count_if(
+      value, [](unsigned char byte) { return (byte & 0xc0U) != 0x80U; });
+  return longest && static_cast<std::size_t>(characters) > *longest;
+}
+
+/// MySQL would silently cut such a value, or take it for 0 or the empty string.
 void check_column_values(const table_column& column,
                          const std::vector<std::string>& values,
                          std::vector<std::string>& problems) {
   for (const auto& value : values)
     if ((column.holds == category::number && !is_sql_integer(value))
+        || is_too_long(value, column)
         || (column.type.starts_with("enum(")
             && column.type.find(quote_name(value, '\'')) == std::string::npos))
       problems.push_back(
@@ -53,6 +63,15 @@ void check_column_values(const table_column& column,
 }
 
 } // namespace
+
+std::optional<std::size_t> longest_text(const table_column& column) {
+  const auto at = column.type.find('(');
+  std::size_t length = 0;
+  if (column.holds == category::text && at != std::string::npos)
+    std::from_chars(column.type.data() + at + 1,
+                    column.type.data() + column.type.size(), length);
+  return length > 0 ? std::optional{length} : std::nullopt;
+}
 
 bool is_sql_integer(std::string_view text) {
   text.remove_prefix(text.starts_with('-') ? 1 : 0);

@@ -4,6 +4,7 @@
 #include "core/table_name.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -59,6 +60,9 @@ inline bool counts_as_unique(const table_column& column, std::size_t key_size,
                              bool partitioned) {
   return key_size == 1 || (key_size > 1 && (partitioned || column.serial));
 }
+
+/// In characters, as in `varchar(40)`; nothing if the type names no length.
+std::optional<std::size_t> longest_text(const table_column& column);
 
 bool is_sql_integer(std::string_view text);
 

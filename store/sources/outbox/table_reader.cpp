@@ -24,7 +24,11 @@ public:
         scan_{std::move(scan_with)},
         warnings_{table_.warnings()} {
     if (!scan_)
-      scan_ = std::bind_front(&outbox_table::scan, &table_);
+      scan_ = [this](std::size_t count, const auto& on_row) {
+        table_.scan(count, "", [&](outbox_row row, std::string_view) {
+          on_row(std::move(row));
+        });
+      };
     if (source.retain)
       purge_.emplace(table_, *source.retain);
   }
@@ -96,14 +100,19 @@ private:
   }
 
   /// Reads the first queued rows. They stay queued; rows that are no longer
-  /// pending are dropped.
+  /// pending are dropped. Stops before a locked row, or waits if it is first.
   std::vector<outbox_row> read_queued(outbox_limits room,
                                       const id_set& excluded) {
     std::vector<outbox_row> rows;
     std::vector<queued_row> kept;
     while (!queue_.empty() && rows.size() < room.rows
            && (rows.empty() || room.bytes > 0)) {
-      for (auto& row : fetch_front(room.rows - rows.size(), room)) {
+      auto fetched = fetch_front(room.rows - rows.size(), room);
+      if (fetched.empty() && !rows.empty())
+        break;
+      if (fetched.empty())
+        table_.wait_until_unlocked(queue_.front().id);
+      for (auto& row : fetched) {
         if (row && !excluded.contains(row->id)) {
           room.bytes -= std::min(room.bytes, row_bytes(*row));
           rows.push_back(std::move(*row));
@@ -117,7 +126,8 @@ private:
     return rows;
   }
 
-  /// One element for each of at least one and at most `count` queued rows.
+  /// One element for each of at most `count` queued rows; none if the first is
+  /// locked.
   std::vector<std::optional<outbox_row>>
   fetch_front(std::size_t count, const outbox_limits& room) {
     if (const auto& first = queue_.front(); !first.error.empty()) {
@@ -132,6 +142,11 @@ private:
     std::vector<std::string> ids;
     for (std::size_t i = 0; i < count && queue_[i].error.empty(); ++i)
       ids.push_back(queue_[i].id);
+    // Without payloads, the rows are not going to be published.
+    if (room.payload > 0)
+      ids.resize(table_.unlocked_prefix(ids).size());
+    if (ids.empty())
+      return {};
     auto rows = table_.fetch_pending(ids, room);
     std::size_t bytes = 0;
     for (const auto& row : rows)

@@ -9,7 +9,7 @@ namespace postrider::store {
 /// Connects to a table that is to be polled, and checks it. Throws `error`.
 outbox_table open_outbox_table(const source_settings& source);
 
-/// A replacement for `outbox_table::scan`.
+/// Passes on up to so many pending rows in order, with only their ids.
 using table_scan =
     std::function<void(std::size_t, const std::function<void(outbox_row)>&)>;
 

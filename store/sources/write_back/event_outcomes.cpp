@@ -12,8 +12,8 @@ namespace {
 
 // Separate statements, since Citus distributes events and attempts differently.
 constexpr const char* id_ranges_sql = R"(
-select id, deliveries, first_delivery, last_delivery from postrider.event
-where id = any($1::uuid[]))";
+select id, deliveries, first_delivery, last_delivery, postrider.epoch_ms(occurred_at)
+from postrider.event where id = any($1::uuid[]))";
 
 constexpr const char* later_deliveries_sql = R"(
 select delivery, scheduled_as is null from postrider.replayed
@@ -37,6 +37,15 @@ select event, delivery, partition, endpoint, 1, 0, null
 from postrider.packed_attempt
 where block = any($2::int8[]) and delivery = any($1::int8[]))";
 
+constexpr const char* any_scheduled_sql = R"(
+select 1 from postrider.scheduled_delivery
+where id between $2::int8 and $3::int8 and event = $1::uuid limit 1)";
+
+constexpr const char* any_open_sql = R"(
+select 1 from postrider.delivery
+where partition = any(array(select generate_series(0, 255)::smallint))
+  and id between $2::int8 and $3::int8 and event = $1::uuid limit 1)";
+
 /// A wider range of ids, as around a raised sequence, is searched, not listed.
 constexpr int max_foreign_ids = 1000;
 const std::string attempted_ids_sql =
@@ -46,6 +55,7 @@ const std::string attempted_ids_sql =
 struct event_history {
   int endpoints = 0;
   std::vector<attempted_delivery> deliveries = {};
+  decltype(event_outcome::occurred_at) occurred_at = {};
 };
 
 /// Each id once. The ranges of concurrent events can overlap.
@@ -74,7 +84,11 @@ read_histories(transaction& work, const std::string& events) {
   std::unordered_map<uuid, event_history> out;
   std::vector<std::pair<std::int64_t, std::int64_t>> ranges;
   for (const auto& row : work.exec_params(id_ranges_sql, events)) {
-    out[id_of(row[0])].endpoints = row[1].as<int>();
+    auto& history = out[id_of(row[0])];
+    history.endpoints = row[1].as<int>();
+    if (!row[4].is_null())
+      history.occurred_at.emplace(
+          std::chrono::milliseconds{row[4].as<std::int64_t>()});
     if (row[2].is_null())
       continue;
     const auto first = row[2].as<std::int64_t>();
@@ -110,6 +124,26 @@ read_histories(transaction& work, const std::string& events) {
   return out;
 }
 
+/// In the order in which deliveries move between tables, so none is missed.
+bool has_open_delivery(transaction& work, const uuid& event) {
+  walk_only(work);
+  const auto events = uuid_array({&event, 1});
+  const auto is_in = [&](const char* sql, const pqxx::field& first,
+                         const pqxx::field& last) {
+    return !work.exec_params(sql, to_string(event), first.as<std::int64_t>(0),
+                             last.as<std::int64_t>(0))
+                .empty();
+  };
+  for (const auto& row : work.exec_params(id_ranges_sql, events))
+    if (is_in(any_open_sql, row[2], row[3])
+        || is_in(any_scheduled_sql, row[2], row[3]))
+      return true;
+  for (const auto& row : work.exec_params(later_deliveries_sql, events))
+    if (is_in(any_open_sql, row[0], row[0]))
+      return true;
+  return false;
+}
+
 } // namespace
 
 std::string uuid_array(std::span<const uuid> ids) {
@@ -127,9 +161,20 @@ read_outcomes(catalog& db, std::span<const uuid> events) {
   const auto histories = db.state().link.run([&](transaction& work) {
     return read_histories(work, uuid_array(events));
   });
-  for (const auto& [event, history] : histories)
+  for (const auto& [event, history] : histories) {
     out[event] = outcome_of(history.endpoints, history.deliveries);
+    out[event].occurred_at = history.occurred_at;
+  }
   return out;
+}
+
+bool has_purged_delivery(catalog& db, const uuid& event) {
+  if (db.state().link.run(
+          [&](transaction& work) { return has_open_delivery(work, event); }))
+    return false;
+  // Only afterwards, since a delivery may just have ended.
+  const auto outcomes = read_outcomes(db, {&event, 1});
+  return !outcomes.empty() && !outcomes.begin()->second.all_recorded;
 }
 
 } // namespace postrider::store

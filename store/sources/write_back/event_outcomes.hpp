@@ -15,4 +15,8 @@ std::string uuid_array(std::span<const uuid> ids);
 std::unordered_map<uuid, event_outcome>
 read_outcomes(catalog& db, std::span<const uuid> events);
 
+/// Whether the event has no open delivery, and lacks the record of one that has
+/// ended. Looks at every partition, so it is for a few events only.
+bool has_purged_delivery(catalog& db, const uuid& event);
+
 } // namespace postrider::store

@@ -17,19 +17,18 @@ class new_row_scan {
 public:
   new_row_scan(outbox_table& table, const waiting_rows& waiting, bool strict);
 
-  /// As `outbox_table::scan`, but finds nothing during a pause.
+  /// A `table_scan` that finds nothing during a pause.
   void run(std::size_t count, const std::function<void(outbox_row)>& on_row);
 
 private:
   using clock = std::chrono::steady_clock;
 
   void advance_floor(std::string highest, clock::time_point began);
-  std::string after_floor();
 
   outbox_table& table_;
   const waiting_rows& waiting_;
-  const table_column* key_; ///< null if every scan has to be full
-  std::string floor_;       ///< empty if there is none yet
+  bool strict_;
+  std::string floor_; ///< empty if there is none yet
   std::string next_floor_;
   clock::time_point next_floor_at_;
   clock::time_point next_scan_at_;

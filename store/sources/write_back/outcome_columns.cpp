@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
-#include <limits>
 
 namespace postrider::store {
 
@@ -14,15 +12,6 @@ int largest_count(const table_column& column) {
   return column.type.starts_with("tinyint")    ? 127
          : column.type.starts_with("smallint") ? 32'767
                                                : 8'388'607;
-}
-
-/// As in `varchar(40)`.
-std::size_t longest_text(const table_column& column) {
-  std::size_t length = 255;
-  if (const auto at = column.type.find('('); at != std::string::npos)
-    std::from_chars(column.type.data() + at + 1,
-                    column.type.data() + column.type.size(), length);
-  return length;
 }
 
 } // namespace
@@ -62,6 +51,10 @@ outcome_columns::problems(outbox_table& table, const source_columns& names) {
   check("last_error", names.last_error, table_column::category::text, "text");
   check("failed_at", names.failed_at, table_column::category::time,
         "a timestamp");
+  if (const auto* column = layout.find(names.failed_at);
+      column && !column->nullable)
+    out.push_back(
+        fmt::format("failed_at column {} must allow null", column->quoted));
   return out;
 }
 
@@ -74,8 +67,8 @@ void outcome_columns::set(const std::string& id, int attempts,
                     std::clamp(attempts, 0, largest_count(*attempts_))));
   if (last_error_ && !error.empty())
     list.push_back(last_error_->quoted + " = "
-                   + table_.database().text_literal(
-                       error.substr(0, longest_text(*last_error_))));
+                   + table_.database().text_literal(error.substr(
+                       0, longest_text(*last_error_).value_or(255))));
   if (failed_at_ && has_failed)
     list.push_back(failed_at_->quoted + " = " + table_.layout().now);
   if (!list.empty())

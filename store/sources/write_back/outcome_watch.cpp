@@ -51,7 +51,7 @@ void outcome_watch::follow_attempts(clock::time_point until) {
 bool outcome_watch::sweep_chunk() {
   const auto began = clock::now();
   const auto rows = ledger_.after(swept_until_, rows_per_update);
-  const bool is_behind = follower_.update(rows) > rows_per_update / 10;
+  const bool is_behind = follower_.sweep(rows) > rows_per_update / 10;
   const bool has_more = rows.size() == rows_per_update;
   swept_until_ = has_more ? rows.back().event : uuid{};
   is_first_sweep_ = is_first_sweep_ && has_more;

@@ -5,6 +5,9 @@
 #include "store/sources/write_back/row_ledger.hpp"
 #include "store/sources/write_back/waiting_rows.hpp"
 
+#include <random>
+#include <unordered_set>
+
 namespace postrider::store {
 
 /// A row whose event was just committed, or already existed.
@@ -32,17 +35,32 @@ public:
   void follow(std::span<published_row> rows);
   /// Brings rows of the ledger up to date. Returns how many had changed.
   std::size_t update(std::span<const followed_row> rows);
+  /// As `update`, and looks for purged deliveries behind a few of the rows.
+  std::size_t sweep(std::span<const followed_row> rows);
 
 private:
+  using outcome_map = std::unordered_map<uuid, event_outcome>;
+
+  std::size_t write(std::span<const followed_row> rows,
+                    const outcome_map& outcomes);
+  std::unordered_set<uuid> abandoned(std::span<const followed_row> rows,
+                                     const outcome_map& outcomes);
   void follow_again(std::span<published_row* const> rows);
   void note_state(const followed_row& row);
-  bool stays_failed(const followed_row& row);
+  /// Whether only the ledger keeps a failed row from being published again.
+  bool is_held_back(const followed_row& row) const {
+    return row.failed && !columns_.marks_failures();
+  }
 
   catalog& db_;
   row_ledger& ledger_;
   outbox_table& table_;
   outcome_columns columns_;
   waiting_rows waiting_;
+  /// Events that were found as duplicates of their rows, so their times may
+  /// differ. Emptied at 100,000.
+  std::unordered_set<uuid> same_content_;
+  std::minstd_rand random_{std::random_device{}()};
 };
 
 } // namespace postrider::store
