@@ -37,6 +37,12 @@ void subscription::consume() {
   amqp_basic_consume_t fields{};
   fields.queue = amqp_cstring_bytes(settings_.queue.name.c_str());
   fields.consumer_tag = amqp_cstring_bytes("postrider");
+  // The default priority. A stream refuses this argument; it would otherwise
+  // skip the messages that arrive while the source is not connected.
+  amqp_table_entry_t priority{amqp_cstring_bytes("x-priority"),
+                              {AMQP_FIELD_KIND_I32, {}}};
+  priority.value.value.i32 = 0;
+  fields.arguments = {1, &priority};
   out_.method(consumer_channel, AMQP_BASIC_CONSUME_METHOD, &fields);
 }
 
@@ -116,6 +122,10 @@ void subscription::handle(const broker_frame& frame) {
   case kind::close:
   case kind::channel_close:
     frame.what == kind::close ? out_.close_ok() : out_.close();
+    if (frame.code == AMQP_PRECONDITION_FAILED
+        && frame.text.find("'x-priority'") != std::string::npos)
+      throw consumer_error{"the queue is a stream, which keeps no position for "
+                           "a consumer; use a classic or quorum queue"};
     throw consumer_error{frame.code == AMQP_ACCESS_REFUSED
                                  || frame.code == AMQP_NOT_ALLOWED
                              ? attempt_error::broker_auth

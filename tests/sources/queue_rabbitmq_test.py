@@ -1,5 +1,6 @@
 """Sources of kind rabbitmq, on a real broker."""
 import decimal
+import gzip
 import os
 import unittest
 import uuid
@@ -54,7 +55,8 @@ class RabbitMQSource(queue_case.QueueCase):
         self.send(["4", "4", "", ""], {"message_id": None})
         self.send(["<a/>"],
                   {"content_type": "text/xml", "timestamp": 1700000000},
-                  nested={"a": [1]}, price=decimal.Decimal("1.5"), raw=b"\xff",
+                  nested={"a": [1, None, 'x"', b"\xff", {"b": False}]},
+                  price=decimal.Decimal("-0.05"), raw=b"\xff",
                   flag=True, small=-7, big=2**40)
         node = self.start(self.config(
             url="amqps://relay:s3cret%20pass@"
@@ -70,9 +72,29 @@ class RabbitMQSource(queue_case.QueueCase):
             [headers[name]
              for name in ("Content-Type", "flag", "small", "big", "raw")],
             ["text/xml", "true", "-7", str(2**40), None])
+        self.assertEqual([headers["nested"], headers["price"]],
+                         [r'{"a":[1,null,"x\"","/w==",{"b":false}]}', "-0.05"])
         self.assertNotIn("s3cret", node.log.read_text())
         self.assertIn("broker_auth",
                       self.check(self.config(auth=AUTH | {"password": "no"})))
+
+    def test_compressed_bodies(self):
+        body = '{"type":"order.zipped"}'
+        zipped = gzip.compress(body.encode())
+        self.send([zipped, "1", gzip.compress(b" " * 300_000)],
+                  {"content_encoding": "gzip, UTF-8"})
+        self.send([zipped], **{"Content-Encoding": "GZIP"})
+        self.send([zipped], {"content_encoding": "zstd"})
+        self.send([body], {"content_encoding": "utf-8"})
+        node = self.start(self.config(type="json:/type", headers="*"))
+        self.eventually(
+            lambda: [(one.body.decode(), one.headers["Content-Encoding"])
+                     for one in self.received], [(body, None)] * 3)
+        self.eventually(lambda: len(node.failures()), 3)
+        for reason, part in zip(node.failures().values(), [
+                "not valid gzip", "exceeds 262144 bytes",
+                "zstd is not supported"]):
+            self.assertIn(part, reason)
 
     def test_prefetch_other_consumers_and_deletion(self):
         with self.broker.channel() as channel:
@@ -85,6 +107,10 @@ class RabbitMQSource(queue_case.QueueCase):
         with self.broker.channel() as channel:
             channel.queue_delete(self.name)
         self.await_error(node, "NOT_FOUND")
+
+    def test_a_stream_is_refused(self):
+        self.broker.declare("log", **{"x-queue-type": "stream"})
+        self.await_error(self.start(self.config(queue="log")), "is a stream")
 
     if os.environ.get("POSTRIDER_LONG"):
         def test_messages_beyond_the_memory_limit_come_again(self):
