@@ -31,7 +31,7 @@ public:
         relay_until_stopped();
       } catch (const std::exception& error) {
         if (may_continue())
-          report({source_state::failing, error.what()});
+          report_failure(error.what());
       }
       use_reader(nullptr);
       const auto retry_at = clock::now() + backoff_;
@@ -84,6 +84,8 @@ private:
   static constexpr milliseconds min_backoff{100};
   static constexpr milliseconds max_backoff{5'000};
   static constexpr milliseconds sample_interval{1'000};
+  /// An error that takes longer to recur counts as a new one.
+  static constexpr milliseconds max_time_to_recur{60'000};
 
   std::shared_ptr<store::outbox_reader>
   open_reader(sources::ingest_port& ingest) const {
@@ -104,6 +106,12 @@ private:
     if (!may_continue())
       return;
     reader->start(options_.failures->journal());
+    connected_at_ = clock::now();
+    const auto proven_at = clock::now() + probation_;
+    const auto& published = options_.counts->published;
+    const auto is_proven = [&, before = published.value()] {
+      return clock::now() >= proven_at || published.value() > before;
+    };
     sources::relay relay{options_.relay, *reader, *options_.failures,
                          std::move(ingest), *options_.counts};
     time_point next_step;
@@ -119,14 +127,17 @@ private:
         if (auto wait = reader->waiting(); wait && progress.caught_up) {
           progress.state = wait->state;
           progress.error = std::move(wait->reason);
+          progress.caught_up = wait->state != source_state::running;
         }
-        report(progress);
+        if (progress.state != source_state::running || is_proven())
+          report(progress);
         for (const auto& warning : reader->take_warnings())
           log(level::warn, warning);
       }
       if (clock::now() >= next_sample) {
         next_sample = sample(relay);
-        backoff_ = min_backoff;
+        if (is_proven())
+          backoff_ = min_backoff;
       }
       sleep_until(std::min(next_step, next_sample), true);
     }
@@ -163,6 +174,19 @@ private:
     }
     // The pipeline always responds, after `ingest.timeout` if it must.
     return answer.get();
+  }
+
+  /// An error can recur a while after each connection, as when a stream reaches
+  /// the same change again. The source then stays failing until it publishes or
+  /// has lasted well beyond that time, so that its alert fires.
+  void report_failure(const std::string& error) {
+    if (const auto since = std::exchange(connected_at_, std::nullopt)) {
+      const auto lasted = clock::now() - *since;
+      const bool recurs = std::exchange(ended_by_, error) == error
+                          && lasted < max_time_to_recur;
+      probation_ = recurs ? 2 * lasted + sample_interval : clock::duration{};
+    }
+    report({source_state::failing, error});
   }
 
   void report(const sources::relay_progress& progress) {
@@ -222,6 +246,9 @@ private:
   std::mutex node_mutex_; ///< guards `options_.ingest` and `options_.log`
   options options_;
   milliseconds backoff_ = min_backoff;
+  std::optional<time_point> connected_at_;
+  std::string ended_by_; ///< the error of the last connection that opened
+  clock::duration probation_{};
   std::mutex mutex_; ///< guards the members below; taken after `node_mutex_`
   std::condition_variable changed_;
   time_point deadline_;

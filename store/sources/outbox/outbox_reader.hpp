@@ -46,7 +46,8 @@ struct outbox_backlog {
   std::optional<std::int64_t> retained_wal_bytes;
 };
 
-/// Why a reader has no rows although it may not be caught up.
+/// Why a reader has no rows although it may not be caught up. It is `running`
+/// if the server is still looking for them.
 struct outbox_wait {
   source_state state = source_state::starting;
   std::string reason;
