@@ -152,10 +152,10 @@ struct row_options_reader {
           "must be a name such as Asia/Tokyo or an offset such as +09:00");
   }
 
-  /// The database evaluates these in a query, which a stream does not run.
+  /// A stream sees a row once, so it cannot wait for a status or a time. It
+  /// also has times only as they are stored.
   void reject_polling_options() {
     const std::pair<const char*, bool> options[]{
-        {"/where", !source.where.empty()},
         {"/columns/status", !source.status.pending.empty()},
         {"/columns/due_at", !source.columns.due_at.empty()},
         {"/columns/claimed_at", !source.columns.claimed_at.empty()},

@@ -1,6 +1,7 @@
 """What nodes report about a slot that is lost or not ready."""
 import signal
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 from harness import poll, sql
@@ -11,9 +12,9 @@ DROP = "select pg_drop_replication_slot(slot_name) from pg_replication_slots"
 
 
 class SlotCase(SourceCase):
-    def start_stream(self, name="a", **keys):
-        return self.start(self.source(kind="postgresql-replication", **keys),
-                          name=name)
+    def start_stream(self, name="a", *settings):
+        return self.start(self.source(kind="postgresql-replication"),
+                          *settings, name=name)
 
     def await_stream(self):
         self.eventually(lambda: sql(
@@ -99,6 +100,19 @@ class Slot(SlotCase):
             "'postrider_shop', 'pgoutput')")
         self.await_loss(self.start_stream(), "recreated or advanced")
 
+    def test_a_recreated_publication_does_not_hide_a_row(self):
+        self.miss_a_row()
+        sql(self.app, "drop publication postrider_shop")
+        self.insert({"id": "3"})
+        sql(self.app, "create publication postrider_shop for table outbox")
+        node = self.start_stream()
+        self.await_state(node, "failing", "not exist")
+        node.stop()
+        self.await_disconnection()
+        sql(self.app, DROP)
+        self.start_stream()
+        self.assertTrue(poll(lambda: "3" in self.events()))
+
     def test_an_older_node_may_advance_the_slot(self):
         self.miss_a_row()
         sql(self.db, "update postrider.source set epoch = epoch + 1")
@@ -114,6 +128,33 @@ class Slot(SlotCase):
             "set slot_epoch = null, slot_position = null")
         sql(self.app, DROP)
         self.await_loss(self.start_stream(), "was dropped")
+
+    def test_a_resumed_copy_waits_for_a_commit_that_precedes_its_slot(self):
+        sql(self.app, "create publication postrider_shop for table outbox")
+        sql(self.app, "select pg_create_logical_replication_slot("
+            "'postrider_shop_copy', 'pgoutput')")
+        pool = self.enterContext(ThreadPoolExecutor())
+        self.addCleanup(self.server.configure, "synchronous_standby_names", "")
+        self.server.configure("synchronous_standby_names", "absent")
+        pool.submit(self.insert, {"id": "1"})
+        self.assertTrue(poll(lambda: sql(
+            self.app, "select from pg_stat_activity "
+            "where wait_event = 'SyncRep'")))
+        # As if the slot had been completed while that commit waited.
+        sql(self.app, "select pg_replication_slot_advance("
+            "'postrider_shop_copy', pg_current_wal_lsn())")
+        self.await_state(self.start_stream(), "starting", "open transactions")
+        self.server.configure("synchronous_standby_names", "")
+        self.await_events("1")
+
+    def test_a_throttled_copy_gives_way_to_a_migration(self):
+        sql(self.app, "insert into outbox (id, type, payload) select n, 'a.b', "
+            "repeat('1', 100000) from generate_series(1, 400) as n")
+        node = self.start_stream("a", "limits.tenant_ingest_rate=1")
+        self.eventually(lambda: node.status().get("state"), "throttled")
+        sql(self.app, "set lock_timeout = '40s'; truncate outbox")
+        self.insert({"id": "new"})
+        self.assertTrue(poll(lambda: "new" in self.events()))
 
     def test_is_up_only_while_it_can_stream(self):
         with closing(self.server.connect()) as slow:

@@ -1,4 +1,5 @@
 """Order, acknowledgement and recovery of the logical replication reader."""
+import os
 import signal
 import time
 import unittest
@@ -117,6 +118,14 @@ class Stream(ReplicationTest):
         self.assertGreater(reader.call("backlog")["lag_ms"], 2000)
         self.assertFalse(self.has_confirmed(position))
         self.assertEqual(reader.call("drain", count=20000), ["1", "20000"])
+
+    if os.environ.get("POSTRIDER_LONG"):
+        def test_a_frozen_reader_loses_the_slot_on_a_server_without_timeout(
+                self):
+            self.streaming(
+                url=self.server.url + "?options=-cwal_sender_timeout%3D0")
+            time.sleep(60)
+            self.await_disconnection()
 
     def test_a_blocked_reader_notices_a_server_shutdown(self):
         reader = self.streaming()

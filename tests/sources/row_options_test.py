@@ -44,7 +44,6 @@ class RowOptions(unittest.TestCase):
                 ({"type_from": "header:type"}, "needs columns.headers"),
                 ({"content_type": "json"}, "must be a media type"),
                 ({"timezone": "JST-9"}, "such as +09:00"),
-                (STREAM | {"where": {"a": 1}}, "where: needs a polled"),
                 (STREAM | {"preset": "cap"}, "status: needs a polled"),
                 (STREAM | {"preset": "masstransit"}, "due_at: needs a polled"),
                 (STREAM | {"timezone": "+9"}, "timezone: needs a polled")):
@@ -57,7 +56,10 @@ class RowOptions(unittest.TestCase):
         for keys in ({"preset": " CAP ", "timezone": "gmt +5:30"},
                      {"preset": "symfony-messenger", "where": {}},
                      {"table": '"public"."a.b"', "type_from": "JSON: /a"},
-                     STREAM | {"timezone": "utc"}):
+                     STREAM | {"timezone": "utc"},
+                     STREAM | {"preset": "symfony-messenger",
+                               "where": {"queue_name": "webhooks"},
+                               "columns": {"due_at": "", "claimed_at": ""}}):
             done = check(keys)
             self.assertEqual(done.returncode, 0, done.stdout)
 

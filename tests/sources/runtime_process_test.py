@@ -5,14 +5,15 @@ import unittest
 
 import harness
 from harness import sql
-from runtime_case import SourceCase, table
+from postgres_server import PostgresServer
+from runtime_case import OUTBOX, SourceCase, table
 
 
 class Process(SourceCase):
-    def process(self):
+    def process(self, **keys):
         file = self.folder / "process.toml"
         file.write_text(table("tenant", id="acme") + self.endpoint("order.*")
-                        + self.source())
+                        + self.source(**keys))
         return subprocess.run(
             [harness.BINARY, "process", "--json", "--config", str(file),
              "--set", "guard.allow=127.0.0.1/32",
@@ -38,6 +39,18 @@ class Process(SourceCase):
             values ('shop', 'postgresql-outbox', gen_random_uuid(), 'killed',
                     now() + interval '3 s', 'running')""")
         self.assertEqual(json.loads(self.process().stdout)["succeeded"], 1)
+
+    def test_a_run_waits_until_the_server_has_read_its_wal(self):
+        self.app = self.stack.enter_context(PostgresServer()).url
+        sql(self.app, f"{OUTBOX}; create publication postrider_shop "
+            "for table outbox")
+        sql(self.app, "select pg_create_logical_replication_slot("
+            "'postrider_shop', 'pgoutput')")
+        sql(self.app, "create table noise (n int); "
+            "insert into noise select generate_series(1, 1000000)")
+        self.insert_numbered(1, 1)
+        done = self.process(kind="postgresql-replication")
+        self.assertEqual(json.loads(done.stdout)["succeeded"], 1)
 
     def test_a_failing_source_fails_the_run(self):
         sql(self.app, "drop table outbox")

@@ -1,5 +1,7 @@
 #include "store/sources/replication/change_stream.hpp"
 
+#include "store/sources/replication/replication_setup.hpp"
+
 #include <fmt/format.h>
 
 namespace postrider::store {
@@ -10,11 +12,21 @@ constexpr std::chrono::milliseconds status_interval{250};
 constexpr std::chrono::seconds request_reply_after{5};
 constexpr std::chrono::seconds max_stream_silence{60};
 
+/// PostgreSQL 18 only warns of this, where earlier versions end the stream. The
+/// text may be translated, and other warnings have the same SQLSTATE.
+void note_skipped_publication(void* skipped, const PGresult* notice) {
+  const char* origin = PQresultErrorField(notice, PG_DIAG_SOURCE_FUNCTION);
+  if (origin != nullptr && std::string_view{origin} == "LoadPublications")
+    *static_cast<bool*>(skipped) = true;
+}
+
 } // namespace
 
 change_stream::change_stream(postgresql_client& client,
                              const source_settings& source)
-    : client_{client} {
+    : client_{client}, slot_{source.slot} {
+  PQsetNoticeReceiver(client_.handle(), note_skipped_publication,
+                      &lacked_publication_);
   // Replication commands have no backslash escapes.
   client_.run(fmt::format("START_REPLICATION SLOT {} LOGICAL 0/0 "
                           "(proto_version '1', publication_names {})",
@@ -29,6 +41,11 @@ change_stream::next(std::chrono::steady_clock::time_point deadline) {
     char* data = nullptr;
     const int size = PQgetCopyData(client_.handle(), &data, 1);
     buffer_.reset(data);
+    if (lacked_publication_)
+      throw error{error::kind::broken,
+                  "the slot has changes from a time when the publication did "
+                  "not exist; "
+                      + drop_slot_advice(slot_)};
     if (size < 0)
       fail_at_end();
     if (size > 0) {

@@ -12,9 +12,12 @@ namespace postrider::store {
 class change_stream {
 public:
   change_stream(postgresql_client& client, const source_settings& source);
+  change_stream(const change_stream&) = delete;
+  change_stream& operator=(const change_stream&) = delete;
 
   /// Nothing at the deadline. Its views are valid until the next call. Throws
-  /// if the server has been silent for 60 s although it was asked to reply.
+  /// if the server has been silent for 60 s although it was asked to reply, or
+  /// has skipped changes because the publication did not exist at their time.
   std::optional<pgoutput::message>
   next(std::chrono::steady_clock::time_point deadline);
 
@@ -31,6 +34,8 @@ private:
 
   postgresql_client& client_;
   std::unique_ptr<char, void (*)(void*)> buffer_{nullptr, &PQfreemem};
+  std::string slot_;
+  bool lacked_publication_ = false;
   pgoutput::lsn confirmed_ = 0;
   std::chrono::steady_clock::time_point reported_at_;
   /// When `next` first found nothing after the last message.

@@ -3,6 +3,9 @@
 #include "store/sources/replication/snapshot.hpp"
 #include "store/sources/replication/standbys.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <thread>
 
 namespace postrider::store {
@@ -12,8 +15,13 @@ initial_copy::initial_copy(postgresql_client& client, outbox_table& table,
     : client_{client}, table_{table}, text_{text} {
   client_.run("begin read only isolation level repeatable read",
               outbox_statement_timeout);
-  if (new_slot.empty())
+  if (new_slot.empty()) {
+    // A commit that still waits for a standby may precede the slot. It is not
+    // streamed then, so the snapshot must include it.
+    if (has_synchronous_standbys(table_.database()))
+      awaited_ = running_transactions(table_.database());
     return;
+  }
   client_.send("CREATE_REPLICATION_SLOT " + quote_name(new_slot)
                + " LOGICAL pgoutput "
                + (has_failover_slots(client_) ? "(SNAPSHOT 'use', FAILOVER)"
@@ -23,22 +31,49 @@ initial_copy::initial_copy(postgresql_client& client, outbox_table& table,
 
 bool initial_copy::await_snapshot(
     std::chrono::steady_clock::time_point deadline) {
-  while (phase_ == phase::creating_slot)
-    if (!advance(deadline, {}, phase::created))
+  while (phase_ == phase::creating_slot) {
+    if (!advance(deadline, {}, phase::awaiting_commits))
       return false;
-  if (has_snapshot())
-    return true;
-  // A slot's snapshot can include a commit that still waits for a standby.
-  transaction_snapshot snapshot;
-  client_.run(transaction_snapshot::query, outbox_statement_timeout,
-              [&](sql_row row) { snapshot.add(row); });
-  while (snapshot.is_ahead_of(table_.database())) {
+    if (phase_ == phase::awaiting_commits)
+      awaited_ = running_in_snapshot();
+  }
+  while (!awaited_.empty()) {
+    const auto running = running_transactions(table_.database());
+    std::erase_if(awaited_, [&](std::uint32_t id) {
+      return std::ranges::find(running, id) == running.end();
+    });
+    if (awaited_.empty())
+      break;
     if (std::chrono::steady_clock::now() >= deadline)
       return false;
     std::this_thread::sleep_for(std::chrono::milliseconds{50});
   }
-  phase_ = phase::ready;
+  phase_ = std::max(phase_, phase::ready);
   return true;
+}
+
+/// A slot's snapshot can include a commit that still waits for a standby.
+std::vector<std::uint32_t> initial_copy::running_in_snapshot() {
+  transaction_snapshot snapshot;
+  client_.run(transaction_snapshot::query, outbox_statement_timeout,
+              [&](sql_row row) { snapshot.add(row); });
+  auto out = running_transactions(table_.database());
+  std::erase_if(out, [&](std::uint32_t id) { return !snapshot.sees(id); });
+  return out;
+}
+
+void initial_copy::require_no_waiter() {
+  if (phase_ != phase::reading)
+    return;
+  const auto waiters = table_.database().select_all(
+      fmt::format("select pid from pg_locks where locktype = 'relation' "
+                  "and not granted and {} = any (pg_blocking_pids(pid))",
+                  PQbackendPID(client_.handle())));
+  if (!waiters.empty())
+    throw error{error::kind::transient,
+                fmt::format("the initial copy starts again, because pid {} "
+                            "waits for its lock on table {}",
+                            waiters[0][0], table_.layout().table)};
 }
 
 std::optional<outbox_row>

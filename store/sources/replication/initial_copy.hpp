@@ -15,7 +15,7 @@ public:
   initial_copy(postgresql_client& client, outbox_table& table,
                const server_text& text, const std::string& new_slot);
 
-  /// False if the slot still waits for running transactions at the deadline.
+  /// False if it still waits for running transactions at the deadline.
   bool await_snapshot(std::chrono::steady_clock::time_point deadline);
   bool has_snapshot() const { return phase_ >= phase::ready; }
   /// Nothing at the deadline or the end. The payload limit of the first call
@@ -24,16 +24,20 @@ public:
   next(const outbox_limits& limits,
        std::chrono::steady_clock::time_point deadline);
   bool finished() const { return phase_ == phase::finished; }
+  /// Throws if another session waits for the copy's lock on the table. The
+  /// application's inserts would queue behind that session.
+  void require_no_waiter();
 
 private:
   enum class phase : std::uint8_t {
     creating_slot,
-    created,
+    awaiting_commits,
     ready,
     reading,
     finished
   };
 
+  std::vector<std::uint32_t> running_in_snapshot();
   /// Handles one result. After the last, it enters the next phase.
   bool advance(std::chrono::steady_clock::time_point deadline,
                const sql_row_handler& on_row, phase following);
@@ -42,7 +46,9 @@ private:
   outbox_table& table_;
   const server_text& text_;
   outbox_limits limits_;
-  phase phase_ = phase::ready;
+  /// Those that may have committed before the slot's position.
+  std::vector<std::uint32_t> awaited_;
+  phase phase_ = phase::awaiting_commits;
 };
 
 } // namespace postrider::store

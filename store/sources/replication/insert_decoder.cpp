@@ -16,28 +16,35 @@ constexpr std::uint32_t first_user_oid = 16384;
 } // namespace
 
 insert_decoder::insert_decoder(outbox_table& table, const server_text& text,
-                               source_columns names)
-    : table_{table}, text_{text}, names_{std::move(names)} {}
+                               const source_settings& source)
+    : table_{table},
+      text_{text},
+      names_{source.columns},
+      filter_{table, source} {}
 
 void insert_decoder::describe(const pgoutput::relation& relation) {
   const auto name = quote_name(text_.to_utf8(relation.schema)) + "."
                     + quote_name(text_.to_utf8(relation.name));
-  if (relation.id != table_.layout().oid && relation.id != relation_
+  if (relation.id != table_.layout().oid && !relations_.contains(relation.id)
       && name != table_.layout().table)
     return;
-  relation_ = relation.id;
-  columns_.clear();
+  auto& columns = relations_[relation.id];
+  columns.clear();
   for (const auto& column : relation.columns)
-    columns_.push_back({text_.to_utf8(column.name), column.type});
+    columns.push_back({text_.to_utf8(column.name), column.type});
 }
 
 std::optional<outbox_row> insert_decoder::decode(const pgoutput::insert& insert,
                                                  const outbox_limits& limits) {
-  if (insert.relation != relation_)
+  const auto relation = relations_.find(insert.relation);
+  if (relation == relations_.end())
     return std::nullopt;
-  if (insert.values.size() != columns_.size())
+  if (insert.values.size() != relation->second.size())
     throw error{error::kind::broken,
                 "a replicated row does not match its table's description"};
+  const auto selected = is_selected(insert);
+  if (selected == false)
+    return std::nullopt;
   bool lacks_mark = false;
   for (const auto* name : {&names_.published_at, &names_.skip_if}) {
     const auto* value = value_of(insert, *name);
@@ -58,10 +65,16 @@ std::optional<outbox_row> insert_decoder::decode(const pgoutput::insert& insert,
   if (lacks_mark && !table_.fetch_pending({&row.id, 1}, no_payload).at(0)
       && table_.find(row.id, no_payload))
     return std::nullopt;
+  if (!selected.has_value()) {
+    if (filter_.rejects_stored(row.id))
+      return std::nullopt;
+    return read_from_table(std::move(row), "a column of where", limits);
+  }
   for (const auto& field : table_.fields()) {
     const auto* value = value_of(insert, field.column.name);
     if (value == nullptr || value->is == value_form::omitted)
-      return read_from_table(std::move(row), field.column, limits);
+      return read_from_table(std::move(row), "column " + field.column.quoted,
+                             limits);
     if (value->is == value_form::null)
       continue;
     try {
@@ -74,11 +87,32 @@ std::optional<outbox_row> insert_decoder::decode(const pgoutput::insert& insert,
   return row;
 }
 
+std::optional<bool>
+insert_decoder::is_selected(const pgoutput::insert& insert) {
+  try {
+    std::vector<std::string> values;
+    for (const auto& column : filter_.columns()) {
+      const auto* value = value_of(insert, column.name);
+      if (value == nullptr || value->is == value_form::omitted)
+        return std::nullopt;
+      if (value->is == value_form::null)
+        return false;
+      values.push_back(text_.to_utf8(value->text));
+    }
+    return filter_.selects(values);
+  } catch (const error& failure) {
+    if (!failure.sqlstate().starts_with("22"))
+      throw;
+    return std::nullopt;
+  }
+}
+
 const pgoutput::value*
 insert_decoder::value_of(const pgoutput::insert& insert,
                          const std::string& column) const {
-  for (std::size_t i = 0; i < columns_.size(); ++i)
-    if (columns_[i].name == column)
+  const auto& columns = relations_.at(insert.relation);
+  for (std::size_t i = 0; i < columns.size(); ++i)
+    if (columns[i].name == column)
       return &insert.values[i];
   return nullptr;
 }
@@ -88,7 +122,7 @@ std::string insert_decoder::bytes_of(const pgoutput::insert& insert,
                                      const pgoutput::value& value,
                                      const table_column& column) {
   const auto position = static_cast<std::size_t>(&value - insert.values.data());
-  const auto type = columns_[position].type;
+  const auto type = relations_.at(insert.relation)[position].type;
   // The stream gives a domain's own type, not its base type.
   if (type == bytea_oid
       || (type >= first_user_oid
@@ -101,13 +135,12 @@ std::string insert_decoder::bytes_of(const pgoutput::insert& insert,
 }
 
 outbox_row insert_decoder::read_from_table(outbox_row partial,
-                                           const table_column& absent,
+                                           const std::string& absent,
                                            const outbox_limits& limits) {
   if (auto current = table_.find(partial.id, limits))
     return std::move(*current);
   partial.error = fmt::format(
-      "column {} was not replicated, and the row is no longer in the table",
-      absent.quoted);
+      "{} was not replicated, and the row is no longer in the table", absent);
   return partial;
 }
 

@@ -26,14 +26,20 @@ constexpr std::chrono::seconds setup_check_interval{2};
 constexpr std::chrono::seconds idle_advance_interval{1};
 constexpr std::chrono::seconds report_held_commit_after{1};
 
-// The copy and the slot's creation last as long as they have to. The other
+// The copy and the slot's creation last as long as they have to. Without
+// `wal_sender_timeout`, a frozen node would keep the slot; with a long one, a
+// busy server stays silent for longer than `change_stream` allows. The other
 // settings fix the text form of values.
 constexpr const char* replication_settings =
     "set statement_timeout = 0; set lock_timeout = 0; set jit = off; "
     "set idle_in_transaction_session_timeout = 0; set timezone = 'UTC'; "
     "set datestyle = 'ISO'; set bytea_output = hex; "
+    "set client_min_messages = warning; "
     "select set_config(name, '0', false) from pg_settings "
-    "where name in ('idle_session_timeout', 'transaction_timeout')";
+    "where name in ('idle_session_timeout', 'transaction_timeout'); "
+    "select set_config(name, '60s', false) from pg_settings "
+    "where name = 'wal_sender_timeout' and setting::int not between 1 and "
+    "60000";
 
 class replication_reader final : public outbox_reader {
 public:
@@ -45,7 +51,7 @@ public:
         table_{std::move(table)},
         client_{source, postgresql_client::protocol::replication},
         text_{*database_, client_.server_encoding()},
-        decoder_{table_, text_, source.columns} {}
+        decoder_{table_, text_, source} {}
 
   void start(slot_journal* journal) override {
     tracker_ = slot_tracker{journal};
@@ -119,6 +125,8 @@ public:
       out.lag = age_of({}, commit_time());
     else if (!absent_standbys_.empty())
       out.lag = age_of({}, standbys_seen_at_);
+    else if (is_behind())
+      out.lag = age_of({}, opened_at_);
     if (const auto slot = find_slot(*database_, copy_ ? copy_slot_name(source_)
                                                       : source_.slot))
       out.retained_wal_bytes = slot->retained_bytes;
@@ -142,6 +150,8 @@ public:
                          "the server waits for inactive slots in "
                          "synchronized_standby_slots: "
                              + absent_standbys_};
+    if (is_behind())
+      return outbox_wait{source_state::running, ""};
     return std::nullopt;
   }
 
@@ -168,6 +178,9 @@ private:
   }
 
   bool is_creating_slot() const { return copy_ && !copy_->has_snapshot(); }
+
+  /// The server can take long to find the first row, in a table or in its WAL.
+  bool is_behind() const { return copy_ || received_ < wal_end_at_start_; }
 
   bool is_held() const {
     return visible_ && visible_->held_for() > report_held_commit_after;
@@ -249,6 +262,7 @@ private:
   }
 
   void confirm_after_buffer(pgoutput::lsn position) {
+    received_ = std::max(received_, position);
     if (!buffer_.empty())
       buffer_.back().then_confirm = position;
     else
@@ -291,9 +305,12 @@ private:
       client_.run("ALTER_REPLICATION_SLOT " + quote_name(source_.slot)
                       + " (FAILOVER)",
                   outbox_statement_timeout);
+    wal_end_at_start_ = std::stoull(
+        database_->select_all("select pg_current_wal_flush_lsn() - '0/0'")
+            .at(0)[0]);
     visible_.emplace(stream_.emplace(client_, source_), *database_);
     // The first keepalives can be older, and would move the slot back.
-    confirmed_ = confirmable_ = slot.confirmed;
+    confirmed_ = confirmable_ = received_ = slot.confirmed;
   }
 
   /// The stream is silent about a table that left the publication. And while a
@@ -302,6 +319,8 @@ private:
   void check_setup() {
     if (steady_clock::now() < next_setup_check_)
       return;
+    if (copy_) // first, since the other queries may queue behind the waiter
+      copy_->require_no_waiter();
     require_no(publication_problem(*database_, source_, table_.layout()));
     require_no(synchronous_standby_problem(*database_, client_, source_));
     if (is_creating_slot())
@@ -330,6 +349,8 @@ private:
   slot_tracker tracker_;
   pgoutput::lsn confirmed_ = 0;
   pgoutput::lsn confirmable_ = 0; ///< every row before it is acknowledged
+  pgoutput::lsn received_ = 0;
+  pgoutput::lsn wal_end_at_start_ = 0;
   steady_clock::time_point advanced_at_;
   std::chrono::milliseconds advance_interval_ = idle_advance_interval;
   std::deque<buffered_row> buffer_;

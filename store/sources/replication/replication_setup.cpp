@@ -10,18 +10,28 @@ namespace {
 
 constexpr std::size_t max_slot_name = 58; // 63 with the suffix of the copy
 
-std::string drop_slot_advice(std::string_view slot) {
-  return fmt::format("to start again from the rows in the table, run: SELECT "
-                     "pg_drop_replication_slot('{}')",
-                     slot);
-}
-
 std::string create_publication_sql(const source_settings& source,
                                    const table_layout& layout) {
   // Publishing updates or deletes would require a replica identity.
   return fmt::format("CREATE PUBLICATION {} FOR TABLE {} WITH (publish = "
                      "'insert', publish_via_partition_root = true)",
                      quote_name(source.publication), layout.table);
+}
+
+struct column_role {
+  std::string_view role;
+  const table_column* column;
+};
+
+/// The columns that tell whether a row is the source's.
+std::vector<column_role> selecting_columns(const source_settings& source,
+                                           const table_layout& layout) {
+  std::vector<column_role> out{
+      {"skip_if", layout.find(source.columns.skip_if)}};
+  for (const auto& rule : source.where)
+    out.push_back({"where", layout.find(rule.first)});
+  std::erase_if(out, [](const auto& one) { return one.column == nullptr; });
+  return out;
 }
 
 bool has_publication(outbox_database& database, const source_settings& source) {
@@ -60,6 +70,12 @@ std::string copy_slot_name(const source_settings& source) {
   return source.slot + "_copy";
 }
 
+std::string drop_slot_advice(std::string_view slot) {
+  return fmt::format("to start again from the rows in the table, run: SELECT "
+                     "pg_drop_replication_slot('{}')",
+                     slot);
+}
+
 std::optional<slot_state> find_slot(outbox_database& database,
                                     const std::string& name) {
   const auto rows = database.select_all(
@@ -88,17 +104,20 @@ std::string publication_problem(outbox_database& database,
                                 const source_settings& source,
                                 const table_layout& layout) {
   // `to_jsonb` tolerates servers that are older than row filters.
+  const auto needed = selecting_columns(source, layout);
+  std::string are_listed;
+  for (const auto& one : needed)
+    are_listed += ", to_jsonb(t) -> 'attnames' ? "
+                  + database.text_literal(one.column->name);
   const auto rows = database.select_all(fmt::format(
       "select p.pubinsert, t.tablename is not null, "
-      "c.relkind = 'p' and not p.pubviaroot, to_jsonb(t) ->> 'rowfilter', "
-      "to_jsonb(t) -> 'attnames' ? {} "
+      "c.relkind = 'p' and not p.pubviaroot, to_jsonb(t) ->> 'rowfilter'{} "
       "from pg_publication p join pg_class c on c.oid = {}::regclass "
       "join pg_namespace n on n.oid = c.relnamespace "
       "left join pg_publication_tables t on t.pubname = p.pubname "
       "and t.schemaname = n.nspname and t.tablename = c.relname "
       "where p.pubname = {}",
-      database.text_literal(source.columns.skip_if),
-      database.text_literal(layout.table),
+      are_listed, database.text_literal(layout.table),
       database.text_literal(source.publication)));
   const auto name = quote_name(source.publication);
   if (rows.empty())
@@ -123,11 +142,11 @@ std::string publication_problem(outbox_database& database,
     return fmt::format("publication {} has a row filter, which would skip "
                        "rows; use another publication",
                        name);
-  if (const auto* skip = layout.find(source.columns.skip_if);
-      skip != nullptr && !skip->generated && found[4] == "f")
-    return fmt::format("publication {} omits the skip_if column {}; add it to "
-                       "the column list",
-                       name, skip->quoted);
+  for (std::size_t i = 0; i < needed.size(); ++i)
+    if (!needed[i].column->generated && found[4 + i] == "f")
+      return fmt::format("publication {} omits the {} column {}; add it to "
+                         "the column list",
+                         name, needed[i].role, needed[i].column->quoted);
   return "";
 }
 
@@ -172,11 +191,11 @@ std::vector<std::string> replication_problems(outbox_database& database,
     add(fmt::format("table {} has inheritance children, whose rows would be "
                     "missed; poll it instead",
                     layout.table));
-  for (const auto& [role, name] :
-       {std::pair{"id", &source.columns.id},
-        {"skip_if", &source.columns.skip_if},
-        {"published_at", &source.columns.published_at}})
-    if (const auto* column = layout.find(*name); column && column->generated)
+  auto needed = selecting_columns(source, layout);
+  needed.push_back({"id", layout.find(source.columns.id)});
+  needed.push_back({"published_at", layout.find(source.columns.published_at)});
+  for (const auto& [role, column] : needed)
+    if (column != nullptr && column->generated)
       add(fmt::format("{} column {} is generated, so it is not replicated; use "
                       "an ordinary column, or poll the table",
                       role, column->quoted));
@@ -186,11 +205,11 @@ std::vector<std::string> replication_problems(outbox_database& database,
   if (!slot) {
     slot_name = copy_slot_name(source);
     slot = find_slot(database, slot_name);
-    if (const int needed = slot ? 1 : 2; std::stoi(server[2]) < needed)
+    if (const int slots = slot ? 1 : 2; std::stoi(server[2]) < slots)
       add(fmt::format("the initial copy needs {} free replication slots and "
                       "the server has {}; raise max_replication_slots or drop "
                       "unused slots",
-                      needed, server[2]));
+                      slots, server[2]));
   }
   if (slot && !slot->problem.empty())
     add(slot->problem);

@@ -11,6 +11,8 @@ namespace postrider::store {
 /// it knows that the initial copy must be repeated.
 std::string copy_slot_name(const source_settings& source);
 
+std::string drop_slot_advice(std::string_view slot);
+
 struct slot_state {
   std::int64_t retained_bytes = 0;
   pgoutput::lsn confirmed = 0; ///< 0 while it is being created

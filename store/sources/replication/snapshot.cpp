@@ -34,12 +34,13 @@ bool transaction_snapshot::sees(std::uint32_t transaction) const {
          && std::ranges::find(hidden_, transaction) == hidden_.end();
 }
 
-bool transaction_snapshot::is_ahead_of(outbox_database& database) const {
-  return std::ranges::any_of(
-      database.select_all("select transactionid from pg_locks where granted "
-                          "and locktype = 'transactionid' "
-                          "and mode = 'ExclusiveLock'"),
-      [&](const auto& row) { return sees(transaction_id_of(row[0])); });
+std::vector<std::uint32_t> running_transactions(outbox_database& database) {
+  std::vector<std::uint32_t> out;
+  for (const auto& row : database.select_all(
+           "select transactionid from pg_locks where granted "
+           "and locktype = 'transactionid' and mode = 'ExclusiveLock'"))
+    out.push_back(transaction_id_of(row[0]));
+  return out;
 }
 
 } // namespace postrider::store

@@ -22,12 +22,13 @@ public:
   void add(sql_row row);
   /// An empty snapshot sees nothing.
   bool sees(std::uint32_t transaction) const;
-  /// Whether it sees a transaction that has not ended for other sessions.
-  bool is_ahead_of(outbox_database& database) const;
 
 private:
   /// Those in progress, then the first id from which all are.
   std::vector<std::uint32_t> hidden_;
 };
+
+/// The write transactions that have not ended for other sessions.
+std::vector<std::uint32_t> running_transactions(outbox_database& database);
 
 } // namespace postrider::store

@@ -48,6 +48,12 @@ std::string synchronous_standby_problem(outbox_database& database,
   return out;
 }
 
+bool has_synchronous_standbys(outbox_database& database) {
+  return !database.select_all("show synchronous_standby_names")
+              .at(0)[0]
+              .empty();
+}
+
 std::string absent_standby_slots(outbox_database& database) {
   return database.select_all(absent_standby_slots_sql).at(0)[0];
 }

@@ -13,6 +13,8 @@ std::string synchronous_standby_problem(outbox_database& database,
                                         const postgresql_client& stream,
                                         const source_settings& source);
 
+bool has_synchronous_standbys(outbox_database& database);
+
 /// The inactive or missing slots in `synchronized_standby_slots`. The server
 /// streams nothing to a failover slot until they are back.
 std::string absent_standby_slots(outbox_database& database);
