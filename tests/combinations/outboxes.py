@@ -2,13 +2,14 @@
 import json
 import uuid
 
+import psycopg2
 from harness import poll, sql
 from observations import Row
 
 # The source of each table, by the `via` of a step.
 TABLES = {
-    "outbox": {"kind": "postgresql-outbox", "poll": "50ms"},
-    "write_back": {"kind": "postgresql-outbox", "poll": "50ms",
+    "outbox": {"kind": "postgresql-outbox", "poll": "100ms"},
+    "write_back": {"kind": "postgresql-outbox", "poll": "100ms",
                    "mark_when": "delivered", "columns.attempts": "attempts",
                    "columns.last_error": "last_error",
                    "columns.failed_at": "failed_at"},
@@ -32,6 +33,9 @@ class Outboxes:
     def __init__(self, url):
         self.url = url
         self.slot = f"slot_{uuid.uuid4().hex}"
+        # Each insert has its own instead, so that they can commit out of order.
+        self.connection = psycopg2.connect(url)
+        self.connection.autocommit = True
         for table in TABLES:
             sql(url, TABLE.format(table))
 
@@ -51,7 +55,9 @@ class Outboxes:
 
     def rows(self, tenant):
         """The tenant's rows in the table that gets outcomes written back."""
-        return [Row(*row) for row in sql(self.url, ROWS, tenant)]
+        cursor = self.connection.cursor()
+        cursor.execute(ROWS, [tenant])
+        return [Row(*row) for row in cursor]
 
     def reset(self, row):
         sql(self.url, "update write_back set attempts = 0, failed_at = null "
@@ -59,6 +65,7 @@ class Outboxes:
 
     def close(self):
         """An active slot would keep the database from being dropped."""
+        self.connection.close()
         assert poll(lambda: not sql(
             self.url, "select from pg_replication_slots "
             "where database = current_database() and active"))
