@@ -62,6 +62,7 @@ store::settlement outcome_writer::describe(const work& what,
   out.reason = plan.reason;
   out.wait = plan.wait;
   out.extension = plan.extension;
+  out.outside_schedule = plan.outside_schedule;
   out.moved_from = row.moved_from;
   out.scheduled_for = row.scheduled_for;
   out.location = row.location;

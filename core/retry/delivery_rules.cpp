@@ -3,8 +3,6 @@
 #include "core/ordering/withdrawal.hpp"
 #include "core/retry/reset.hpp"
 
-#include <algorithm>
-
 namespace postrider {
 
 namespace {
@@ -18,38 +16,14 @@ bool has_default_broker_retry(const endpoint& to) {
   return to.kind != target_kind::http && to.retry == standard;
 }
 
-/// Those before a reset have used their numbers.
-int unlimited_attempts_of(const delivery& row) {
-  return std::max(unlimited_attempts + std::min(row.max_attempts, 0),
-                  row.max_attempts);
-}
-
-retry_policy broker_outage_policy(const endpoint& to, const delivery& row) {
-  auto out = to.retry;
+retry_policy broker_outage_policy(retry_policy out) {
   out.waits = {broker_outage_wait};
-  out.max_attempts = unlimited_attempts_of(row);
+  out.max_attempts = unlimited_attempts;
   out.unlimited = true;
   return out;
 }
 
-/// The most attempts that the schedule can have made by this age.
-int attempts_by_age(const retry_policy& policy, std::chrono::milliseconds age) {
-  int made = 1;
-  while (const auto wait = next_wait(policy, made, 0)) {
-    if ((age -= *wait).count() < 0)
-      break;
-    ++made;
-  }
-  return made;
-}
-
 } // namespace
-
-int attempt_limit(const endpoint& to, const delivery& row) {
-  if (to.retry.unlimited)
-    return unlimited_attempts_of(row);
-  return row.max_attempts > 0 ? row.max_attempts : to.retry.max_attempts;
-}
 
 std::optional<end_reason> cancellation_of(const endpoint* to,
                                           const delivery& row,
@@ -72,8 +46,7 @@ refusal_of(const endpoint* to, const delivery& row, const event_content* event,
     return settlement_plan{delivery_state::cancelled, *why};
   if (!event || !usable)
     return settlement_plan{delivery_state::failed, end_reason::unusable};
-  if (attempts_since_reset(row) >= attempt_limit(*to, row)
-      && !has_default_broker_retry(*to))
+  if (attempts_since_reset(row) >= attempt_limit(*to, row))
     return settlement_plan{delivery_state::failed, end_reason::exhausted};
   if (left.count() <= 0)
     return settlement_plan{delivery_state::failed, end_reason::expired};
@@ -115,20 +88,21 @@ settlement_plan plan_attempt(const endpoint& to, const delivery& row,
                              std::chrono::milliseconds left, double random,
                              const retry_settings& settings,
                              attempt_error error) {
-  int made = attempts_since_reset(row) + 1;
+  const bool is_outage =
+      row.max_attempts <= 0
+      && is_broker_outage(to, settings.health, verdict.health, error);
   // A copy allocates, so only a row with a policy of its own gets one.
   std::optional<retry_policy> own;
-  if (is_broker_outage(to, settings.health, verdict.health, error))
-    own = broker_outage_policy(to, row);
+  if (is_outage)
+    own = broker_outage_policy(to.retry);
   else if (const int limit = attempt_limit(to, row);
            limit != to.retry.max_attempts)
     own.emplace(to.retry).max_attempts = limit;
-  else if (made > 1 && has_default_broker_retry(to))
-    // The attempts of an outage do not use up the schedule.
-    made = std::min(made, attempts_by_age(to.retry, to.retry.max_age - left));
   const auto& policy = own ? *own : to.retry;
+  const int made = (is_outage ? row.attempts : attempts_since_reset(row)) + 1;
   auto plan = plan_settlement(verdict, policy, made, left, random,
                               settings.retry_after_max);
+  plan.outside_schedule = is_outage;
   if (!verdict.recoverable || !has_adaptive_health(to, settings.health))
     return plan;
   if (const auto wait = next_wait(policy, made, random, verdict.failure);

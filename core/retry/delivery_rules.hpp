@@ -10,7 +10,11 @@
 namespace postrider {
 
 /// Attempts in all: the row's own limit, or that of the endpoint's policy.
-int attempt_limit(const endpoint& to, const delivery& row);
+inline int attempt_limit(const endpoint& to, const delivery& row) {
+  if (to.retry.unlimited) // those before a reset have used their numbers
+    return to.retry.max_attempts + std::min(row.max_attempts, 0);
+  return row.max_attempts > 0 ? row.max_attempts : to.retry.max_attempts;
+}
 
 /// Until the deadline; negative once it has passed.
 inline std::chrono::milliseconds

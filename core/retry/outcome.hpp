@@ -111,6 +111,8 @@ struct settlement_plan {
   bool payload_suspect = false; ///< see `classification`
   /// The part of `wait` that `pause` has added to the retry schedule's.
   std::chrono::milliseconds extension{0};
+  /// The attempt is left out of `attempts_since_reset`.
+  bool outside_schedule = false;
 };
 
 /// Decides what follows an attempt.

@@ -93,6 +93,7 @@ struct other_arrays {
   pg::array timeout{pg::type::int4};
   pg::array since_outage{pg::type::int8};
   pg::array extension{pg::type::int8};
+  pg::array outside_schedule{pg::type::boolean};
 
   void add(const settlement& one) {
     // A row can be given back only by leaving it alone.
@@ -108,6 +109,7 @@ struct other_arrays {
     sent.boolean(one.sent);
     wait.int8(one.wait.count());
     extension.int8(one.extension.count());
+    outside_schedule.boolean(one.outside_schedule);
     hold.boolean(one.state == delivery_state::held
                  && one.then <= settlement::step::advance);
     home.int2(
@@ -127,6 +129,7 @@ struct other_arrays {
     to.add(outcome).add(reason).add(error).add(ended).add(sent).add(wait);
     to.add(response).add(name).add(hold);
     to.add(home).add(step).add(timeout).add(since_outage).add(extension);
+    to.add(outside_schedule);
   }
 };
 

@@ -33,6 +33,7 @@ struct settlement {
   end_reason reason = end_reason::none;
   std::chrono::milliseconds wait{0};
   std::chrono::milliseconds extension{0}; ///< see `settlement_plan`
+  bool outside_schedule = false;          ///< the same
   /// False when no request went out: the row ends without an attempt spent.
   bool sent = true;
   std::optional<int> status;

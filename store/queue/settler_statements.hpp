@@ -158,11 +158,12 @@ with given as materialized (
               $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::int8[],
               $13::uuid[], $14::text[], $15::text[], $16::text[], $17::bool[],
               $18::bool[], $19::int8[], $20::text[], $21::text[], $22::bool[],
-              $23::int2[], $24::text[], $25::int4[], $26::int8[], $27::int8[])
+              $23::int2[], $24::text[], $25::int4[], $26::int8[], $27::int8[],
+              $28::bool[])
          as g(partition, epoch, delivery, attempts, n, status, duration_ms,
               ago_ms, version, target, subject, outcome, reason, error, ended,
               sent, wait_ms, response, name, hold, home, step, timeout_ms,
-              outage_ms, extension_ms)
+              outage_ms, extension_ms, outside_schedule)
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
@@ -178,6 +179,9 @@ with given as materialized (
   set state = case when g.held and (g.hold or d.state = 'queued')
                    then 'held' else 'retrying' end,
       attempts = d.attempts + g.sent::int,
+      max_attempts = case when g.sent and g.outside_schedule
+                          then coalesce(d.max_attempts, 0) - 1
+                          else d.max_attempts end,
       auth_retried = d.auth_retried or g.status in (401, 403) is true,
       due_at = case when g.held and (g.hold or d.state = 'queued')
                     then 'infinity' else coalesce(

@@ -180,7 +180,8 @@ class RabbitMqTest(unittest.TestCase):
         self.wait_for_error("connect_refused")
         # Far more failures than the default schedule has attempts.
         self.assertTrue(poll(lambda: sql(self.db, """
-            update postrider.delivery d set attempts = 40
+            update postrider.delivery d
+            set attempts = d.attempts + 40, max_attempts = d.max_attempts - 40
             from postrider.endpoint e
             where e.id = d.endpoint and e.tenant = %s and d.attempts > 0
               and d.due_at > now() + interval '1 s'
@@ -211,6 +212,15 @@ class RabbitMqTest(unittest.TestCase):
             where e.tenant = %s""", self.name)
         self.assertEqual(state, "retrying")
         self.assertLess(wait, 400)
+
+    def test_an_outage_leaves_the_schedule_unused_for_older_nodes_too(self):
+        """They read a negative `max_attempts` as attempts that do not count."""
+        self.endpoint(url=f"amqp://127.0.0.1:{free_port()}", retry=None)
+        self.send(0)
+        self.assertEqual(poll(lambda: sql(self.db, """
+            select d.attempts + d.max_attempts from postrider.delivery d
+            join postrider.endpoint e on e.id = d.endpoint
+            where e.tenant = %s and d.attempts >= 2""", self.name)), [(0,)])
 
     def test_nack_blocks_a_strict_stream_until_the_queue_has_room(self):
         self.broker.declare(self.name, **{"x-max-length": 2,

@@ -34,7 +34,7 @@ const std::vector<hot> reads{
 };
 const std::vector<hot> writes{
     {statements::settle_succeeded, 13, "delivery_pkey"},
-    {statements::settle, 27, "delivery_pkey"},
+    {statements::settle, 28, "delivery_pkey"},
 };
 
 // Two walks: which rows, then the rows.
