@@ -107,14 +107,16 @@ struct row_options_reader {
   }
 
   void read_type() {
+    static const RE2 form{"(?i)header: *(.+)|json: *(/.*)"};
     auto& mapping = source.mapping;
     if (const auto type = fields.text("type")) {
       mapping.type = *type;
-      if (!is_event_type(*type))
+      if (RE2::FullMatch(*type, form))
+        fields.fail("/type", "is a constant; for this value, use type_from");
+      else if (!is_event_type(*type))
         fields.fail("/type", event_type_rule);
     }
     if (const auto from = fields.text("type_from")) {
-      static const RE2 form{"(?i)header: *(.+)|json: *(/.*)"};
       if (!RE2::FullMatch(*from, form, &mapping.type_header,
                           &mapping.type_pointer))
         fields.fail("/type_from", "must be header:NAME or json:/POINTER");

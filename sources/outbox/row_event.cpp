@@ -97,6 +97,8 @@ struct row_converter {
 
   std::string read_type() {
     const auto name = type_name();
+    if (name.empty())
+      return "the row has no type, and the source has no default";
     const auto dotted = dotted_class_name(name, source.mapping.envelope);
     event.type = is_queue(source.kind) && is_event_type(dotted)
                      ? dotted

@@ -41,6 +41,7 @@ class RowOptions(unittest.TestCase):
                 ({"columns": {"type": ""}}, "unless type or type_from"),
                 ({"type": "a b"}, "dot-separated"),
                 ({"type_from": "$.type"}, "json:/POINTER"),
+                ({"type": "header:type"}, "use type_from"),
                 ({"type_from": "header:type"}, "needs columns.headers"),
                 ({"content_type": "json"}, "must be a media type"),
                 ({"timezone": "JST-9"}, "such as +09:00"),

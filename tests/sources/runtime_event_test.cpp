@@ -127,7 +127,7 @@ TEST(RowEvent, TakesTheContentTypeFromItsColumnOrElseItsHeaders) {
 TEST(RowEvent, NamesWhatIsWrongWithARow) {
   using value = std::optional<std::string>;
   const std::tuple<value outbox_row::*, value, std::string_view> cases[]{
-      {&outbox_row::type, std::nullopt, "the type \"\" must"},
+      {&outbox_row::type, std::nullopt, "the row has no type"},
       {&outbox_row::type, "a..b", "the type \"a..b\" must"},
       {&outbox_row::payload, std::nullopt, "is null"},
       {&outbox_row::payload, "", "not valid JSON"},
