@@ -61,8 +61,9 @@ class consumer {
 public:
   virtual ~consumer() = default;
 
-  /// The next messages in order, or none if the queue is empty. Call it only
-  /// when all earlier ones are acknowledged.
+  /// The next messages in order, or none if the queue is empty. Except on
+  /// Kafka, call it only when all earlier ones are acknowledged. The messages
+  /// of a partition are adjacent.
   virtual std::vector<queue_message> receive() = 0;
   /// These must be the oldest unacknowledged messages of their partitions.
   virtual void acknowledge(std::span<const receipt> done) = 0;

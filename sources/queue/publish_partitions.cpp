@@ -17,17 +17,18 @@ constexpr std::size_t rows_per_commit = 1000;
 /// converted while another's are committed.
 constexpr std::size_t partition_groups = 4;
 
-/// Sorts the rows, and cuts them between partitions into groups of similar
+/// Cuts the rows between partitions into groups of similar
 /// size.
 std::vector<row_span> group_by_partition(row_span rows) {
-  std::ranges::stable_sort(rows, {}, partition_of);
   const auto share = (rows.size() + partition_groups - 1) / partition_groups;
   std::vector<row_span> out;
   while (!rows.empty()) {
-    const auto last = partition_of(rows[std::min(share, rows.size()) - 1]);
-    out.emplace_back(rows.begin(),
-                     std::ranges::upper_bound(rows, last, {}, partition_of));
-    rows = rows.subspan(out.back().size());
+    auto size = std::min(share, rows.size());
+    while (size < rows.size()
+           && partition_of(rows[size]) == partition_of(rows[size - 1]))
+      ++size;
+    out.push_back(rows.first(size));
+    rows = rows.subspan(size);
   }
   return out;
 }

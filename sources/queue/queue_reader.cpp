@@ -6,6 +6,7 @@
 #include "targets/sqs/consumer.hpp"
 
 #include <algorithm>
+#include <future>
 #include <list>
 #include <unordered_set>
 
@@ -15,25 +16,31 @@ namespace {
 
 class queue_reader final : public store::outbox_reader {
 public:
-  explicit queue_reader(std::unique_ptr<targets::consumer> from)
-      : consumer_{std::move(from)} {}
+  /// With `reads_ahead`, a backlog's next batch is prepared on another thread
+  /// while the current one is published.
+  queue_reader(std::unique_ptr<targets::consumer> from, bool reads_ahead)
+      : consumer_{std::move(from)}, reads_ahead_{reads_ahead} {}
+  queue_reader(const queue_reader&) = delete;
+  queue_reader& operator=(const queue_reader&) = delete;
+  ~queue_reader() override {
+    if (next_.valid())
+      consumer_->interrupt();
+  }
 
   std::vector<store::outbox_row>
   read(const store::outbox_limits& limits,
        std::span<const std::string> /*failed*/) override {
-    consumer_->keep_alive();
-    if (held_.empty())
-      receive();
-    std::vector<store::outbox_row> out;
-    out.reserve(std::min(limits.rows, held_.size()));
-    std::size_t bytes = 0;
-    for (const auto& one : held_) {
-      if (out.size() >= limits.rows || bytes >= limits.bytes)
-        break;
-      bytes += one.size;
-      out.push_back(one.row);
-    }
-    return out;
+    idle_consumer().keep_alive();
+    if (!held_.empty())
+      return first_rows(held_, limits);
+    auto batch = next_.valid() ? next_.get() : receive(limits);
+    held_ = std::move(batch.messages);
+    lag_at_receipt_ = age_of_oldest();
+    if (reads_ahead_ && held_.size() >= min_backlog)
+      next_ =
+          std::async(std::launch::async, &queue_reader::receive, this, limits);
+    return batch.rows.size() <= limits.rows ? std::move(batch.rows)
+                                            : first_rows(held_, limits);
   }
 
   void acknowledge(std::span<const std::string> published,
@@ -52,7 +59,7 @@ public:
       at = held_.erase(at);
     }
     if (!done.empty())
-      consumer_->acknowledge(done);
+      idle_consumer().acknowledge(done);
   }
 
   std::optional<store::outbox_row>
@@ -63,14 +70,14 @@ public:
 
   store::outbox_backlog
   backlog(std::span<const std::string> /*failed*/) override {
-    consumer_->keep_alive();
+    idle_consumer().keep_alive();
     store::outbox_backlog out;
     out.lag = held_.empty() ? lag_at_receipt_ : age_of_oldest();
     return out;
   }
 
   std::vector<std::string> take_warnings() override {
-    return consumer_->take_warnings();
+    return idle_consumer().take_warnings();
   }
 
   void interrupt() override { consumer_->interrupt(); }
@@ -78,24 +85,55 @@ public:
 private:
   using milliseconds = std::chrono::milliseconds;
 
+  static constexpr std::size_t min_backlog = 1000;
+
   struct held_message {
     targets::receipt ticket;
     std::size_t size;
     store::outbox_row row;
   };
 
+  struct received_batch {
+    std::list<held_message> messages;
+    std::vector<store::outbox_row> rows; ///< copies of the first ones
+  };
+
   static std::chrono::sys_time<milliseconds> wall_time() {
     return std::chrono::floor<milliseconds>(std::chrono::system_clock::now());
   }
 
-  void receive() {
+  static std::vector<store::outbox_row>
+  first_rows(const std::list<held_message>& messages,
+             const store::outbox_limits& limits) {
+    std::vector<store::outbox_row> out;
+    out.reserve(std::min(limits.rows, messages.size()));
+    std::size_t bytes = 0;
+    for (const auto& one : messages) {
+      if (out.size() >= limits.rows || bytes >= limits.bytes)
+        break;
+      bytes += one.size;
+      out.push_back(one.row);
+    }
+    return out;
+  }
+
+  /// A consumer is for one thread at a time.
+  targets::consumer& idle_consumer() {
+    if (next_.valid())
+      next_.wait();
+    return *consumer_;
+  }
+
+  received_batch receive(const store::outbox_limits& limits) {
     auto messages = consumer_->receive();
     const auto now = wall_time();
+    received_batch out;
     for (auto& one : messages) {
-      held_.push_back({one.ticket, one.body.size(), {}});
-      held_.back().row = to_row(std::move(one), now);
+      out.messages.push_back({one.ticket, one.body.size(), {}});
+      out.messages.back().row = to_row(std::move(one), now);
     }
-    lag_at_receipt_ = age_of_oldest();
+    out.rows = first_rows(out.messages, limits);
+    return out;
   }
 
   milliseconds age_of_oldest() const {
@@ -107,8 +145,10 @@ private:
   }
 
   std::unique_ptr<targets::consumer> consumer_;
+  bool reads_ahead_;
   std::list<held_message> held_; ///< what is left of one `receive`
   milliseconds lag_at_receipt_{0};
+  std::future<received_batch> next_; ///< last, so that it ends first
 };
 
 broker_settings broker_settings_of(const source_settings& source) {
@@ -145,7 +185,8 @@ open_queue(const source_settings& source,
       source.kind == source_kind::rabbitmq ? targets::rabbitmq::open_consumer
       : source.kind == source_kind::kafka  ? targets::kafka::open_consumer
                                            : targets::sqs::open_consumer;
-  return std::make_unique<queue_reader>(open(settings));
+  return std::make_unique<queue_reader>(open(settings),
+                                        source.kind == source_kind::kafka);
 }
 
 } // namespace postrider::sources

@@ -201,6 +201,8 @@ private:
            out.emplace_back(read_record(*record, name_)).headers)
         bytes += one.name.size() + one.value.size();
     }
+    std::ranges::stable_sort(
+        out, {}, [](const queue_message& one) { return one.ticket.partition; });
     return out;
   }
 

@@ -51,6 +51,7 @@ TEST(QueuePartitions, EachRecordIsStoredOnceAndInOrderUnderBackpressure) {
                         {"partition", partition}};
       rows.push_back(to_row(one, {}));
     }
+    std::ranges::stable_sort(rows, {}, partition_of);
     decltype(sent) stored;
     std::mutex mutex;
     const auto submit = [&](const std::vector<new_event>& events) {
