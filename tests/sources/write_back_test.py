@@ -228,6 +228,27 @@ class WriteBack(SourceCase):
         self.eventually(lambda: self.count("source_row"), 0)
         self.assertEqual(self.requests(), {"/a": 1, "/b": 3})
 
+    def test_a_row_is_in_the_ledger_before_its_failure_is_written(self):
+        """Otherwise a crash would leave a failed row that no owner follows."""
+        sql(self.db, "alter table postrider.source_row add constraint refuse "
+            "check (false)")
+        self.statuses["/b"] = 400
+        self.insert({"id": "1"})
+        node = self.start(self.config("b"))
+        self.assertTrue(poll(lambda: "retrying: " in node.log.read_text()))
+        self.assertEqual(self.row(), ("", 0))
+        sql(self.db, "alter table postrider.source_row drop constraint refuse")
+        self.eventually(self.row, ("dead", 1))
+
+    def test_an_orderly_stop_stores_new_rows(self):
+        node = self.start(self.config("a"))
+        self.command(node, "endpoints", "pause", self.endpoint_id(node, "a"))
+        self.insert({"id": "1"})
+        self.eventually(lambda: node.metric(
+            "rows_total", 'source="shop",result="published"'), 1)
+        self.assertEqual(node.stop(), 0)
+        self.assertEqual(self.count("source_row"), 1)
+
     def test_rows_behind_and_among_waiting_ones_are_found(self):
         sql(self.app, "create index on outbox (position)")
         node = self.start(self.config("a", "b"))

@@ -22,6 +22,7 @@ void outcome_watch::step() {
     follow_attempts(clock::now() + 1s);
     next_look_at_ = clock::now() + 150ms;
   }
+  ledger_.store_due();
   const auto until = clock::now() + 200ms;
   while (clock::now() >= next_sweep_at_ && clock::now() < until)
     sweep_chunk();

@@ -37,7 +37,7 @@ void row_follower::follow(std::span<published_row> rows) {
       repeated.push_back(&row);
     else
       note_state(added.emplace_back(followed_row{row.event, row.id}));
-  ledger_.save(added);
+  ledger_.add(added);
   follow_again(repeated);
 }
 
@@ -174,6 +174,8 @@ std::size_t row_follower::write(std::span<const followed_row> rows,
     if (differs)
       changed.push_back(std::move(row));
   }
+  // A row with a failure is no longer read, so only the ledger leads to it.
+  ledger_.store_now(events_of(changed));
   columns_.write();
   table_.complete(delivered);
   ledger_.save(changed);

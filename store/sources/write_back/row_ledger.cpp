@@ -3,6 +3,8 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/sources/write_back/event_outcomes.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace postrider::store {
@@ -25,14 +27,14 @@ from pg_stat_activity
 where datname = current_database() and application_name like 'postrider%')";
 
 constexpr const char* attempted_sql = R"(
-event = any(array(
-  with attempted as materialized (
-    select event from postrider.attempt
-    where at > to_timestamp($2::int8 / 1e3) and at <= to_timestamp($3::int8 / 1e3)
-    union all
-    select unnest(events) from postrider.success
-    where at > to_timestamp($2::int8 / 1e3) and at <= to_timestamp($3::int8 / 1e3))
-  table attempted)))";
+select event from postrider.attempt
+where at > to_timestamp($1::int8 / 1e3) and at <= to_timestamp($2::int8 / 1e3)
+union all
+select unnest(events) from postrider.success
+where at > to_timestamp($1::int8 / 1e3) and at <= to_timestamp($2::int8 / 1e3))";
+
+constexpr std::chrono::seconds time_in_memory{3};
+constexpr std::size_t max_rows_in_memory = 50'000;
 
 template <class... Values>
 pqxx::result run_on_ledger(catalog& db, const std::string& sql,
@@ -72,12 +74,45 @@ std::vector<uuid> events_of(std::span<const followed_row> rows) {
 row_ledger::row_ledger(catalog& db, std::string source)
     : db_{db}, source_{std::move(source)} {}
 
+row_ledger::~row_ledger() {
+  try {
+    for (const auto& batch : added_)
+      store_now(batch.events);
+  } catch (const std::exception&) {
+    return; // the rows are still unmarked, and are read again
+  }
+}
+
+void row_ledger::add(std::span<const followed_row> rows) {
+  for (const auto& row : rows)
+    new_ids_.emplace(row.event, row.id);
+  added_.push_back({clock::now() + time_in_memory, events_of(rows)});
+}
+
+void row_ledger::store_due() {
+  while (!added_.empty()
+         && (added_.front().due_at <= clock::now()
+             || new_ids_.size() > max_rows_in_memory)) {
+    store_now(added_.front().events);
+    added_.pop_front();
+  }
+}
+
+void row_ledger::store_now(std::span<const uuid> events) {
+  std::vector<followed_row> rows;
+  for (const auto& event : events)
+    if (auto entry = new_ids_.extract(event))
+      rows.push_back({event, std::move(entry.mapped())});
+  save(rows);
+}
+
 void row_ledger::save(std::span<const followed_row> rows) {
   std::vector<std::string> ids;
   std::vector<std::int64_t> failed;
   std::vector<std::int64_t> failures;
   std::vector<std::int64_t> reset_failures;
   for (const auto& row : rows) {
+    new_ids_.erase(row.event);
     ids.push_back(row.id);
     failed.push_back(row.failed ? 1 : 0);
     failures.push_back(row.failures);
@@ -90,18 +125,30 @@ void row_ledger::save(std::span<const followed_row> rows) {
 }
 
 void row_ledger::remove(std::span<const uuid> events) {
-  if (!events.empty())
+  std::vector<uuid> stored;
+  for (const auto& event : events)
+    if (new_ids_.erase(event) == 0)
+      stored.push_back(event);
+  if (!stored.empty())
     run_on_ledger(db_,
                   "delete from postrider.source_row "
                   "where source = $1 and event = any($2::uuid[])",
-                  source_, uuid_array(events));
+                  source_, uuid_array(stored));
 }
 
 std::vector<followed_row> row_ledger::find(std::span<const uuid> events) {
-  if (events.empty())
-    return {};
-  return select_followed(db_, "event = any($2::uuid[])", source_,
-                         uuid_array(events));
+  std::vector<followed_row> out;
+  std::vector<uuid> others;
+  for (const auto& event : events)
+    if (const auto at = new_ids_.find(event); at != new_ids_.end())
+      out.push_back({event, at->second});
+    else
+      others.push_back(event);
+  if (!others.empty())
+    std::ranges::move(select_followed(db_, "event = any($2::uuid[])", source_,
+                                      uuid_array(others)),
+                      std::back_inserter(out));
+  return out;
 }
 
 std::vector<followed_row> row_ledger::after(const uuid& event, int count) {
@@ -115,7 +162,12 @@ std::int64_t row_ledger::attempts_visible_until() {
 
 std::vector<followed_row> row_ledger::attempted(std::int64_t from,
                                                 std::int64_t to) {
-  return select_followed(db_, attempted_sql, source_, from, to);
+  std::vector<uuid> events;
+  for (const auto& row : run_on_ledger(db_, attempted_sql, from, to))
+    events.push_back(id_of(row[0]));
+  std::ranges::sort(events);
+  events.erase(std::unique(events.begin(), events.end()), events.end());
+  return find(events);
 }
 
 void row_ledger::release_key(const std::string& tenant, const std::string& key,
