@@ -60,6 +60,7 @@ batch_outcome publish_partitions(row_span rows, const source_settings& source,
     return publish_all(rows);
   const auto groups = group_by_partition(rows);
   std::vector<std::future<batch_outcome>> running;
+  running.reserve(groups.size());
   for (const auto group : groups)
     running.push_back(std::async(std::launch::async, publish_all, group));
   batch_outcome out;
