@@ -38,7 +38,8 @@ std::int64_t daily_intake::limit_of(const std::string& tenant) const {
 void daily_intake::add(const std::string& tenant, std::int64_t bytes) {
   auto& of = today_[tenant];
   of.fresh += bytes;
-  if (of.all == 0 && of.fresh == 0)
+  // `end_exchange` needs the entry, to correct a report that was too high.
+  if (of.all == 0 && of.fresh == 0 && !exchanging_)
     today_.erase(tenant);
 }
 
@@ -78,6 +79,9 @@ daily_intake::begin_exchange(time_point now) {
   const std::lock_guard lock{mutex_};
   if (exchanging_ || now < next_exchange_)
     return std::nullopt;
+  std::erase_if(today_, [](const auto& entry) {
+    return entry.second.all == 0 && entry.second.fresh == 0;
+  });
   report out{{}, day_};
   for (const auto& [tenant, of] : today_)
     if (of.fresh != 0)

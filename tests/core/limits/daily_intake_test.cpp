@@ -122,5 +122,18 @@ TEST(DailyIntake, ForgetsWhoIsNoTenant) {
   EXPECT_EQ(days.begin_exchange(morning + 9s)->fresh.size(), 1U);
 }
 
+TEST(DailyIntake, ReportsWhatWasReturnedDuringAnExchange) {
+  other_side all;
+  daily_intake days;
+  days.configure(100);
+  days.take("acme", 60, morning);
+  const auto report = days.begin_exchange(morning);
+  days.give_back("acme", 60);
+  days.end_exchange(*report, all.add(*report), morning);
+  all.exchange(days, morning + 9s);
+  EXPECT_EQ(all.all["acme"], 0);
+  EXPECT_TRUE(days.take("acme", 100, morning + 9s).granted);
+}
+
 } // namespace
 } // namespace postrider
