@@ -28,6 +28,7 @@ set(sources
   config/nearest.cpp
   config/toml_limits.cpp
   config/tracing.cpp
+  core/amqp_options.cpp
   core/attempt.cpp
   core/cloud_event.cpp
   core/crypto/base64.cpp
