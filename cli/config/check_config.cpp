@@ -68,8 +68,9 @@ int check(const check_options& options) {
         read.about("storage.url", std::string{"is an "} + error.what()));
   }
   find_collector(from.variables, read.warnings);
-  print_faults(read, read.faults.empty() ? "the configuration is valid"
-                                         : "nothing was applied");
+  print_faults(read, !read.faults.empty() ? "nothing was applied"
+                     : options.connect    ? "testing the connections"
+                                          : "the configuration is valid");
   if (!read.faults.empty())
     return exit_config;
   if (options.effective)

@@ -117,6 +117,14 @@ TEST_F(CheckConfig, TellsEachThingThatCantBeUsed) {
         << done.output;
 }
 
+TEST_F(CheckConfig, DoesNotSayValidBesideAConnectionError) {
+  const auto name = file("[guard]\nallow = [\"0.0.0.0/0\"]\n");
+  const auto done = postrider({"check-config", "--connect", name});
+  EXPECT_EQ(done.status, app::exit_config) << done.output;
+  EXPECT_NE(done.output.find("1 warning"), std::string::npos) << done.output;
+  EXPECT_EQ(done.output.find("is valid"), std::string::npos) << done.output;
+}
+
 TEST_F(CheckConfig, NeedsNoDatabaseForAnEmbeddedOne) {
   const auto name = here.write("plain.toml", "[node]\nname = \"a\"\n");
   EXPECT_EQ(postrider({"check-config", "--embedded", name}).status,
