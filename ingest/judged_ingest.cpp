@@ -34,16 +34,13 @@ judge(const known_type& type, const new_event& event, std::size_t& inflatable) {
   if (!event.payload.starts_with("\x1f\x8b")
       || std::ranges::none_of(event.headers, declares_gzip))
     return judge_payload(*type.rules, event.payload, event.content_type);
-  const auto result = gunzip(event.payload, inflatable);
-  if (const auto* plain = std::get_if<std::string>(&result)) {
-    inflatable -= plain->size();
+  const auto result = gunzip_within(event.payload, inflatable);
+  if (const auto* plain = std::get_if<std::string>(&result))
     return judge_payload(*type.rules, *plain, event.content_type);
-  }
-  inflatable = 0; // the failure may have cost as much
+  if (std::get<gunzip_error>(result) == gunzip_error::malformed)
+    return schema_mismatch{{}, {}, "is not valid gzip"};
   return schema_mismatch{
-      {},
-      {},
-      "is not valid gzip, or the request's payloads inflate to over 4 MiB"};
+      {}, {}, "makes the request's payloads inflate to over 4 MiB"};
 }
 
 /// What became of a call's events before the engine is asked.

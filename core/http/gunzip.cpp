@@ -17,6 +17,12 @@ bool declares_gzip(const header& field) {
 
 std::variant<std::string, gunzip_error> gunzip(std::string_view bytes,
                                                std::size_t limit) {
+  return gunzip_within(bytes, limit);
+}
+
+std::variant<std::string, gunzip_error> gunzip_within(std::string_view bytes,
+                                                      std::size_t& budget) {
+  const auto limit = std::min(budget, max_inflated_size);
   constexpr int gzip_format = MAX_WBITS + 16;
   z_stream stream{};
   if (inflateInit2_(&stream, gzip_format, ZLIB_VERSION, sizeof stream) != Z_OK)
@@ -31,10 +37,11 @@ std::variant<std::string, gunzip_error> gunzip(std::string_view bytes,
     stream.next_out = reinterpret_cast<Bytef*>(chunk.data());
     stream.avail_out = static_cast<uInt>(chunk.size());
     const int status = inflate(&stream, Z_NO_FLUSH);
+    const auto added = chunk.size() - stream.avail_out;
+    budget -= std::min(budget, added);
     if (status != Z_OK && status != Z_STREAM_END)
       return gunzip_error::malformed;
-    const auto added = chunk.size() - stream.avail_out;
-    if (out.size() + added > std::min(limit, max_inflated_size))
+    if (out.size() + added > limit)
       return gunzip_error::too_large;
     out.append(chunk.data(), added);
     if (status == Z_STREAM_END) {

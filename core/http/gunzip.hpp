@@ -25,6 +25,11 @@ enum class gunzip_error : std::uint8_t { malformed, too_large };
 std::variant<std::string, gunzip_error> gunzip(std::string_view bytes,
                                                std::size_t limit);
 
+/// The same with a limit that several payloads share. Subtracts the bytes it
+/// inflated, also after an error.
+std::variant<std::string, gunzip_error> gunzip_within(std::string_view bytes,
+                                                      std::size_t& budget);
+
 /// Nothing unless an event's headers declare gzip and its payload inflates.
 std::optional<std::string> inflated_payload(std::span<const header> headers,
                                             std::string_view payload);

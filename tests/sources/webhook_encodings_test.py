@@ -10,6 +10,7 @@ from webhook_case import WebhookCase, hex_mac
 
 PLAIN = b'{"id":"a","type":"order.paid"}'
 PACKED = gzip.compress(PLAIN)
+LARGE = gzip.compress(b'"%s"' % (b"x" * 1_500_000))
 
 
 class Encodings(WebhookCase):
@@ -68,19 +69,26 @@ class Encodings(WebhookCase):
         self.assertEqual(json.loads(got["/format"].body)["data_base64"],
                          base64.b64encode(PACKED).decode())
 
-    def test_a_batch_shares_one_limit_for_its_schema_checks(self):
+    def publish_with_schema(self, *payloads):
         self.node.api.call("PUT", "/v1/event-types/large", {
             "schema": {"type": "string"}, "validate": "reject"})
-        packed = gzip.compress(b'"%s"' % (b"x" * 1_500_000))
-        event = {"tenant": "acme", "type": "large",
-                 "content_type": "application/json",
-                 "headers": {"Content-Encoding": "gzip"},
-                 "payload_base64": base64.b64encode(packed).decode()}
-        response = self.node.api.request("POST", "/v1/events/batch",
-                                         [event] * 5)
-        self.assertEqual(response.body.count(b"inflate to over 4 MiB"), 3,
-                         response.body)
+        return self.node.api.request("POST", "/v1/events/batch", [
+            {"tenant": "acme", "type": "large",
+             "content_type": "application/json",
+             "headers": {"Content-Encoding": "gzip"},
+             "payload_base64": base64.b64encode(payload).decode()}
+            for payload in payloads]).body
+
+    def test_a_batch_shares_one_limit_for_its_schema_checks(self):
+        body = self.publish_with_schema(*[LARGE] * 5)
+        self.assertEqual(body.count(b"inflate to over 4 MiB"), 3, body)
         self.assertEqual(self.types(), ["large"] * 2)
+
+    def test_a_malformed_payload_costs_a_batch_only_what_it_inflated(self):
+        body = self.publish_with_schema(LARGE[:-1], PACKED[:12], LARGE, LARGE)
+        self.assertEqual(body.count(b"is not valid gzip"), 2, body)
+        self.assertEqual(body.count(b"inflate to over 4 MiB"), 1, body)
+        self.assertEqual(self.types(), ["large"])
 
     def test_rejects_what_does_not_inflate_within_the_limit(self):
         for body, status in (
