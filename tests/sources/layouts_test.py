@@ -114,7 +114,7 @@ class LayoutCases:
             [(datetime(2020, 1, 1, 17, tzinfo=timezone.utc),)])
 
     def test_masstransit(self):
-        self.sql(self.tables["masstransit"])
+        self.create("masstransit", '"OutboxMessage"')
         types = "urn:message:Acme.Orders:Paid;urn:message:Acme:IEvent"
         media = "application/vnd.masstransit+json"
         for id, more in zip(IDS, (
@@ -133,7 +133,7 @@ class LayoutCases:
                      event_type="com.acme.Order$Paid", publication_date=PAST,
                      serialized_event=str(number))
 
-        self.sql(self.tables["spring-modulith"])
+        self.create("spring-modulith", self.spring)
         publish(0, "Mail.on(Paid)")
         publish(1, "Hooks.on(Paid)")
         keys = {"preset": "spring-modulith",
@@ -219,6 +219,37 @@ class LayoutCases:
         self.eventually(rows,
                         [("Succeeded", 2), ("Succeeded", 0), ("Failed", 0)])
         self.expect([], (b"0",), (b"0",), (b"0",), (b"1",))
+
+    def check_write_back(self, pending, **keys):
+        """The one row stays `pending` until its dead letter is delivered."""
+        node = self.write_back(**keys)
+        self.wait_for_failed_rows(1)
+        self.assertEqual(len(self.sql(pending)), 1)
+        self.retry_dead_letters(node, 1)
+        self.eventually(lambda: self.sql(pending), [])
+        self.expect([], *[(b"7",)] * 3)
+
+    def test_write_back_to_watermill(self):
+        name = '"watermill_orders.paid"'
+        self.create("watermill", name)
+        self.add(name, uuid="a", payload="7", metadata="{}")
+        self.check_write_back(f"select 1 from {name}", preset="watermill",
+                              table=name, mode="delete")
+
+    def test_write_back_to_masstransit(self):
+        name = '"OutboxMessage"'
+        self.create("masstransit", name)
+        self.add(name, MessageId=IDS[0], SentTime=PAST, Body="7",
+                 ContentType=JSON, MessageType="urn:message:Acme:Paid")
+        self.check_write_back(f"select 1 from {name}", preset="masstransit")
+
+    def test_write_back_to_spring_modulith(self):
+        self.create("spring-modulith", self.spring)
+        self.add(self.spring, id=IDS[0], listener_id="Hooks", event_type="Paid",
+                 publication_date=PAST, serialized_event="7")
+        self.check_write_back(
+            f"select 1 from {self.spring} where completion_date is null",
+            preset="spring-modulith", where={"listener_id": "Hooks"})
 
     def test_write_back_deletes_no_row_that_took_over_an_id(self):
         def add(id, queue="hooks", time=PAST, body="1"):
