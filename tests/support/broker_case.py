@@ -78,6 +78,16 @@ class BrokerCase(unittest.TestCase):
         self.assertTrue(poll(lambda: self.errors().count(error) >= count),
                         self.attempts()[-5:])
 
+    def assert_retried_without_backoff(self, url: str) -> None:
+        """With nothing listening at `url`. The default schedule alone would
+        make the fourth attempt after 5 minutes."""
+        self.endpoint(url=url, retry=None, timeout_seconds=1)
+        self.send(1)
+        for count in range(1, 5):
+            self.assertTrue(poll(lambda: len(self.attempts()) >= count),
+                            self.attempts())
+        self.assertEqual({final for _, _, final in self.attempts()}, {False})
+
     def assert_invalid(self, text: str, **fields: Any) -> None:
         response = self.api.request("POST", "/v1/endpoints",
                                     self.fields(**fields))

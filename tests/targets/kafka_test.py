@@ -10,6 +10,7 @@ import unittest
 from broker_case import BrokerCase
 from harness import poll
 from kafka_mock import MockCluster, ensure_topic, records
+from ports import free_port
 
 REAL = os.environ.get("POSTRIDER_TEST_KAFKA")
 # From the unit tests of Apache Kafka's Java client.
@@ -91,6 +92,10 @@ class Kafka(BrokerCase):
         self.send({"order": {"id": 42}}, headers={"x-shop": "17"})
         self.assertCountEqual([each["key"] for each in self.delivered(3)],
                               ["17", "42", None])
+
+    def test_an_outage_is_retried_without_backoff(self):
+        self.assert_retried_without_backoff(
+            f"kafka://127.0.0.1:{free_port()}/{self.name}")
 
     def test_invalid_settings_are_named(self):
         login = {"type": "basic", "username": "u", "password": "p"}

@@ -5,6 +5,7 @@ import json
 import unittest
 
 from broker_case import BrokerCase
+from ports import free_port
 from sqs_server import AUTH, require_moto, sqs_server
 
 
@@ -117,6 +118,10 @@ class Sqs(BrokerCase):
         error, detail = self.probe(self.endpoint())
         self.assertEqual(error, "broker_unavailable")
         self.assertIn("does not exist", detail)
+
+    def test_an_outage_is_retried_without_backoff(self):
+        self.assert_retried_without_backoff(
+            f"sqs+http://127.0.0.1:{free_port()}/123456789012/orders")
 
     def test_invalid_settings_are_named(self):
         self.assert_invalid("account and a queue",
