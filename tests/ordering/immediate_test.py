@@ -76,8 +76,12 @@ class Immediate(TwoNodeCase):
             poll(lambda: len(self.deliveries("state=succeeded")) == 2))
 
     def test_bad_queries(self):
-        for query in "?immediate=true", "?wait=1s&immediate=soon":
-            self.assertEqual(self.publish(1, query).status, 400)
+        for query, cause in (
+                ("?immediate=true", "immediate needs wait"),
+                ("?wait=1s&immediate=soon", "immediate must be true or false")):
+            response = self.publish(1, query)
+            self.assertEqual(response.status, 400)
+            self.assertIn(cause, response.json()["detail"])
 
 
 if __name__ == "__main__":
