@@ -70,8 +70,8 @@ public:
   /// Checks the connection and keeps hold of the unacknowledged messages. Call
   /// it about once a second.
   virtual void keep_alive() = 0;
-  /// Warnings for the operator since the last call.
-  virtual std::vector<std::string> take_warnings() { return {}; }
+  /// Describes each gap that the broker's deletions left since the last call.
+  virtual std::vector<std::string> take_losses() { return {}; }
   /// Makes a blocked call on another thread throw soon.
   virtual void interrupt() = 0;
 };

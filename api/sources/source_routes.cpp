@@ -272,7 +272,7 @@ std::vector<route> source_routes() {
        platform,
        operation{
            .id = "acknowledge_source_loss",
-           .summary = "Acknowledge the loss of a replication slot",
+           .summary = "Acknowledge the loss of a slot or Kafka offset",
            .about =
                "Clears `slot_loss` and ends the alert. It recovers no rows.",
            .answer = &loss_acknowledged}},

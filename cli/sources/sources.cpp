@@ -133,7 +133,7 @@ void add_sources(CLI::App& root, action& chosen) {
                   "Mark or delete failed rows without publishing them");
   auto [acknowledging, loss_given] = add_client_command<get_options>(
       *noun, chosen, "acknowledge",
-      "End the alert about a lost replication slot",
+      "End the alert about a lost replication slot or Kafka offset",
       "  postrider sources acknowledge shop", acknowledge_loss);
   add_id(*acknowledging, loss_given->id, "Source name");
   add_webhook_source_commands(*noun, chosen);

@@ -543,7 +543,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: postrider, severity: critical, source: shop}
             exp_annotations:
-              summary: "Source shop lost its replication slot and may have missed rows"
+              summary: "Source shop lost its replication slot or Kafka offset and may have missed rows"
               runbook: docs/runbook.md#source-slot-lost
       - eval_time: 25m
         alertname: PostriderSourceSlotLost

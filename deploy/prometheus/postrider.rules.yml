@@ -316,7 +316,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Source {{ $labels.source }} lost its replication slot and may have missed rows"
+          summary: "Source {{ $labels.source }} lost its replication slot or Kafka offset and may have missed rows"
           runbook: docs/runbook.md#source-slot-lost
       - alert: PostriderFdsNearLimit
         expr: |

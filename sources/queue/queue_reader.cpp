@@ -1,6 +1,7 @@
 #include "sources/queue/queue_reader.hpp"
 
 #include "sources/queue/message_row.hpp"
+#include "store/sources/replication/slot_journal.hpp"
 #include "targets/kafka/consumer.hpp"
 #include "targets/rabbitmq/consumer.hpp"
 #include "targets/sqs/consumer.hpp"
@@ -9,6 +10,7 @@
 #include <future>
 #include <list>
 #include <unordered_set>
+#include <utility>
 
 namespace postrider::sources {
 
@@ -27,6 +29,8 @@ public:
       consumer_->interrupt();
   }
 
+  void start(store::slot_journal* journal) override { journal_ = journal; }
+
   std::vector<store::outbox_row>
   read(const store::outbox_limits& limits,
        std::span<const std::string> /*failed*/) override {
@@ -34,6 +38,7 @@ public:
     if (!held_.empty())
       return first_rows(held_, limits);
     auto batch = next_.valid() ? next_.get() : receive(limits);
+    record_losses(); // before an acknowledgement can hide the gap
     held_ = std::move(batch.messages);
     lag_at_receipt_ = age_of_oldest();
     if (reads_ahead_ && held_.size() >= min_backlog)
@@ -77,7 +82,7 @@ public:
   }
 
   std::vector<std::string> take_warnings() override {
-    return idle_consumer().take_warnings();
+    return std::exchange(warnings_, {});
   }
 
   void interrupt() override { consumer_->interrupt(); }
@@ -124,6 +129,14 @@ private:
     return *consumer_;
   }
 
+  void record_losses() {
+    for (auto& loss : consumer_->take_losses()) {
+      if (journal_ != nullptr)
+        journal_->record_loss(loss);
+      warnings_.push_back(std::move(loss));
+    }
+  }
+
   received_batch receive(const store::outbox_limits& limits) {
     auto messages = consumer_->receive();
     const auto now = wall_time();
@@ -146,6 +159,8 @@ private:
 
   std::unique_ptr<targets::consumer> consumer_;
   bool reads_ahead_;
+  store::slot_journal* journal_ = nullptr;
+  std::vector<std::string> warnings_;
   std::list<held_message> held_; ///< what is left of one `receive`
   milliseconds lag_at_receipt_{0};
   std::future<received_batch> next_; ///< last, so that it ends first

@@ -137,8 +137,8 @@ public:
       count_partitions();
   }
 
-  std::vector<std::string> take_warnings() override {
-    return std::exchange(warnings_, {});
+  std::vector<std::string> take_losses() override {
+    return std::exchange(losses_, {});
   }
 
   void interrupt() override { interrupted_ = true; }
@@ -231,7 +231,7 @@ private:
                               rd_kafka_event_error_string(&event));
     // librdkafka reports an automatic offset reset only in its log.
     else if (std::string_view{facility} == "OFFSET")
-      warnings_.push_back(
+      losses_.push_back(
           std::string{"the broker no longer has the next offset, so any unread "
                       "records there are lost; reading from the oldest one: "}
           + text);
@@ -270,7 +270,7 @@ private:
   std::int32_t assigned_ = 0;
   std::set<std::int32_t> behind_; ///< partitions that are not read to their end
   clock::time_point counted_at_;
-  std::vector<std::string> warnings_;
+  std::vector<std::string> losses_;
   std::atomic<bool> interrupted_ = false;
 };
 

@@ -81,6 +81,7 @@ class KafkaSource(queue_case.QueueCase):
         self.send(["0", "1"])
         node = self.start(self.config())
         self.assertTrue(poll(self.is_empty))
+        self.assertNotIn("slot_loss", node.status())
         self.assertEqual(node.stop(), 0)
         self.assertNotIn(lost, node.log.read_text())
         self.send(["2", "3", "4"])
@@ -91,6 +92,14 @@ class KafkaSource(queue_case.QueueCase):
         self.eventually(self.stored, ["0", "1", "4"])
         self.assertTrue(poll(lambda: lost in node.log.read_text()))
         self.assertRegex(node.log.read_text(), lost + r".*\[1\].*offset 2\b")
+        self.assertTrue(poll(self.is_empty))
+        node.stop()
+        node = self.start(self.config(), name="b")
+        self.eventually(lambda: node.metric("slot_lost"), 1)
+        self.assertIn(lost, node.status()["slot_loss"])
+        self.assertEqual(
+            node.cli("sources", "acknowledge", "shop").returncode, 0)
+        self.eventually(lambda: node.metric("slot_lost"), 0)
 
     def test_keys_and_tombstones_with_sasl(self):
         self.send(["a|1", "\0b|2", "a|"], ["-p0", "-K|", "-Z"])
