@@ -96,6 +96,34 @@ export interface Backlog extends Health {
   remedy?: string;
 }
 
+/** Worst first. */
+export const problemStates = [
+  "failing",
+  "blocked",
+  "disabled",
+  "behind",
+  "paused",
+] as const;
+
+export type ProblemState = (typeof problemStates)[number];
+
+/** The server's diagnosis of an endpoint or source. */
+export interface Condition {
+  state: "ok" | ProblemState;
+  cause?: string;
+  message?: string;
+  since?: string;
+  /** The sum of `waiting` and `lost`. */
+  affected: number;
+  waiting?: number;
+  lost?: number;
+  /** The counts are lower bounds. */
+  more?: boolean;
+  action?: string;
+  remedy?: string;
+  blocked_by?: string;
+}
+
 export interface Endpoint {
   id: string;
   tenant: string;
@@ -114,6 +142,7 @@ export interface Endpoint {
   rate: number | null;
   timeout_seconds: number | null;
   health: Health;
+  condition: Condition;
   managed: boolean;
   version: number;
   created_at: string;

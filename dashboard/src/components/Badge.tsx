@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from "preact";
-import type { Health } from "../api/types";
+import type { Condition, Health } from "../api/types";
 import { humanize } from "../lib/format";
 import type { Tone } from "./States";
 
@@ -23,6 +23,25 @@ export const toneOf = (state: string): Tone =>
 /** The state of a delivery, node, source or operation. */
 export function StateBadge({ state }: { state: string }): VNode {
   return <Badge tone={toneOf(state)}>{humanize(state)}</Badge>;
+}
+
+export const conditionTones: Record<Condition["state"], Tone> = {
+  ok: "good",
+  behind: "warn",
+  blocked: "bad",
+  failing: "bad",
+  paused: "warn",
+  disabled: "muted",
+};
+
+export const conditionLabel = (state: Condition["state"]): string =>
+  state === "ok" ? "OK" : humanize(state);
+
+export function ConditionBadge(props: {
+  condition: Pick<Condition, "state">;
+}): VNode {
+  const { state } = props.condition;
+  return <Badge tone={conditionTones[state]}>{conditionLabel(state)}</Badge>;
 }
 
 export function HealthBadge(props: {
