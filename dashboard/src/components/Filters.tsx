@@ -1,11 +1,14 @@
 import { X } from "lucide";
 import type { VNode } from "preact";
-import { useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { now } from "../api/client";
 import { useSession } from "../api/session";
 import { humanize } from "../lib/format";
-import { setQuery, useLocation } from "../lib/router";
+import { type Query, setQuery, useLocation } from "../lib/router";
+import { useSignal } from "../lib/signal";
 import { Icon } from "./Icon";
+import { formatTime, utc } from "./Time";
+import "./filters.css";
 
 export interface Filter {
   /** The query parameter, in the URL and in the API. */
@@ -41,6 +44,7 @@ export const sinceOptions: Record<string, string> = {
   "30d": "Last 30 days",
 };
 
+/** A recent period, or From and To times; sets `since` and `until`. */
 export const sinceFilter: Filter = {
   name: "since",
   label: "Time",
@@ -59,8 +63,14 @@ export const endpointFilter: Filter = {
   placeholder: "ep_…",
 };
 
-function valueOf(filter: Filter, query: Record<string, string | undefined>) {
-  const value = query[filter.name]?.trim() || (filter.preset ?? "");
+type Values = Record<string, string | undefined>;
+
+const isPeriod = (filter: Filter) => filter.name === "since";
+
+function valueOf(filter: Filter, query: Values) {
+  // A default period could begin after the URL's `until`.
+  const preset = isPeriod(filter) && query.until ? "" : (filter.preset ?? "");
+  const value = query[filter.name]?.trim() || preset;
   return filter.options && value === "any" ? "" : value;
 }
 
@@ -70,9 +80,7 @@ function useApplicable(filters: Filter[]): Filter[] {
 }
 
 /** The filters' values from the URL, as the API takes them. */
-export function useFilters(
-  filters: Filter[],
-): Record<string, string | undefined> {
+export function useFilters(filters: Filter[]): Values {
   const { query } = useLocation();
   const values = Object.fromEntries(
     useApplicable(filters).map((one) => [
@@ -82,7 +90,87 @@ export function useFilters(
   );
   const age = values.since;
   const since = useMemo(() => age && sinceTime(age), [age]);
-  return since ? { ...values, since } : values;
+  const until = filters.some(isPeriod) && query.until?.trim();
+  return { ...values, ...(since && { since }), ...(until && { until }) };
+}
+
+/** Edits an RFC 3339 time, or "" for none, in the chosen time zone. */
+export function TimeField(props: {
+  label: string;
+  value: string;
+  set: (value: string) => void;
+  class?: string;
+}): VNode {
+  const inUtc = useSignal(utc);
+  const input = useRef<HTMLInputElement>(null);
+  const ms = Date.parse(sinceTime(props.value));
+  // Set only when the value changes, so a refresh keeps a half-typed time.
+  useLayoutEffect(() => {
+    const text = Number.isNaN(ms) ? "" : formatTime(ms).slice(0, 19);
+    if (input.current && input.current !== document.activeElement)
+      input.current.value = text.replace(" ", "T");
+  }, [props.value, inUtc]);
+  const apply = ({ value, validity }: HTMLInputElement) => {
+    if (!validity.valid) return;
+    props.set(value && new Date(value + (inUtc ? "Z" : "")).toISOString());
+  };
+  return (
+    <label class={props.class}>
+      <span>{props.label + (inUtc ? " (UTC)" : "")}</span>
+      <input
+        ref={input}
+        type="datetime-local"
+        step={1}
+        min="1970-01-01T00:00"
+        max="9999-12-31T00:00"
+        onChange={(event) => apply(event.currentTarget)}
+      />
+    </label>
+  );
+}
+
+function PeriodField(props: { filter: Filter; value: string }): VNode {
+  const { filter, value } = props;
+  const { until = "" } = useLocation().query;
+  const [opened, setOpened] = useState(false);
+  const custom = opened || until !== "" || (value && !ageHours.has(value));
+  const setSince = (since: string, others?: Query) =>
+    setQuery({ since: since || (filter.preset && "any"), ...others });
+  const choose = (option: string) => {
+    setOpened(option === "custom");
+    if (option !== "custom") setSince(option, { until: null });
+    else if (value) setSince(sinceTime(value));
+  };
+  const options = { "": "Any", ...filter.options, custom: "From and to…" };
+  return (
+    <>
+      <label>
+        <span>{filter.label}</span>
+        <select
+          aria-label={filter.label}
+          value={custom ? "custom" : value}
+          onChange={(event) => choose(event.currentTarget.value)}
+        >
+          {Object.entries(options).map(([option, label]) => (
+            <option key={option} value={option}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </label>
+      {custom && (
+        <>
+          <TimeField class="time" label="From" value={value} set={setSince} />
+          <TimeField
+            class="time"
+            label="To"
+            value={until}
+            set={(time) => setQuery({ until: time })}
+          />
+        </>
+      )}
+    </>
+  );
 }
 
 function FilterField(props: { filter: Filter; value: string }): VNode {
@@ -129,18 +217,19 @@ function FilterField(props: { filter: Filter; value: string }): VNode {
 export function FilterBar({ filters }: { filters: Filter[] }): VNode {
   const { query } = useLocation();
   const shown = useApplicable(filters);
+  const names = filters.flatMap((filter) =>
+    isPeriod(filter) ? ["since", "until"] : [filter.name],
+  );
   const clear = () =>
-    setQuery(Object.fromEntries(filters.map(({ name }) => [name, null])));
+    setQuery(Object.fromEntries(names.map((name) => [name, null])));
   return (
     <div class="filters" role="group" aria-label="Filters">
-      {shown.map((filter) => (
-        <FilterField
-          key={filter.name}
-          filter={filter}
-          value={valueOf(filter, query)}
-        />
-      ))}
-      {filters.some(({ name }) => query[name]) && (
+      {shown.map((filter) => {
+        const Field = isPeriod(filter) ? PeriodField : FilterField;
+        const value = valueOf(filter, query);
+        return <Field key={filter.name} filter={filter} value={value} />;
+      })}
+      {names.some((name) => query[name]) && (
         <button class="quiet" onClick={clear}>
           <Icon of={X} />
           Clear filters

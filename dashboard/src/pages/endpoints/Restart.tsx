@@ -3,15 +3,35 @@ import type { VNode } from "preact";
 import { api } from "../../api/client";
 import { type Session, useSession } from "../../api/session";
 import type { Endpoint, Health } from "../../api/types";
-import { ActionButton } from "../../components/Buttons";
+import { ActionButton, DialogButton } from "../../components/Buttons";
 import { path } from "../../lib/router";
 import { mayChange } from "../../setup/endpoints/model";
+import { RecoverDialog, useMissed } from "../recovery/Recover";
 
 /** A customer cannot change an endpoint that an operator has stopped. */
 export const isLocked = (session: Session, health: Health): boolean =>
   session.portal &&
   ((health.state === "disabled" && health.origin === "operator") ||
     (health.paused && !health.paused_by_portal));
+
+/** Enables a disabled endpoint, and offers to send what it missed. */
+function EnableButton(props: { endpoint: string; kind: string }): VNode {
+  const { endpoint, kind } = props;
+  const missed = useMissed(endpoint);
+  return missed.data?.count === 0 || missed.error ? (
+    <ActionButton
+      kind={kind}
+      icon={Play}
+      label="Enable"
+      done="The endpoint is enabled."
+      action={() => api("POST", path`/v1/endpoints/${endpoint}/enable`)}
+    />
+  ) : (
+    <DialogButton kind={kind} icon={Play} label="Enable">
+      {(close) => <RecoverDialog endpoint={endpoint} close={close} />}
+    </DialogButton>
+  );
+}
 
 /** Enables, resumes or resets an endpoint, whichever stops its deliveries. */
 export function Restart(props: {
@@ -26,15 +46,14 @@ export function Restart(props: {
   if (isLocked(session, health))
     return <span>Contact support to undo this.</span>;
   if (!mayChange(session, endpoint)) return null;
-  const [label, done] = disabled
-    ? ["Enable", "The endpoint is enabled."]
-    : paused
-      ? ["Resume", "The endpoint is resumed."]
-      : ["Reset circuit breaker", "The circuit breaker is closed."];
+  if (disabled) return <EnableButton endpoint={endpoint.id} kind={kind} />;
+  const [label, done] = paused
+    ? ["Resume", "The endpoint is resumed."]
+    : ["Reset circuit breaker", "The circuit breaker is closed."];
   return (
     <ActionButton
       kind={kind}
-      icon={disabled || paused ? Play : RotateCw}
+      icon={paused ? Play : RotateCw}
       label={label}
       done={done}
       action={() =>
