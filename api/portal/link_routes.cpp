@@ -1,4 +1,5 @@
 #include "api/common/object_body.hpp"
+#include "api/portal/link_view.hpp"
 #include "api/portal/links.hpp"
 #include "api/routes.hpp"
 #include "core/public_id.hpp"
@@ -15,7 +16,12 @@ const shape new_link_body{
      {"expires_in_seconds",
       whole_number(store::new_portal_link::min_lifetime.count(),
                    store::new_portal_link::max_lifetime.count()),
-      "Defaults to one hour."}}};
+      "Defaults to one hour."},
+     {"page", a_text,
+      "The page that the link opens, such as `/events?type=order.paid` or "
+      "`/endpoints/ep_…`. Defaults to `/endpoints`."},
+     {"theme", one_of({"light", "dark", "system"}),
+      "Fixes the theme. By default the customer chooses it."}}};
 
 const shape link_shown{
     "PortalLink",
@@ -30,24 +36,30 @@ const shape link_shown{
 const shape revoked_links_shown{
     "RevokedPortalLinks", "", {{"revoked", a_count, "", always}}};
 
-std::variant<store::new_portal_link, problem> read_link(const call& request) {
+struct portal_link_request {
+  store::new_portal_link link;
+  std::string view; ///< see `read_link_view`
+};
+
+std::variant<portal_link_request, problem> read_link(const call& request) {
   if (request.request.body.empty())
-    return store::new_portal_link{};
-  return read_object(request, new_link_body.names(),
-                     [](object_reader& body, faults&) {
-                       store::new_portal_link out;
-                       out.read_only = body.flag("read_only").value_or(false);
-                       read_link_lifetime(body, "expires_in_seconds", out);
-                       return out;
-                     });
+    return portal_link_request{};
+  return read_object(
+      request, new_link_body.names(), [](object_reader& body, faults&) {
+        portal_link_request out;
+        out.link.read_only = body.flag("read_only").value_or(false);
+        read_link_lifetime(body, "expires_in_seconds", out.link);
+        out.view = read_link_view(body);
+        return out;
+      });
 }
 
-void answer_link(call& to, const issued_link& link) {
+void answer_link(call& to, const issued_link& link, const std::string& view) {
   json_writer out;
   out.begin_object();
   out.key("id").string(portal_link_public_id(link.row.id));
   out.owner(link.row.tenant);
-  out.key("url").string(link.url);
+  out.key("url").string(link.url + view);
   out.key("token").string(link.token);
   out.key("read_only").boolean(link.row.read_only);
   out.key("expires_at").string(to_rfc3339(link.row.expires_at));
@@ -63,8 +75,8 @@ void post_portal_link(call_ptr request) {
     return answer(*request, std::move(*refused));
   ask_store(std::move(request), [wanted = std::get<0>(std::move(wanted))](
                                     call& of, store::catalog& db) {
-    if (const auto link = issue_link(of, db, wanted))
-      answer_link(of, *link);
+    if (const auto link = issue_link(of, db, wanted.link))
+      answer_link(of, *link, wanted.view);
   });
 }
 

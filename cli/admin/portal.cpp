@@ -1,6 +1,7 @@
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
 #include "cli/client/problem_text.hpp"
+#include "cli/options.hpp"
 
 #include <chrono>
 
@@ -15,12 +16,16 @@ std::string path_of_portal(const std::string& tenant) {
 struct portal_link_options : get_options {
   bool read_only = false;
   std::chrono::milliseconds expires = std::chrono::hours{1};
+  std::string page;
+  std::string theme;
 };
 
 int create_portal_link(const portal_link_options& options) {
   api::json_writer out;
   out.begin_object().key("read_only").boolean(options.read_only);
-  out.key("expires_in_seconds").seconds(options.expires.count()).end_object();
+  out.key("expires_in_seconds").seconds(options.expires.count());
+  out.text_if("page", options.page).text_if("theme", options.theme);
+  out.end_object();
   api_session api{options};
   print_object(
       options,
@@ -65,7 +70,8 @@ void add_portal(CLI::App& root, action& chosen) {
   auto [creating, link] = add_client_command<portal_link_options>(
       *noun, chosen, "create", "Create a link to a tenant's portal",
       "  postrider portal create acme\n"
-      "  postrider portal create acme --read-only --expires 15m",
+      "  postrider portal create acme --read-only --expires 15m\n"
+      "  postrider portal create acme --page /events --theme dark",
       create_portal_link);
   add_id(*creating, link->id, "Tenant ID");
   creating->add_flag("--read-only", link->read_only,
@@ -73,6 +79,15 @@ void add_portal(CLI::App& root, action& chosen) {
   add_duration_option(
       *creating, "--expires", link->expires, "Link lifetime",
       {.min = std::chrono::seconds{1}, .max = std::chrono::days{7}});
+  creating
+      ->add_option("--page", link->page,
+                   "Page to open, such as /events or /endpoints/ep_…")
+      ->type_name("PATH");
+  creating
+      ->add_option("--theme", link->theme,
+                   "Fix the theme instead of letting the customer choose")
+      ->check(one_of({"light", "dark", "system"}))
+      ->type_name("THEME");
   auto [revoking, which] = add_client_command<portal_revoke_options>(
       *noun, chosen, "revoke", "Revoke all of a tenant's portal links, or one",
       "  postrider portal revoke acme --yes\n"

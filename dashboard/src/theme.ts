@@ -1,5 +1,4 @@
 // Runs before the first paint, so that a chosen theme never flashes.
-import { stored } from "./lib/storage";
+import { applyTheme, linkParameters } from "./lib/theme";
 
-const theme = stored("local", "theme");
-if (theme) document.documentElement.dataset.theme = theme;
+applyTheme(linkParameters(location.href));

@@ -46,6 +46,8 @@ addEventListener("hashchange", () => (current.value = readLocation()));
 
 export const useLocation = (): Location => useSignal(current);
 
+export const currentPath = (): string => current.value.path;
+
 export function navigate(to: string, query?: Query): void {
   history.pushState(null, "", href(to, query));
   current.value = readLocation();

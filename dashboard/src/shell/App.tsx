@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { api, ApiError, rejection, token } from "../api/client";
 import { useLoader } from "../api/resource";
 import { can, type Session, SessionContext } from "../api/session";
@@ -7,6 +7,7 @@ import { ErrorNotice, Loading } from "../components/States";
 import { applyBrandColor } from "../lib/brand";
 import { useSignal } from "../lib/signal";
 import { isPortalPage } from "./credentials";
+import { reportLinkEnd, useLinkCheck } from "./host";
 import { Shell } from "./Shell";
 import { LinkExpired, SignIn } from "./SignIn";
 
@@ -34,6 +35,7 @@ function SignedIn(): VNode {
     (signal) => loadSession(signal).then(setSession),
     5000,
   );
+  useLinkCheck(session);
   if (!session)
     return (
       <main class="sign-in">
@@ -50,7 +52,12 @@ function SignedIn(): VNode {
 export function App(): VNode {
   const bearer = useSignal(token);
   const rejected = useSignal(rejection);
-  if (bearer !== null && !rejected) return <SignedIn key={bearer} />;
+  const signedIn = bearer !== null && !rejected;
+  useEffect(() => {
+    // The page says so too, should the server be unreachable.
+    if (!signedIn) reportLinkEnd().catch(() => null);
+  }, [signedIn]);
+  if (signedIn) return <SignedIn key={bearer} />;
   return isPortalPage ? (
     <LinkExpired />
   ) : (

@@ -9,6 +9,7 @@ import { utc } from "../components/Time";
 import { href, useLocation } from "../lib/router";
 import { useSignal } from "../lib/signal";
 import { store } from "../lib/storage";
+import { linkTheme, type Theme } from "../lib/theme";
 import { setToken } from "./credentials";
 import { navigationOf } from "./navigation";
 
@@ -20,7 +21,7 @@ const themes = {
 
 function ThemeButton(): VNode {
   const { dataset } = document.documentElement;
-  const [theme, setTheme] = useState<keyof typeof themes>(
+  const [theme, setTheme] = useState<Theme>(
     dataset.theme === "light" || dataset.theme === "dark"
       ? dataset.theme
       : "system",
@@ -52,7 +53,7 @@ function Preferences(): VNode {
   };
   return (
     <div class="row preferences">
-      <ThemeButton />
+      {!linkTheme() && <ThemeButton />}
       <button class="quiet small" title="Switch time zone" onClick={switchZone}>
         {inUtc ? "UTC" : "Local time"}
       </button>

@@ -1,6 +1,7 @@
 import { rejection, token } from "../api/client";
 import { redirect } from "../lib/router";
 import { store, stored } from "../lib/storage";
+import { applyTheme, linkParameters } from "../lib/theme";
 
 /**
  * Other sites may frame the portal page, so it never uses an operator's key:
@@ -21,13 +22,16 @@ export function setToken(value: string | null, remember = false): void {
 export const cleanToken = (text: string): string =>
   text.replace(/^[\s"'`]*(bearer\s+)?|[\s"'`]+$|[\u200b-\u200d]/gi, "");
 
-/** Moves a token from #token=… into storage, out of the URL and history. */
+/**
+ * Moves a token from #token=… into storage, out of the URL and history, and
+ * applies the link's `page` and `theme`.
+ */
 function takeToken(url: string): boolean {
-  const { hash } = new URL(url);
-  if (!hash.startsWith("#token=")) return false;
-  const given = new URLSearchParams(hash.slice(1)).get("token") ?? "";
-  setToken(cleanToken(given) || null);
-  redirect("/");
+  const link = linkParameters(url);
+  if (!link) return false;
+  applyTheme(link);
+  setToken(cleanToken(link.get("token") ?? "") || null);
+  redirect((link.get("page") ?? "").replace(/^[#/]*/, "/"));
   return true;
 }
 
