@@ -1,5 +1,6 @@
 // Editing an endpoint, as an operator and in the portal.
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import {
   expectError,
   expectWithinThreeClicks,
@@ -78,6 +79,85 @@ await dashboardSuite(
       assert.equal((await stored(id)).description, "Theirs");
       await submitChanges(page);
       assert.equal((await stored(id)).description, "Mine again");
+    });
+
+    await test("shows what a profile changes before saving", async ({
+      page,
+      open,
+    }) => {
+      const { id } = await create({ timeout_seconds: 7 });
+      const table = page.getByRole("table", { name: "Changed settings" });
+      const changes = async () => {
+        await table.waitFor();
+        const rows = await table.locator("tbody tr").allInnerTexts();
+        return Object.fromEntries(
+          rows
+            .map((row) => row.split("\t"))
+            .map(([name, ...both]) => [
+              name.trim(),
+              both.map((one) => one.trim()),
+            ]),
+        );
+      };
+      const different = (before, after) =>
+        Object.keys(after).filter(
+          (name) =>
+            !["profile", "version", "updated_at"].includes(name) &&
+            !isDeepStrictEqual(before[name], after[name]),
+        );
+      await open(`/endpoints/${id}/edit`);
+      await unfold(page, "Retries", "Migration");
+      await fill(page, { Profile: { option: "Shopware" } });
+      const announced = await changes();
+      await expectAccessible(page, "endpoint-profile-changes");
+      const before = await stored(id);
+      assert.deepEqual(await submitChanges(page), { profile: "shopware" });
+      const after = await stored(id);
+      assert.equal(
+        Object.keys(announced).length,
+        different(before, after).length,
+      );
+      assert.deepEqual(announced["Retry schedule"], ["default", after.retry]);
+
+      // Removing it resets its fields, except one that is typed in.
+      await press(page, "Edit");
+      await unfold(page, "Retries", "Migration");
+      await fill(page, { Profile: { option: "None" } });
+      assert.deepEqual((await changes())["Retry schedule"], [
+        after.retry,
+        "default",
+      ]);
+      await fill(page, { "Retry schedule": after.retry });
+      assert.equal((await changes())["Retry schedule"], undefined);
+      await submitChanges(page);
+      expectMembers(await stored(id), {
+        profile: null,
+        retry: after.retry,
+        signature: before.signature,
+      });
+    });
+
+    await test("warns about a type that is not in the catalogue", async ({
+      page,
+      open,
+    }) => {
+      await node.call("PUT", "/v1/event-types/order.paid", {});
+      const { id } = await create({ types: ["order.payed"] });
+      const warning = page.getByText(
+        "order.payed matches no known type. Did you mean order.paid?",
+      );
+      await open(`/endpoints/${id}`);
+      await warning.waitFor();
+      await press(page, "Edit");
+      await page.getByRole("heading", { name: "Edit endpoint" }).waitFor();
+      await warning.waitFor();
+      await expectAccessible(page, "endpoint-unknown-type");
+      await fill(page, { "Event types": "order.paid, orders.*" });
+      await sees(page, "orders.* matches no known type. Did you mean order.*?");
+      await fill(page, { "Event types": "order.paid, order.*" });
+      await page
+        .getByText("matches no known type")
+        .waitFor({ state: "detached" });
     });
 
     await test("the portal offers only its own fields", async ({ page }) => {

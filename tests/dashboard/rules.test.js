@@ -8,7 +8,8 @@ const source = new URL("../../dashboard/src/", import.meta.url);
 const { outputFiles } = createRequire(source)("esbuild").buildSync({
   stdin: {
     contents: `export * from "./lib/brand"; export * from "./lib/format";
-               export * from "./lib/json";`,
+               export * from "./lib/json"; export * from "./lib/origins";
+               export * from "./lib/subscriptions";`,
     resolveDir: fileURLToPath(source),
   },
   bundle: true,
@@ -125,4 +126,50 @@ test("figures are rounded without misleading", () => {
     "now",
     "in 2 h",
   ]);
+});
+
+test("a subscription is unknown exactly if it matches no type", () => {
+  const name = () =>
+    repeat(1 + below(3), () => pick(["a", "ab", "b"])).join(pick([..."./:"]));
+  for (let round = 0; round < 2000; round++) {
+    const catalogue = repeat(1 + below(4), name);
+    const matches = (one) =>
+      catalogue.some((type) =>
+        one.endsWith("*") ? type.startsWith(one.slice(0, -1)) : type === one,
+      );
+    const subscribed = name() + pick(["", "", ".*", "/*"]);
+    const [found] = lib.unknownTypes([subscribed, "*"], catalogue);
+    assert.equal(found?.name, matches(subscribed) ? undefined : subscribed);
+    if (found?.nearest) assert.ok(matches(found.nearest));
+  }
+  assert.deepEqual(
+    lib
+      .unknownTypes(
+        ["order.payed", "Order.Paid", "order", "user.created"],
+        ["order.placed", "order.paid"],
+      )
+      .map(({ nearest }) => nearest),
+    ["order.paid", "order.paid", "order.*", undefined],
+  );
+  assert.deepEqual(lib.unknownTypes(["order.payed"], []), []);
+});
+
+test("messages are addressed only to listed origins", () => {
+  const listed = lib.frameAncestors(
+    "default-src 'none'; frame-ancestors https://a.test https://*.b.test:8443",
+  );
+  for (const parent of ["https://a.test", "https://x.y.b.test:8443"])
+    assert.deepEqual(lib.messageTargets(listed, parent), [parent]);
+  for (const parent of [
+    undefined,
+    "null",
+    "https://a.test.c.test",
+    "https://b.test:8443",
+    "https://xb.test:8443",
+    "https://x.b.test",
+    "http://x.b.test:8443",
+  ])
+    assert.deepEqual(lib.messageTargets(listed, parent), ["https://a.test"]);
+  for (const policy of ["", "frame-ancestors 'none'", "frame-ancestors *"])
+    assert.deepEqual(lib.frameAncestors(policy), []);
 });

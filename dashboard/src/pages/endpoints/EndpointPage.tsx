@@ -21,6 +21,7 @@ import { describeBottleneck } from "../../lib/explanations";
 import { formatCount, formatSeconds } from "../../lib/format";
 import { href, path, withQuery } from "../../lib/router";
 import { mayChange } from "../../setup/endpoints/model";
+import { UnknownTypes } from "../../setup/endpoints/UnknownTypes";
 import { EndpointSecret } from "../../setup/EndpointSecret";
 import { TestEndpoint } from "../../setup/TestEndpoint";
 import { deliveryColumns, deliveryHref } from "../deliveries/columns";
@@ -218,6 +219,7 @@ export function EndpointPage({ id }: { id: string }): VNode {
                 </>
               )}
             </Load>
+            <UnknownTypes types={endpoint.types} tenant={endpoint.tenant} />
             <div class="columns wide-first">
               <div class="stack">
                 <Traffic id={id} />

@@ -7,7 +7,13 @@ import { Load } from "../../components/States";
 import { toast } from "../../components/Toast";
 import { href, navigate, path, useLocation } from "../../lib/router";
 import { useTenantField } from "../form/common";
-import { type Field, memberOf, type Values, when } from "../form/fields";
+import {
+  type Field,
+  memberOf,
+  splitList,
+  type Values,
+  when,
+} from "../form/fields";
 import { PageForm } from "../form/Forms";
 import { type Form, useForm } from "../form/useForm";
 import { ManagedNotice, NotAllowed, SecretDialog } from "../parts";
@@ -21,15 +27,18 @@ import {
   type TargetKind,
   targets,
 } from "./model";
+import { ProfileChanges } from "./ProfileChanges";
 import {
   type Profile,
   profileDefaults,
   profileField,
   useProfiles,
+  useProfileSwitch,
 } from "./profiles";
 import { createEndpoint, updateEndpoint } from "./save";
 import { TemplatePreview } from "./TemplatePreview";
 import { TypePicker } from "./TypePicker";
+import { UnknownTypes } from "./UnknownTypes";
 
 const kindField: Field = {
   name: "kind",
@@ -73,10 +82,16 @@ function useEndpointForm(
         required: true,
         hint: "Names or patterns such as order.*, separated by commas.",
         extra: (
-          <TypePicker
-            value={values.types ?? ""}
-            set={(types) => set({ types })}
-          />
+          <>
+            <TypePicker
+              value={values.types ?? ""}
+              set={(types) => set({ types })}
+            />
+            <UnknownTypes
+              types={splitList(values.types)}
+              tenant={values.tenant?.trim()}
+            />
+          </>
         ),
       },
       ...tenantField,
@@ -163,12 +178,13 @@ export function NewEndpointPage(): VNode {
 
 function EditForm({ endpoint }: { endpoint: EndpointDetails }): VNode {
   const { portal } = useSession();
-  const form = useEndpointForm(
-    valuesOfEndpoint(endpoint),
-    false,
-    useProfiles(),
-  );
-  const seen = useRef(endpoint);
+  const [opened] = useState(endpoint);
+  const stored = valuesOfEndpoint(opened);
+  const { profiles, valuesWith } = useProfileSwitch(opened);
+  const form = useEndpointForm(stored, false, profiles);
+  const { profile = "" } = form.values;
+  useLayoutEffect(() => form.rebase(valuesWith(profile)), [profile]);
+  const seen = useRef(opened);
   const page = path`/endpoints/${endpoint.id}`;
   const save = async () => {
     await updateEndpoint(form, seen, portal);
@@ -182,6 +198,16 @@ function EditForm({ endpoint }: { endpoint: EndpointDetails }): VNode {
       action="Save changes"
       save={save}
       cancel={href(page)}
+      summary={
+        profile !== (stored.profile ?? "") && (
+          <ProfileChanges
+            fields={form.fields}
+            stored={stored}
+            switched={form.initial}
+            values={form.values}
+          />
+        )
+      }
     >
       <ManagedNotice of={endpoint} />
     </PageForm>

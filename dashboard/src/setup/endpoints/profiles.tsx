@@ -2,14 +2,21 @@ import { useResource } from "../../api/resource";
 import { useSession } from "../../api/session";
 import type { List } from "../../api/types";
 import { Code } from "../../components/Code";
+import { withQuery } from "../../lib/router";
 import type { Field, Values } from "../form/fields";
-import { valuesOfSettings } from "./body";
+import { valuesOfEndpoint, valuesOfSettings } from "./body";
 import type { EndpointDetails } from "./model";
 
 export interface Profile {
   name: string;
   default: boolean;
   fields: Partial<EndpointDetails>;
+  /** What switching to it would set in the endpoint that was asked about. */
+  changes?: Partial<EndpointDetails>;
+}
+
+interface ProfileList extends List<Profile> {
+  removal_changes?: Partial<EndpointDetails>;
 }
 
 const systems = new Map([
@@ -37,6 +44,31 @@ export function useProfiles(): Profile[] {
   return portal ? [{ name: "", default: true, fields }] : (data?.data ?? []);
 }
 
+/** The profiles, and the values that `endpoint` would have with each. */
+export function useProfileSwitch(endpoint: EndpointDetails): {
+  profiles: Profile[];
+  valuesWith: (profile: string) => Values;
+} {
+  const { portal } = useSession();
+  const { data } = useResource<ProfileList>(
+    portal ? null : withQuery("/v1/profiles", { endpoint: endpoint.id }),
+    0,
+    { exact: true },
+  );
+  const profiles = data?.data ?? [];
+  const valuesWith = (profile: string) => {
+    const changes = profile
+      ? profiles.find(({ name }) => name === profile)?.changes
+      : data?.removal_changes;
+    return valuesOfEndpoint({
+      ...endpoint,
+      ...changes,
+      profile: endpoint.profile,
+    });
+  };
+  return { profiles, valuesWith };
+}
+
 export function profileField(profiles: Profile[], values: Values): Field {
   const chosen = profiles.find(({ name }) => name === values.profile);
   return {
@@ -44,7 +76,8 @@ export function profileField(profiles: Profile[], values: Values): Field {
     label: "Profile",
     section: "Migration",
     options: {
-      "": "None",
+      // Nothing can be chosen before its effect is known.
+      ...((profiles.length > 0 || !values.profile) && { "": "None" }),
       ...Object.fromEntries(
         profiles.map(({ name }) => [name, systems.get(name) ?? name]),
       ),

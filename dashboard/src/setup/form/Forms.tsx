@@ -75,9 +75,16 @@ interface FormProps {
   children?: ComponentChildren;
 }
 
-/** A form that fills a page. `sections` describes each folded section. */
+/**
+ * A form that fills a page. `sections` describes each folded section, and
+ * `summary` comes last, before the buttons.
+ */
 export function PageForm(
-  props: FormProps & { cancel: string; sections?: Record<string, string> },
+  props: FormProps & {
+    cancel: string;
+    sections?: Record<string, string>;
+    summary?: ComponentChildren;
+  },
 ): VNode {
   const { form } = props;
   const sections = Object.entries(props.sections ?? {}).filter(([title]) =>
@@ -111,6 +118,7 @@ export function PageForm(
           ))}
         </div>
       )}
+      {props.summary}
       <div class="stack form-actions">
         <Errors form={form} />
         <div class="row">
