@@ -10,7 +10,7 @@ set(layers "core" "net store config" "ingest targets" "sources" "api actors"
 set(owners "caf/=actors" "pqxx|libpq=store" "boost/asio|boost/beast|ares=net"
   "nghttp2/=net/client/http2" "prometheus/=node/metrics" "toml=config" "CLI/=cli"
   "amqp=targets/rabbitmq" "librdkafka/=targets/kafka"
-  "mysql|mariadb|errmsg=store/sources/mysql")
+  "mysql|mariadb|errmsg=store/sources/mysql" "curl/=net/smtp")
 
 function(check_file name allowed)
   file(STRINGS "${ROOT}/${name}" lines REGEX "^#include")

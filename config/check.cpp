@@ -2,6 +2,7 @@
 
 #include "config/size.hpp"
 #include "core/crypto/pem.hpp"
+#include "core/notifications/mailbox.hpp"
 
 #include <fmt/format.h>
 
@@ -29,6 +30,23 @@ void check_api(const api_config& api,
                         "requires api.tls_certificate_file");
   else if (const auto error = pem::pair_error(api.tls_certificate, api.tls_key))
     faults.emplace_back("api.tls_key_file", *error);
+}
+
+void check_smtp(const smtp_settings& smtp,
+                std::vector<std::pair<std::string, std::string>>& faults) {
+  if (smtp.host.empty())
+    return;
+  if (smtp.from.empty())
+    faults.emplace_back("smtp.host", "requires smtp.from");
+  if (smtp.user.empty() && !smtp.password.empty())
+    faults.emplace_back("smtp.password", "requires smtp.user");
+  if (!smtp.user.empty() && smtp.password.empty())
+    faults.emplace_back("smtp.user", "requires smtp.password_file");
+  if (!smtp.user.empty() && smtp.tls == "none"
+      && !mail::is_loopback_host(smtp.host))
+    faults.emplace_back("smtp.tls",
+                        "none would send the password over the network in "
+                        "clear text: use starttls or implicit");
 }
 
 } // namespace
@@ -87,6 +105,7 @@ std::vector<std::pair<std::string, std::string>> check(const config& whole) {
           "incoming.listen",
           fmt::format("is the same address and port as {}.listen", name));
   check_api(whole.api, faults);
+  check_smtp(whole.smtp, faults);
   return faults;
 }
 

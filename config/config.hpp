@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/notifications/settings.hpp"
 #include "core/portal/settings.hpp"
 #include "core/source_settings.hpp"
 
@@ -166,6 +167,8 @@ struct config {
   shutdown_config shutdown;
   log_config log;
   std::vector<source_settings> sources; ///< empty until `load_sources`
+  smtp_settings smtp;
+  notification_settings notifications;
 };
 
 } // namespace postrider::config

@@ -3,6 +3,8 @@
 #include "config/secret.hpp"
 #include "core/crypto/pem.hpp"
 #include "core/http/url.hpp"
+#include "core/notifications/link.hpp"
+#include "core/notifications/mailbox.hpp"
 #include "core/portal/setting_values.hpp"
 
 #include <algorithm>
@@ -40,6 +42,11 @@ std::optional<std::string> refuse_proxy(std::string_view text) {
     return std::nullopt;
   return "must be exactly http://host:port; put credentials in "
          "http.proxy_credentials";
+}
+
+std::optional<std::string> refuse_sender(std::string_view text) {
+  mail::mailbox unused;
+  return mail::parse_mailbox(text, unused);
 }
 
 template <judge Check>
@@ -133,7 +140,8 @@ std::vector<key> keys_of(config& c) {
        "\"https://hooks.example.com\". Empty: the Host of the request that\n"
        "creates the link.",
        text_field{&c.portal.url, nullptr, portal::parse_base_url}, live},
-      {"portal", "name", "Platform name shown in the customer portal.",
+      {"portal", "name",
+       "Platform name shown in the customer portal and mails.",
        text_field{&c.portal.name, nullptr, portal::parse_name}, live},
       {"portal", "color",
        "Accent color of the customer portal, such as \"#1a73e8\".",
@@ -147,6 +155,57 @@ std::vector<key> keys_of(config& c) {
        "Up to 32 origins that may embed the portal in a frame, such as\n"
        "[\"https://app.example.com\", \"https://*.example.com\"].",
        origins_field{&c.portal.frame_origins}, live},
+
+      {"smtp", "host",
+       "Mail server for notifications to tenants' contacts. Empty: this node\n"
+       "sends no mail.",
+       text_field{&c.smtp.host, nullptr, mail::parse_host}, live},
+      {"smtp", "port",
+       "Port of the mail server. 0: 587 for starttls, 465 for implicit, 25 "
+       "for\n"
+       "none.",
+       count_field{&c.smtp.port, 0, 65'535}, live},
+      {"smtp", "tls",
+       "starttls: upgrade the connection, and fail if the server cannot.\n"
+       "implicit: TLS from the first byte. none: no encryption.",
+       choice_field{&c.smtp.tls, {"starttls", "implicit", "none"}}, live},
+      {"smtp", "ca_file",
+       "CA bundle in PEM format that verifies the mail server. Empty: the\n"
+       "system trust store.",
+       text_field{&c.smtp.ca_file}, live},
+      {"smtp", "user",
+       "Login name. Needs TLS unless the host is loopback. Empty: no login.",
+       text_field{&c.smtp.user, refuse_unprintable}, live},
+      {"smtp", "password", "Password of smtp.user.",
+       secret_field{&c.smtp.password, read_line, false,
+                    "/etc/postrider/smtp-password"},
+       live},
+      {"smtp", "from",
+       "Sender, such as \"Acme <webhooks@example.com>\". The name defaults to\n"
+       "portal.name.",
+       text_field{&c.smtp.from, refuse_sender}, live},
+      {"smtp", "timeout", "Timeout for sending one mail.",
+       duration_field{&c.smtp.timeout, 1s, 10min}, live},
+
+      {"notifications", "failing_after",
+       "How long an endpoint fails before an incident opens.",
+       duration_field{&c.notifications.failing_after, 0ms, 30 * 24h}, live},
+      {"notifications", "recovered_after",
+       "How long an endpoint works again before its incident is resolved.\n"
+       "Failures within this time belong to the same incident.",
+       duration_field{&c.notifications.recovered_after, 0ms, 24h}, live},
+      {"notifications", "warn_before",
+       "How long before an endpoint is disabled automatically to warn of it.\n"
+       "0s: no warning.",
+       duration_field{&c.notifications.warn_before, 0ms, 365 * 24h}, live},
+      {"notifications", "interval",
+       "Minimum time between two mails to a tenant's contact. What happens\n"
+       "meanwhile is combined into the next mail.",
+       duration_field{&c.notifications.interval, 1s, 24h}, live},
+      {"notifications", "link",
+       "Link in mails, with the placeholders {tenant} and {endpoint}, such as\n"
+       "\"https://app.example.com/{tenant}/webhooks\". Empty: none.",
+       text_field{&c.notifications.link, nullptr, mail::parse_link}, live},
 
       {"storage", "url",
        "Database URL, such as postgresql://postrider@db/postrider.",

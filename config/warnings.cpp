@@ -59,6 +59,8 @@ std::vector<std::pair<std::string, std::string>> doubts(const config& whole) {
   if (const auto error = pem::validity_error(whole.api.tls_certificate,
                                              std::chrono::system_clock::now()))
     out.emplace_back("api.tls_certificate_file", *error);
+  if (whole.smtp.port == 465 && whole.smtp.tls != "implicit")
+    out.emplace_back("smtp.port", "465 usually needs smtp.tls = \"implicit\"");
   if (whole.shutdown.timeout < whole.http.timeout)
     out.emplace_back("shutdown.timeout",
                      fmt::format("{} is shorter than http.timeout ({}): "

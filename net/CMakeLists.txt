@@ -4,7 +4,7 @@ target_link_libraries(postrider_net
   PUBLIC postrider_flags postrider_core
   PRIVATE OpenSSL::SSL OpenSSL::Crypto Boost::headers Boost::url
           nlohmann_json::nlohmann_json PkgConfig::CARES PkgConfig::NGHTTP2
-          ZLIB::ZLIB)
+          PkgConfig::LIBCURL ZLIB::ZLIB)
 postrider_precompile(postrider_net LIKE postrider_core)
 # Instrumented, Beast's optionals look to GCC as if they were read unset.
 if(POSTRIDER_SANITIZE)

@@ -107,7 +107,7 @@ void add_check_config(CLI::App& root, action& chosen) {
                     "Print every value and where it was set");
   command->add_flag(
       "--connect", options->connect,
-      "Also test the database, sources, CA file and listen addresses");
+      "Also test the database, sources, mail server, CA file and listeners");
   command->add_flag("--strict", options->strict,
                     "Exit code 8 when there is a warning");
   command->footer(

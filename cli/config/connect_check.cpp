@@ -3,6 +3,7 @@
 #include "config/render.hpp"
 #include "net/http_client.hpp"
 #include "net/http_server.hpp"
+#include "net/smtp/smtp_client.hpp"
 #include "node/engine_settings.hpp"
 
 #include <exception>
@@ -41,6 +42,18 @@ finding check_listener(const std::string& key,
   }
 }
 
+finding check_mail_server(const smtp_settings& server) {
+  const auto url = net::smtp_url(server);
+  const auto result = net::probe_smtp(server);
+  if (result.what != net::smtp_result::status::accepted)
+    return {"smtp", grade::bad, url + ": " + result.error};
+  if (!server.user.empty() && !result.logged_in)
+    return {"smtp", grade::doubtful,
+            url + " offers no login, so smtp.user is not used"};
+  return {"smtp", grade::good,
+          url + (result.logged_in ? " accepts the login" : " responds")};
+}
+
 } // namespace
 
 std::vector<finding> check_connections(const config::config& with) {
@@ -52,6 +65,8 @@ std::vector<finding> check_connections(const config::config& with) {
   out.push_back(check_listener("admin.listen", with.admin));
   if (!with.incoming.address.empty())
     out.push_back(check_listener("incoming.listen", with.incoming));
+  if (!with.smtp.host.empty())
+    out.push_back(check_mail_server(with.smtp));
   return out;
 }
 

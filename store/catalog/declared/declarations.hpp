@@ -20,6 +20,7 @@ struct declared_tenant {
   std::string id;
   std::string name;
   tenant_limits limits;
+  std::vector<std::string> contacts = {};
 };
 
 struct declared_event_type {
