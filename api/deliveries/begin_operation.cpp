@@ -1,12 +1,11 @@
 #include "api/deliveries/begin_operation.hpp"
 
+#include "api/common/views.hpp"
 #include "store/error.hpp"
 
 #include <string>
 
 namespace postrider::api {
-
-namespace {
 
 problem too_many_operations() {
   return {409, "too_many_operations",
@@ -17,7 +16,15 @@ problem too_many_operations() {
                 "/v1/operations/{id}"};
 }
 
-} // namespace
+void answer_operation(call& to, int status, const store::operation_row& row) {
+  json_writer out;
+  write_operation(out, row);
+  std::vector<header> headers;
+  if (status == 202)
+    headers.push_back(
+        {"Location", "/v1/operations/" + operation_public_id(row.id)});
+  answer_json(to, status, std::move(out), std::move(headers));
+}
 
 std::optional<store::operation_row> begin_operation(
     call& to,

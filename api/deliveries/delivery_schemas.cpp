@@ -34,6 +34,12 @@ std::vector<member> delivery_members() {
       {"ended_at", a_time, ""},
       {"last_status_code", a_count, ""},
       {"last_error", a_text, ""},
+      {"replay",
+       object_of({{"id", id_of_kind("dlv"), "", always},
+                  {"state", one_of(delivery_states()), "", always}}),
+       "If this delivery has not succeeded and its event was replayed to the "
+       "same endpoint: a replay that succeeded, else a pending one, else the "
+       "latest."},
       {"event_details", R"({"$ref":"#/components/schemas/Event"})",
        "The event, if requested with `include` and still retained."},
       {"attempts_made", list_of(R"({"$ref":"#/components/schemas/Attempt"})"),

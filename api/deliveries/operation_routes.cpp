@@ -1,6 +1,7 @@
 #include "api/common/list.hpp"
 #include "api/common/views.hpp"
 #include "api/deliveries/begin_operation.hpp"
+#include "api/deliveries/missed_routes.hpp"
 #include "api/deliveries/replay_body.hpp"
 #include "api/deliveries/retry_answers.hpp"
 #include "api/events/event_name.hpp"
@@ -12,16 +13,6 @@
 namespace postrider::api {
 
 namespace {
-
-void answer_operation(call& to, int status, const store::operation_row& row) {
-  json_writer out;
-  write_operation(out, row);
-  std::vector<header> headers;
-  if (status == 202)
-    headers.push_back(
-        {"Location", "/v1/operations/" + operation_public_id(row.id)});
-  answer_json(to, status, std::move(out), std::move(headers));
-}
 
 void count(call& of, store::catalog& db, const replay_wish& wish) {
   const auto found = store::count_replay(db, wish.of);
@@ -150,8 +141,9 @@ const member rate_member{
 std::vector<member> operation_members() {
   return {
       {"id", id_of_kind("op"), "", always},
-      {"kind", one_of({"replay", "retry", "bulk_replay", "erase"}),
-       "A replay creates new deliveries; a retry requeues failed ones. "
+      {"kind", one_of({"replay", "retry", "bulk_replay", "erase", "recover"}),
+       "A replay creates new deliveries; a retry requeues failed ones, and "
+       "`recover` all that an endpoint missed. "
        "Svix clients also start bulk replays and payload erasures.",
        always},
       {"state", one_of({"running", "done", "cancelled", "failed"}), "", always},
@@ -223,7 +215,7 @@ const shape event_replay_body{
      rate_member}};
 
 std::vector<route> operation_routes() {
-  return {
+  std::vector<route> out{
       {"POST", "/v1/replays", post_replay, scope::manage, belongs::to_filter,
        operation{
            .id = "create_replay",
@@ -279,6 +271,9 @@ std::vector<route> operation_routes() {
                  .answer = &operation_shown,
                  .refusals = {{409, "wrong_state"}}}},
   };
+  for (auto& one : missed_routes(operation_shown))
+    out.push_back(std::move(one));
+  return out;
 }
 
 } // namespace postrider::api

@@ -148,4 +148,13 @@ std::variant<replay_wish, problem> read_event_replay(const call& request) {
       });
 }
 
+std::variant<replay_wish, problem> read_recovery(const call& request) {
+  if (request.request.body.empty())
+    return replay_wish{};
+  return read_wish(request, {"since", "until", "rate_per_second"},
+                   [](object_reader& body, replay_wish& out, faults&) {
+                     read_span(body, out.of.since, out.of.until);
+                   });
+}
+
 } // namespace postrider::api

@@ -20,4 +20,8 @@ std::variant<replay_wish, problem> read_replay(const call& request);
 /// The body of `POST /v1/events/{id}/replay`, which may be absent.
 std::variant<replay_wish, problem> read_event_replay(const call& request);
 
+/// The body of `POST /v1/endpoints/{id}/recover`, which may be absent. It sets
+/// only the times and the rate.
+std::variant<replay_wish, problem> read_recovery(const call& request);
+
 } // namespace postrider::api

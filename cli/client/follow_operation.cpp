@@ -21,6 +21,10 @@ std::uint64_t count_in(const std::string& body, const char* name) {
   return std::strtoull(json_member(body, name).c_str(), nullptr, 10);
 }
 
+const char* verb_of_operation(const std::string& body) {
+  return json_member(body, "kind") == "recover" ? "queued" : "replayed";
+}
+
 int print_end(const client_options& options, const std::string& body) {
   const auto state = required_member(body, "state");
   const auto skipped = count_in(body, "skipped");
@@ -28,7 +32,7 @@ int print_end(const client_options& options, const std::string& body) {
     fmt::print("{}\n", body);
   else
     fmt::print(
-        "{}: {} replayed{}\n", state, count_in(body, "done"),
+        "{}: {} {}{}\n", state, count_in(body, "done"), verb_of_operation(body),
         skipped == 0
             ? ""
             : fmt::format(
@@ -50,7 +54,8 @@ int follow_operation(api_session& api, const client_options& options,
   stop_signals signals;
   auto body = started;
   {
-    work_progress shown{options, "replayed", count_in(started, "total")};
+    work_progress shown{options, verb_of_operation(started),
+                        count_in(started, "total")};
     while (json_member(body, "state") == "running") {
       if (signals.wait_for(between_looks)) {
         throw failure{exit_interrupted,

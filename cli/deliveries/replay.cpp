@@ -4,6 +4,7 @@
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
 #include "cli/client/time_argument.hpp"
+#include "cli/deliveries/recover.hpp"
 
 #include <cstdlib>
 
@@ -77,6 +78,7 @@ int replay(const replay_options& options) {
 } // namespace
 
 void add_replay(CLI::App& root, action& chosen) {
+  add_recover(*root.get_subcommand("endpoints"), chosen);
   auto [verb, given] = add_client_command<replay_options>(
       root, chosen, "replay", "Replay events in bulk as new deliveries",
       "  postrider replay --endpoint ep_… --since 2h\n"

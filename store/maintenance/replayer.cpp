@@ -3,8 +3,10 @@
 #include "core/failpoint.hpp"
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/dead_letter_chunk.hpp"
+#include "store/catalog/deliveries/missed_query.hpp"
 #include "store/catalog/events/erase_event.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
+#include "store/maintenance/replay_missed.hpp"
 #include "store/maintenance/replay_query.hpp"
 #include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
@@ -29,15 +31,22 @@ constexpr int forgotten_at_once = 1'000;
 constexpr const char* take_sql = R"(
 select id, public_id, kind, tenant, which, endpoints, event, type, error, rate,
        (select e.public_id from postrider.endpoint e where e.id = endpoints[1])
-         as endpoint,
+         as endpoint, endpoints[1] as endpoint_key,
        postrider.epoch_ms(since) as since,
        postrider.epoch_ms(until) as until,
        (extract(epoch from created_at) * 1000000)::int8 as created_at,
        after_event, after_delivery, upto_delivery, status_class
 from postrider.operation
 where state = 'running' and least(next_at, due_at) <= now()
-  and kind in ('replay', 'retry', 'bulk_replay', 'erase')
+  and kind in ('replay', 'retry', 'bulk_replay', 'erase', 'recover')
 order by least(next_at, due_at) limit 1 for update skip locked)";
+
+// A replay and a recovery each skip what the other has queued, but cannot see
+// it before it commits. So a step of a recovery runs alone.
+constexpr const char* replay_step_lock =
+    "select pg_advisory_xact_lock_shared(7305452070)";
+constexpr const char* recovery_step_lock =
+    "select pg_advisory_xact_lock(7305452070)";
 
 // A late step is not made up for: the rate is a bound.
 constexpr const char* move_sql = R"(
@@ -57,7 +66,7 @@ constexpr const char* next_sql = R"(
 select greatest(postrider.ms_until(min(least(next_at, due_at))) + 1, 0)
 from postrider.operation
 where state = 'running'
-  and kind in ('replay', 'retry', 'bulk_replay', 'erase')
+  and kind in ('replay', 'retry', 'bulk_replay', 'erase', 'recover')
 having count(*) > 0)";
 
 constexpr const char* forget_operations_sql = R"(
@@ -121,6 +130,7 @@ int takes(double rate) {
 }
 
 progress make_again(transaction& work, const pqxx::row& of) {
+  work.exec(replay_step_lock);
   const auto did =
       replay_query{read_order(of), looks, takes(of["rate"].as<double>())}.make(
           work);
@@ -146,6 +156,24 @@ progress put_back(transaction& work, const pqxx::row& of) {
   out.skipped = chunk.looked - chunk.done;
   out.after_delivery = chunk.last;
   out.more = chunk.looked == most;
+  return out;
+}
+
+progress recover_chunk(transaction& work, const pqxx::row& of) {
+  work.exec(recovery_step_lock);
+  const auto endpoint = of["endpoint_key"].as<std::int64_t>();
+  const auto moment = of["created_at"].as<std::int64_t>();
+  const auto upto = of["upto_delivery"].as<std::int64_t>();
+  const missed_query missed{
+      endpoint, {optional_time_of(of["since"]), optional_time_of(of["until"])}};
+  const auto chunk = missed.next(
+      work, of["after_delivery"].as<std::int64_t>(), upto, moment,
+      std::min(takes(of["rate"].as<double>()), dead_letter_chunk::most));
+  progress out;
+  out.made = requeue_missed(work, endpoint, chunk.ids, moment);
+  out.skipped = std::ssize(chunk.ids) - out.made;
+  out.after_delivery = chunk.last;
+  out.more = chunk.last < upto;
   return out;
 }
 
@@ -196,9 +224,10 @@ public:
     doing = key;
     work.exec(share_retention_lock);
     const auto kind = text_of(row["kind"]);
-    const auto did = kind == "retry"   ? put_back(work, row)
-                     : kind == "erase" ? erase_payloads(work, row)
-                                       : make_again(work, row);
+    const auto did = kind == "retry"     ? put_back(work, row)
+                     : kind == "recover" ? recover_chunk(work, row)
+                     : kind == "erase"   ? erase_payloads(work, row)
+                                         : make_again(work, row);
     POSTRIDER_FAILPOINT("replayer.made");
     work.exec_params0(move_sql, key, did.after_event, did.after_delivery,
                       did.made, did.skipped, did.more);

@@ -133,6 +133,9 @@ std::vector<api_audit::change> api_audit::own_changes() {
        "", "replay.created"},
       {"DELETE /v1/operations/{id}", "/v1/operations/" + replay, "",
        "operation.cancelled"},
+      {"POST /v1/endpoints/{id}/recover",
+       "/v1/endpoints/" + foreign_.endpoint + "/recover", "",
+       "recovery.created"},
       {"DELETE /v1/events/{id}/payload",
        "/v1/events/" + foreign_.event + "/payload", "", "event.payload_erased"},
   };

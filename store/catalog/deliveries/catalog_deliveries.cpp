@@ -3,6 +3,7 @@
 #include "store/catalog/deliveries/delivery_walk.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 
+#include <span>
 #include <unordered_map>
 
 namespace postrider::store {
@@ -21,6 +22,48 @@ bool has_many_endpoints(catalog& db, const std::string& tenant) {
   });
 }
 
+constexpr const char* replays_of_sql = R"(
+select o.delivery_id, o.state
+from (select w.*, e.id as key
+      from unnest($1::uuid[], $2::uuid[], $3::int8[])
+             with ordinality as w(endpoint, event, id, n)
+      left join postrider.endpoint e on e.public_id = w.endpoint offset 0) d
+left join lateral (
+  select * from postrider.other_deliveries(d.key, d.event, d.id) o
+  where o.delivery > d.id
+  order by o.state = 'succeeded' desc, o.is_open desc, o.delivery desc
+  limit 1) o on true
+order by d.n)";
+
+void describe_replays(catalog& db, std::span<delivery_row> rows) {
+  std::vector<delivery_row*> replayed;
+  std::vector<std::string> endpoints;
+  std::vector<std::string> events;
+  std::vector<std::int64_t> ids;
+  for (auto& row : rows)
+    if (row.replay) {
+      replayed.push_back(&row);
+      endpoints.push_back(to_string(row.endpoint));
+      events.push_back(to_string(row.event));
+      ids.push_back(row.id.id);
+    }
+  if (replayed.empty())
+    return;
+  const auto found = db.state().link.run([&](transaction& work) {
+    return work.exec_params(replays_of_sql, text_array(endpoints),
+                            text_array(events), number_array(ids));
+  });
+  auto next = replayed.begin();
+  for (const auto& row : found) {
+    auto& replay = (*next++)->replay;
+    // A replay that was purged has no state.
+    if (const auto state = parse_delivery_state(text_of(row["state"])))
+      replay = {text_of(row["delivery_id"]), *state};
+    else
+      replay.reset();
+  }
+}
+
 } // namespace
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
@@ -35,6 +78,7 @@ std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
   // The salt tells a guess, or an id from before a backup was restored.
   if (out.name() != id)
     return std::nullopt;
+  describe_replays(db, {&out, 1});
   return out;
 }
 
@@ -67,6 +111,7 @@ delivery_page list_deliveries(catalog& db, const delivery_filter& wanted,
 
 void complete_deliveries(catalog& db, std::vector<delivery_row>& rows,
                          const delivery_filter& by) {
+  describe_replays(db, rows);
   if (by.with_event) {
     std::vector<uuid> ids;
     for (const auto& row : rows)

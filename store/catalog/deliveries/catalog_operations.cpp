@@ -1,5 +1,6 @@
 #include "core/public_id.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/deliveries/operation_start.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/error.hpp"
@@ -108,14 +109,6 @@ operation_row read_operation(const pqxx::row& row) {
   return out;
 }
 
-std::optional<operation_row> find_operation(transaction& work, const uuid& id) {
-  const auto rows = work.exec_params(
-      std::string{select_sql} + "where o.public_id = $1::uuid", to_string(id));
-  if (rows.empty())
-    return std::nullopt;
-  return read_operation(rows[0]);
-}
-
 /// The keys of the endpoints, if each is there and of that tenant.
 std::optional<std::string> keys_of(transaction& work,
                                    const replay_filter& filter) {
@@ -155,16 +148,27 @@ replay_count count_of(transaction& work, replay_order order) {
   return {row["made"].as<std::int64_t>(), !row["more"].as<bool>()};
 }
 
-/// Keeps others from beginning one, until the transaction ends.
-void refuse_crowd(transaction& work, const std::optional<std::string>& tenant) {
+} // namespace
+
+void lock_operation_starts(transaction& work) {
   work.exec(replay_turn_sql);
+}
+
+void refuse_crowd(transaction& work, const std::optional<std::string>& tenant) {
+  lock_operation_starts(work);
   const auto running = work.exec_params1(running_sql, tenant);
   if (running["n"].as<int>() >= operation_row::most
       || running["of_tenant"].as<int>() >= operation_row::most_of_tenant)
     throw error{error::kind::conflict, "too many operations are running"};
 }
 
-} // namespace
+std::optional<operation_row> find_operation(transaction& work, const uuid& id) {
+  const auto rows = work.exec_params(
+      std::string{select_sql} + "where o.public_id = $1::uuid", to_string(id));
+  if (rows.empty())
+    return std::nullopt;
+  return read_operation(rows[0]);
+}
 
 std::optional<replay_count> count_replay(catalog& db,
                                          const replay_filter& filter) {

@@ -61,7 +61,10 @@ dead_letter_chunk treat_chunk(transaction& work, dead_letter_action action,
   dead_letter_query those{still};
   const auto listed = those.bind(number_array(ids));
   const bool retry = action != dead_letter_action::purge;
-  const auto sql = retry ? put_back(listed_sql, reset) : purge_sql;
+  const auto sql =
+      retry ? put_back(listed_sql, reset,
+                       due_in_order(listed + "::int8[]", "a.delivery"))
+            : purge_sql;
   const auto treated = those.run(
       work, fmt::format(fmt::runtime(sql), listed, those.condition()));
   return {std::ssize(ids),

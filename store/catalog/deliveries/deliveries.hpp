@@ -15,6 +15,12 @@
 
 namespace postrider::store {
 
+/// A later delivery of the same event to the same endpoint.
+struct delivery_replay {
+  std::string id; ///< public
+  delivery_state state = delivery_state::queued;
+};
+
 struct delivery_row {
   delivery_ref id;
   uuid event;
@@ -34,6 +40,8 @@ struct delivery_row {
   std::optional<event_row> brings = {};
   std::optional<std::vector<attempt_row>> tried = {};
   std::int64_t scheduled_as = 0; ///< see `scheduled_ref`; 0: none
+  /// Unless it succeeded: a replay that did, else an open one, else the latest.
+  std::optional<delivery_replay> replay = {};
 
   /// What its public id is made of; `id` is the key of its row.
   delivery_ref name() const {
@@ -56,6 +64,7 @@ enum class retry_answer {
   endpoint_disabled,
   event_dropped, ///< by retention, or its payload was erased
   not_due,       ///< its event's `deliver_at` has not come
+  replayed,      ///< a replay of it has succeeded
 };
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id);
@@ -65,7 +74,7 @@ struct delivery_page {
 };
 delivery_page list_deliveries(catalog& db, const delivery_filter& filter,
                               const page& where);
-/// Adds to each what the filter asks for, in one question for all.
+/// Adds their replays, and what the filter asks for, in one query for all.
 void complete_deliveries(catalog& db, std::vector<delivery_row>& rows,
                          const delivery_filter& by);
 /// Oldest first; empty when the delivery is unknown.

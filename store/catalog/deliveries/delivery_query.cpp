@@ -198,7 +198,10 @@ void delivery_query::finish(const std::string& source, const std::string& also,
       "coalesce(l.status, x.status) as status, l.error, "
       "postrider.failure(l.status, l.error, x.reason) as failure, "
       "postrider.epoch_ms(x.due_at) as due_at, "
-      "postrider.epoch_ms(x.ended_at) as ended_at, {} as scheduled_as "
+      "postrider.epoch_ms(x.ended_at) as ended_at, {} as scheduled_as, "
+      "x.state <> 'succeeded' and x.id < (select max(r.delivery) "
+      "from postrider.replayed r "
+      "where r.event = x.event and r.endpoint = x.endpoint) as replayed "
       "from {} left join lateral (select a.status, a.error "
       "from postrider.attempt a where a.delivery = x.id {} "
       "order by a.number desc limit 1) l on true order by x.id desc",
@@ -333,6 +336,8 @@ delivery_row read_delivery_row(const pqxx::row& row) {
     out.reason = reason_of(row["reason"]);
   out.attempts = row["attempts"].as<int>();
   out.scheduled_as = row["scheduled_as"].as<std::int64_t>(0);
+  if (row["replayed"].as<bool>(false))
+    out.replay.emplace(); // `complete_deliveries` fills it in
   out.due_at = optional_time_of(row["due_at"]);
   out.ended_at = optional_time_of(row["ended_at"]);
   out.last_status = optional_int_of(row["status"]);

@@ -57,7 +57,7 @@ struct operation_row {
   static constexpr int most = 50;
 
   uuid id;
-  std::string kind;  ///< `replay` | `bulk_replay` | `retry` | `erase`
+  std::string kind;  ///< replay, bulk_replay, retry, recover or erase
   std::string state; ///< `running` | `done` | `cancelled` | `failed`
   replay_filter of;
   double rate = 0; ///< deliveries a second, at most

@@ -5,6 +5,13 @@
 
 namespace postrider::store {
 
+/// A due time just before now that follows the position of `id` in the array
+/// `ids`. Retries are read by due time, so equal times would lose their order.
+inline std::string due_in_order(const std::string& ids, const std::string& id) {
+  return "now() - (cardinality(" + ids + ") - array_position(" + ids + ", " + id
+         + ")) * interval '1 us'";
+}
+
 /// The statement that puts ended deliveries back: `which` is its `where` and
 /// what follows, with `a` for the attempt that was a delivery's last. Attempts
 /// go on counting, so that each keeps a number of its own, with three more to
@@ -18,7 +25,8 @@ namespace postrider::store {
 /// has passed no longer applies.
 ///
 /// With `reset` they get their whole schedule instead (core/retry/reset.hpp).
-inline std::string put_back(std::string_view which, bool reset = false) {
+inline std::string put_back(std::string_view which, bool reset = false,
+                            const std::string& due = "now()") {
   const std::string limit =
       reset ? "-greatest(a.number + 1, 1)" : "greatest(a.number + 1, 1) + 3";
   const std::string highest = reset ? "32667" : "32764";
@@ -34,7 +42,8 @@ select a.delivery, a.endpoint,
        least(now() + e.max_age,
              case when v.expires_at > now() then v.expires_at end),
        case when a.delivery = any(e.withdrawn) and (table older)
-            then now() + interval '2 s' else now() end,
+            then now() + interval '2 s' else )"
+         + due + R"( end,
        a.event, octet_length(v.payload), a.partition,
        greatest(a.number + 1, 1), )"
          + limit + R"(, 'retrying',

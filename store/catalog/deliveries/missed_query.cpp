@@ -1,0 +1,196 @@
+#include "store/catalog/deliveries/missed_query.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+namespace postrider::store {
+
+namespace {
+
+constexpr int missed_count_rows = 10'000;
+// There each row costs round trips to the workers.
+constexpr int missed_count_rows_on_citus = 500;
+constexpr int missed_chunk_rows = 4'000;
+
+// Every statement has the endpoint as $1, and the period as $2 and $3. The two
+// scans name these columns; `kind` is null for a row that cannot be missed.
+constexpr const char* missed_attempt_columns = R"(
+  a.delivery, a.partition, a.event, a.number, a.at, false as blocks,
+  case when not a.final then null
+       when a.outcome = 'failed' then 'dead_letters'
+       when a.reason in ('endpoint_disabled', 'shed', 'evicted') then a.reason
+  end as kind)";
+
+constexpr const char* missed_queue_columns = R"(
+  d.id as delivery, d.partition, d.event, d.attempts as number, d.due_at as at,
+  d.overtaken is null as blocks,
+  case when d.state = 'retrying' and d.attempts > 0 and d.blocked_at is null
+        and d.due_at > now() then 'backoff' end as kind)";
+
+// The definition, over the scans `ended` and `pending`. Of an event's several
+// deliveries only one is chosen: an open one before one that has ended, and
+// else the latest. A retry in a strict stream is chosen before its replays,
+// which it blocks. `offset 0` keeps the lookups in the order of the ids, so
+// that a limit ends them.
+constexpr const char* missed_definition = R"(
+select m.delivery, m.kind
+from (select * from (table ended union all table pending) u
+      where kind is not null
+        and ($2::int8 is null or event >= postrider.uuid_at(
+               timestamptz 'epoch' + $2::int8 * interval '1 ms'))
+        and ($3::int8 is null or event < postrider.uuid_at(
+               timestamptz 'epoch' + $3::int8 * interval '1 ms'))
+      order by delivery offset 0) m
+where case
+  when m.kind <> 'backoff' and (
+         exists (select from postrider.later_ends(m.partition, m.delivery,
+                                                  m.number, m.at) offset 0)
+         or exists (select from postrider.delivery_by_id(m.partition, m.delivery)
+                    offset 0)) then false
+  when not exists (select from postrider.event_summary(m.event) v
+                   where v.erased_at is null
+                     and (v.deliver_at > now()) is not true
+                     and (v.expires_at <= now()) is not true offset 0) then false
+  when not exists (select from postrider.replayed r
+                   where r.event = m.event and r.endpoint = $1::int8
+                     and (r.delivery <> m.delivery or r.scheduled_as is null)
+                   offset 0) then true
+  when m.kind <> 'backoff' and exists (
+         select from postrider.replayed r
+         where r.event = m.event and r.endpoint = $1::int8
+           and r.delivery > m.delivery offset 0) then false
+  else not exists (
+    select from postrider.other_deliveries($1::int8, m.event, m.delivery) o
+    where o.state = 'succeeded' or o.is_open and case
+      when m.kind <> 'backoff' then true
+      when m.blocks and (select e.ordering = 'strict' from postrider.endpoint e
+                         where e.id = $1::int8) then false
+      else o.delivery > m.delivery end)
+  end)";
+
+// An attempt is recorded by another clock than its event's id. Without an end
+// to the period the scan starts with the latest failures, and is as good as
+// complete once it reaches those that a full recovery has dealt with.
+constexpr const char* missed_count_sql = R"(
+with ended as materialized (
+  select {attempt} from postrider.attempt a
+  where a.endpoint = $1::int8 and a.outcome <> 'succeeded'
+    and a.at >= timestamptz 'epoch'
+                + (coalesce($2::int8, 0) - 60000) * interval '1 ms'
+  order by a.at {direction} limit {rows}
+), pending as materialized (
+  select {queue} from postrider.delivery d
+  where d.endpoint + 0 = $1::int8 and d.state = 'retrying'
+    and d.due_at > now() and d.due_at < '6000-01-01'
+  order by d.due_at limit {rows}
+), recovery as materialized (
+  select public_id, state, created_at,
+         since is null and until is null and skipped = 0 as is_full
+  from postrider.operation
+  where kind = 'recover' and endpoints[1] = $1::int8 order by id desc limit 20
+), scan as (
+  select count(*) = {rows} as ended_cut,
+         (select count(*) = {rows} from pending) as pending_cut,
+         ($3::int8 is null and min(at) < (select max(created_at) from recovery
+                                          where state = 'done' and is_full))
+           is true as recovered,
+         (select public_id from recovery where state = 'running'
+          order by created_at desc limit 1) as operation
+  from ended
+)
+select scan.*, k.*
+from scan left join (
+  select kind, count(*) as n, min(delivery) as first, max(delivery) as last
+  from ({definition}) missed group by kind) k on true)";
+
+// A scan that was cut may have left out further ends of its last delivery. The
+// row without a kind says how far both scans reach.
+constexpr const char* missed_chunk_sql = R"(
+with scanned as materialized (
+  select {attempt} from postrider.attempt a
+  where a.endpoint = $1::int8 and a.final
+    and a.delivery > {after} and a.delivery <= {upto}
+  order by a.delivery limit {rows}
+), ended as (
+  select * from scanned
+  where at <= timestamptz 'epoch' + {moment}::int8 * interval '1 us'
+), pending as materialized (
+  select {queue} from postrider.delivery d
+  where d.endpoint = $1::int8 and d.id + 0 > {after} and d.id + 0 <= {upto}
+  order by d.id + 0 limit {rows}
+)
+select least({upto},
+             (select greatest(max(delivery) - 1, min(delivery)) from scanned
+              having count(*) = {rows}),
+             (select max(delivery) from pending having count(*) = {rows}))
+         as delivery, null::text as kind
+union all ({definition} order by m.delivery limit {most})
+order by kind nulls first)";
+
+} // namespace
+
+pqxx::result missed_query::run(transaction& work,
+                               const std::string& sql) const {
+  walk_only(work);
+  return work.exec_params(sql, endpoint_, number_of(period_.since),
+                          number_of(period_.until));
+}
+
+missed_query::tally missed_query::count(transaction& work) const {
+  const auto rows = run(
+      work, fmt::format(fmt::runtime(missed_count_sql),
+                        fmt::arg("attempt", missed_attempt_columns),
+                        fmt::arg("queue", missed_queue_columns),
+                        fmt::arg("definition", missed_definition),
+                        fmt::arg("direction", period_.until ? "asc" : "desc"),
+                        fmt::arg("rows", work.distributed()
+                                             ? missed_count_rows_on_citus
+                                             : missed_count_rows)));
+  const bool ended_cut = rows[0]["ended_cut"].as<bool>();
+  const bool pending_cut = rows[0]["pending_cut"].as<bool>();
+  tally out;
+  out.complete = !ended_cut && !pending_cut;
+  out.count.more =
+      pending_cut || (ended_cut && !rows[0]["recovered"].as<bool>());
+  if (!rows[0]["operation"].is_null())
+    out.count.operation = id_of(rows[0]["operation"]);
+  for (const auto& row : rows) {
+    const auto* kind = std::ranges::find(missed_kinds, text_of(row["kind"]));
+    if (kind == missed_kinds.end())
+      continue;
+    const auto after = row["first"].as<std::int64_t>() - 1;
+    out.after = out.count.total == 0 ? after : std::min(out.after, after);
+    out.upto = std::max(out.upto, row["last"].as<std::int64_t>());
+    const auto n = row["n"].as<std::int64_t>();
+    out.count.by_kind.at(
+        static_cast<std::size_t>(kind - missed_kinds.begin())) = n;
+    out.count.total += n;
+  }
+  return out;
+}
+
+missed_query::chunk missed_query::next(transaction& work, std::int64_t after,
+                                       std::int64_t upto, std::int64_t moment,
+                                       int most) const {
+  const auto rows =
+      run(work, fmt::format(fmt::runtime(missed_chunk_sql),
+                            fmt::arg("attempt", missed_attempt_columns),
+                            fmt::arg("queue", missed_queue_columns),
+                            fmt::arg("definition", missed_definition),
+                            fmt::arg("after", after), fmt::arg("upto", upto),
+                            fmt::arg("moment", moment), fmt::arg("most", most),
+                            fmt::arg("rows", missed_chunk_rows)));
+  chunk out;
+  out.last = rows[0]["delivery"].as<std::int64_t>();
+  for (const auto& row : rows)
+    if (const auto id = row["delivery"].as<std::int64_t>();
+        !row["kind"].is_null() && id <= out.last)
+      out.ids.push_back(id);
+  std::ranges::sort(out.ids);
+  if (std::ssize(out.ids) == most)
+    out.last = out.ids.back();
+  return out;
+}
+
+} // namespace postrider::store
