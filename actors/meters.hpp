@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/statement_failures.hpp"
+#include "core/condition/condition.hpp"
 #include "core/metering.hpp"
 #include "core/model.hpp"
 #include "core/retry/outcome.hpp"
@@ -163,6 +164,10 @@ struct alignas(64) backlog_gauges {
   std::atomic<std::int64_t> oldest_snapshot_ms{0};
   std::atomic<std::int64_t> event_days{0};
   std::atomic<std::int64_t> attempt_days{0};
+  /// By `condition_cause`.
+  std::array<std::atomic<std::int64_t>, condition_cause_count> problems{};
+  std::array<std::atomic<std::int64_t>, condition_cause_count> affected{};
+  std::atomic<std::int64_t> problem_scan_age_ms{0};
 };
 
 /// Of the janitor.

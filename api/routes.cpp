@@ -24,7 +24,7 @@ resource publish_routes, batch_routes, event_routes, event_type_routes,
     source_routes, webhook_routes, filter_routes, preview_routes,
     session_routes, portal_link_routes, overview_routes, search_routes,
     health_history_routes, attempt_request_routes, profile_routes,
-    import_routes, sequence_routes;
+    import_routes, sequence_routes, problem_routes;
 
 namespace {
 
@@ -40,7 +40,7 @@ constexpr resource* resources[] = {
     preview_routes,         session_routes,  portal_link_routes,
     overview_routes,        search_routes,   health_history_routes,
     attempt_request_routes, profile_routes,  import_routes,
-    sequence_routes,        svix::routes};
+    sequence_routes,        problem_routes,  svix::routes};
 
 bool is_native(std::string_view path) {
   return !path.starts_with("/api/");

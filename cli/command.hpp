@@ -35,6 +35,7 @@ void add_replay(CLI::App& root, action& chosen);
 void add_operations(CLI::App& root, action& chosen);
 void add_stats(CLI::App& root, action& chosen);
 void add_overview(CLI::App& root, action& chosen);
+void add_problems(CLI::App& root, action& chosen);
 void add_search(CLI::App& root, action& chosen);
 void add_tenants(CLI::App& root, action& chosen);
 void add_event_types(CLI::App& root, action& chosen);

@@ -62,6 +62,7 @@ int postrider::app::run_command_line(int argc, char** argv) {
   add_operations(root, chosen);
   add_stats(root, chosen);
   add_overview(root, chosen);
+  add_problems(root, chosen);
   add_search(root, chosen);
   add_tenants(root, chosen);
   add_keys(root, chosen);

@@ -66,6 +66,9 @@ struct sampler_state {
       to.event_days = got.event_days;
       to.attempt_days = got.attempt_days;
       to.retained_wal = got.retained_wal;
+      std::copy(got.problems.begin(), got.problems.end(), to.problems.begin());
+      std::copy(got.affected.begin(), got.affected.end(), to.affected.begin());
+      to.problem_scan_age_ms = got.problem_scan_age.count();
       return true;
     });
     to.known = done.flag != caf::rt_error;

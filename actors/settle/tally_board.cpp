@@ -38,6 +38,8 @@ void tally_board::add(const settlement_list& written, const id_list& fenced) {
     of.add(kind_of(one));
     if (one.sent)
       of.add(one.duration);
+    else if (one.reason == end_reason::expired)
+      of.add_expired();
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/store_watch.hpp"
 #include "actors/supervision/metered.hpp"
+#include "store/catalog/problems/problem_scan.hpp"
 #include "store/maintenance/tallies.hpp"
 
 #include <caf/actor_system.hpp>
@@ -30,6 +31,7 @@ struct tally_store_state {
   static constexpr int rest = 100;
   static constexpr milliseconds uncounted_pause{2'000};
   static constexpr int uncounted_chunk = 5'000;
+  static constexpr milliseconds pause_after_failed_scan{2'000};
   static constexpr minutes between_upkeeps{60};
 
   explicit tally_store_state(tally_store_ptr owner) : self{owner} {}
@@ -101,6 +103,15 @@ struct tally_store_state {
                        atom::again_v);
   }
 
+  void scan() {
+    auto pause = pause_after_failed_scan;
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      pause = store::scan_for_problems(rows->link());
+      return true;
+    }));
+    self->delayed_send(self, pause, atom::wake_v);
+  }
+
   /// Goes on in the next round until nothing is left to delete.
   void upkeep() {
     const auto begun = steady_clock::now();
@@ -134,10 +145,12 @@ tally_store(tally_store_ptr self, store_options options,
   st.board = std::move(board);
   st.counters = options.counters;
   self->delayed_send(self, tally_store_state::uncounted_pause, atom::again_v);
+  self->send(self, atom::wake_v);
   st.schedule_round();
   return {
       [&st](atom::tick) { st.round(); },
       [&st](atom::again) { st.count_uncounted(); },
+      [&st](atom::wake) { st.scan(); },
       [&st](atom::flush) {
         st.collect();
         st.store();

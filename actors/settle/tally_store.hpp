@@ -11,12 +11,14 @@
 namespace postrider::actors {
 
 /// Stores what is on the board now and then, on a connection and a thread of
-/// its own.
+/// its own, where it also takes its turns in the scan for problems.
 using tally_store_actor = caf::typed_actor<
     // Internal: the next round.
     caf::reacts_to<atom::tick>,
     // Internal: count deliveries that ended outside a settler.
     caf::reacts_to<atom::again>,
+    // Internal: scan for problems, if that is due.
+    caf::reacts_to<atom::wake>,
     // Stores the board now, before a shutdown.
     caf::replies_to<atom::flush>::with<bool>>;
 

@@ -1,13 +1,18 @@
 #include "api/common/list.hpp"
 #include "api/endpoints/lag.hpp"
+#include "api/problems/condition_view.hpp"
+#include "api/problems/problem_view.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/stats/overview.hpp"
+
+#include <algorithm>
 
 namespace postrider::api {
 
 namespace {
 
-void write_troubled(json_writer& out, const store::troubled_endpoint& one) {
+void write_troubled(json_writer& out, const store::troubled_endpoint& one,
+                    const access& who) {
   out.begin_object();
   out.key("id").string(endpoint_public_id(one.row.id));
   out.owner(one.row.tenant);
@@ -18,10 +23,36 @@ void write_troubled(json_writer& out, const store::troubled_endpoint& one) {
   write_lag(out, one.row, one.backlog);
   out.key("failed_attempts").number(one.failed_attempts);
   out.key("succeeded_attempts").number(one.succeeded_attempts);
+  write_condition(out, one.row.diagnosis, audience_of(who));
   out.end_object();
 }
 
-void write_overview(json_writer& out, const store::overview& found) {
+/// The worst few of each state, so that no state hides another.
+void write_worst_problems(json_writer& out, store::catalog& db,
+                          const access& who,
+                          const std::optional<std::string>& tenant) {
+  constexpr int most_per_state = 3;
+  auto by = problems_for(who, tenant);
+  const auto totals = store::count_problems(db, by);
+  std::vector<store::problem_row> rows;
+  for (std::size_t state = 0; state < totals.by_state.size(); ++state) {
+    by.state = static_cast<condition_state>(state);
+    if (totals.by_state.at(state) > 0)
+      for (auto& row : store::list_problems(db, by, {}, most_per_state))
+        rows.push_back(std::move(row));
+  }
+  std::ranges::stable_sort(rows, {},
+                           [](const auto& row) { return row.place.severity; });
+  write_problem_totals(out.key("problem_totals"), totals);
+  out.key("problems").begin_array();
+  for (const auto& row : rows)
+    write_problem_row(out, row, who);
+  out.end_array();
+}
+
+void write_overview(json_writer& out, store::catalog& db, const access& who,
+                    const std::optional<std::string>& tenant) {
+  const auto found = store::read_overview(db, tenant);
   out.begin_object();
   out.key("oldest_due_seconds").seconds(found.oldest_due.count());
   out.key("endpoints").begin_object();
@@ -32,8 +63,10 @@ void write_overview(json_writer& out, const store::overview& found) {
   out.end_object();
   out.key("worst").begin_array();
   for (const auto& one : found.worst)
-    write_troubled(out, one);
-  out.end_array().end_object();
+    write_troubled(out, one, who);
+  out.end_array();
+  write_worst_problems(out, db, who, tenant);
+  out.end_object();
 }
 
 void get_overview(call_ptr request) {
@@ -42,8 +75,9 @@ void get_overview(call_ptr request) {
     return answer(*request, std::move(*refused));
   ask_store(std::move(request), [tenant = std::get<query_values>(query).find(
                                      "tenant")](call& of, store::catalog& db) {
-    answer_json(of, 200,
-                render(write_overview, store::read_overview(db, tenant)));
+    json_writer out;
+    write_overview(out, db, of.who, tenant);
+    answer_json(of, 200, std::move(out));
   });
 }
 
@@ -63,7 +97,8 @@ std::string troubled_schema() {
        {"blocked_by", a_text, ""},
        {"remedy", a_text, ""},
        {"failed_attempts", a_count, "In the last hour.", always},
-       {"succeeded_attempts", a_count, "In the last hour.", always}});
+       {"succeeded_attempts", a_count, "In the last hour.", always},
+       {"condition", condition_schema(), "", always}});
 }
 
 const shape overview_shown{
@@ -78,11 +113,15 @@ const shape overview_shown{
                  {"suspended", a_count, "", always},
                  {"disabled", a_count, "", always},
                  {"paused", a_count, "", always}}),
-      "Number of endpoints in each state.", always},
+      "Number of endpoints in each state of the circuit breaker.", always},
      {"worst", list_of(troubled_schema()),
       "Up to 10 endpoints: those with an open circuit, then those that are "
       "behind, failing, or paused with a backlog.",
-      always}}};
+      always},
+     {"problem_totals", problem_totals_schema(), "As in `GET /v1/problems`.",
+      always},
+     {"problems", list_of(problem_row_shown().schema()),
+      "The worst three of each state.", always}}};
 
 } // namespace
 

@@ -38,16 +38,8 @@ void write_number(json_writer& out, const std::optional<milliseconds>& value) {
   value ? out.number(value->count()) : out.null();
 }
 
-std::int64_t attempt_count(const tally& of) {
-  // Every request has a duration; a delivery can fail without a request.
-  std::int64_t requests = 0;
-  for (const auto bucket : of.counts().subspan(tally::kinds))
-    requests += bucket;
-  return requests;
-}
-
 void write_rate(json_writer& out, const tally& of) {
-  const auto all = attempt_count(of);
+  const auto all = of.requests();
   out.key("success_rate");
   if (all == 0)
     out.null();
@@ -74,6 +66,7 @@ void write_stats(json_writer& out, std::string_view window, time_ms since,
   out.key("succeeded").number(sum[tally::succeeded]);
   out.key("failed").number(sum[tally::failed]);
   out.key("cancelled").number(sum[tally::cancelled]);
+  out.key("expired").number(sum.expired_unsent());
   out.end_object();
   out.key("retries").number(sum[tally::retried]);
   write_rate(out, sum);
@@ -321,7 +314,9 @@ const shape endpoint_stats{
      {"deliveries",
       object_of({{"succeeded", a_count, "", always},
                  {"failed", a_count, "", always},
-                 {"cancelled", a_count, "", always}}),
+                 {"cancelled", a_count, "", always},
+                 {"expired", a_count,
+                  "The failed ones that expired while they waited.", always}}),
       "Completed deliveries by outcome.", always},
      {"retries", a_count, "Number of attempts that led to a retry.", always},
      {"success_rate", or_null(a_number),

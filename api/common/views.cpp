@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/rfc3339.hpp"
+#include "api/problems/condition_view.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/event_key.hpp"
@@ -143,7 +144,7 @@ void write_profile_fields(json_writer& out, const endpoint_fields& fields) {
 }
 
 void write_endpoint(json_writer& out, const store::endpoint_row& row,
-                    std::string_view secret) {
+                    std::string_view secret, audience to) {
   out.begin_object();
   out.key("id").string(endpoint_public_id(row.id));
   out.owner(row.tenant);
@@ -162,6 +163,7 @@ void write_endpoint(json_writer& out, const store::endpoint_row& row,
   write_time(out, "created_at", row.created_at);
   write_time(out, "updated_at", row.updated_at);
   write_time(out, "draining_since", row.draining_since);
+  write_condition(out, row.diagnosis, to);
   out.text_if("secret", secret);
   out.end_object();
 }

@@ -16,7 +16,8 @@ namespace postrider::api {
 
 /// Each appends one object, as the API shows it.
 void write_endpoint(json_writer& out, const store::endpoint_row& row,
-                    std::string_view secret = {});
+                    std::string_view secret = {},
+                    audience to = audience::operators);
 void write_profile_fields(json_writer& out, const endpoint_fields& fields);
 /// The members alone, into an object that was begun.
 void write_health_members(json_writer& out, const store::health_view& row);

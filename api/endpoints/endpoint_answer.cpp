@@ -3,6 +3,7 @@
 #include "api/common/etag.hpp"
 #include "api/common/views.hpp"
 #include "api/portal/endpoint_rules.hpp"
+#include "api/problems/condition_view.hpp"
 #include "store/catalog/endpoints/current_key.hpp"
 
 namespace postrider::api {
@@ -10,7 +11,7 @@ namespace postrider::api {
 void answer_endpoint(call& to, int status, const store::endpoint_row& row,
                      std::string_view secret) {
   json_writer out;
-  write_endpoint(out, visible_to(to.who, row), secret);
+  write_endpoint(out, visible_to(to.who, row), secret, audience_of(to.who));
   std::vector<header> headers{{"ETag", etag_of(row.version)}};
   if (status == 201)
     headers.push_back(

@@ -1,6 +1,7 @@
 #include "api/endpoints/endpoint_query.hpp"
 
 #include "api/endpoints/health_body.hpp"
+#include "api/problems/problem_view.hpp"
 #include "core/text_encoding.hpp"
 
 #include <algorithm>
@@ -40,6 +41,9 @@ std::vector<member> endpoint_filter_parameters() {
           {"health",
            one_of({"healthy", "degraded", "suspended", "disabled", "paused"}),
            ""},
+          {"condition",
+           one_of({condition_state_names.begin(), condition_state_names.end()}),
+           ""},
           {"q", a_text,
            "Part of the URL, description or uid, in any case. One page "
            "searches up to 200,000 endpoints."},
@@ -51,6 +55,8 @@ read_endpoint_filter(const query_values& query) {
   store::endpoint_filter out;
   out.tenant = query.find("tenant");
   if (auto refused = read_health_filter(query, out.health))
+    return *std::move(refused);
+  if (auto refused = read_condition_state(query, "condition", out.state))
     return *std::move(refused);
   if (auto refused = read_type_pattern(query, out.type))
     return *std::move(refused);

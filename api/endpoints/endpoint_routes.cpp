@@ -16,6 +16,7 @@
 #include "api/endpoints/template_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/portal/endpoint_rules.hpp"
+#include "api/problems/condition_view.hpp"
 #include "api/routes.hpp"
 #include "core/destination.hpp"
 
@@ -74,7 +75,7 @@ void get_endpoints(call_ptr request) {
                                               key_after(found.next)};
       },
       [who](json_writer& out, const store::endpoint_row& row) {
-        write_endpoint(out, visible_to(who, row));
+        write_endpoint(out, visible_to(who, row), {}, audience_of(who));
       });
 }
 

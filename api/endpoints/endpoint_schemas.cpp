@@ -1,6 +1,7 @@
 #include "api/endpoints/endpoint_schemas.hpp"
 
 #include "api/openapi/bodies.hpp"
+#include "api/problems/condition_view.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/profile.hpp"
 
@@ -171,17 +172,18 @@ const shape endpoint_body{
           "custom "
           "signature scheme. Generated if omitted."}})};
 
-const shape endpoint_change_body = patch_of(
-    endpoint_body, "EndpointChange",
-    "A JSON merge patch (RFC 7396): omitted fields are unchanged and "
-    "`null` restores the default.",
-    {"tenant", "uid", "secret"},
-    {read_only("id", id_of_kind("ep")), read_only("tenant", an_own_id),
-     read_only("uid", an_own_id),
-     read_only("health", object_of(health_members())),
-     read_only("draining_since", a_time),
-     read_only("managed", a_flag), read_only("version", a_count),
-     read_only("created_at", a_time), read_only("updated_at", a_time)});
+const shape endpoint_change_body =
+    patch_of(endpoint_body, "EndpointChange",
+             "A JSON merge patch (RFC 7396): omitted fields are unchanged and "
+             "`null` restores the default.",
+             {"tenant", "uid", "secret"},
+             {read_only("id", id_of_kind("ep")), read_only("tenant", an_own_id),
+              read_only("uid", an_own_id),
+              read_only("health", object_of(health_members())),
+              read_only("condition", condition_schema()),
+              read_only("draining_since", a_time), read_only("managed", a_flag),
+              read_only("version", a_count), read_only("created_at", a_time),
+              read_only("updated_at", a_time)});
 
 const shape secret_change_body{
     "SecretChange",
@@ -230,7 +232,11 @@ const shape endpoint_shown{
         {{"auth", auth_object, "Secret values are masked.", always},
          {"client_certificate", certificate_object,
           "The private key is masked.", always},
-         {"health", object_of(health_members()), "", always},
+         {"health", object_of(health_members()),
+          "The state of its circuit breaker.", always},
+         {"condition", condition_schema(),
+          "Whether it receives its events. The ETag does not cover it.",
+          always},
          {"managed", a_flag,
           "Whether a configuration file declares it. Applying the file reverts "
           "other changes.",

@@ -5,8 +5,10 @@
 #include "api/endpoints/health_body.hpp"
 #include "api/endpoints/lag.hpp"
 #include "api/openapi/bodies.hpp"
+#include "api/problems/condition_view.hpp"
 #include "api/routes.hpp"
 #include "core/limits/bottleneck.hpp"
+#include "store/catalog/problems/problems.hpp"
 
 #include <algorithm>
 
@@ -47,6 +49,7 @@ void operate(call_ptr request, store::health_action what) {
               if (!row)
                 return answer(of, no_endpoint());
               of.on->engine.changed();
+              row->diagnosis = store::refresh_condition(db, id);
               answer_endpoint(of, 200, *row);
             });
 }
@@ -68,6 +71,7 @@ void get_endpoint_health(call_ptr request) {
         if (open->oldest_held)
           out.key("oldest_held_at").string(to_rfc3339(*open->oldest_held));
         write_lag(out, *row, *open);
+        write_condition(out, row->diagnosis, audience_of(of.who));
         out.end_object();
         answer_json(of, 200, std::move(out));
       });
@@ -106,8 +110,10 @@ std::vector<member> health_and_backlog() {
        or_null(one_of({bottleneck_names.begin() + 1, bottleneck_names.end()})),
        "The current delivery bottleneck, sampled every second.", always});
   out.push_back({"blocked_by", a_text,
-                 "The delivery that has blocked a strict stream longest."});
+                 "The failed or held delivery that has blocked a strict stream "
+                 "longest."});
   out.push_back({"remedy", a_text, "Suggested fix for `limited_by`."});
+  out.push_back({"condition", condition_schema(), "", always});
   return out;
 }
 

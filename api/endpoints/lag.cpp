@@ -1,32 +1,25 @@
 #include "api/endpoints/lag.hpp"
 
+#include "core/condition/diagnosis.hpp"
+
 namespace postrider::api {
 
 namespace {
 
-/// Such deliveries wait in the reader, where the node takes no sample.
-bool awaits_commit(const store::endpoint_row& of,
-                   const store::open_row& backlog) {
-  return of.commit_order && backlog.sampled == bottleneck::none
-         && backlog.lag >= std::chrono::seconds{2};
+diagnosis::endpoint_facts lag_facts(const store::endpoint_row& of,
+                                    const store::open_row& backlog) {
+  diagnosis::endpoint_facts out;
+  out.health = of.health.state;
+  if (of.health.paused)
+    out.paused_at = of.health.paused_at.value_or(diagnosis::time{});
+  out.not_before = of.health.not_before;
+  out.commit_order = of.commit_order;
+  out.backlog = backlog;
+  return out;
 }
 
-/// The stored health is current; the node's sample may be 2 s old.
-bottleneck limited_by(const store::endpoint_row& of,
-                      const store::open_row& backlog) {
-  const auto& health = of.health;
-  if (backlog.open == 0 || health.state == health_state::disabled)
-    return bottleneck::none;
-  if (health.paused)
-    return bottleneck::paused;
-  if (health.not_before)
-    return bottleneck::retry_after;
-  if (holds(health.state))
-    return bottleneck::circuit_breaker;
-  if ((!backlog.blocked_by.empty() && backlog.sampled == bottleneck::none)
-      || awaits_commit(of, backlog))
-    return bottleneck::ordering;
-  return backlog.lag.count() > 0 ? backlog.sampled : bottleneck::none;
+std::string_view operator_remedy(condition_cause cause) {
+  return remedy_of(cause, audience::operators);
 }
 
 std::string_view ordering_remedy(const store::endpoint_row& of,
@@ -37,7 +30,9 @@ std::string_view ordering_remedy(const store::endpoint_row& of,
   if (!backlog.blocked_by.empty())
     return "A failed delivery blocks its strict stream. Retry or cancel the "
            "one in blocked_by, or lower gap_timeout_seconds.";
-  if (awaits_commit(of, backlog))
+  if (backlog.stream_wait)
+    return "A strict stream is catching up, one request at a time.";
+  if (diagnosis::awaits_commit(lag_facts(of, backlog)))
     return "With commit_order, deliveries wait for older write transactions. "
            "Look for a long one in pg_stat_activity.";
   if (!of.order_group.empty())
@@ -67,20 +62,17 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of,
     return "Sending is slowed after an outage, 429 responses or overload. It "
            "speeds up by itself as the receiver accepts more.";
   case bottleneck::retry_after:
-    return "The receiver asked for a pause with Retry-After. Raise its rate "
-           "limit, or set the endpoint's rate just below that limit. "
-           "Joining an order group also causes a short pause.";
+    return operator_remedy(condition_cause::retry_after);
   case bottleneck::rate:
-    return "Raise or remove the endpoint's rate.";
+    return operator_remedy(condition_cause::rate);
   case bottleneck::concurrency:
-    return "Raise the endpoint's max_in_flight.";
+    return operator_remedy(condition_cause::concurrency);
   case bottleneck::tenant_limit:
-    return "Raise the tenant's max_in_flight or rate (defaults: "
-           "limits.tenant_max_in_flight and limits.tenant_rate).";
+    return operator_remedy(condition_cause::tenant_limit);
   case bottleneck::ordering:
     return ordering_remedy(of, backlog);
   case bottleneck::paused:
-    return "Resume the endpoint.";
+    return operator_remedy(condition_cause::paused_by_operator);
   }
   return "";
 }
@@ -89,7 +81,7 @@ std::string_view remedy_for(bottleneck cause, const store::endpoint_row& of,
 
 void write_lag(json_writer& out, const store::endpoint_row& of,
                const store::open_row& backlog) {
-  const auto cause = limited_by(of, backlog);
+  const auto cause = diagnosis::limited_by(lag_facts(of, backlog));
   out.key("lag_seconds").seconds(backlog.lag.count());
   if (cause == bottleneck::none)
     out.key("limited_by").null();

@@ -25,14 +25,16 @@ std::string schema_of(const shape& what) {
 }
 
 /// Of a list's page.
-std::string page_of(const shape& row) {
-  return object_of(
+std::string page_of(const shape& row, std::vector<member> members) {
+  members.insert(
+      members.begin(),
       {{"data", list_of(schema_of(row)), "", always},
        {"has_more", a_flag, "", always},
        {"next_cursor", or_null(a_text),
         "Cursor for the next page; null on the last page.", always},
        {"prev_cursor", or_null(a_text),
         "Cursor for the previous page; null on the first page.", always}});
+  return object_of(members);
 }
 
 /// An unknown member is refused in a body, and may come in any answer.
@@ -169,7 +171,8 @@ private:
     if (said.answer) {
       out_.key("content").begin_object().key(said.answer_type);
       out_.begin_object().key("schema").raw(
-          said.page ? page_of(*said.answer) : schema_of(*said.answer));
+          said.page ? page_of(*said.answer, said.page_members)
+                    : schema_of(*said.answer));
       out_.end_object().end_object();
     }
     out_.end_object();

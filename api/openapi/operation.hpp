@@ -48,6 +48,7 @@ struct operation {
   bool deduplicates = false;
   /// The body may be of any media type, so the handler converts text itself.
   bool takes_cloud_events = false;
+  std::vector<member> page_members = {}; ///< beside those of every page
 };
 
 /// Every refusal that a route may answer with, without the server's own that

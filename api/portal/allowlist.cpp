@@ -15,6 +15,7 @@ constexpr auto portal_allowlist = std::to_array<std::string_view>({
     "POST /api/v1/auth/logout",
 
     "GET /v1/overview",
+    "GET /v1/problems",
     "GET /v1/search",
     "GET /v1/series",
     "GET /v1/event-types",
@@ -23,6 +24,8 @@ constexpr auto portal_allowlist = std::to_array<std::string_view>({
     "GET /v1/events",
     "GET /v1/events/{id}",
     "GET /v1/events/{id}/payload",
+    "GET /v1/events/{id}/routing",
+    "POST /v1/events/search",
     "POST /v1/events/{id}/match",
     "POST /v1/events/{id}/replay",
 
@@ -35,6 +38,7 @@ constexpr auto portal_allowlist = std::to_array<std::string_view>({
     "GET /v1/attempts",
     "GET /v1/attempts/{id}",
     "GET /v1/attempts/{id}/request",
+    "GET /v1/attempts/{id}/request/body",
 
     "GET /v1/dead-letters",
     "GET /v1/dead-letters/summary",
@@ -52,6 +56,8 @@ constexpr auto portal_allowlist = std::to_array<std::string_view>({
     "GET /v1/endpoints/{id}/health",
     "GET /v1/endpoints/{id}/health/history",
     "GET /v1/endpoints/{id}/stats",
+    "GET /v1/endpoints/{id}/missed",
+    "POST /v1/endpoints/{id}/recover",
     "POST /v1/endpoints/{id}/pause",
     "POST /v1/endpoints/{id}/resume",
     "POST /v1/endpoints/{id}/enable",

@@ -84,6 +84,7 @@ void finish_publishing(call& request, const incoming_source& source,
                               ? rejection::tenant_quota
                               : rejection::schema_mismatch,
                           *std::move(refused));
+  request.on->rejections->add_accepted(source->id);
   request.on->options.meters->stored(event_source::webhook, result, false);
   finish_incoming(request,
                   webhook::accepted_reply(source->settings.from,

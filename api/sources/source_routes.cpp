@@ -1,4 +1,5 @@
 #include "api/common/object_body.hpp"
+#include "api/problems/condition_view.hpp"
 #include "api/routes.hpp"
 #include "api/sources/source_views.hpp"
 #include "api/sources/webhook_body.hpp"
@@ -57,6 +58,7 @@ void write_source(json_writer& out, const any_source& source) {
   if (row.slot_lost_at)
     out.key("slot_lost_at").string(to_rfc3339(*row.slot_lost_at));
   out.key("reported_at").string(to_rfc3339(row.reported_at));
+  write_condition(out, row.diagnosis, audience::operators);
   out.end_object();
 }
 

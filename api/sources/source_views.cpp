@@ -1,5 +1,6 @@
 #include "api/sources/source_views.hpp"
 
+#include "api/problems/condition_view.hpp"
 #include "api/sources/webhook_body.hpp"
 #include "core/source_settings.hpp"
 #include "core/source_status.hpp"
@@ -22,6 +23,7 @@ const shape& source_shown() {
     std::vector<member> members{
         {"id", an_own_id, "The source's `name`.", always},
         {"kind", one_of(kinds), "", always},
+        {"condition", condition_schema(), "", always},
         {"state",
          one_of({source_state_names.begin(), source_state_names.end()}), ""},
         {"owner", a_text, "Name of the node that runs it."},

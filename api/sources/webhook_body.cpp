@@ -1,5 +1,6 @@
 #include "api/sources/webhook_body.hpp"
 
+#include "api/problems/condition_view.hpp"
 #include "api/sources/webhook_settings.hpp"
 #include "sources/webhook/keys.hpp"
 
@@ -46,6 +47,7 @@ const shape& webhook_source_body() {
                    {read_only("id", an_own_id), read_only("path", a_text),
                     read_only("previous_secret_expires_at", a_time),
                     read_only("managed", a_flag),
+                    read_only("condition", condition_schema()),
                     read_only("created_at", a_time),
                     read_only("updated_at", a_time)});
     return shape{"WebhookSource",
@@ -110,6 +112,7 @@ void write_webhook_source(json_writer& out,
   out.key("managed").boolean(row.managed);
   out.key("created_at").string(to_rfc3339(row.created_at));
   out.key("updated_at").string(to_rfc3339(row.updated_at));
+  write_condition(out, row.diagnosis, audience::operators);
   out.end_object();
 }
 

@@ -3,19 +3,11 @@
 #include "api/svix/query_reader.hpp"
 #include "store/catalog/stats/statistics.hpp"
 
-#include <numeric>
-
 namespace postrider::api::svix {
 
 namespace {
 
 enum class counted_by { delivery, attempt };
-
-/// Every request that was sent is in one duration bucket.
-std::int64_t requests_sent(const tally& sum) {
-  const auto buckets = sum.counts().subspan(tally::kinds);
-  return std::accumulate(buckets.begin(), buckets.end(), std::int64_t{0});
-}
 
 template <counted_by unit>
 void get_counts(call_ptr request) {
@@ -39,7 +31,7 @@ void get_counts(call_ptr request) {
     out.key("success").number(sum[tally::succeeded]);
     out.key("canceled").number(sum[tally::cancelled]);
     if (unit == counted_by::attempt) {
-      out.key("fail").number(requests_sent(sum) - sum[tally::succeeded]);
+      out.key("fail").number(sum.requests() - sum[tally::succeeded]);
     } else {
       out.key("fail").number(sum[tally::failed]);
       out.key("pending").number(open->open);

@@ -93,10 +93,12 @@ std::string tinted(std::string_view word, bool colour) {
     return std::string{word};
   if (word == "succeeded" || word == "healthy" || word == "ok")
     return paint(32);
-  if (word == "failed" || word == "disabled" || word == "FAIL")
+  if (word == "failed" || word == "disabled" || word == "FAIL"
+      || word == "failing" || word == "blocked")
     return paint(31);
   if (word == "retrying" || word == "cancelled" || word == "held"
-      || word == "degraded" || word == "suspended" || word == "warn")
+      || word == "degraded" || word == "suspended" || word == "warn"
+      || word == "behind")
     return paint(33);
   return std::string{word};
 }

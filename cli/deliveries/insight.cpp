@@ -1,3 +1,4 @@
+#include "cli/admin/problems.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
@@ -13,6 +14,26 @@ struct overview_options : client_options {
   std::string tenant;
 };
 
+void print_worst(const overview_options& options,
+                 const nlohmann::ordered_json& worst) {
+  if (worst.empty())
+    return;
+  fmt::print("\n");
+  list_output out{options,
+                  {{"ID", "id"},
+                   {"TENANT", "tenant"},
+                   {"URL", "url"},
+                   {"HEALTH", "state"},
+                   {"LAG S", "lag_seconds"},
+                   {"LIMITED BY", "limited_by"},
+                   {"FAILED", "failed_attempts"},
+                   {"SUCCEEDED", "succeeded_attempts"},
+                   {"CONDITION", "condition.state"}}};
+  for (const auto& endpoint : worst)
+    out.add(endpoint.dump());
+  out.finish(false);
+}
+
 int show_overview(const overview_options& options) {
   query_text query;
   query.add("tenant", options.tenant);
@@ -24,22 +45,18 @@ int show_overview(const overview_options& options) {
   }
   auto summary = nlohmann::ordered_json::parse(body);
   const auto worst = summary.at("worst");
+  const auto problems = summary.value("problems", nlohmann::ordered_json{});
   summary.erase("worst");
+  summary.erase("problems");
   print_object(options, summary.dump());
-  if (worst.empty())
+  print_worst(options, worst);
+  // With --plain, scripts take every line after the summary for an endpoint.
+  if (problems.empty() || options.plain)
     return exit_done;
   fmt::print("\n");
-  list_output out{options,
-                  {{"ID", "id"},
-                   {"TENANT", "tenant"},
-                   {"URL", "url"},
-                   {"HEALTH", "state"},
-                   {"LAG S", "lag_seconds"},
-                   {"LIMITED BY", "limited_by"},
-                   {"FAILED", "failed_attempts"},
-                   {"SUCCEEDED", "succeeded_attempts"}}};
-  for (const auto& endpoint : worst)
-    out.add(endpoint.dump());
+  list_output out{options, problem_columns()};
+  for (const auto& one : problems)
+    out.add(one.dump());
   out.finish(false);
   return exit_done;
 }
@@ -71,7 +88,7 @@ int show_matches(const search_options& options) {
 
 void add_overview(CLI::App& root, action& chosen) {
   auto [command, given] = add_client_command<overview_options>(
-      root, chosen, "overview", "Show the backlog age and the worst endpoints",
+      root, chosen, "overview", "Show the backlog age and the worst problems",
       "  postrider overview\n"
       "  postrider overview --tenant acme",
       show_overview);

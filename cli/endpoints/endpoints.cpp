@@ -53,7 +53,7 @@ void add_endpoints(CLI::App& root, action& chosen) {
   add_list_command(
       *noun, chosen, "list", "List endpoints, newest first",
       "  postrider endpoints list --tenant acme\n"
-      "  postrider endpoints list --health suspended\n"
+      "  postrider endpoints list --condition failing\n"
       "  postrider endpoints list --all --plain | cut -f1",
       "/v1/endpoints",
       {{"ID", "id"},
@@ -64,14 +64,19 @@ void add_endpoints(CLI::App& root, action& chosen) {
        {"PAUSED", "health.paused"},
        {"ORDERING", "ordering"},
        {"RETRY", "retry"},
-       {"IN FLIGHT", "max_in_flight"}},
+       {"IN FLIGHT", "max_in_flight"},
+       {"CONDITION", "condition.state"}},
       {tenant_list_filter,
        {"type", "TYPE", "Filter by subscribed event type"},
        {"q", "TEXT", "Filter by part of the URL, description or uid"},
        {"ids", "ID,...", "Only these endpoints, up to 100"},
+       {"condition",
+        "STATE",
+        "Filter by condition",
+        {"ok", "behind", "blocked", "failing", "paused", "disabled"}},
        {"health",
         "STATE",
-        "Filter by health state; paused matches any paused endpoint",
+        "Filter by circuit breaker state; paused matches any paused endpoint",
         {"healthy", "degraded", "suspended", "disabled", "paused"}}});
   add_get_command(*noun, chosen, "get", "Show an endpoint",
                   "  postrider endpoints get ep_…", "/v1/endpoints/{}",

@@ -31,7 +31,8 @@ int list_sources(const list_options& options) {
                      {"LAST ERROR", "last_error"},
                      {"PROVIDER", "provider"},
                      {"TENANT", "tenant"},
-                     {"SLOT LOST", "slot_lost_at"}});
+                     {"SLOT LOST", "slot_lost_at"},
+                     {"CONDITION", "condition.state"}});
 }
 
 int list_source_failures(const failure_list_options& options) {

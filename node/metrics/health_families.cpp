@@ -5,9 +5,29 @@ namespace postrider::app::metrics {
 
 namespace {
 
+void add_by_cause(page& to, const char* name, const char* help,
+                  const decltype(actors::backlog_gauges::problems)& counts) {
+  for (std::size_t i = 1; i < counts.size(); ++i) {
+    const auto& info = info_of(static_cast<condition_cause>(i));
+    to.gauge(name, help, static_cast<double>(counts.at(i)),
+             {{"kind", is_of_source(info.cause) ? "source" : "endpoint"},
+              {"state", std::string{postrider::to_string(info.state)}},
+              {"cause", std::string{info.name}}});
+  }
+}
+
 void add_sampled(page& to, const actors::backlog_gauges& sampled) {
   if (!sampled.known)
     return;
+  add_by_cause(to, "postrider_problems",
+               "Endpoints and sources that are not ok; reported by one node.",
+               sampled.problems);
+  add_by_cause(to, "postrider_problem_events",
+               "Events that those problems affect; reported by one node.",
+               sampled.affected);
+  to.gauge("postrider_problem_scan_age_seconds",
+           "Time since a node last looked for problems; reported by one node.",
+           static_cast<double>(sampled.problem_scan_age_ms) / 1e3);
   constexpr auto endpoints = "postrider_endpoints";
   to.gauge(endpoints, "Unhealthy or paused endpoints; reported by one node.",
            static_cast<double>(sampled.degraded), {{"health", "degraded"}});

@@ -39,7 +39,8 @@ void add_sources(page& to, const sources& from) {
              static_cast<double>(status.retained_wal_bytes.value_or(0)),
              source);
     to.gauge("postrider_source_slot_lost",
-             "1 until a lost slot is acknowledged; reported by the owner.",
+             "1 until a lost slot or Kafka offset is acknowledged; reported "
+             "by the owner.",
              status.slot_lost ? 1 : 0, source);
     to.counter("postrider_source_unmatched_rows_total",
                "Published rows whose event matched no endpoint.",

@@ -19,11 +19,17 @@ void rejection_log::add(const std::string& source, const std::string& tenant,
   ++row.count;
 }
 
+void rejection_log::add_accepted(const std::string& source) {
+  const std::lock_guard lock{mutex_};
+  if (accepted_.size() < max_accepted)
+    accepted_.insert(source);
+}
+
 void rejection_log::flush_if_due() {
   using clock = std::chrono::steady_clock;
   {
     const std::lock_guard lock{mutex_};
-    if (pending_.empty() || clock::now() < due_at_)
+    if ((pending_.empty() && accepted_.empty()) || clock::now() < due_at_)
       return;
     due_at_ = clock::time_point::max();
   }
@@ -44,13 +50,18 @@ void rejection_log::flush_if_due() {
 void rejection_log::flush(store::catalog& db) {
   const std::lock_guard writing{write_mutex_};
   std::vector<store::webhook_rejection> rows;
+  std::vector<std::string> accepted;
   {
     const std::lock_guard lock{mutex_};
     for (auto& entry : std::exchange(pending_, {}))
       rows.push_back(std::move(entry.second));
+    accepted.assign(accepted_.begin(), accepted_.end());
+    accepted_.clear();
   }
   if (!rows.empty())
     store::record_webhook_rejections(db, rows);
+  if (!accepted.empty())
+    store::record_webhook_acceptances(db, accepted);
 }
 
 } // namespace postrider::webhook

@@ -9,23 +9,28 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <string>
 #include <utility>
 
 namespace postrider::webhook {
 
 /// Collects rejections and writes them at most once a second, as one row for
-/// each source and reason. A failed write loses them. Thread-safe. Must be
-/// owned by a `shared_ptr`.
+/// each source and reason, and notes which sources have accepted a request
+/// since. A failed write loses both. Thread-safe. Must be owned by a
+/// `shared_ptr`.
 class rejection_log : public std::enable_shared_from_this<rejection_log> {
 public:
   /// Rows per write; rejections that would need more are dropped.
   static constexpr std::size_t max_pending = 200;
+  /// The same for sources that accepted a request.
+  static constexpr std::size_t max_accepted = 10'000;
 
   explicit rejection_log(query_fn query) : query_{std::move(query)} {}
 
   void add(const std::string& source, const std::string& tenant, rejection why,
            std::string address, std::string request_id);
+  void add_accepted(const std::string& source);
 
   /// Starts a write if one is due. Call it several times a second.
   void flush_if_due();
@@ -39,6 +44,7 @@ private:
   std::mutex mutex_;
   std::map<std::pair<std::string, rejection>, store::webhook_rejection>
       pending_;
+  std::set<std::string> accepted_;
   /// The maximum while a write is in flight.
   std::chrono::steady_clock::time_point due_at_;
 };

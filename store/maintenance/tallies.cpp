@@ -19,9 +19,12 @@ constexpr const char* begin_adding_sql =
 
 // In one order for all nodes, so that two which write the same sums never wait
 // in a circle.
+static_assert(tally::expired == 33 && tally::size <= 100);
 constexpr const char* add_sql = R"(
 with given as (
-  select e.tenant, g.endpoint, g.counts::int8[] as counts
+  select e.tenant, g.endpoint,
+         (g.counts::int8[])[1:(select case when postrider.older_node('conditions')
+                                           is null then 100 else 33 end)] as counts
   from unnest($1::int8[], $2::text[]) as g(endpoint, counts)
   join postrider.endpoint e on e.id = g.endpoint
 )
@@ -76,6 +79,10 @@ with taken as (
   select coalesce(e.tenant, ''), coalesce(o.endpoint, 0), o.bin,
          array[0, 0, count(*) filter (where o.outcome <> 'cancelled'),
                count(*) filter (where o.outcome = 'cancelled')]
+         || case when bool_or(o.reason = 'expired')
+                  and (select postrider.older_node('conditions')) is null
+                 then array_fill(0::int8, array[29])
+                      || count(*) filter (where o.reason = 'expired') end
   from taken o join postrider.endpoint e on e.id = o.endpoint
   group by o.bin, rollup (e.tenant, o.endpoint)
   order by 1, 2, 3
@@ -114,6 +121,10 @@ public:
 tallies::tallies(database where)
     : impl_{std::make_unique<impl>(std::move(where))} {}
 tallies::~tallies() = default;
+
+session& tallies::link() {
+  return impl_->link;
+}
 
 void tallies::add(const std::unordered_map<std::int64_t, tally>& fresh) {
   std::vector<std::int64_t> endpoints;

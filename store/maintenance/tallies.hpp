@@ -13,6 +13,8 @@
 
 namespace postrider::store {
 
+class session;
+
 /// Keeps what became of attempts for the statistics. Throws `error`; not
 /// thread-safe.
 class tallies {
@@ -30,6 +32,9 @@ public:
   std::vector<settlement> add_uncounted(int limit);
   /// Deletes some statistics that have expired; false when none were left.
   bool forget();
+
+  /// For other periodic work on the same thread.
+  session& link();
 
 private:
   class impl;

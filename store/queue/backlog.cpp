@@ -52,6 +52,7 @@ public:
   backlog_sample take(bool oldest) {
     auto out = look();
     out.oldest_snapshot = oldest_snapshot();
+    count_problems(out);
     if (out.held > 0)
       out.oldest_held = oldest_held();
     if (!oldest)
@@ -122,6 +123,19 @@ private:
     out.retained_wal = rows.int8(0, 13);
     out.attempt_days = rows.null(0, 6) ? 0 : rows.int4(0, 6);
     return out;
+  }
+
+  void count_problems(backlog_sample& into) {
+    const auto rows = link_.run(statements::backlog_problems, pg::params{});
+    for (int row = 0; row < rows.size(); ++row) {
+      into.problem_scan_age = milliseconds{rows.int8(row, 0)};
+      if (rows.null(row, 1))
+        continue;
+      const auto cause = static_cast<std::size_t>(
+          parse_condition_cause(rows.bytes(row, 1), rows.bytes(row, 2)));
+      into.problems.at(cause) += rows.int8(row, 3);
+      into.affected.at(cause) += rows.int8(row, 4);
+    }
   }
 
   milliseconds oldest_snapshot() {

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "core/condition/condition.hpp"
 #include "store/database.hpp"
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -37,6 +39,10 @@ struct backlog_sample {
   int attempt_days = 0;
   /// WAL that the server keeps because a replication slot wants it, in bytes.
   std::int64_t retained_wal = 0;
+  /// Problems and the events that they affect, by `condition_cause`.
+  std::array<std::int64_t, condition_cause_count> problems{};
+  std::array<std::int64_t, condition_cause_count> affected{};
+  std::chrono::milliseconds problem_scan_age{0};
 };
 
 /// Samples the hot table without ever scanning it: counts come from what the

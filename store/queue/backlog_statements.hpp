@@ -128,6 +128,13 @@ from (
 inline const pg::statement backlog_heads{"backlog_heads",
                                          backlog_heads_sql.c_str()};
 
+/// Has one row without a state if there is no problem.
+inline constexpr pg::statement backlog_problems{"backlog_problems", R"(
+select -postrider.ms_until(coalesce(s.scanned_at, s.next_at)), p.*
+from postrider.problem_scan s
+left join (select state, cause, count(*), sum(waiting + lost)::int8
+           from postrider.problem group by state, cause) p on true)"};
+
 /// Losing a sample in a crash is harmless, so its commit waits for nothing.
 inline constexpr pg::statement backlog_record{"backlog_record", R"(
 with series as (

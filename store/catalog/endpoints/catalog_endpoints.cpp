@@ -5,6 +5,7 @@
 #include "store/catalog/endpoints/endpoint_columns.hpp"
 #include "store/catalog/endpoints/endpoint_filter.hpp"
 #include "store/catalog/foreign.hpp"
+#include "store/catalog/problems/problem_rows.hpp"
 #include "store/error.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/pg/member_json.hpp"
@@ -40,9 +41,11 @@ const std::string select_endpoint = "select " + endpoint_columns() + R"(,
        case when h.not_before > now()
             then postrider.epoch_ms(h.not_before) end
          as not_before,
-       postrider.epoch_ms(h.paused_at) as paused_at
+       postrider.epoch_ms(h.paused_at) as paused_at,
+       )" + problem_columns() + R"(
 from postrider.endpoint e
 left join postrider.endpoint_health h on h.endpoint = e.id
+left join postrider.problem p on p.endpoint = e.id
 where e.deleted_at is null )";
 
 health_view read_health(const pqxx::row& row) {
@@ -160,6 +163,7 @@ endpoint_row read_endpoint_row(const pqxx::row& row) {
                     .get<std::vector<std::string>>();
   out.headers = parse_headers(row["headers"].c_str());
   out.health = read_health(row);
+  out.diagnosis = read_condition(row);
   out.auth = parse_members(row["auth"].c_str());
   out.certificate = text_of(row["certificate"]);
   out.metadata = text_of(row["metadata"]);
@@ -255,10 +259,15 @@ endpoint_page list_matching_endpoints(catalog& db, const endpoint_filter& by,
     if (by.tenant)
       values.push_back(*by.tenant);
     auto sql = select_endpoint + health_condition(by.health);
+    const bool of_problems = by.state && *by.state != condition_state::ok;
+    if (by.state)
+      sql += of_problems
+                 ? fmt::format("and p.state = '{}' ", to_string(*by.state))
+                 : "and p.endpoint is null ";
     std::int64_t lowest = 0;
     // Of a type alone by its patterns; else along the index of those that are
     // not healthy, or along all of them.
-    if (by.type && !by.health && !by.text && by.ids.empty()) {
+    if (by.type && !by.health && !by.state && !by.text && by.ids.empty()) {
       sql += newest_wanting(by.tenant.has_value());
     } else {
       if (by.type)
@@ -274,9 +283,12 @@ endpoint_page list_matching_endpoints(catalog& db, const endpoint_filter& by,
                      .as<std::int64_t>(0);
       if (by.text)
         sql += containing(*by.text, lowest, values);
-      sql += by.health && *by.health != health_filter::healthy
-                 ? "and h.endpoint < $1 order by h.endpoint desc limit $2"
-                 : "and e.id < $1 order by e.id desc limit $2";
+      const bool of_unhealthy =
+          by.health && *by.health != health_filter::healthy;
+      sql += fmt::format("and {0} < $1 order by {0} desc limit $2",
+                         of_problems    ? "p.endpoint"
+                         : of_unhealthy ? "h.endpoint"
+                                        : "e.id");
     }
     walk_only(work);
     auto out = endpoint_page_of(

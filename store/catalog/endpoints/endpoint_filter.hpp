@@ -20,6 +20,7 @@ struct endpoint_filter {
   /// Part of the URL, description or uid, in any case.
   std::optional<std::string> text = {};
   std::vector<uuid> ids = {};
+  std::optional<condition_state> state = {};
 };
 
 /// Newest first.

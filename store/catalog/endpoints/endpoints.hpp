@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/condition/condition.hpp"
 #include "core/endpoint_fields.hpp"
 #include "core/http/receiver_auth.hpp"
 #include "core/model.hpp"
@@ -32,6 +33,7 @@ struct endpoint_row : endpoint_values {
   std::string profile_fields = {}; ///< as in `endpoint_fields`
   std::string import_key = {};     ///< what it was imported as; may be empty
   std::optional<time_ms> draining_since = {}; ///< see `delete_when_drained`
+  condition diagnosis = {};
 };
 
 /// Of a new endpoint.

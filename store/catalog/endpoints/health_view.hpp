@@ -1,7 +1,7 @@
 #pragma once
 
+#include "core/condition/backlog.hpp"
 #include "core/health/health.hpp"
-#include "core/limits/bottleneck.hpp"
 #include "store/catalog/history.hpp"
 
 #include <cstdint>
@@ -29,21 +29,7 @@ struct health_view {
   bool paused_by_portal = false;
 };
 
-/// What waits at an endpoint; both are counted up to `open_row::most`.
-struct open_row {
-  static constexpr int most = 10'000;
-
-  int open = 0; ///< deliveries that have not ended, the held ones included
-  int held = 0;
-  std::optional<time_ms> oldest_held; ///< when its event was accepted
-  /// How long the oldest due delivery has waited.
-  std::chrono::milliseconds lag{0};
-  /// As last sampled by the node that owns its partition.
-  bottleneck sampled = bottleneck::none;
-  /// The delivery that has blocked a strict stream longest; empty: none.
-  std::string blocked_by = {};
-  bool blocker_is_held = false;
-};
+using open_row = endpoint_backlog;
 
 /// What an operator may do with an endpoint's health.
 enum class health_action { pause, resume, disable, enable };

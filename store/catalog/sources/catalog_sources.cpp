@@ -1,6 +1,8 @@
+#include "store/catalog/sources/catalog_sources.hpp"
+
 #include "core/json/json_writer.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
-#include "store/catalog/sources/sources.hpp"
+#include "store/catalog/problems/problem_rows.hpp"
 
 #include <fmt/format.h>
 
@@ -8,18 +10,21 @@ namespace postrider::store {
 
 namespace {
 
-constexpr const char* sources_sql = R"(
+const std::string sources_sql = R"(
 select name, kind, lag_ms, retained_wal, error,
-       case when owned then state else 'unowned' end as state,
+       case when owned then s.state else 'unowned' end as state,
        case when owned then owner_name end as owner,
        postrider.epoch_ms(reported_at) as reported_at,
        postrider.epoch_ms(error_at) as error_at,
        slot_loss, postrider.epoch_ms(slot_lost_at) as slot_lost_at,
        (select count(*) from postrider.source_failure
-        where source = s.name) as failed_rows
+        where source = s.name) as failed_rows,
+       )" + problem_columns() + R"(
 from postrider.source as s
 cross join lateral (
   select owner is not null and expires_at > now() as owned) as lease
+left join postrider.problem as p
+  on (p.endpoint, p.source, p.tenant) = (0, s.name, '')
 where name = $1::text or name > $2::text
 order by name limit $3)";
 
@@ -33,32 +38,6 @@ constexpr const char* request_failures_sql = R"(
 update postrider.source_failure set requested = $2
 where source = $1 and ($3::bytea[] is null or row_id = any ($3::bytea[]))
 returning row_id)";
-
-std::vector<source_row> select_sources(catalog& db,
-                                       const std::optional<std::string>& name,
-                                       const std::optional<std::string>& after,
-                                       int limit) {
-  return db.state().link.run([&](transaction& work) {
-    std::vector<source_row> out;
-    for (const auto& row : work.exec_params(sources_sql, name, after, limit)) {
-      auto& one = out.emplace_back();
-      one.name = text_of(row["name"]);
-      one.kind = text_of(row["kind"]);
-      one.state = text_of(row["state"]);
-      one.owner = text_of(row["owner"]);
-      one.reported_at = time_of(row["reported_at"]);
-      one.lag_ms = row["lag_ms"].as<std::int64_t>();
-      if (!row["retained_wal"].is_null())
-        one.retained_wal_bytes = row["retained_wal"].as<std::int64_t>();
-      one.failed_rows = row["failed_rows"].as<std::int64_t>();
-      one.last_error = text_of(row["error"]);
-      one.last_error_at = optional_time_of(row["error_at"]);
-      one.slot_loss = text_of(row["slot_loss"]);
-      one.slot_lost_at = optional_time_of(row["slot_lost_at"]);
-    }
-    return out;
-  });
-}
 
 std::string bytea_array(std::vector<std::string> values) {
   for (auto& value : values)
@@ -79,13 +58,42 @@ std::string describe_rows(const pqxx::result& rows) {
 
 } // namespace
 
+std::vector<source_row> select_sources(transaction& work,
+                                       const std::optional<std::string>& name,
+                                       const std::optional<std::string>& after,
+                                       int limit) {
+  std::vector<source_row> out;
+  for (const auto& row : work.exec_params(sources_sql, name, after, limit)) {
+    auto& one = out.emplace_back();
+    one.name = text_of(row["name"]);
+    one.kind = text_of(row["kind"]);
+    one.state = text_of(row["state"]);
+    one.owner = text_of(row["owner"]);
+    one.reported_at = time_of(row["reported_at"]);
+    one.lag_ms = row["lag_ms"].as<std::int64_t>();
+    if (!row["retained_wal"].is_null())
+      one.retained_wal_bytes = row["retained_wal"].as<std::int64_t>();
+    one.failed_rows = row["failed_rows"].as<std::int64_t>();
+    one.last_error = text_of(row["error"]);
+    one.last_error_at = optional_time_of(row["error_at"]);
+    one.slot_loss = text_of(row["slot_loss"]);
+    one.slot_lost_at = optional_time_of(row["slot_lost_at"]);
+    one.diagnosis = read_condition(row);
+  }
+  return out;
+}
+
 std::vector<source_row> list_sources(catalog& db, const std::string& after,
                                      int limit) {
-  return select_sources(db, std::nullopt, after, limit);
+  return db.state().link.run([&](transaction& work) {
+    return select_sources(work, std::nullopt, after, limit);
+  });
 }
 
 std::optional<source_row> find_source(catalog& db, const std::string& name) {
-  auto rows = select_sources(db, name, std::nullopt, 1);
+  auto rows = db.state().link.run([&](transaction& work) {
+    return select_sources(work, name, std::nullopt, 1);
+  });
   if (rows.empty())
     return std::nullopt;
   return std::move(rows.front());

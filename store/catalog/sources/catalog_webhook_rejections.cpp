@@ -28,6 +28,19 @@ insert into postrider.webhook_rejection
 select source, reason, count, to_timestamp(at / 1000.0), address, request_id
 from given order by at)";
 
+constexpr const char* record_acceptances_sql = R"(
+insert into postrider.webhook_acceptance (source, at)
+select s.id, greatest(now(), rejected.at)
+from postrider.webhook_source as s
+cross join lateral (select max(at) as at from postrider.webhook_rejection
+                    where source = s.id) as rejected
+where s.id = any($1::text[])
+  and rejected.at > coalesce((select at from postrider.webhook_acceptance
+                              where source = s.id), '-infinity')
+order by s.id
+for share of s skip locked
+on conflict (source) do update set at = excluded.at)";
+
 constexpr const char* list_rejections_sql = R"(
 select number, reason, count, postrider.epoch_ms(at) as at, address, request_id
 from postrider.webhook_rejection
@@ -53,6 +66,13 @@ void record_webhook_rejections(catalog& db,
   }
   db.state().link.run([json = out.end_array().take()](transaction& work) {
     work.exec_params0(record_rejections_sql, json);
+  });
+}
+
+void record_webhook_acceptances(catalog& db,
+                                std::span<const std::string> sources) {
+  db.state().link.run([&](transaction& work) {
+    work.exec_params0(record_acceptances_sql, text_array(sources));
   });
 }
 

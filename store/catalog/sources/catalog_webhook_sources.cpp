@@ -3,6 +3,7 @@
 #include "core/crypto/signature_scheme.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/older_node.hpp"
+#include "store/catalog/problems/problem_rows.hpp"
 #include "store/secrets/unsuitable_secret.hpp"
 #include "store/secrets/webhook_secrets.hpp"
 
@@ -14,15 +15,18 @@ namespace {
 
 using conflict_cause = webhook_source_conflict::cause;
 
-constexpr const char* webhook_sources_sql = R"(
-select id, tenant, settings, managed,
+const std::string webhook_sources_sql = R"(
+select id, s.tenant, settings, managed,
        postrider.epoch_ms(created_at) as created_at,
        postrider.epoch_ms(updated_at) as updated_at,
        case when previous_until > now()
-            then postrider.epoch_ms(previous_until) end as previous_until
-from postrider.webhook_source
+            then postrider.epoch_ms(previous_until) end as previous_until,
+       )" + problem_columns() + R"(
+from postrider.webhook_source as s
+left join postrider.problem as p
+  on (p.endpoint, p.source, p.tenant) = (0, s.id, s.tenant)
 where secrets is not null and (id = $1::text or id > $2::text)
-  and ($3::text is null or tenant = $3::text)
+  and ($3::text is null or s.tenant = $3::text)
 order by id limit $4)";
 
 constexpr const char* webhook_changes_sql = R"(
@@ -60,10 +64,11 @@ select_webhook_sources(transaction& work, const std::optional<std::string>& id,
   std::vector<webhook_source_row> out;
   for (const auto& row :
        work.exec_params(webhook_sources_sql, id, after, tenant, limit))
-    out.push_back(
-        {text_of(row["id"]), text_of(row["tenant"]), text_of(row["settings"]),
-         optional_time_of(row["previous_until"]), row["managed"].as<bool>(),
-         time_of(row["created_at"]), time_of(row["updated_at"])});
+    out.push_back({text_of(row["id"]), text_of(row["tenant"]),
+                   text_of(row["settings"]),
+                   optional_time_of(row["previous_until"]),
+                   row["managed"].as<bool>(), time_of(row["created_at"]),
+                   time_of(row["updated_at"]), read_condition(row)});
   return out;
 }
 

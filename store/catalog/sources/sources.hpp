@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/condition/condition.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
@@ -25,6 +26,7 @@ struct source_row {
   std::optional<time_ms> last_error_at;
   std::string slot_loss; ///< empty once acknowledged
   std::optional<time_ms> slot_lost_at;
+  condition diagnosis;
 };
 
 struct source_failure_row {

@@ -28,6 +28,10 @@ struct webhook_rejection {
 void record_webhook_rejections(catalog& db,
                                std::span<const webhook_rejection> rows);
 
+/// Notes that these sources accepted a request, if one was rejected before.
+void record_webhook_acceptances(catalog& db,
+                                std::span<const std::string> sources);
+
 /// Up to `limit` rows whose number is below `before` (0: any), newest first.
 std::vector<webhook_rejection>
 list_webhook_rejections(catalog& db, const std::string& source,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/condition/condition.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 #include "store/error.hpp"
@@ -24,6 +25,7 @@ struct webhook_source_row {
   bool managed = false;
   time_ms created_at;
   time_ms updated_at;
+  condition diagnosis = {};
 };
 
 struct webhook_source_definition {

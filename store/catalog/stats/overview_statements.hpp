@@ -121,7 +121,7 @@ select e.id, sums.succeeded,
 from postrider.endpoint e
 cross join lateral (
   select coalesce(sum(n) filter (where place = 1), 0)::int8 as succeeded,
-         coalesce(sum(n) filter (where place > 4), 0)::int8 as attempts
+         coalesce(sum(n) filter (where place between 5 and 33), 0)::int8 as attempts
   from postrider.tally t, unnest(t.counts) with ordinality as c(n, place)
   where t.tenant = e.tenant and t.endpoint = e.id
     and t.at > now() - interval '65 min' and n between 1 and 1099511627776) sums

@@ -1,0 +1,117 @@
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace postrider {
+
+enum class condition_state : std::uint8_t {
+  ok,
+  behind,
+  blocked,
+  failing,
+  paused,
+  disabled,
+};
+inline constexpr std::array<std::string_view, 6> condition_state_names{
+    "ok", "behind", "blocked", "failing", "paused", "disabled"};
+
+inline std::string_view to_string(condition_state state) {
+  return condition_state_names.at(static_cast<std::size_t>(state));
+}
+std::optional<condition_state> parse_condition_state(std::string_view name);
+
+/// Each cause belongs to one state; see `cause_info`.
+enum class condition_cause : std::uint8_t {
+  none,
+  // Of endpoints.
+  max_suspended,
+  failed_delivery,
+  held_delivery,
+  open_transaction,
+  circuit_open,
+  errors,
+  dead_letters,
+  expired,
+  no_node,
+  unknown,
+  retry_after,
+  rate,
+  concurrency,
+  tenant_limit,
+  ordering,
+  ramp,
+  catching_up,
+  backoff,
+  disabled_by_operator,
+  paused_by_operator,
+  // Of sources.
+  position_lost,
+  failed_row,
+  source_error,
+  no_owner,
+  failed_rows,
+  rejected_requests,
+  throttled,
+  source_lag,
+};
+inline constexpr std::size_t condition_cause_count =
+    static_cast<std::size_t>(condition_cause::source_lag) + 1;
+
+/// The server's diagnosis of an endpoint or source. Anything but `ok` is a
+/// problem.
+struct condition {
+  using time = std::chrono::sys_time<std::chrono::milliseconds>;
+  /// Deliveries are counted up to this number.
+  static constexpr int most_counted = 10'000;
+
+  condition_cause cause = condition_cause::none;
+  time since = {};          ///< when the state began
+  std::int64_t waiting = 0; ///< pending deliveries, or a source's failed rows
+  std::int64_t lost = 0;    ///< dead-lettered, dropped or rejected since then
+  bool more = false;        ///< the counts are lower bounds
+  /// The last failure, such as `HTTP 503` or `timeout`, or a source's error.
+  /// Never part of a payload, URL or response body of an endpoint.
+  std::string detail = {};
+  std::string blocked_by = {}; ///< a delivery id
+
+  condition_state state() const;
+  std::int64_t affected() const { return waiting + lost; }
+  bool operator==(const condition&) const = default;
+};
+
+struct cause_info {
+  condition_cause cause;
+  condition_state state;
+  std::string_view name; ///< unique within its state
+  std::string_view action;
+  std::string_view message;
+  std::string_view remedy;
+  /// Replaces `remedy` for a tenant's own users, if it differs.
+  std::string_view customer_remedy = {};
+};
+const cause_info& info_of(condition_cause cause);
+
+/// A cause that only a newer release knows becomes one of the same state.
+condition_cause parse_condition_cause(std::string_view state,
+                                      std::string_view name);
+
+inline bool is_of_source(condition_cause cause) {
+  return cause >= condition_cause::position_lost;
+}
+
+/// Lower is worse. What an operator did on purpose comes last.
+int severity_of(condition_cause cause);
+
+/// One sentence on the cause, with its detail. Empty if ok.
+std::string describe(const condition& of);
+
+enum class audience : std::uint8_t { operators, customers };
+std::string_view remedy_of(condition_cause cause, audience to);
+
+} // namespace postrider

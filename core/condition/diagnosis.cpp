@@ -1,0 +1,227 @@
+#include "core/condition/diagnosis.hpp"
+
+#include <algorithm>
+
+namespace postrider::diagnosis {
+
+namespace {
+
+using cause = condition_cause;
+
+struct finding {
+  cause why = cause::none;
+  time since = {};
+};
+
+bool has_open_circuit(const endpoint_facts& of) {
+  return of.health == health_state::degraded
+         || of.health == health_state::suspended;
+}
+
+/// Enabling an endpoint says that earlier failures are dealt with.
+time reset_time(const endpoint_facts& of) {
+  return of.health == health_state::healthy && of.by_operator ? of.health_since
+                                                              : time{};
+}
+
+finding stored_trouble(const endpoint_facts& of) {
+  if (of.health == health_state::disabled)
+    return {of.by_operator ? cause::disabled_by_operator : cause::max_suspended,
+            of.health_since};
+  if (of.paused_at)
+    return {cause::paused_by_operator, *of.paused_at};
+  if (has_open_circuit(of))
+    return {cause::circuit_open,
+            std::min(of.health_since, of.failing_since.value_or(of.now))};
+  return {};
+}
+
+finding stream_trouble(const endpoint_facts& of) {
+  const auto& backlog = of.backlog;
+  if (backlog.blocked_by.empty() || backlog.stream_wait < blocked_after)
+    return {};
+  return {backlog.blocker_is_held ? cause::held_delivery
+                                  : cause::failed_delivery,
+          of.now - backlog.stream_wait.value_or(blocked_after)};
+}
+
+finding failure_trouble(const endpoint_facts& of, const losses& lost) {
+  if (lost.failed_at && *lost.failed_at >= reset_time(of)) {
+    const bool unanswered = of.failing_since && !lost.expired_unsent
+                            && *lost.failed_at >= *of.failing_since;
+    if (unanswered || of.now - *lost.failed_at < loss_shown_for)
+      return {lost.expired_unsent ? cause::expired : cause::dead_letters,
+              std::min(*lost.failed_at, of.failing_since.value_or(of.now))};
+  }
+  if (of.failing_since && of.now - *of.failing_since >= late_after
+      && (of.backlog.open > 0 || lost.count > 0) && !of.not_before)
+    return {cause::errors, *of.failing_since};
+  return {};
+}
+
+cause cause_of_delay(const endpoint_facts& of) {
+  if (!of.backlog.has_owner)
+    return cause::no_node;
+  const bool drains =
+      of.releasing || (of.backlog.stream_wait && of.backlog.blocked_by.empty());
+  switch (limited_by(of)) {
+  case bottleneck::circuit_breaker:
+    return cause::errors;
+  case bottleneck::ramp:
+    return cause::ramp;
+  case bottleneck::retry_after:
+    return cause::retry_after;
+  case bottleneck::rate:
+    return cause::rate;
+  case bottleneck::concurrency:
+    return cause::concurrency;
+  case bottleneck::tenant_limit:
+    return cause::tenant_limit;
+  case bottleneck::ordering:
+    if (drains)
+      return cause::catching_up;
+    return awaits_commit(of) ? cause::open_transaction : cause::ordering;
+  case bottleneck::none:
+  case bottleneck::paused:
+    break;
+  }
+  return drains ? cause::catching_up : cause::unknown;
+}
+
+finding delay_trouble(const endpoint_facts& of) {
+  const auto& backlog = of.backlog;
+  if (backlog.open == 0)
+    return {};
+  if (backlog.lag >= late_after)
+    return {cause_of_delay(of), of.now - backlog.lag};
+  if (of.not_before && of.failing_since
+      && of.now - *of.failing_since >= late_after)
+    return {cause::retry_after, *of.failing_since};
+  if (backlog.backoff_age >= backoff_after)
+    return {cause::backoff,
+            of.now - backlog.backoff_age.value_or(backoff_after)};
+  return {};
+}
+
+/// A state keeps its start while its cause changes.
+condition continued(const finding& found, const condition& before) {
+  condition out{found.why, found.since};
+  if (out.cause != cause::none && out.state() == before.state())
+    out.since = before.since;
+  return out;
+}
+
+bool blames_receiver(cause why) {
+  return why == cause::circuit_open || why == cause::errors
+         || why == cause::dead_letters || why == cause::failed_delivery
+         || why == cause::max_suspended || why == cause::backoff;
+}
+
+finding outbox_trouble(const outbox_facts& of) {
+  if (of.position_lost_at)
+    return {cause::position_lost, *of.position_lost_at};
+  if (of.state == source_state::unowned
+      && of.now - of.reported_at >= late_after)
+    return {cause::no_owner, of.reported_at};
+  if (of.state == source_state::blocked)
+    return {cause::failed_row, of.now};
+  if (of.state == source_state::failing)
+    return {cause::source_error, of.now};
+  if (of.failed_rows > 0)
+    return {cause::failed_rows, of.now};
+  if (of.lag >= late_after)
+    return {of.state == source_state::throttled ? cause::throttled
+                                                : cause::source_lag,
+            of.now - of.lag};
+  return {};
+}
+
+} // namespace
+
+bool awaits_commit(const endpoint_facts& of) {
+  // Such deliveries wait in the reader, where the node takes no sample.
+  return of.commit_order && of.backlog.sampled == bottleneck::none
+         && of.backlog.lag >= std::chrono::seconds{2};
+}
+
+bottleneck limited_by(const endpoint_facts& of) {
+  // The stored health is current; the node's sample may be 2 s old.
+  const auto& backlog = of.backlog;
+  if (backlog.open == 0 || of.health == health_state::disabled)
+    return bottleneck::none;
+  if (of.paused_at)
+    return bottleneck::paused;
+  if (of.not_before)
+    return bottleneck::retry_after;
+  if (has_open_circuit(of))
+    return bottleneck::circuit_breaker;
+  if ((backlog.stream_wait && backlog.sampled == bottleneck::none)
+      || awaits_commit(of))
+    return bottleneck::ordering;
+  return backlog.lag.count() > 0 ? backlog.sampled : bottleneck::none;
+}
+
+time losses_since(const endpoint_facts& of, const condition& before) {
+  const auto stored = stored_trouble(of);
+  if (stored.why != cause::none && stored.why != cause::circuit_open)
+    return stored.since;
+  time out = std::min<time>(of.now - loss_shown_for,
+                            of.failing_since.value_or(of.now));
+  if (stored.why == cause::circuit_open)
+    out = std::min(out, stored.since);
+  if (before.state() == condition_state::failing)
+    out = std::min(out, before.since);
+  return std::max(out, reset_time(of));
+}
+
+condition diagnose(const endpoint_facts& of, const losses& lost,
+                   const condition& before) {
+  const auto stored = stored_trouble(of);
+  auto found = stored;
+  for (const auto& next :
+       {stream_trouble(of), failure_trouble(of, lost), delay_trouble(of)})
+    if (found.why == cause::none)
+      found = next;
+  if (found.why == cause::none)
+    return {};
+  auto out = continued(found, before);
+  if (stored.why != cause::none && stored.why != cause::circuit_open)
+    out.since = stored.since;
+  else if (out.state() == condition_state::failing)
+    out.since = std::max(out.since, reset_time(of));
+  out.waiting = std::min(of.backlog.open, condition::most_counted);
+  if (out.state() != condition_state::behind)
+    out.lost = std::min<std::int64_t>(lost.count, condition::most_counted);
+  out.more =
+      of.backlog.open > out.waiting || (out.lost > 0 && lost.count > out.lost);
+  if (blames_receiver(out.cause))
+    out.detail = of.last_failure;
+  if (out.cause == cause::failed_delivery || out.cause == cause::held_delivery)
+    out.blocked_by = of.backlog.blocked_by;
+  return out;
+}
+
+condition diagnose(const outbox_facts& of, const condition& before) {
+  auto out = continued(outbox_trouble(of), before);
+  if (out.cause == cause::none)
+    return out;
+  out.waiting = of.failed_rows;
+  // Rows that a source has not read are not counted.
+  out.more = out.cause != cause::failed_rows;
+  if (out.cause == cause::failed_row || out.cause == cause::source_error
+      || out.cause == cause::throttled)
+    out.detail = of.error;
+  return out;
+}
+
+condition diagnose(const webhook_facts& of, const condition& before) {
+  if (of.rejected == 0 || of.now - of.last_at >= rejection_shown_for)
+    return {};
+  auto out = continued({cause::rejected_requests, of.first_at}, before);
+  out.lost = of.rejected;
+  out.more = of.more;
+  out.detail = of.last_reason;
+  return out;
+}
+
+} // namespace postrider::diagnosis

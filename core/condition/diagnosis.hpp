@@ -1,0 +1,85 @@
+#pragma once
+
+#include "core/condition/backlog.hpp"
+#include "core/condition/condition.hpp"
+#include "core/health/health.hpp"
+#include "core/source_status.hpp"
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+// The rules that turn observations into a condition. All times are the
+// database's. `before` is the previous diagnosis, whose start carries over.
+namespace postrider::diagnosis {
+
+using time = condition::time;
+
+/// A shorter delay, or a shorter run of failures, is no problem.
+inline constexpr std::chrono::seconds late_after{10};
+inline constexpr std::chrono::seconds blocked_after{3};
+/// A delivery that is this old and in backoff is a problem by itself.
+inline constexpr std::chrono::seconds backoff_after{20};
+/// How long a loss is reported although other events get through.
+inline constexpr std::chrono::seconds loss_shown_for{15};
+/// How long a webhook source stays failing without a further request.
+inline constexpr std::chrono::hours rejection_shown_for{1};
+
+struct endpoint_facts {
+  time now;
+  health_state health = health_state::healthy;
+  time health_since;
+  bool by_operator = false; ///< an operator set `health`
+  std::optional<time> paused_at;
+  std::optional<time> not_before; ///< the end of a Retry-After that lies ahead
+  bool releasing = false;         ///< held deliveries are going out
+  bool commit_order = false;
+  endpoint_backlog backlog;
+  /// The first failed attempt that no success and no enabling has followed.
+  /// Retries of what failed before a success do not count.
+  std::optional<time> failing_since;
+  std::string last_failure; ///< as `condition::detail`
+};
+
+/// Deliveries that were dead-lettered or dropped, and not sent again.
+struct losses {
+  std::int64_t count = 0;
+  /// The latest dead letter.
+  std::optional<time> failed_at;
+  bool expired_unsent = false; ///< of that one
+};
+
+/// What keeps the endpoint's due deliveries waiting.
+bottleneck limited_by(const endpoint_facts& of);
+/// Whether `commit_order` is the likely cause of its lag.
+bool awaits_commit(const endpoint_facts& of);
+
+/// From when on `diagnose` needs the endpoint's losses.
+time losses_since(const endpoint_facts& of, const condition& before);
+condition diagnose(const endpoint_facts& of, const losses& lost,
+                   const condition& before);
+
+struct outbox_facts {
+  time now;
+  source_state state = source_state::running;
+  time reported_at;
+  std::chrono::milliseconds lag{0};
+  std::int64_t failed_rows = 0;
+  std::string error;
+  std::optional<time> position_lost_at; ///< until it is acknowledged
+};
+condition diagnose(const outbox_facts& of, const condition& before);
+
+/// The rejections that no accepted request has followed, and recent ones of
+/// requests with a valid signature.
+struct webhook_facts {
+  time now;
+  std::int64_t rejected = 0;
+  bool more = false;
+  time first_at;
+  time last_at;
+  std::string last_reason;
+};
+condition diagnose(const webhook_facts& of, const condition& before);
+
+} // namespace postrider::diagnosis

@@ -1,0 +1,82 @@
+#include "store/catalog/problems/problem_rows.hpp"
+
+#include "core/json/json_writer.hpp"
+#include "store/catalog/catalog_impl.hpp"
+
+namespace postrider::store {
+
+namespace {
+
+constexpr const char* store_conditions_sql = R"(
+with given as materialized (
+  select g.* from json_to_recordset($1::json) as g(
+    endpoint int8, version int8, source text, tenant text, state text,
+    cause text, severity int2, since int8, waiting int8, lost int8, more bool,
+    detail text, blocked_by text)
+  where g.endpoint = 0 or g.version = coalesce(
+    (select version from postrider.endpoint where id = g.endpoint), 0)
+), cleared as (
+  delete from postrider.problem p using given g
+  where g.state = 'ok' and p.endpoint = any(array[g.endpoint])
+    and (p.source, p.tenant) = (g.source, g.tenant))
+insert into postrider.problem (endpoint, source, tenant, state, cause, severity,
+                               since, waiting, lost, more, detail, blocked_by)
+select endpoint, source, tenant, state, cause, severity,
+       timestamptz 'epoch' + since * interval '1 ms', waiting, lost, more, detail,
+       blocked_by
+from given where state <> 'ok'
+on conflict (endpoint, source, tenant) do update
+set state = excluded.state, cause = excluded.cause, severity = excluded.severity,
+    since = excluded.since, waiting = excluded.waiting, lost = excluded.lost,
+    more = excluded.more, detail = excluded.detail,
+    blocked_by = excluded.blocked_by, checked_at = now())";
+
+} // namespace
+
+std::string problem_columns() {
+  return "p.state as problem_state, p.cause as problem_cause, "
+         "postrider.epoch_ms(p.since) as problem_since, "
+         "p.waiting as problem_waiting, p.lost as problem_lost, "
+         "p.more as problem_more, p.detail as problem_detail, "
+         "p.blocked_by as problem_blocked_by";
+}
+
+condition read_condition(const pqxx::row& row) {
+  if (row["problem_state"].is_null())
+    return {};
+  return {parse_condition_cause(row["problem_state"].c_str(),
+                                row["problem_cause"].c_str()),
+          time_of(row["problem_since"]),
+          row["problem_waiting"].as<std::int64_t>(),
+          row["problem_lost"].as<std::int64_t>(),
+          row["problem_more"].as<bool>(),
+          text_of(row["problem_detail"]),
+          text_of(row["problem_blocked_by"])};
+}
+
+void store_conditions(transaction& work, std::span<const diagnosed> all) {
+  if (all.empty())
+    return;
+  api::json_writer out;
+  out.begin_array();
+  for (const auto& one : all) {
+    out.begin_object();
+    out.key("endpoint").number(one.endpoint);
+    out.key("version").number(one.version);
+    out.key("source").string(one.source);
+    out.key("tenant").string(one.tenant);
+    out.key("state").string(to_string(one.now.state()));
+    out.key("cause").string(info_of(one.now.cause).name);
+    out.key("severity").number(severity_of(one.now.cause));
+    out.key("since").number(one.now.since.time_since_epoch().count());
+    out.key("waiting").number(one.now.waiting);
+    out.key("lost").number(one.now.lost);
+    out.key("more").boolean(one.now.more);
+    out.key("detail").string(one.now.detail);
+    out.key("blocked_by").string(one.now.blocked_by);
+    out.end_object();
+  }
+  work.exec_params0(store_conditions_sql, out.end_array().take());
+}
+
+} // namespace postrider::store

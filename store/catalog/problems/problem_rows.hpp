@@ -1,0 +1,30 @@
+#pragma once
+
+#include "core/condition/condition.hpp"
+#include "store/pg/transaction.hpp"
+
+#include <cstdint>
+#include <span>
+#include <string>
+
+// A condition as a row of `postrider.problem`.
+namespace postrider::store {
+
+/// The columns of the problem `p`, which may be absent, for `read_condition`.
+std::string problem_columns();
+condition read_condition(const pqxx::row& row);
+
+/// A fresh condition of an endpoint, or of a source if `endpoint` is 0.
+struct diagnosed {
+  std::int64_t endpoint = 0;
+  std::int64_t version = 0; ///< of the endpoint, as it was examined
+  std::string source;
+  std::string tenant;
+  condition now;
+};
+
+/// Stores the problems and deletes the rows of what is ok. Skips an endpoint
+/// that has changed since it was examined.
+void store_conditions(transaction& work, std::span<const diagnosed> all);
+
+} // namespace postrider::store

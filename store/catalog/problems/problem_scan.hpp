@@ -1,0 +1,17 @@
+#pragma once
+
+#include <chrono>
+
+namespace postrider::store {
+
+class session;
+
+/// Brings `postrider.problem` up to date, unless another node is doing so or
+/// the next scan is not due. Returns the time until it is. Throws `error`.
+///
+/// A scan examines endpoints for about 200 ms at most: those whose health has
+/// changed, new suspects, and the problems that were checked longest ago. The
+/// pause after it is 40 times its duration, from 2 to 10 s.
+std::chrono::milliseconds scan_for_problems(session& link);
+
+} // namespace postrider::store
