@@ -92,8 +92,7 @@ void add_endpoint_health(CLI::App& endpoints, action& chosen) {
       "disabled");
   add("enable", "Reset an endpoint to healthy from any state",
       "  postrider endpoints enable ep_…\n"
-      "  postrider dead-letters retry --endpoint ep_… --reason "
-      "endpoint_disabled",
+      "  postrider endpoints recover ep_…",
       "enabled");
 }
 

@@ -66,6 +66,82 @@ tests:
         alertname: PostriderStreamBlocked
         exp_alerts: []
 
+  - name: a strict stream is draining
+    interval: 1m
+    input_series:
+      - series: 'postrider_ordering_oldest_blocked_age_seconds{job="postrider",instance="a"}'
+        values: '600x20'
+      - series: 'postrider_problems{job="postrider",instance="a",kind="endpoint",state="blocked",cause="failed_delivery"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: PostriderStreamBlocked
+        exp_alerts: []
+
+  - name: problems last for twenty minutes
+    interval: 1m
+    input_series:
+      - series: 'postrider_problems{job="postrider",instance="a",kind="endpoint",state="failing",cause="dead_letters"}'
+        values: '2x20 0x5'
+      - series: 'postrider_problems{job="postrider",instance="a",kind="endpoint",state="behind",cause="rate"}'
+        values: '1x20 0x5'
+      - series: 'postrider_problems{job="postrider",instance="a",kind="endpoint",state="behind",cause="backoff"}'
+        values: '9x25'
+      - series: 'postrider_problems{job="postrider",instance="a",kind="endpoint",state="disabled",cause="max_suspended"}'
+        values: '4x10 5x80'
+      - series: 'postrider_problems{job="postrider",instance="a",kind="source",state="failing",cause="rejected_requests"}'
+        values: '3x20 0x5'
+      - series: 'postrider_problem_scan_age_seconds{job="postrider",instance="a"}'
+        values: '2x20 120x10'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: PostriderEndpointsDisabled
+        exp_alerts: []
+      - eval_time: 18m
+        alertname: PostriderEndpointsFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider, cause: dead_letters}
+            exp_annotations:
+              summary: "2 endpoints are failing (dead_letters)"
+              runbook: docs/runbook.md#endpoints-failing
+      - eval_time: 18m
+        alertname: PostriderEndpointsDelayed
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider, cause: rate}
+            exp_annotations:
+              summary: "1 endpoints are behind or blocked (rate)"
+              runbook: docs/runbook.md#endpoints-delayed
+      - eval_time: 18m
+        alertname: PostriderEndpointsDisabled
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider}
+            exp_annotations:
+              summary: "Endpoints were disabled automatically and drop their events"
+              runbook: docs/runbook.md#endpoints-disabled
+      - eval_time: 18m
+        alertname: PostriderSourceRejecting
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider}
+            exp_annotations:
+              summary: "3 sources reject incoming webhooks"
+              runbook: docs/runbook.md#source-rejecting
+      - eval_time: 18m
+        alertname: PostriderProblemsUnknown
+        exp_alerts: []
+      - eval_time: 23m
+        alertname: PostriderEndpointsFailing
+        exp_alerts: []
+      - eval_time: 28m
+        alertname: PostriderProblemsUnknown
+        exp_alerts:
+          - exp_labels: {severity: warning, job: postrider}
+            exp_annotations:
+              summary: "No node has looked for problems for 2m 0s"
+              runbook: docs/runbook.md#problems-unknown
+      - eval_time: 80m
+        alertname: PostriderEndpointsDisabled
+        exp_alerts: []
+
   - name: no node samples the backlog
     interval: 1m
     input_series:

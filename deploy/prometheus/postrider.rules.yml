@@ -24,12 +24,58 @@ groups:
       - alert: PostriderStreamBlocked
         expr: |
             max by (job) (postrider_ordering_oldest_blocked_age_seconds) > 300
+            unless sum by (job) (postrider_problems{kind="endpoint",state="blocked"}) == 0
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "A failed delivery has blocked a strict stream for {{ $value | humanizeDuration }}"
           runbook: docs/runbook.md#stream-blocked
+      - alert: PostriderEndpointsFailing
+        expr: |
+            max by (job, cause) (postrider_problems{kind="endpoint",state="failing"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} endpoints are failing ({{ $labels.cause }})"
+          runbook: docs/runbook.md#endpoints-failing
+      - alert: PostriderEndpointsDisabled
+        expr: |
+            max by (job) (delta(postrider_problems{cause="max_suspended"}[1h])) > 0
+        for: 0m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Endpoints were disabled automatically and drop their events"
+          runbook: docs/runbook.md#endpoints-disabled
+      - alert: PostriderEndpointsDelayed
+        expr: |
+            max by (job, cause) (postrider_problems{kind="endpoint",state=~"behind|blocked",cause!~"backoff|failed_delivery"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} endpoints are behind or blocked ({{ $labels.cause }})"
+          runbook: docs/runbook.md#endpoints-delayed
+      - alert: PostriderSourceRejecting
+        expr: |
+            max by (job) (postrider_problems{cause="rejected_requests"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} sources reject incoming webhooks"
+          runbook: docs/runbook.md#source-rejecting
+      - alert: PostriderProblemsUnknown
+        expr: |
+            min by (job) (postrider_problem_scan_age_seconds) > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "No node has looked for problems for {{ $value | humanizeDuration }}"
+          runbook: docs/runbook.md#problems-unknown
       - alert: PostriderBacklogUnknown
         expr: |
             absent(postrider_delivery_oldest_due_age_seconds) and on () count(postrider_build_info) > 0

@@ -16,7 +16,10 @@ class Overview(InsightCase):
         self.start("health.min_outage=1s", 'health.cooldowns=["10m"]')
         self.assertEqual(self.overview(), {
             "oldest_due_seconds": 0, "worst": [], "endpoints": {
-                "degraded": 0, "suspended": 0, "disabled": 0, "paused": 0}})
+                "degraded": 0, "suspended": 0, "disabled": 0, "paused": 0},
+            "problems": [], "problem_totals": {
+                "behind": 0, "blocked": 0, "failing": 0, "paused": 0,
+                "disabled": 0, "affected": 0}})
         self.endpoint()
         paused, disabled, deleted = (self.endpoint() for _ in range(3))
         self.act(paused, "pause")

@@ -6,7 +6,7 @@ import unittest
 from checker import check
 from delivery_rules import traits_of
 from observations import (Attempt, Call, Delivery, Event, Item, Observations,
-                          Request, Row, Version)
+                          Report, Request, Row, Version)
 
 SETTINGS = {
     "url": "http://127.0.0.1/a.0", "target": None, "types": ["*"],
@@ -531,6 +531,38 @@ class SourceRules(HistoryCase):
         self.expect("reopened")
         self.seen.calls.append(Call("reset_row", 3, math.inf, subject="e0"))
         self.expect()
+
+
+class ProblemRules(HistoryCase):
+    def setUp(self):
+        super().setUp()
+        self.seen.health["a"] = {"state": "healthy", "paused": False}
+
+    def report(self, cause="", during=()):
+        self.seen.reports = [Report(at, {"a": cause} if at in during else {})
+                             for at in range(60)]
+
+    def test_a_long_wait_is_reported_within_30_s(self):
+        self.send(45, self.publish(1))
+        for during, *rules in ((), "unreported"), ([40], "unreported"), ([25],):
+            self.report("rate", during)
+            self.expect(*rules)
+
+    def test_a_dead_letter_is_reported_unless_enabling_follows(self):
+        self.send(2, self.publish(1), 400, reason="rejected")
+        self.report("dead_letters", [5])
+        self.expect()
+        self.report()
+        self.expect("unreported")
+        self.call(3, "enable")
+        self.expect()
+
+    def test_a_problem_clears_after_a_success(self):
+        self.send(2, self.publish(1), 400, reason="rejected")
+        self.report("dead_letters", range(3, 60))
+        self.expect()
+        self.send(5, self.publish(4))
+        self.expect("false-alarm")
 
 
 if __name__ == "__main__":

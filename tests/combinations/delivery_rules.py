@@ -40,7 +40,8 @@ def unexpected(facts):
                 yield Violation("unexpected", f"{item.delivery} arrived but is "
                                 "not in the history", request.endpoint)
     extra = sum(not facts.is_original(one) for one in facts.deliveries)
-    replayed = sum(operation["done"] for operation in facts.seen.operations)
+    replayed = sum(operation["done"] for operation in facts.seen.operations
+                   if operation["kind"] != "recover")
     if extra != replayed:
         yield Violation("unexpected", f"{extra} deliveries beyond those "
                         f"published, but replays report {replayed}")
@@ -154,7 +155,7 @@ def api_errors(facts):
     for call in facts.seen.calls:
         # A delivery may have changed its state, and an event may be gone.
         may_conflict = call.subject or call.action in (
-            "retry_all", "replay", "rotate_secret") or (
+            "retry_all", "replay", "recover", "rotate_secret") or (
             call.action == "delete" and call.repeated)
         # events.md, "A last event before deletion".
         if call.status == 404 and any(

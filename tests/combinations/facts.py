@@ -94,7 +94,7 @@ class Facts:
 
     def retries(self, delivery):
         return self.calls_on(delivery, "retry", "reset", "retry_all",
-                             "reset_row")
+                             "reset_row", "recover")
 
     def reopenings(self, delivery):
         """The retries that may have found the delivery finished."""

@@ -94,8 +94,8 @@ def on_endpoint(rng, at, endpoint):
         {"do": "enable"}, {"do": "rotate_secret"},
         {"do": "replay", "status": rng.choice(["failed", "cancelled"])},
         {"do": "retry_all"},
-        {"do": "delete" if at > SECONDS * 0.7 else "retry_all"},
-        {"do": "drain" if at > SECONDS * 0.5 else "retry_all"}])
+        {"do": "delete" if at > SECONDS * 0.7 else "recover"},
+        {"do": "drain" if at > SECONDS * 0.5 else "recover"}])
     return [{"at": at, **step, "endpoint": endpoint}]
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 LEASE = 6
 OPEN_STATES = ("scheduled", "queued", "retrying", "held")
+REPORT_WITHIN = 30
 
 
 @dataclass
@@ -124,6 +125,13 @@ class Version:
 
 
 @dataclass
+class Report:
+    """One reading of GET /v1/problems: the cause for each endpoint in it."""
+    at: float
+    causes: dict[str, str]
+
+
+@dataclass
 class Observations:
     """Everything about one tenant. Endpoints go by their script names."""
     tenant: str
@@ -137,6 +145,7 @@ class Observations:
     requests: list[Request] = field(default_factory=list)
     deliveries: list[Delivery] = field(default_factory=list)
     health: dict[str, dict] = field(default_factory=dict)
+    reports: list[Report] = field(default_factory=list)
     # The endpoints that were to be deleted once drained, and still exist.
     draining: set[str] = field(default_factory=set)
     # Per endpoint: the time and new state of each health transition.

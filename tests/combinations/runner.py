@@ -12,6 +12,9 @@ from harness import database, migrated_database, poll
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
 from outboxes import TABLES, Outboxes
+from problem_rules import RULES as PROBLEM_RULES
+from problem_watch import ProblemWatch, await_reports, \
+    keep_faults_until_reported
 from recovery import recover
 from source_queue import SourceQueue
 from source_rules import rows_show_outcomes
@@ -32,7 +35,19 @@ def play(performer, steps, start):
 def play_tenant(tenant, steps, start):
     with closing(tenant.producer):
         play(tenant, steps, start)
+    keep_faults_until_reported(tenant)
     recover(tenant)
+
+
+def play_all(script, cluster, tenants):
+    start = time.time()
+    with ThreadPoolExecutor(len(tenants)) as pool:
+        plays = [pool.submit(play_tenant, tenant,
+                             script["tenants"][tenant.name]["steps"], start)
+                 for tenant in tenants]
+        play(cluster, script["steps"], start)
+    for played in plays:
+        played.result()
 
 
 def read_history(tenant):
@@ -73,6 +88,14 @@ def read_sources(tenant):
         return not any(rows_show_outcomes(facts))
 
     poll(is_written_back)
+
+
+def await_problems(tenant):
+    """Until the last losses are reported, and what is over has cleared."""
+    facts = Facts(tenant.seen)
+    await_reports(tenant.seen, lambda: not any(
+        any(rule(facts)) for rule in PROBLEM_RULES))
+    tenant.seen.reports = list(tenant.seen.reports)  # ends the watch for it
 
 
 def splits_of(tenant):
@@ -120,16 +143,13 @@ def run(script, broker_port, folder):
             closing(Cluster(db, script["config"], sources_of(
                 script, outboxes, queue), folder)) as cluster:
         tenants = set_up(script, cluster, receiver, broker, outboxes, queue)
-        start = time.time()
-        with ThreadPoolExecutor(len(tenants)) as pool:
-            plays = [pool.submit(play_tenant, tenant,
-                                 script["tenants"][tenant.name]["steps"], start)
-                     for tenant in tenants]
-            play(cluster, script["steps"], start)
-        for tenant, played in zip(tenants, plays):
-            played.result()
-            read_history(tenant)
-            read_sources(tenant)
+        with closing(ProblemWatch(cluster, tenants)):
+            play_all(script, cluster, tenants)
+            for tenant in tenants:
+                read_history(tenant)
+                read_sources(tenant)
+            for tenant in tenants:
+                await_problems(tenant)
     requests.sort(key=lambda request: request.arrived)
     crashes = cluster.kills + [at for at, _ in cluster.logged(LEASE_LOSS)]
     for tenant in tenants:

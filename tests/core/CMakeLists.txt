@@ -5,6 +5,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     access_test.cpp
     http/address_test.cpp
     attempt_test.cpp
+    condition/diagnosis_test.cpp
     event_outcome_test.cpp
     crypto/base64_test.cpp
     supervision/clock_skew_test.cpp

@@ -23,6 +23,28 @@ TEST(Tally, TellsDurationsByTheirClass) {
   EXPECT_EQ(*some.quantile(1), milliseconds{60'000}) << "or more";
 }
 
+TEST(Tally, EveryDurationIsEstimatedWithinFifteenPercent) {
+  for (int ms = 1; ms <= 60'000; ms += 1 + ms / 200) {
+    tally one;
+    one.add(milliseconds{ms});
+    tally stored;
+    stored.add(one.counts());
+    for (const double part : {0.01, 0.5, 0.99})
+      ASSERT_NEAR(static_cast<double>(stored.quantile(part)->count()), ms,
+                  ms * 0.15);
+  }
+}
+
+TEST(Tally, SpreadsTheClassesOfEarlierReleases) {
+  tally fresh;
+  for (int i = 0; i < 100; ++i)
+    fresh.add(milliseconds{2'050});
+  tally old;
+  old.add(fresh.counts().first(tally::expired));
+  EXPECT_EQ(old.requests(), 100);
+  EXPECT_EQ(*old.quantile(0.95), milliseconds{2'818});
+}
+
 TEST(Tally, AddsUpAsItWasStored) {
   tally one;
   one.add(tally::succeeded);

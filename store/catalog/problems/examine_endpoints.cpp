@@ -11,7 +11,8 @@ namespace postrider::store {
 namespace {
 
 const std::string endpoint_facts_sql = R"(
-select k.id, coalesce(e.version, 0) as version,
+select k.id, )" + std::string{status_expression}
+                                       + R"( as status,
        coalesce(p.tenant, e.tenant) as tenant,
        e.id is null or e.deleted_at is not null as is_deleted, e.commit_order,
        postrider.epoch_ms(now()) as now_ms, h.state as health,
@@ -70,7 +71,7 @@ std::vector<diagnosed> examine_endpoints(transaction& work,
   for (const auto& row :
        work.exec_params(endpoint_facts_sql, number_array(keys))) {
     const diagnosed subject{row["id"].as<std::int64_t>(),
-                            row["version"].as<std::int64_t>(),
+                            text_of(row["status"]),
                             {},
                             text_of(row["tenant"]),
                             {}};

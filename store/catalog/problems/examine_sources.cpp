@@ -82,13 +82,13 @@ std::vector<diagnosed> examine_sources(transaction& work) {
     auto fresh = diagnosis::diagnose(facts, before);
     if (fresh != condition{} || before != condition{})
       out.push_back(
-          {0, 0, std::move(source), std::move(tenant), std::move(fresh)});
+          {0, "", std::move(source), std::move(tenant), std::move(fresh)});
   };
   for (const auto& row :
        select_sources(work, std::nullopt, "", most_examined_outboxes))
     add(row.name, "", outbox_facts_of(row, now), row.diagnosis);
   for (const auto& row : work.exec(deleted_outboxes_sql))
-    out.push_back({0, 0, text_of(row["source"]), "", {}});
+    out.push_back({0, "", text_of(row["source"]), "", {}});
   for (const auto& row :
        work.exec_params(webhook_facts_sql, diagnosis::loss_shown_for.count()))
     add(text_of(row["source"]), text_of(row["tenant"]),

@@ -7,14 +7,18 @@ namespace postrider::store {
 
 namespace {
 
-constexpr const char* store_conditions_sql = R"(
+const std::string store_conditions_sql = R"(
 with given as materialized (
   select g.* from json_to_recordset($1::json) as g(
-    endpoint int8, version int8, source text, tenant text, state text,
+    endpoint int8, status text, source text, tenant text, state text,
     cause text, severity int2, since int8, waiting int8, lost int8, more bool,
     detail text, blocked_by text)
-  where g.endpoint = 0 or g.version = coalesce(
-    (select version from postrider.endpoint where id = g.endpoint), 0)
+  where coalesce(g.status = (
+    select )" + std::string{status_expression}
+                                         + R"(
+    from postrider.endpoint e
+    left join postrider.endpoint_health h on h.endpoint = e.id
+    where e.id = g.endpoint), true)
 ), cleared as (
   delete from postrider.problem p using given g
   where g.state = 'ok' and p.endpoint = any(array[g.endpoint])
@@ -62,7 +66,7 @@ void store_conditions(transaction& work, std::span<const diagnosed> all) {
   for (const auto& one : all) {
     out.begin_object();
     out.key("endpoint").number(one.endpoint);
-    out.key("version").number(one.version);
+    out.key("status").string(one.status);
     out.key("source").string(one.source);
     out.key("tenant").string(one.tenant);
     out.key("state").string(to_string(one.now.state()));

@@ -14,17 +14,23 @@ namespace postrider::store {
 std::string problem_columns();
 condition read_condition(const pqxx::row& row);
 
+/// SQL text that changes when the endpoint `e`, with the health `h`, is paused,
+/// resumed or deleted, or its circuit breaker changes its state.
+inline constexpr const char* status_expression =
+    "concat(e.deleted_at is null, coalesce(h.state, 'healthy'), "
+    "h.paused is true)";
+
 /// A fresh condition of an endpoint, or of a source if `endpoint` is 0.
 struct diagnosed {
   std::int64_t endpoint = 0;
-  std::int64_t version = 0; ///< of the endpoint, as it was examined
+  std::string status; ///< the endpoint's `status_expression` when examined
   std::string source;
   std::string tenant;
   condition now;
 };
 
 /// Stores the problems and deletes the rows of what is ok. Skips an endpoint
-/// that has changed since it was examined.
+/// whose status has changed since it was examined.
 void store_conditions(transaction& work, std::span<const diagnosed> all);
 
 } // namespace postrider::store

@@ -1,0 +1,132 @@
+#include "core/condition/diagnosis.hpp"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+namespace postrider::diagnosis {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr time diagnosis_now{1'000'000s};
+
+struct drawn_endpoint {
+  endpoint_facts facts;
+  losses lost;
+};
+
+drawn_endpoint draw_endpoint(std::mt19937& random) {
+  const auto one_in = [&](unsigned n) { return random() % n == 0; };
+  const auto age = [&] { return std::chrono::milliseconds{random() % 40'000}; };
+  const auto maybe_time = [&](unsigned n) {
+    return one_in(n) ? std::optional{diagnosis_now - age()} : std::nullopt;
+  };
+  drawn_endpoint out;
+  auto& of = out.facts;
+  of.now = diagnosis_now;
+  of.health = one_in(4) ? static_cast<health_state>(random() % 4)
+                        : health_state::healthy;
+  of.health_since = diagnosis_now - age();
+  of.by_operator = one_in(4);
+  of.paused_at = maybe_time(8);
+  of.not_before = maybe_time(8);
+  of.failing_since = maybe_time(3);
+  of.releasing = one_in(5);
+  of.commit_order = one_in(5);
+  of.backlog.has_owner = !one_in(8);
+  if (one_in(2)) {
+    of.backlog.open = one_in(5) ? condition::most_counted + 1 : 7;
+    of.backlog.lag = age();
+    of.backlog.sampled = static_cast<bottleneck>(random() % 8);
+    if (one_in(4))
+      of.backlog.stream_wait = of.backlog.lag;
+    if (of.backlog.stream_wait && one_in(2))
+      of.backlog.blocked_by = "dlv_1";
+    if (one_in(4))
+      of.backlog.backoff_age = age();
+  }
+  out.lost.failed_at = maybe_time(3);
+  out.lost.count = out.lost.failed_at ? 3 : 0;
+  out.lost.expired_unsent = out.lost.failed_at && one_in(3);
+  return out;
+}
+
+template <class Check>
+void for_drawn_endpoints(Check check) {
+  std::seed_seq seed{44};
+  std::mt19937 random{seed};
+  for (int i = 0; i < 20'000 && !testing::Test::HasFailure(); ++i) {
+    SCOPED_TRACE(i);
+    const auto [facts, lost] = draw_endpoint(random);
+    check(facts, lost, diagnose(facts, lost, {}));
+  }
+}
+
+TEST(Diagnosis, NothingStuckOrLostIsOk) {
+  for_drawn_endpoints([](const auto& of, const auto& lost, const auto& found) {
+    const bool stuck =
+        of.backlog.lag >= late_after || of.backlog.backoff_age >= backoff_after;
+    const bool losing =
+        lost.failed_at > of.now - loss_shown_for
+        && !(of.by_operator && lost.failed_at < of.health_since);
+    const bool stopped = of.health != health_state::healthy || of.paused_at;
+    if (stuck || losing || stopped) {
+      EXPECT_NE(found.state(), condition_state::ok);
+    } else if (of.backlog.open == 0 && lost.count == 0) {
+      EXPECT_EQ(found, condition{});
+    }
+  });
+}
+
+TEST(Diagnosis, IsConsistentAndStable) {
+  for_drawn_endpoints([](const auto& of, const auto& lost, const auto& found) {
+    EXPECT_LE(found.since, of.now);
+    EXPECT_FALSE(is_of_source(found.cause));
+    EXPECT_EQ(found.blocked_by.empty(),
+              found.cause != condition_cause::failed_delivery);
+    EXPECT_EQ(found.more, of.backlog.open > condition::most_counted
+                              && found.state() != condition_state::ok);
+    EXPECT_EQ(diagnose(of, lost, found), found);
+  });
+}
+
+TEST(Diagnosis, AStateKeepsItsStartWhileItsCauseChanges) {
+  endpoint_facts of;
+  of.now = diagnosis_now;
+  of.backlog.open = 1;
+  of.failing_since = of.now - 11s;
+  const auto first = diagnose(of, {}, {});
+  ASSERT_EQ(first.cause, condition_cause::errors);
+  of.now += 1h;
+  of.failing_since.reset();
+  of.health = health_state::degraded;
+  of.health_since = of.now;
+  const auto later = diagnose(of, {}, first);
+  EXPECT_EQ(later.cause, condition_cause::circuit_open);
+  EXPECT_EQ(later.since, first.since);
+}
+
+TEST(Diagnosis, AnUnacknowledgedLossOutranksARunningSource) {
+  outbox_facts of;
+  of.now = diagnosis_now;
+  EXPECT_EQ(diagnose(of, {}), condition{});
+  of.lag = 1min;
+  EXPECT_EQ(diagnose(of, {}).state(), condition_state::behind);
+  of.position_lost_at = of.now - 1h;
+  EXPECT_EQ(diagnose(of, {}).cause, condition_cause::position_lost);
+}
+
+TEST(Diagnosis, StoredCausesAreReadBack) {
+  for (std::size_t i = 0; i < condition_cause_count; ++i) {
+    const auto& info = info_of(static_cast<condition_cause>(i));
+    EXPECT_EQ(parse_condition_cause(to_string(info.state), info.name),
+              info.cause);
+    EXPECT_EQ(
+        info_of(parse_condition_cause(to_string(info.state), "new")).state,
+        info.state);
+  }
+}
+
+} // namespace
+} // namespace postrider::diagnosis
