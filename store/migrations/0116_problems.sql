@@ -9,8 +9,8 @@ create table postrider.problem (
   cause      text collate "C" not null,
   severity   smallint not null,                      -- lower is worse
   since      timestamptz not null,
-  waiting    bigint not null default 0,
-  lost       bigint not null default 0,
+  waiting    bigint not null default 0 check (waiting between 0 and 1e12),
+  lost       bigint not null default 0 check (lost between 0 and 1e12),
   more       boolean not null default false,
   detail     text not null default '',
   blocked_by text not null default '',

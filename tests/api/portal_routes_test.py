@@ -8,7 +8,7 @@ from portal_case import PortalCase
 from svix_cases import ALLOW_ORIGIN, preflight
 
 READS = {"GET /v1/" + path for path in """
-    session overview search series event-types event-types/{id} events
+    session overview problems search series event-types event-types/{id} events
     events/{id} events/{id}/payload deliveries deliveries/{id}
     deliveries/{id}/attempts attempts attempts/{id} attempts/{id}/request
     dead-letters dead-letters/summary operations operations/{id} endpoints

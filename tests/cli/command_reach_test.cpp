@@ -67,6 +67,7 @@ protected:
          {"endpoints", "history", "ep_x"}},
         {"GET /v1/series", {"stats"}},
         {"GET /v1/overview", {"overview"}},
+        {"GET /v1/problems", {"problems"}},
         {"GET /v1/search", {"search", "x"}},
         {"GET /v1/attempts/{id}/request", {"attempts", "request", "att_x"}},
         {"GET /v1/deliveries", {"deliveries", "list"}},

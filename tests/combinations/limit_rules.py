@@ -19,7 +19,7 @@ def shortest_delay(settings, failures):
 def retries_follow_the_schedule(facts):
     for delivery in facts.deliveries:
         sent = [attempt for attempt in delivery.attempts if attempt.sent]
-        # events.md, "Retry and replay": an operator adds attempts, at once.
+        # recovery.md, "Retry": an operator adds attempts, at once.
         if len(sent) < 2 or facts.retries(delivery):
             continue
         versions = facts.settings(delivery.endpoint,

@@ -33,7 +33,7 @@ COLUMNS = """
 LISTS = ("tenants", "endpoints", "events", "deliveries", "attempts", "series",
          "dead-letters", "dead-letters/summary", "event-types", "operations",
          "api-keys", "audit-log", "nodes", "overview", "search?q=acme",
-         "series?metric=backlog_age")
+         "series?metric=backlog_age", "problems")
 DETAILS = {"endpoints": ("", "/health", "/stats", "/secret", "/health/history"),
            "deliveries": ("", "/attempts"), "attempts": ("", "/request"),
            "events": ("",)}

@@ -29,7 +29,8 @@ from (select s.id as source, s.tenant
 left join postrider.problem p
   on (p.endpoint, p.source, p.tenant) = (0, c.source, c.tenant)
 cross join lateral (
-  select coalesce(sum(r.count), 0)::int8 as rejected, count(*) >= 20 as more,
+  select least(greatest(sum(r.count), 0), 1e12)::int8 as rejected,
+         count(*) >= 20 as more,
          postrider.epoch_ms(min(r.at)) as first_at,
          postrider.epoch_ms(max(r.at)) as last_at,
          (array_agg(replace(r.reason, '_', ' ') order by r.number desc))[1]
