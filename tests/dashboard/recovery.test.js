@@ -49,7 +49,7 @@ await dashboardSuite(async (suite) => {
     await expectAccessible(page, "dead-letters-until");
     await press(page, "Replay all matching");
     await page.getByRole("dialog").getByLabel("From").fill("2099-01-01T00:00");
-    await page.getByText("must be later than since").waitFor();
+    await page.getByText("To must be later than From").waitFor();
     await press(page, "Go back");
     await press(page, "Retry all matching");
     await press(page, "Retry 2 deliveries");

@@ -4,27 +4,34 @@ import { api } from "../../api/client";
 import { useCan } from "../../api/session";
 import type { Delivery } from "../../api/types";
 import { ActionButton, ConfirmButton } from "../../components/Buttons";
-import { path } from "../../lib/router";
+import { href, path } from "../../lib/router";
+import { replayNote } from "../recovery/replayNote";
 
 export function DeliveryActions(props: {
   delivery: Delivery;
   small?: boolean;
 }): VNode | null {
   const { id, state } = props.delivery;
-  if (!useCan("manage")) return null;
+  const note = replayNote(props.delivery);
+  const link = note && (
+    <a href={href(path`/deliveries/${note.id}`)}>{note.text}</a>
+  );
+  if (!useCan("manage")) return link ?? null;
   const size = props.small ? "small" : "";
   const ended = ["succeeded", "failed", "cancelled"].includes(state);
   return (
     <>
-      {["retrying", "failed", "cancelled"].includes(state) && (
-        <ActionButton
-          label="Retry now"
-          icon={RotateCw}
-          kind={size}
-          done="The delivery is queued again."
-          action={() => api("POST", path`/v1/deliveries/${id}/retry`)}
-        />
-      )}
+      {link}
+      {!(note && ended) &&
+        ["retrying", "failed", "cancelled"].includes(state) && (
+          <ActionButton
+            label="Retry now"
+            icon={RotateCw}
+            kind={size}
+            done="The delivery is queued again."
+            action={() => api("POST", path`/v1/deliveries/${id}/retry`)}
+          />
+        )}
       {!ended && (
         <ConfirmButton
           label="Cancel"

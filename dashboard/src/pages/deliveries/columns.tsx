@@ -5,6 +5,7 @@ import { Time } from "../../components/Time";
 import { describeResult } from "../../lib/explanations";
 import { href, path } from "../../lib/router";
 import { EndpointName } from "../endpoints/EndpointName";
+import { replayNote } from "../recovery/replayNote";
 
 export const deliveryHref = (row: Delivery): string =>
   href(path`/deliveries/${row.id}`);
@@ -37,15 +38,16 @@ export const deliveryColumns = (
   },
   state: {
     title: "State",
-    cell: ({ state, due_at }) => (
+    cell: (row) => (
       <TwoLines
-        first={<StateBadge state={state} />}
+        first={<StateBadge state={row.state} />}
         second={
-          due_at &&
-          state !== "held" && (
+          row.due_at && row.state !== "held" ? (
             <>
-              next attempt <Time due at={due_at} />
+              next attempt <Time due at={row.due_at} />
             </>
+          ) : (
+            replayNote(row)?.text
           )
         }
       />

@@ -15,10 +15,14 @@ export const isLocked = (session: Session, health: Health): boolean =>
     (health.paused && !health.paused_by_portal));
 
 /** Enables a disabled endpoint, and offers to send what it missed. */
-function EnableButton(props: { endpoint: string; kind: string }): VNode {
-  const { endpoint, kind } = props;
-  const missed = useMissed(endpoint);
-  return missed.data?.count === 0 || missed.error ? (
+function EnableButton(props: {
+  endpoint: string;
+  kind: string;
+  plain?: boolean;
+}): VNode {
+  const { endpoint, kind, plain } = props;
+  const missed = useMissed(plain ? null : endpoint).data;
+  return plain || (missed?.count === 0 && !missed.more) ? (
     <ActionButton
       kind={kind}
       icon={Play}
@@ -38,6 +42,8 @@ export function Restart(props: {
   endpoint: Endpoint;
   health: Health;
   kind: string;
+  /** Enables without offering to send what was missed. */
+  plain?: boolean;
 }): VNode | null {
   const { endpoint, health, kind } = props;
   const session = useSession();
@@ -46,7 +52,10 @@ export function Restart(props: {
   if (isLocked(session, health))
     return <span>Contact support to undo this.</span>;
   if (!mayChange(session, endpoint)) return null;
-  if (disabled) return <EnableButton endpoint={endpoint.id} kind={kind} />;
+  if (disabled)
+    return (
+      <EnableButton endpoint={endpoint.id} kind={kind} plain={props.plain} />
+    );
   const [label, done] = paused
     ? ["Resume", "The endpoint is resumed."]
     : ["Reset circuit breaker", "The circuit breaker is closed."];

@@ -37,6 +37,7 @@ const filtersFor = (oneDay: boolean): Filter[] => [
 ];
 
 const maxEndpointGroups = 10;
+const refreshMs = 5000;
 
 type Open = (action: "retry" | "replay", narrower?: Selection) => void;
 
@@ -153,11 +154,11 @@ function useSummary() {
   const ofDay: Selection = useFilters(filtersFor(true));
   const summaryOf = (values: Selection) =>
     withQuery("/v1/dead-letters/summary", values);
-  const open = !query.since && !query.endpoint;
-  const day = useResource<Summary>(open ? summaryOf(ofDay) : null);
+  const open = !query.since && !query.until && !query.endpoint;
+  const day = useResource<Summary>(open ? summaryOf(ofDay) : null, refreshMs);
   const oneDay = (day.data?.count ?? 0) >= busyDay;
   const whole = !open || (day.data !== undefined && !oneDay);
-  const all = useResource<Summary>(whole ? summaryOf(given) : null);
+  const all = useResource<Summary>(whole ? summaryOf(given) : null, refreshMs);
   return {
     given,
     oneDay,
@@ -217,6 +218,7 @@ export function DeadLettersPage(): VNode {
             path="/v1/dead-letters"
             filters={given}
             fixed={{ include: "event" }}
+            refreshMs={refreshMs}
             rowKey={(row) => row.id}
             rowHref={deliveryHref}
             columns={[event, endpoint, result, attempts, ended]}

@@ -41,8 +41,17 @@ const filters: Filter[] = [
   tenantFilter,
 ];
 
-const subjectOf = ({ filter }: Operation) =>
-  filter.event ? "One event" : replayStatuses[filter.status];
+const subjectOf = ({ kind, filter }: Operation) =>
+  kind === "recover"
+    ? "Missed events"
+    : filter.event
+      ? "One event"
+      : replayStatuses[filter.status];
+
+const titleOf = (kind: string) =>
+  kind === "recover" ? "Recovery" : humanize(kind);
+
+type WithPeriod = Operation & { filter: { since?: string; until?: string } };
 
 function Progress({ operation }: { operation: Operation }): VNode {
   const { state, done, skipped, total } = operation;
@@ -102,7 +111,7 @@ export function OperationsPage(): VNode {
               title: "Operation",
               kind: "main",
               cell: (row) => (
-                <TwoLines first={humanize(row.kind)} second={subjectOf(row)} />
+                <TwoLines first={titleOf(row.kind)} second={subjectOf(row)} />
               ),
             },
             !tenant && {
@@ -138,11 +147,11 @@ export function OperationsPage(): VNode {
 
 export function OperationPage({ id }: { id: string }): VNode {
   const { tenant } = useSession();
-  const resource = useResource<Operation>(path`/v1/operations/${id}`, 1000);
+  const resource = useResource<WithPeriod>(path`/v1/operations/${id}`, 1000);
   const shown = resource.data;
   return (
     <Page
-      title={humanize(shown?.kind ?? "operation")}
+      title={titleOf(shown?.kind ?? "operation")}
       badge={shown && <StateBadge state={shown.state} />}
       subtitle={<Copyable text={id} label="operation id" />}
       back={{ href: href("/operations"), label: "Replays" }}
@@ -150,7 +159,7 @@ export function OperationPage({ id }: { id: string }): VNode {
     >
       <Load of={resource}>
         {({ filter, ...operation }) => (
-          <Card title="Deliveries created">
+          <Card title="Deliveries queued">
             <Progress operation={{ filter, ...operation }} />
             <Facts
               items={[
@@ -174,6 +183,8 @@ export function OperationPage({ id }: { id: string }): VNode {
                 ],
                 ["Event type", filter.type],
                 ["Cause", filter.error && describeError(filter.error)],
+                ["From", filter.since && <Time exact at={filter.since} />],
+                ["To", filter.until && <Time exact at={filter.until} />],
                 ["Started", <Time exact at={operation.created_at} />],
               ]}
             />

@@ -5,7 +5,7 @@ import { api } from "../../api/client";
 import { type Resource, useAction, useResource } from "../../api/resource";
 import { useCan } from "../../api/session";
 import type { Endpoint, Health } from "../../api/types";
-import { DialogButton } from "../../components/Buttons";
+import { ActionButton, DialogButton } from "../../components/Buttons";
 import { Dialog } from "../../components/Dialog";
 import { TimeField } from "../../components/Filters";
 import { ErrorNotice, Load, Notice } from "../../components/States";
@@ -36,24 +36,34 @@ interface Missed {
 type Period = Partial<Record<"since" | "until", string>>;
 
 export const useMissed = (
-  endpoint: string,
+  endpoint: string | null,
   period?: Period,
 ): Resource<Missed> =>
   useResource<Missed>(
-    withQuery(path`/v1/endpoints/${endpoint}/missed`, period),
+    endpoint && withQuery(path`/v1/endpoints/${endpoint}/missed`, period),
     5000,
   );
 
-const amountOf = ({ count, more }: Pick<Missed, "count" | "more">) =>
-  more ? `${formatCount(count)} or more events` : plural(count, "event");
+const amountOf = ({ count, more }: Missed) =>
+  !more
+    ? plural(count, "event")
+    : count > 0
+      ? `${formatCount(count)} or more events`
+      : "any older events";
 
 /** "25 events were missed". */
 const headline = (missed: Missed) =>
   `${amountOf(missed)} ${missed.count === 1 && !missed.more ? "was" : "were"} missed`;
 
 function Counts({ missed }: { missed: Missed }): VNode {
-  if (missed.count === 0 && !missed.more)
-    return <p role="status">There is nothing to send.</p>;
+  if (missed.count === 0)
+    return (
+      <p role="status">
+        {missed.more
+          ? "None of the latest failures needs sending. Older ones were not counted."
+          : "There is nothing to send."}
+      </p>
+    );
   return (
     <div role="status">
       <strong>{headline(missed)}:</strong>
@@ -73,13 +83,29 @@ function Counts({ missed }: { missed: Missed }): VNode {
   );
 }
 
-/** Why the events would not be sent at once, if so. */
-function delayOf({ state, paused }: Health) {
+/** Says why the events would not be sent at once, if so. */
+function Delay(props: { health: Health; url: string }): VNode | null {
+  const { state, paused } = props.health;
   if (paused)
-    return "The endpoint is paused, so they wait until it is resumed.";
+    return (
+      <Notice tone="warn">
+        The endpoint is paused, so events wait until it is resumed.
+      </Notice>
+    );
+  if (state !== "degraded" && state !== "suspended") return null;
+  const reset = (
+    <ActionButton
+      kind="small"
+      label="Reset circuit breaker"
+      done="The circuit breaker is closed."
+      action={() => api("POST", `${props.url}/enable`)}
+    />
+  );
   return (
-    (state === "degraded" || state === "suspended") &&
-    "The circuit breaker is open, so they wait for a successful probe."
+    <Notice tone="warn" actions={reset}>
+      The circuit breaker is open, so events wait for a successful probe. If the
+      receiver works again, reset it.
+    </Notice>
   );
 }
 
@@ -95,7 +121,6 @@ export function RecoverDialog(props: {
   const details = useResource<Endpoint>(url);
   const health = details.data?.health;
   const disabled = health?.state === "disabled";
-  const delay = health && delayOf(health);
   const counted = missed.data;
   const ready =
     health && counted && !counted.operation && (counted.count || counted.more);
@@ -160,7 +185,7 @@ export function RecoverDialog(props: {
       {counted?.operation && (
         <Notice tone="info">They are already being sent.</Notice>
       )}
-      {delay && <Notice tone="warn">{delay}</Notice>}
+      {health && <Delay health={health} url={url} />}
       <ErrorNotice error={error ?? details.error} />
     </Dialog>
   );

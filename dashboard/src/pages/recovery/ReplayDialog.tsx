@@ -4,8 +4,8 @@ import { api } from "../../api/client";
 import { useAction, useLoader } from "../../api/resource";
 import type { Operation } from "../../api/types";
 import { Dialog } from "../../components/Dialog";
-import { sinceOptions, sinceTime } from "../../components/Filters";
-import { ErrorNotice, Load } from "../../components/States";
+import { sinceOptions, sinceTime, TimeField } from "../../components/Filters";
+import { ErrorNotice, Load, Notice } from "../../components/States";
 import { plural } from "../../lib/format";
 import { navigate, path } from "../../lib/router";
 import { replayStatuses } from "./OperationsPage";
@@ -49,12 +49,21 @@ export function ReplayDialog(props: {
 }): VNode {
   const { choose, close } = props;
   const [status, setStatus] = useState("failed");
-  const [age, setAge] = useState(choose ? "24h" : "");
-  const since = useMemo(() => sinceTime(age), [age]);
-  // A dead letter's event may be days older than its failure.
-  const { since: failedSince, ...selection } = props.filter;
-  const filter = { ...selection, status, since: since || undefined };
-  const dryRun = useLoader(JSON.stringify(filter), (signal) =>
+  // A dead letter's event may be days older than its failure, but not newer.
+  const { since: failedSince, until: failedUntil, ...selection } = props.filter;
+  const [age, setAge] = useState(failedUntil ? "custom" : choose ? "24h" : "");
+  const [from, setFrom] = useState("");
+  const [to, setTo] = useState(failedUntil ?? "");
+  const custom = age === "custom";
+  const recent = useMemo(() => sinceTime(age), [age]);
+  const filter = {
+    ...selection,
+    status,
+    since: (custom ? from : recent) || undefined,
+    until: (custom && to) || undefined,
+  };
+  const reversed = custom && Date.parse(to) <= Date.parse(from);
+  const dryRun = useLoader(reversed ? null : JSON.stringify(filter), (signal) =>
     api<DryRun>("POST", "/v1/replays", {
       body: { filter, dry_run: true },
       signal,
@@ -102,26 +111,40 @@ export function ReplayDialog(props: {
       )}
       <Choice
         label="Events accepted"
-        options={{ ...sinceOptions, "": "Any time" }}
+        options={{ ...sinceOptions, "": "Any time", custom: "From and to…" }}
         value={age}
         set={setAge}
       />
-      {failedSince && (
+      {custom && (
+        <div class="row">
+          <TimeField class="choice" label="From" value={from} set={setFrom} />
+          <TimeField class="choice" label="To" value={to} set={setTo} />
+        </div>
+      )}
+      {(failedSince ?? failedUntil) && (
         <p class="muted">
-          A replay selects events by when they were accepted, so the list's time
-          filter does not apply.
+          A replay selects events by when they were accepted, not by when they
+          failed, so it can include more than the list shows.
         </p>
       )}
-      {!dryRun.data && !dryRun.error && <p role="status">Counting…</p>}
-      <Load of={dryRun}>
-        {() => (
-          <p>
-            <strong>This creates {amount}.</strong> Each has a new{" "}
-            <code>webhook-id</code> and the full retry schedule. The replay runs
-            in the background and can be cancelled.
-          </p>
-        )}
-      </Load>
+      {reversed ? (
+        <Notice tone="bad" role="alert">
+          To must be later than From.
+        </Notice>
+      ) : (
+        <>
+          {!dryRun.data && !dryRun.error && <p role="status">Counting…</p>}
+          <Load of={dryRun}>
+            {() => (
+              <p>
+                <strong>This creates {amount}.</strong> Each has a new{" "}
+                <code>webhook-id</code> and the full retry schedule. The replay
+                runs in the background and can be cancelled.
+              </p>
+            )}
+          </Load>
+        </>
+      )}
       <ErrorNotice error={error} />
     </Dialog>
   );

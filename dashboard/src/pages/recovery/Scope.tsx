@@ -23,7 +23,9 @@ function Obstacle({ id }: { id: string }): VNode | null {
       : health.paused
         ? "The endpoint is paused, so its deliveries would be held."
         : "The circuit breaker is open, so deliveries would wait for a successful probe.";
-  const fix = <Restart kind="small" endpoint={endpoint} health={health} />;
+  const fix = (
+    <Restart plain kind="small" endpoint={endpoint} health={health} />
+  );
   return (
     <Notice tone="warn" actions={fix}>
       {text}
@@ -33,7 +35,7 @@ function Obstacle({ id }: { id: string }): VNode | null {
 
 /** Spells out what a bulk action applies to. */
 export function Scope(props: { filter: Selection }): VNode {
-  const { tenant, endpoint, type, error, since } = props.filter;
+  const { tenant, endpoint, type, error, since, until } = props.filter;
   const oneTenant = useSession().tenant;
   return (
     <>
@@ -47,6 +49,7 @@ export function Scope(props: { filter: Selection }): VNode {
           ["Event type", type],
           ["Cause", error && describeError(error)],
           ["Failed since", since && <Time exact at={since} />],
+          ["Failed before", until && <Time exact at={until} />],
         ]}
       />
       {endpoint && <Obstacle id={endpoint} />}

@@ -15,5 +15,5 @@ export interface Summary {
 
 /** Selects dead letters, or the events of a replay. */
 export type Selection = Partial<
-  Record<"tenant" | "endpoint" | "type" | "error" | "since", string>
+  Record<"tenant" | "endpoint" | "type" | "error" | "since" | "until", string>
 >;
