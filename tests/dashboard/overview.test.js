@@ -6,14 +6,7 @@ import { dashboardSuite, expectAccessible, until } from "./support.js";
 await dashboardSuite(async (suite) => {
   const { node, receiver, test } = suite;
   const given = scenario(suite);
-  const worst = (page) => page.getByRole("table", { name: "Worst endpoints" });
-  // Nodes store their counts every few seconds, after the attempts themselves.
-  const untilFailureIsCounted = (id) =>
-    until("the failure to be counted", async () =>
-      (await node.call("GET", "/v1/overview")).worst.some(
-        (one) => one.id === id && one.failed_attempts > 0,
-      ),
-    );
+  const problems = (page) => page.getByRole("list", { name: "Problems" });
   // The charts also leave out the last step, which has not ended.
   const untilCharted = (attempts) =>
     until("the attempts to be charted", async () => {
@@ -56,7 +49,7 @@ await dashboardSuite(async (suite) => {
     );
 
     await open("/?range=1h");
-    await page.getByRole("link", { name: "1 endpoint suspended" }).waitFor();
+    await page.getByRole("link", { name: "1 failing" }).waitFor();
     await untilCharted(8);
     await press(page, "15m");
     const chart = (name) => page.getByRole("region", { name });
@@ -70,7 +63,7 @@ await dashboardSuite(async (suite) => {
       .getByRole("table", { name: "Nodes" })
       .getByText("Active")
       .waitFor();
-    assert.equal(await worst(page).getByRole("link").count(), 1);
+    assert.equal(await problems(page).getByRole("link").count(), 1);
     await expectAccessible(page, "overview");
     await press(page, "Show success rate as a table");
     await chart("Success rate")
@@ -79,17 +72,17 @@ await dashboardSuite(async (suite) => {
       .waitFor();
 
     await clicks();
-    await worst(page).getByRole("link", { name: "gone" }).click();
-    await page.getByText("The circuit breaker is open").waitFor();
-    await page.getByText("Healthy → suspended").waitFor();
+    await problems(page).getByRole("link", { name: "gone" }).click();
+    await page.getByText("the circuit is open").waitFor();
+    await page.getByText("Closed → open (suspended)").waitFor();
     await loaded(page, "gone");
     await expectAccessible(page, "endpoint");
     receiver.respond("/gone", 204);
     await press(page, "Reset circuit breaker");
     assert.equal(await clicks(), 2);
-    await page.getByText("This endpoint is keeping up").waitFor();
+    await page.getByText("1 event was missed").waitFor();
     assert.equal((await given.health(id)).state, "healthy");
-    await page.getByText("Suspended → healthy").waitFor();
+    await page.getByText("Open (suspended) → closed").waitFor();
   });
 
   await test("the blocker of a strict stream is cancelled", async (t) => {
@@ -108,12 +101,12 @@ await dashboardSuite(async (suite) => {
       "the blocker",
       async () => (await given.health(id)).blocked_by,
     );
-    await untilFailureIsCounted(id);
 
     await open();
-    await worst(page).getByRole("link", { name: "strict" }).click();
+    await problems(page).getByRole("link", { name: "strict" }).click();
     await page.getByRole("link", { name: blocker }).waitFor();
-    await page.getByText(/Last result: HTTP 500. Next retry in/).waitFor();
+    await page.getByText("last failure: HTTP 500").waitFor();
+    await page.getByText("Its next retry is in").waitFor();
     await expectAccessible(page, "endpoint-blocked");
     assert.equal(given.requestsTo("strict").length, 1);
     await press(page, "Cancel");
@@ -129,7 +122,7 @@ await dashboardSuite(async (suite) => {
     });
     await given.publishMany("slow", 20);
     await open(`/endpoints/${id}`);
-    await page.getByText(/behind: rate limit/).waitFor();
+    await page.getByText("faster than the endpoint's rate").waitFor();
     await page.getByRole("link", { name: "Change the settings" }).click();
     await page.waitForURL(`**/#/endpoints/${id}/edit`);
   });
@@ -144,17 +137,17 @@ await dashboardSuite(async (suite) => {
     });
     receiver.respond("/hanging", "hang");
     await given.publish("hanging");
-    await untilFailureIsCounted(id);
     await open();
-    await page.getByText(/endpoints? failing most attempts/).waitFor();
-    await worst(page).getByRole("link", { name: "hanging" }).click();
-    await page.getByText("The receiver is failing").waitFor();
+    await problems(page).getByRole("link", { name: "hanging" }).click();
+    await page.getByText("This endpoint is failing").waitFor();
     await page.getByRole("link", { name: "Response timed out" }).waitFor();
     assert.equal((await given.health(id)).state, "healthy");
 
     receiver.respond("/hanging", 204);
-    await given.publish("hanging");
+    await press(page, "Send missed events");
+    await press(page, "Send 1 event");
     await page.getByText("This endpoint is keeping up").waitFor();
+    assert.equal(given.requestsTo("hanging").length, 2);
   });
 
   await test("a drained node is reported", async ({ page, open }) => {

@@ -41,11 +41,12 @@ await dashboardSuite(async (suite) => {
   await test("a read-only link offers no change", async ({ page }) => {
     await page.goto((await link({ read_only: true })).url);
     await loaded(page, "Endpoints");
-    const changes = /New|Edit|Delete|Pause$|Replay|Retry|Rotate|Reveal|test/;
+    const changes = /New|Edit|Delete|Pause$|Replay|Retry|Rotate|Reveal|Send/;
     for (const [route, title] of [
       [`endpoints/${mine.id}`, "mine"],
       ["endpoints", "Endpoints"],
       [`events/${event.id}`, "mine"],
+      ["problems", "Problems"],
       ["events", "Events"],
       ["deliveries", "Deliveries"],
       ["dead-letters", "Dead letters"],
@@ -119,7 +120,7 @@ await dashboardSuite(async (suite) => {
     ]) {
       await node.call("POST", `/v1/endpoints/${mine.id}/${verb}`);
       await page.getByText(`This endpoint is ${state}`).waitFor();
-      await page.getByText("Contact support").waitFor();
+      await page.getByText("Contact support to undo this").waitFor();
       assert.equal(await page.getByRole("button", { name: undo }).count(), 0);
     }
   });
@@ -144,7 +145,7 @@ await dashboardSuite(async (suite) => {
       if (reloaded) await page.reload();
       await page.getByText("Read-only").waitFor();
       await page
-        .getByRole("table", { name: "Worst endpoints" })
+        .getByRole("list", { name: "Problems" })
         .getByRole("link", { name: "theirs" })
         .waitFor();
       assert.equal(await page.getByText("mine").count(), 0);

@@ -73,7 +73,6 @@ export interface Attempt {
 export interface Health {
   state: "healthy" | "degraded" | "suspended" | "disabled";
   since?: string;
-  cause?: string;
   origin?: string;
   reason?: string;
   next_trial_at?: string;
@@ -89,17 +88,13 @@ export interface Backlog extends Health {
   open_at_least?: number;
   held?: number;
   held_at_least?: number;
-  oldest_held_at?: string;
-  lag_seconds: number;
-  limited_by: string | null;
-  blocked_by?: string;
-  remedy?: string;
+  condition?: Condition;
 }
 
 /** Worst first. */
 export const problemStates = [
-  "failing",
   "blocked",
+  "failing",
   "disabled",
   "behind",
   "paused",
@@ -107,7 +102,10 @@ export const problemStates = [
 
 export type ProblemState = (typeof problemStates)[number];
 
-/** The server's diagnosis of an endpoint or source. */
+/**
+ * The server's diagnosis of an endpoint or source. During a rolling upgrade, an
+ * older node may respond without it.
+ */
 export interface Condition {
   state: "ok" | ProblemState;
   cause?: string;
@@ -142,7 +140,7 @@ export interface Endpoint {
   rate: number | null;
   timeout_seconds: number | null;
   health: Health;
-  condition: Condition;
+  condition?: Condition;
   managed: boolean;
   version: number;
   created_at: string;
@@ -177,23 +175,6 @@ export interface Node {
   leases: number;
 }
 
-export interface Source {
-  id: string;
-  kind: string;
-  state?: string;
-  lag_seconds?: number;
-  failed_rows?: number;
-  last_error?: string;
-}
-
-export type Worst = Pick<Endpoint, "id" | "tenant" | "url" | "description"> &
-  Pick<Backlog, "state" | "paused" | "lag_seconds" | "limited_by"> & {
-    failed_attempts: number;
-    succeeded_attempts: number;
-  };
-
 export interface Overview {
   oldest_due_seconds: number;
-  endpoints: Record<"degraded" | "suspended", number>;
-  worst: Worst[];
 }

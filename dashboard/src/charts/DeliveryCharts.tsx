@@ -34,11 +34,14 @@ export function ThroughputChart({ metrics }: Props): VNode {
   const peak = Math.max(...Object.values(counts).flatMap((v) => rates(v, 1)));
   const [seconds, unit] =
     peak >= 1 ? [1, "s"] : peak >= 1 / 60 ? [60, "min"] : [3600, "h"];
+  const outcomes = (["failed", "expired"] as const)
+    .filter((name) => sum(counts[name]) > 0)
+    .map((name) => `${formatCount(sum(counts[name]))} ${name}`);
   return (
     <Chart
       title="Throughput"
       headline={formatCount(sum(counts.succeeded))}
-      caption="delivered"
+      caption={["delivered", ...outcomes].join(", ")}
       times={times}
       softMax={1}
       format={(value) => `${formatCompact(value)}/${unit}`}
@@ -57,6 +60,11 @@ export function ThroughputChart({ metrics }: Props): VNode {
           label: "Failed",
           color: "--bad",
           values: rates(counts.failed, seconds),
+        },
+        {
+          label: "Expired",
+          color: "--muted",
+          values: rates(counts.expired, seconds),
         },
       ]}
     />
@@ -118,7 +126,7 @@ export function BacklogChart(
       headline={
         props.current === undefined ? "–" : formatSeconds(props.current)
       }
-      caption="longest wait now"
+      caption="now, without held, blocked and backoff"
       times={times}
       softMax={1}
       format={formatSeconds}

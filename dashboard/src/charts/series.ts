@@ -15,7 +15,8 @@ export interface Metrics {
   times: number[];
   /** The seconds that have passed of each step. */
   spans: number[];
-  counts: Record<"succeeded" | "retried" | "failed", Values>;
+  /** `failed` excludes `expired`, for which no request was made. */
+  counts: Record<"succeeded" | "retried" | "failed" | "expired", Values>;
   durations: Record<"p50" | "p95" | "p99", Values>;
   /** Only for the whole installation. */
   backlogAge?: Values;
@@ -71,6 +72,8 @@ async function loadMetrics(
   );
   const fit = (values: Values) => times.map((_, i) => values[i] ?? null);
   const { succeeded, retried, failed } = counts.series;
+  // An older node does not tell them apart.
+  const { expired = [] } = counts.series as Partial<Metrics["counts"]>;
   const { p50, p95, p99 } = durations.series;
   return {
     times,
@@ -80,7 +83,8 @@ async function loadMetrics(
     counts: {
       succeeded: fit(succeeded),
       retried: fit(retried),
-      failed: fit(failed),
+      failed: fit(failed.map((count, i) => (count ?? 0) - (expired[i] ?? 0))),
+      expired: fit(expired),
     },
     durations: { p50: fit(p50), p95: fit(p95), p99: fit(p99) },
     backlogAge: backlog ? fit(backlog.series.max_seconds) : undefined,

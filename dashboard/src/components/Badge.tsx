@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from "preact";
-import type { Condition, Health } from "../api/types";
+import type { Condition } from "../api/types";
 import { humanize } from "../lib/format";
 import type { Tone } from "./States";
 
@@ -14,13 +14,13 @@ const statesByTone: [Tone, string[]][] = [
   ["good", ["succeeded", "healthy", "active", "done", "running"]],
   ["info", ["queued", "scheduled"]],
   ["warn", ["retrying", "held", "degraded", "draining", "stopping", "paused"]],
-  ["bad", ["failed", "failing", "suspended", "stalled", "silent"]],
+  ["bad", ["failed", "suspended", "stalled", "silent"]],
 ];
 
 export const toneOf = (state: string): Tone =>
   statesByTone.find(([, states]) => states.includes(state))?.[0] ?? "muted";
 
-/** The state of a delivery, node, source or operation. */
+/** The state of a delivery, node or operation. */
 export function StateBadge({ state }: { state: string }): VNode {
   return <Badge tone={toneOf(state)}>{humanize(state)}</Badge>;
 }
@@ -34,21 +34,13 @@ export const conditionTones: Record<Condition["state"], Tone> = {
   disabled: "muted",
 };
 
-export const conditionLabel = (state: Condition["state"]): string =>
+const conditionLabel = (state: Condition["state"]): string =>
   state === "ok" ? "OK" : humanize(state);
 
 export function ConditionBadge(props: {
-  condition: Pick<Condition, "state">;
+  condition?: Pick<Condition, "state">;
 }): VNode {
+  if (!props.condition) return <Badge tone="muted">Unknown</Badge>;
   const { state } = props.condition;
   return <Badge tone={conditionTones[state]}>{conditionLabel(state)}</Badge>;
-}
-
-export function HealthBadge(props: {
-  health: Pick<Health, "state" | "paused">;
-}): VNode {
-  const { state, paused } = props.health;
-  return (
-    <StateBadge state={paused && state !== "disabled" ? "paused" : state} />
-  );
 }

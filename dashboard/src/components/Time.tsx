@@ -11,6 +11,9 @@ setInterval(() => {
   if (!document.hidden && getSelection()?.type !== "Range") seconds.value++;
 }, 1000);
 
+/** Renders again every second. */
+export const useSeconds = (): number => useSignal(seconds);
+
 /** "2026-03-01 14:05:09", in the chosen time zone. */
 export function formatTime(ms: number): string {
   const offsetMs = utc.value ? 0 : new Date(ms).getTimezoneOffset() * 60_000;
@@ -25,7 +28,7 @@ export function Time(props: {
   /** The time of something that has yet to happen, even if it is late. */
   due?: boolean;
 }): VNode {
-  useSignal(seconds);
+  useSeconds();
   useSignal(utc);
   if (!props.at) return <span class="muted">–</span>;
   const ms = Date.parse(props.at);

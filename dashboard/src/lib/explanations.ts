@@ -58,13 +58,6 @@ const healthCauses: Record<string, string> = {
   operator: "Changed manually",
 };
 
-const bottlenecks: Record<string, string> = {
-  ramp: "Slow start",
-  retry_after: "Retry-After",
-  rate: "Rate limit",
-  concurrency: "Concurrency limit",
-};
-
 const lookUp = (table: Record<string, string>) => (code: string) =>
   (Object.hasOwn(table, code) && table[code]) || humanize(code);
 
@@ -72,7 +65,6 @@ type Describe = (code: string) => string;
 export const describeError: Describe = lookUp(errorLabels);
 export const describeEndReason: Describe = lookUp(endReasons);
 export const describeHealthCause: Describe = lookUp(healthCauses);
-export const describeBottleneck: Describe = lookUp(bottlenecks);
 
 /** "HTTP 503", or the error of an attempt that got no status. */
 export const describeResult = (

@@ -7,12 +7,14 @@ import { EventPage } from "./events/EventPage";
 import { EventsPage } from "./events/EventsPage";
 import { NodesPage } from "./overview/NodesPage";
 import { OverviewPage } from "./overview/OverviewPage";
+import { ProblemsPage } from "./problems/ProblemsPage";
 import { DeadLettersPage } from "./recovery/DeadLettersPage";
 import { OperationPage, OperationsPage } from "./recovery/OperationsPage";
 import { SearchPage } from "./SearchPage";
 
 export const routes: Route[] = [
   { path: "/", page: OverviewPage },
+  { path: "/problems", page: ProblemsPage },
   { path: "/search", page: SearchPage },
   { path: "/events", page: EventsPage },
   { path: "/events/:id", page: EventPage },

@@ -12,12 +12,12 @@ import { href, path } from "../lib/router";
 export function LinkButton(props: {
   to: string;
   label: string;
-  icon: IconNode;
+  icon?: IconNode;
   kind?: string;
 }): VNode {
   return (
     <a class={`button ${props.kind ?? ""}`} href={href(props.to)}>
-      <Icon of={props.icon} />
+      {props.icon && <Icon of={props.icon} />}
       {props.label}
     </a>
   );

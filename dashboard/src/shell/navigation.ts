@@ -10,6 +10,7 @@ import {
   ScrollText,
   Send,
   Server,
+  TriangleAlert,
   Webhook,
   Zap,
 } from "lucide";
@@ -31,6 +32,7 @@ export function navigationOf(session: Session): Section[] {
       title: "",
       links: [
         ...link("/", "Overview", Activity, !portal),
+        ...link("/problems", "Problems", TriangleAlert),
         ...link("/endpoints", "Endpoints", Webhook),
         ...link("/events", "Events", Zap),
         ...link("/deliveries", "Deliveries", Send),

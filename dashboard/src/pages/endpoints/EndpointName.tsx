@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { api } from "../../api/client";
-import { useLoader } from "../../api/resource";
+import { type Resource, useLoader } from "../../api/resource";
 import type { Endpoint, List } from "../../api/types";
 import { TwoLines } from "../../components/Table";
 import { href, path, withQuery } from "../../lib/router";
@@ -36,10 +36,17 @@ async function findEndpoint(id: string): Promise<Endpoint | null> {
   return (await batch.result).data.find((one) => one.id === id) ?? null;
 }
 
+/** Loads it again when `revision` changes. */
+export const useEndpoint = (
+  id: string,
+  revision = "",
+): Resource<Endpoint | null> =>
+  useLoader(`${id} ${revision}`, () => findEndpoint(id));
+
 /** An endpoint's description or URL, for a row that has only its id. */
 export function EndpointName(props: { id: string; link?: boolean }): VNode {
   const { id, link } = props;
-  const { data, error } = useLoader(id, () => findEndpoint(id));
+  const { data, error } = useEndpoint(id);
   if (data === null)
     return (
       <span class="muted" title={id}>

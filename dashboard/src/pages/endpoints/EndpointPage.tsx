@@ -9,7 +9,7 @@ import {
   ThroughputChart,
 } from "../../charts/DeliveryCharts";
 import { useMetrics, useRange } from "../../charts/series";
-import { HealthBadge } from "../../components/Badge";
+import { ConditionBadge } from "../../components/Badge";
 import { DialogButton } from "../../components/Buttons";
 import { Code, Copyable } from "../../components/Code";
 import { Icon } from "../../components/Icon";
@@ -17,7 +17,6 @@ import { Card, Facts, Page } from "../../components/Layout";
 import { PagedTable } from "../../components/PagedTable";
 import { Empty, Load } from "../../components/States";
 import { Time } from "../../components/Time";
-import { describeBottleneck } from "../../lib/explanations";
 import { formatCount, formatSeconds } from "../../lib/format";
 import { href, path, withQuery } from "../../lib/router";
 import { mayChange } from "../../setup/endpoints/model";
@@ -25,25 +24,37 @@ import { UnknownTypes } from "../../setup/endpoints/UnknownTypes";
 import { EndpointSecret } from "../../setup/EndpointSecret";
 import { TestEndpoint } from "../../setup/TestEndpoint";
 import { deliveryColumns, deliveryHref } from "../deliveries/columns";
+import { Freshness } from "../problems/Freshness";
+import { problemRefreshMs, useIsCurrent, useTotals } from "../problems/model";
 import { ReplayDialog } from "../recovery/ReplayDialog";
-import { BreakerHistory } from "./BreakerHistory";
-import { Diagnosis } from "./Diagnosis";
+import { CircuitBreaker } from "./CircuitBreaker";
+import { EndpointCondition } from "./EndpointCondition";
 import { EndpointControls } from "./EndpointControls";
 import { endpointTitle } from "./EndpointName";
 import { TypeTags } from "./EndpointsPage";
 import { isLocked } from "./Restart";
 
+interface Stats {
+  deliveries: { succeeded: number; expired: number };
+  oldest_pending_at: string | null;
+}
+
 function Figures({ id, health }: { id: string; health: Backlog }): VNode {
   const dead = useResource<{ count: number }>(
     withQuery("/v1/dead-letters/summary", { endpoint: id }),
-    30_000,
+    10_000,
   );
+  const stats = useResource<Stats>(path`/v1/endpoints/${id}/stats`, 10_000);
+  const recent = stats.data?.deliveries;
+  const pending = health.open ?? health.open_at_least;
   const count = (exact?: number, atLeast?: number) =>
     formatCount(exact ?? atLeast ?? 0) + (atLeast ? "+" : "");
   const figures: [string, ComponentChildren][] = [
-    ["Lag", formatSeconds(health.lag_seconds)],
-    ["Limited by", describeBottleneck(health.limited_by ?? "nothing")],
     ["Pending", count(health.open, health.open_at_least)],
+    [
+      "Oldest pending",
+      <Time at={pending ? stats.data?.oldest_pending_at : null} />,
+    ],
     ["Held", count(health.held, health.held_at_least)],
     [
       "Dead letters",
@@ -53,6 +64,17 @@ function Figures({ id, health }: { id: string; health: Backlog }): VNode {
         </a>
       ) : (
         <span aria-busy={!dead.error}>–</span>
+      ),
+    ],
+    [
+      "Last 24 hours",
+      recent ? (
+        <>
+          {formatCount(recent.succeeded)} delivered
+          {recent.expired > 0 && `, ${formatCount(recent.expired)} expired`}
+        </>
+      ) : (
+        <span aria-busy={!stats.error}>–</span>
       ),
     ],
   ];
@@ -192,15 +214,28 @@ function Actions({
 
 export function EndpointPage({ id }: { id: string }): VNode {
   const resource = useResource<Endpoint>(path`/v1/endpoints/${id}`);
-  const backlog = useResource<Backlog>(path`/v1/endpoints/${id}/health`, 3000);
-  const shown = resource.data;
+  const backlog = useResource<Backlog>(
+    path`/v1/endpoints/${id}/health`,
+    problemRefreshMs,
+  );
+  const health = backlog.data;
+  const shown = resource.data && {
+    ...resource.data,
+    ...(health && { health, condition: health.condition }),
+  };
   const session = useSession();
-  const health = backlog.data ?? shown?.health;
-  const locked = health !== undefined && isLocked(session, health);
+  const totals = useTotals(shown ? { tenant: shown.tenant } : null);
+  const current = useIsCurrent(totals) && !backlog.error;
+  const locked = shown !== undefined && isLocked(session, shown.health);
   return (
     <Page
       title={shown ? endpointTitle(shown) : "Endpoint"}
-      badge={health && <HealthBadge health={health} />}
+      badge={
+        shown &&
+        (current || shown.condition?.state !== "ok") && (
+          <ConditionBadge condition={shown.condition} />
+        )
+      }
       subtitle={shown && <Copyable text={shown.url} label="URL" />}
       back={{ href: href("/endpoints"), label: "Endpoints" }}
       actions={
@@ -208,13 +243,14 @@ export function EndpointPage({ id }: { id: string }): VNode {
         can(session, "manage") && <Actions endpoint={shown} locked={locked} />
       }
     >
-      <Load of={resource}>
+      <Load of={{ ...resource, data: shown }}>
         {(endpoint) => (
           <>
+            {!backlog.error && <Freshness of={totals} />}
             <Load of={backlog}>
               {(data) => (
                 <>
-                  <Diagnosis endpoint={endpoint} health={data} />
+                  <EndpointCondition endpoint={endpoint} current={current} />
                   <Figures id={id} health={data} />
                 </>
               )}
@@ -225,13 +261,13 @@ export function EndpointPage({ id }: { id: string }): VNode {
                 <Traffic id={id} />
               </div>
               <div class="stack">
-                <BreakerHistory id={id} health={health ?? endpoint.health} />
+                <CircuitBreaker id={id} health={endpoint.health} />
                 <Settings endpoint={endpoint} />
                 <EndpointSecret endpoint={endpoint} />
                 {mayChange(session, endpoint) && !locked && (
                   <EndpointControls
                     endpoint={endpoint}
-                    health={health ?? endpoint.health}
+                    health={endpoint.health}
                   />
                 )}
               </div>

@@ -1,9 +1,8 @@
 import { Plus, Webhook } from "lucide";
 import type { VNode } from "preact";
-import { useResource } from "../../api/resource";
 import { useCan, useSession } from "../../api/session";
-import type { Endpoint, Overview } from "../../api/types";
-import { HealthBadge } from "../../components/Badge";
+import { type Endpoint, problemStates } from "../../api/types";
+import { ConditionBadge } from "../../components/Badge";
 import {
   type Filter,
   FilterBar,
@@ -17,22 +16,20 @@ import { PagedTable } from "../../components/PagedTable";
 import { Empty } from "../../components/States";
 import { Time } from "../../components/Time";
 import { href } from "../../lib/router";
-import { WorstEndpoints } from "../overview/WorstEndpoints";
+import { Freshness } from "../problems/Freshness";
+import { useTotals, useWorstProblems } from "../problems/model";
+import { WorstProblems } from "../problems/ProblemList";
+import { circuitStates } from "./CircuitBreaker";
 import { endpointHref, EndpointLabel } from "./EndpointName";
 
 const filters: Filter[] = [
   { name: "q", label: "Search", placeholder: "URL or description" },
   {
-    name: "health",
-    label: "State",
-    options: optionsOf([
-      "healthy",
-      "degraded",
-      "suspended",
-      "disabled",
-      "paused",
-    ]),
+    name: "condition",
+    label: "Condition",
+    options: { ok: "OK", ...optionsOf(problemStates) },
   },
+  { name: "health", label: "Circuit breaker", options: circuitStates },
   tenantFilter,
 ];
 
@@ -52,14 +49,18 @@ export function TypeTags(props: { types: string[]; max?: number }): VNode {
 }
 
 /** The portal has no overview, so its first page shows what is wrong. */
-function Problems(): VNode | null {
-  const worst = useResource<Overview>("/v1/overview", 10_000).data?.worst;
-  if (!worst?.length) return null;
+function PortalStatus(): VNode {
+  const problems = useWorstProblems();
   return (
-    <Card flush title="Needs attention">
-      <WorstEndpoints rows={worst} />
-    </Card>
+    <>
+      <Freshness of={problems} />
+      {problems.data && <WorstProblems of={problems.data} />}
+    </>
   );
+}
+
+function ListStatus({ tenant }: { tenant?: string }): VNode {
+  return <Freshness of={useTotals({ tenant })} />;
 }
 
 export function EndpointsPage(): VNode {
@@ -80,14 +81,14 @@ export function EndpointsPage(): VNode {
       subtitle="Where events are delivered."
       actions={create}
     >
-      {portal && <Problems />}
+      {portal ? <PortalStatus /> : <ListStatus tenant={values.tenant} />}
       <Card flush>
         <FilterBar filters={filters} />
         <PagedTable<Endpoint>
           caption="Endpoints"
           path="/v1/endpoints"
           filters={values}
-          refreshMs={10_000}
+          refreshMs={5000}
           rowKey={(row) => row.id}
           rowHref={(row) => endpointHref(row.id)}
           columns={[
@@ -98,8 +99,8 @@ export function EndpointsPage(): VNode {
             },
             !tenant && { title: "Tenant", cell: (row) => row.tenant },
             {
-              title: "State",
-              cell: (row) => <HealthBadge health={row.health} />,
+              title: "Condition",
+              cell: (row) => <ConditionBadge condition={row.condition} />,
             },
             {
               title: "Event types",

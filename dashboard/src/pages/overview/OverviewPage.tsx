@@ -2,7 +2,7 @@ import { ArrowDownToLine } from "lucide";
 import type { VNode } from "preact";
 import { refreshAll, type Resource, useResource } from "../../api/resource";
 import { useCan, useSession } from "../../api/session";
-import type { Endpoint, List, Node, Overview, Source } from "../../api/types";
+import type { Endpoint, List, Node, Overview } from "../../api/types";
 import {
   BacklogChart,
   LatencyChart,
@@ -10,19 +10,21 @@ import {
   SuccessChart,
   ThroughputChart,
 } from "../../charts/DeliveryCharts";
-import { sum, useMetrics, useRange } from "../../charts/series";
-import { StateBadge } from "../../components/Badge";
+import { useMetrics, useRange } from "../../charts/series";
+import { ConditionBadge, StateBadge } from "../../components/Badge";
 import { Card, Page } from "../../components/Layout";
 import { Empty, ErrorNotice, Loading, Notice } from "../../components/States";
 import { Table, TwoLines } from "../../components/Table";
 import { formatCount, formatSeconds } from "../../lib/format";
 import { href, path, useLocation, withQuery } from "../../lib/router";
-import { type Status, Verdict } from "./Verdict";
-import { WorstEndpoints } from "./WorstEndpoints";
+import type { AnySource, OutboxSource } from "../../setup/sources/model";
+import { useWorstProblems } from "../problems/model";
+import { WorstProblems } from "../problems/ProblemList";
+import { Verdict } from "./Verdict";
 
 const refreshMs = 10_000;
 
-function SourceLag({ outboxes }: { outboxes: Source[] }): VNode {
+function SourceLag({ outboxes }: { outboxes: OutboxSource[] }): VNode {
   if (!outboxes.length)
     return (
       <Empty icon={ArrowDownToLine} title="No outbox sources">
@@ -39,20 +41,11 @@ function SourceLag({ outboxes }: { outboxes: Source[] }): VNode {
         {
           title: "Source",
           kind: "main",
-          cell: (row) => (
-            <TwoLines
-              first={row.id}
-              second={
-                row.last_error && row.state !== "running"
-                  ? row.last_error
-                  : row.kind
-              }
-            />
-          ),
+          cell: (row) => <TwoLines first={row.id} second={row.kind} />,
         },
         {
-          title: "State",
-          cell: (row) => <StateBadge state={row.state ?? "unknown"} />,
+          title: "Condition",
+          cell: (row) => <ConditionBadge condition={row.condition} />,
         },
         {
           title: "Lag",
@@ -119,16 +112,17 @@ export function OverviewPage(): VNode {
     withQuery("/v1/overview", { tenant }),
     refreshMs,
   );
+  const problems = useWorstProblems(tenant);
   const nodes = useResource<List<Node>>(
     platform ? "/v1/nodes" : null,
     refreshMs,
   );
-  const sources = useResource<List<Source>>(
+  const sources = useResource<List<AnySource>>(
     platform ? "/v1/sources" : null,
     refreshMs,
   );
   const outboxes =
-    sources.data?.data.filter(({ kind }) => kind !== "webhook") ?? [];
+    sources.data?.data.filter((one) => one.kind !== "webhook") ?? [];
 
   const all: Resource<unknown>[] = [
     metrics,
@@ -136,15 +130,8 @@ export function OverviewPage(): VNode {
     ...(platform ? [nodes, sources] : []),
   ];
   const error = all.find((one) => one.error)?.error;
-  const status: Status | undefined = overview.data &&
-    metrics.data && {
-      overview: overview.data,
-      failedDeliveries: sum(metrics.data.counts.failed),
-      nodes: nodes.data?.data,
-      outboxes,
-      tenant,
-    };
-  // The page reports a failure once, in place of the verdict.
+  const loading = !error && all.some((one) => !one.data);
+  // The page reports a failure once, at the top.
   const card = <T,>(of: Resource<T>, render: (data: T) => VNode) =>
     of.data ? render(of.data) : !of.error && <Loading />;
 
@@ -155,12 +142,17 @@ export function OverviewPage(): VNode {
       actions={<RangePicker whole={!tenant} />}
     >
       <FirstSteps />
-      {error ? (
-        <ErrorNotice error={error} retry={refreshAll} />
-      ) : status && all.every((one) => one.data) ? (
-        <Verdict status={status} />
+      {!problems.error && <ErrorNotice error={error} retry={refreshAll} />}
+      <Verdict
+        problems={problems}
+        nodes={nodes.data?.data}
+        complete={!error && !loading}
+        tenant={tenant}
+      />
+      {problems.data ? (
+        <WorstProblems of={problems.data} tenant={tenant} />
       ) : (
-        <Loading />
+        !problems.error && <Loading />
       )}
       {card(metrics, (data) => (
         <div class="charts">
@@ -173,15 +165,6 @@ export function OverviewPage(): VNode {
           />
         </div>
       ))}
-      <Card
-        flush
-        title="Worst endpoints"
-        actions={<a href={href("/endpoints", { tenant })}>All endpoints</a>}
-      >
-        {card(overview, ({ worst }) => (
-          <WorstEndpoints rows={worst} />
-        ))}
-      </Card>
       {platform && (
         <div class="columns">
           <Card flush title="Source lag">

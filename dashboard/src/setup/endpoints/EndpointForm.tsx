@@ -117,7 +117,7 @@ function useEndpointForm(
       },
       ...advancedFields(kind, values, isNew),
       templateField(values),
-      profileField(profiles, values),
+      profileField(profiles, values, isNew),
     ];
     return fields.filter(
       ({ name }) => allowed?.includes(memberOf(name)) ?? true,

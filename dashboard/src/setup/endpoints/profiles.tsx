@@ -69,7 +69,11 @@ export function useProfileSwitch(endpoint: EndpointDetails): {
   return { profiles, valuesWith };
 }
 
-export function profileField(profiles: Profile[], values: Values): Field {
+export function profileField(
+  profiles: Profile[],
+  values: Values,
+  isNew: boolean,
+): Field {
   const chosen = profiles.find(({ name }) => name === values.profile);
   return {
     name: "profile",
@@ -82,8 +86,10 @@ export function profileField(profiles: Profile[], values: Values): Field {
         profiles.map(({ name }) => [name, systems.get(name) ?? name]),
       ),
     },
-    hint: "Choosing a profile fills in the settings that you leave unchanged, and adds its headers.",
-    extra: chosen && (
+    hint: isNew
+      ? "Choosing a profile fills in the settings that you leave unchanged, and adds its headers."
+      : "Choosing another shows which settings it would change.",
+    extra: isNew && chosen && (
       <Code text={JSON.stringify(chosen.fields)} label="Profile settings" />
     ),
   };

@@ -5,7 +5,7 @@ import { Badge } from "../../components/Badge";
 import { ActionButton, ConfirmButton } from "../../components/Buttons";
 import { Card, Facts } from "../../components/Layout";
 import { PagedTable } from "../../components/PagedTable";
-import { Empty, Notice, sentence } from "../../components/States";
+import { Empty, sentence } from "../../components/States";
 import { Time } from "../../components/Time";
 import { formatBytes, formatCount, formatSeconds } from "../../lib/format";
 import { navigate, path } from "../../lib/router";
@@ -17,13 +17,6 @@ interface Failure {
   failed_at: string;
   requested?: "retry" | "discard";
 }
-
-const troubles: Record<string, string> = {
-  throttled: "A rate limit, quota or standby is holding this source back.",
-  blocked: "Failed rows have stopped this source. Fix or discard them.",
-  failing: "Its database or Postrider's returns errors.",
-  unowned: "No node runs this source. Check the nodes' configuration files.",
-};
 
 /** Retry and discard, for one row or else for all. */
 function RowActions({ base, row }: { base: string; row?: string }): VNode {
@@ -101,27 +94,23 @@ function Failures({ source }: { source: OutboxSource }): VNode {
 
 export function Outbox({ source }: { source: OutboxSource }): VNode {
   const { lag_seconds: lag, retained_wal_bytes: wal, last_error } = source;
-  const trouble = troubles[source.state];
   return (
     <>
-      {trouble && (
-        <Notice tone={source.state === "throttled" ? "warn" : "bad"}>
-          {trouble}
-        </Notice>
-      )}
-      {source.slot_loss && (
-        <Notice tone="bad">
-          {sentence(source.slot_loss)} (<Time at={source.slot_lost_at} />
-          ). Once the rows are recovered, run{" "}
-          <code>postrider sources acknowledge {source.id}</code>.
-        </Notice>
-      )}
       <Card title="Status">
         <Facts
           items={[
             ["Lag", lag !== undefined && formatSeconds(lag)],
             ["Failed rows", formatCount(source.failed_rows ?? 0)],
             ["Retained WAL", wal !== undefined && formatBytes(wal)],
+            [
+              "Lost position",
+              source.slot_loss && (
+                <>
+                  {sentence(source.slot_loss)} (
+                  <Time at={source.slot_lost_at} />)
+                </>
+              ),
+            ],
             ["Node", source.owner],
             ["Reported", <Time at={source.reported_at} />],
             [

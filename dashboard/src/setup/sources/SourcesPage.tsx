@@ -1,7 +1,7 @@
 import { ArrowDownToLine, Plus } from "lucide";
 import type { ComponentChildren, VNode } from "preact";
 import { useCan, useSession } from "../../api/session";
-import { Badge, StateBadge } from "../../components/Badge";
+import { ConditionBadge } from "../../components/Badge";
 import { FilterBar, tenantFilter, useFilters } from "../../components/Filters";
 import { Card, Page } from "../../components/Layout";
 import { PagedTable } from "../../components/PagedTable";
@@ -9,6 +9,8 @@ import { Empty } from "../../components/States";
 import { TwoLines } from "../../components/Table";
 import { formatCount, formatSeconds } from "../../lib/format";
 import { href, path, withQuery } from "../../lib/router";
+import { Freshness } from "../../pages/problems/Freshness";
+import { useTotals } from "../../pages/problems/model";
 import { LinkButton } from "../parts";
 import { type AnySource, describeSource, type OutboxSource } from "./model";
 
@@ -23,6 +25,7 @@ export function SourcesPage(): VNode {
   const { tenant } = useSession();
   const seesOutboxes = useCan("admin");
   const values = useFilters(filters);
+  const totals = useTotals({ kind: "source" });
   const create = useCan("manage") && (
     <LinkButton
       to={withQuery("/sources/~new", values)}
@@ -37,6 +40,7 @@ export function SourcesPage(): VNode {
       subtitle="Incoming webhooks and outbox tables that become events."
       actions={create}
     >
+      <Freshness of={totals} />
       <Card flush>
         {!tenant && <FilterBar filters={filters} />}
         <PagedTable<AnySource>
@@ -59,13 +63,8 @@ export function SourcesPage(): VNode {
               cell: (row) => (row.kind === "webhook" ? row.tenant : none),
             },
             {
-              title: "State",
-              cell: (row) =>
-                row.kind === "webhook" ? (
-                  <Badge tone="good">Listening</Badge>
-                ) : (
-                  <StateBadge state={row.state} />
-                ),
+              title: "Condition",
+              cell: (row) => <ConditionBadge condition={row.condition} />,
             },
             seesOutboxes && {
               title: "Lag",

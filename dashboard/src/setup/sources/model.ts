@@ -1,5 +1,8 @@
+import type { Condition } from "../../api/types";
+
 export interface WebhookSource {
   id: string;
+  condition?: Condition;
   kind: "webhook";
   tenant: string;
   path: string;
@@ -18,6 +21,7 @@ export interface OutboxSource {
   id: string;
   kind: keyof typeof outboxKinds;
   state: string;
+  condition?: Condition;
   owner?: string;
   lag_seconds?: number;
   retained_wal_bytes?: number;

@@ -3,7 +3,7 @@ import { useLoader } from "../../api/resource";
 import { api } from "../../api/client";
 import type { Health } from "../../api/types";
 import { toneOf } from "../../components/Badge";
-import { Card } from "../../components/Layout";
+import { Card, Facts } from "../../components/Layout";
 import { Load } from "../../components/States";
 import { Time } from "../../components/Time";
 import { describeHealthCause } from "../../lib/explanations";
@@ -18,7 +18,17 @@ interface Change {
   reason?: string;
 }
 
-export function BreakerHistory(props: { id: string; health: Health }): VNode {
+/** Not "healthy": a closed circuit does not mean that events arrive. */
+export const circuitStates: Record<string, string> = {
+  healthy: "Closed",
+  degraded: "Open (degraded)",
+  suspended: "Open (suspended)",
+};
+
+const describeState = (state: string) =>
+  circuitStates[state] ?? humanize(state);
+
+export function CircuitBreaker(props: { id: string; health: Health }): VNode {
   const { id, health } = props;
   const history = useLoader(
     `${id} ${health.since ?? ""} ${health.paused}`,
@@ -28,7 +38,16 @@ export function BreakerHistory(props: { id: string; health: Health }): VNode {
       }),
   );
   return (
-    <Card title="Circuit breaker history">
+    <Card title="Circuit breaker">
+      <Facts
+        items={[
+          ["Circuit", circuitStates[health.state]],
+          [
+            "Next probe",
+            health.next_trial_at && <Time due at={health.next_trial_at} />,
+          ],
+        ]}
+      />
       <Load of={history}>
         {({ data }) =>
           data.length ? (
@@ -40,7 +59,8 @@ export function BreakerHistory(props: { id: string; health: Health }): VNode {
               {data.map((change, index) => (
                 <li key={index} class={toneOf(change.to)}>
                   <strong>
-                    {humanize(change.from)} → {change.to}
+                    {describeState(change.from)} →{" "}
+                    {describeState(change.to).toLowerCase()}
                   </strong>
                   <small>
                     <Time at={change.at} />

@@ -1,0 +1,116 @@
+import type { VNode } from "preact";
+import { useResource } from "../../api/resource";
+import type { Attempt, Delivery, Endpoint, List } from "../../api/types";
+import { ErrorNotice, Loading, Notice } from "../../components/States";
+import { Time } from "../../components/Time";
+import { describeEndReason, describeResult } from "../../lib/explanations";
+import { href, path, withQuery } from "../../lib/router";
+import { ConditionNotice } from "../problems/ConditionText";
+import { problemRefreshMs } from "../problems/model";
+import { EndpointRemedy } from "../problems/Remedy";
+import { MissedNotice, useMissed } from "../recovery/Recover";
+import { EndpointName } from "./EndpointName";
+
+function LastFailure({ id }: { id: string }): VNode | null {
+  const query = { endpoint: id, outcome: "failed", limit: 1 };
+  const last = useResource<List<Attempt>>(
+    withQuery("/v1/attempts", query),
+    10_000,
+  ).data?.data[0];
+  if (!last) return null;
+  const result =
+    !last.sent && last.reason
+      ? describeEndReason(last.reason)
+      : describeResult(last.status_code, last.error);
+  return (
+    <p>
+      Last failure:{" "}
+      <a href={href(path`/deliveries/${last.delivery}`)}>
+        {result || "Not sent"}
+      </a>
+      , <Time at={last.ended_at} />.
+    </p>
+  );
+}
+
+function Blocker(props: { id: string; endpoint: string }): VNode | null {
+  const { data } = useResource<Delivery>(
+    path`/v1/deliveries/${props.id}`,
+    problemRefreshMs,
+  );
+  if (!data) return null;
+  return (
+    <p>
+      {data.state === "retrying" ? (
+        <>
+          Its next retry is <Time due at={data.due_at} />.{" "}
+        </>
+      ) : (
+        `That delivery is ${data.state}. `
+      )}
+      {data.endpoint !== props.endpoint && (
+        <>
+          It belongs to <EndpointName link id={data.endpoint} />.
+        </>
+      )}
+    </p>
+  );
+}
+
+/** An endpoint without a problem may still have missed events earlier. */
+function NoProblem(props: { id: string; current: boolean }): VNode | null {
+  const { id, current } = props;
+  const { data, error, reload } = useMissed(id);
+  if (error) return <ErrorNotice error={error} retry={reload} />;
+  if (!data) return <Loading />;
+  if (data.count || data.operation) return <MissedNotice endpoint={id} />;
+  return current ? (
+    <Notice tone="good" title="This endpoint is keeping up">
+      <LastFailure id={id} />
+    </Notice>
+  ) : null;
+}
+
+/** The server's diagnosis, with the action that it recommends. */
+export function EndpointCondition(props: {
+  endpoint: Endpoint;
+  /** Whether the diagnosis is recent. */
+  current: boolean;
+}): VNode | null {
+  const { endpoint, current } = props;
+  const { id, condition, health } = endpoint;
+  if (!condition) return null;
+  const { state, action, blocked_by: blocker } = condition;
+  if (state === "ok") return <NoProblem id={id} current={current} />;
+  const reason =
+    state === "paused"
+      ? health.paused_reason
+      : state === "disabled" && health.reason;
+  return (
+    <>
+      <ConditionNotice
+        kind="endpoint"
+        condition={condition}
+        actions={<EndpointRemedy endpoint={endpoint} condition={condition} />}
+      >
+        {reason && <p>Reason: {reason}</p>}
+        {blocker && <Blocker id={blocker} endpoint={id} />}
+        {health.not_before && (
+          <p>
+            Sending continues <Time due at={health.not_before} />.
+          </p>
+        )}
+        {state === "failing" && health.retire_at && (
+          <p>
+            If it keeps failing, it is disabled{" "}
+            <Time due at={health.retire_at} />.
+          </p>
+        )}
+        {state === "failing" && <LastFailure id={id} />}
+      </ConditionNotice>
+      {state === "behind" && action !== "recover" && (
+        <MissedNotice endpoint={id} />
+      )}
+    </>
+  );
+}
