@@ -153,6 +153,33 @@ class Recover(RecoverCase):
         self.assertEqual([int(one.headers["X-Postrider-Stream-Sequence"])
                           for one in self.requests], list(range(1, 44)))
 
+    def test_a_paused_group_gets_old_and_new_events_in_order(self):
+        members = [self.endpoint(name, order_group="g", **STRICT)
+                   for name in "ab"]
+        for n in range(6):
+            self.send(400, [n], name="ab"[n % 2])
+        for member in members:
+            self.post(member + "/pause")
+        self.publish([6])
+        for member in reversed(members):
+            self.assertEqual(self.recover(member), (3, 3, 0))
+        for member in members:
+            self.post(member + "/resume")
+        self.wait(lambda: len(self.accepted) == 7)
+        self.assertEqual(self.accepted, list(range(7)))
+
+    def test_disabling_leaves_the_rest_missed(self):
+        endpoint = self.endpoint()
+        self.send(400, range(4))
+        self.api.call("POST", endpoint + "/recover", {"rate_per_second": 0.1})
+        self.wait(lambda: self.accepted)
+        self.post(endpoint + "/disable")
+        sql(self.db, "update postrider.operation "
+                     "set rate = 500, due_at = now()")
+        self.idle()
+        self.assertEqual(self.get("/v1/operations")["data"][0]["skipped"], 3)
+        self.expect_missed(endpoint, dead_letters=3)
+
     def test_two_nodes_and_a_crash_duplicate_nothing(self):
         endpoint = self.endpoint()
         self.post(endpoint + "/disable")
