@@ -126,7 +126,7 @@ export function BacklogChart(
       headline={
         props.current === undefined ? "–" : formatSeconds(props.current)
       }
-      caption="now, without held, blocked and backoff"
+      caption="now, ignoring held, blocked and retrying deliveries"
       times={times}
       softMax={1}
       format={formatSeconds}

@@ -15,7 +15,10 @@ interface Props {
 
 /** Such as "38 undelivered events wait for you". */
 function affectedEvents({ kind, condition }: Props): string[] {
-  const { waiting = 0, lost = 0, more, cause } = condition;
+  const { waiting = 0, lost = 0, more, cause, action } = condition;
+  // Events that have passed their own expiry cannot be sent again.
+  const recoverable =
+    cause !== "expired" && (action === "recover" || action === "enable");
   const phrase = (count: number, one: string, many: string) =>
     count === 0
       ? []
@@ -28,7 +31,7 @@ function affectedEvents({ kind, condition }: Props): string[] {
       ...phrase(waiting, "row waits", "rows wait"),
     ];
   return [
-    ...(cause === "expired"
+    ...(!recoverable
       ? phrase(lost, "event was not delivered", "events were not delivered")
       : phrase(
           lost,
