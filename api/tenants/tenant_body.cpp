@@ -1,8 +1,47 @@
 #include "api/tenants/tenant_body.hpp"
 
+#include "core/notifications/mailbox.hpp"
+#include "core/text/text_decoder.hpp"
 #include "store/catalog/tenants/quota.hpp"
 
+#include <algorithm>
+
 namespace postrider::api {
+
+namespace {
+
+store::contacts_change read_contacts(object_reader& body, faults& found) {
+  const auto* list = body.find("contacts");
+  if (!list)
+    return std::nullopt;
+  std::vector<std::string> out;
+  if (list->kind == json_kind::null)
+    return out;
+  if (list->kind != json_kind::array) {
+    body.wrong_type("contacts", "an array of e-mail addresses");
+    return out;
+  }
+  const auto items = elements_of(*list);
+  if (items.size() > mail::max_contacts) {
+    body.fail("contacts", "too_many",
+              "must have at most " + std::to_string(mail::max_contacts)
+                  + " addresses");
+    return out;
+  }
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const auto text =
+        items[i].kind == json_kind::string ? unescape(items[i]) : std::nullopt;
+    mail::mailbox parsed;
+    if (const auto error = mail::parse_mailbox(text.value_or(""), parsed))
+      found.add(body.at("contacts") + '/' + std::to_string(i), "bad_address",
+                *error);
+    else if (std::ranges::count(out, fold_case(parsed.address), fold_case) == 0)
+      out.push_back(std::move(parsed.address));
+  }
+  return out;
+}
+
+} // namespace
 
 constexpr int most_monthly_events = 2'000'000'000;
 
@@ -23,12 +62,16 @@ const shape tenant_body{
      {"monthly_events", whole_number(1, most_monthly_events),
       "Event quota per UTC calendar month, across all nodes. Excess requests "
       "get 429."},
+     {"contacts", list_of(a_text),
+      "Up to 10 e-mail addresses that are notified of failing, disabled and "
+      "recovered endpoints."},
      read_only("id", a_text),
+     read_only("condition", anything),
      read_only("managed", a_flag),
      read_only("version", a_count),
      read_only("created_at", a_time)}};
 
-store::tenant_change read_tenant_fields(object_reader& body) {
+store::tenant_change read_tenant_fields(object_reader& body, faults& found) {
   store::tenant_change out;
   out.name = body.free_text("name");
   out.max_in_flight = body.whole("max_in_flight", 1, 100'000);
@@ -36,6 +79,7 @@ store::tenant_change read_tenant_fields(object_reader& body) {
   out.ingest_rate = body.number("ingest_rate", 0.001, 1'000'000);
   out.daily_bytes = body.bytes("daily_bytes", store::most_daily_bytes);
   out.monthly_events = body.whole("monthly_events", 1, most_monthly_events);
+  out.contacts = read_contacts(body, found);
   if (body.is_null("name"))
     out.name = "";
   if (body.is_null("max_in_flight"))

@@ -9,7 +9,7 @@ namespace postrider::api {
 extern const shape tenant_body;
 
 /// Reads all fields but `id`. `null` is the configured limit, or no name.
-store::tenant_change read_tenant_fields(object_reader& body);
+store::tenant_change read_tenant_fields(object_reader& body, faults& found);
 
 /// The limits of a tenant that had none.
 store::tenant_limits limits_of(const store::tenant_change& body);

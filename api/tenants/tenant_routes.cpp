@@ -2,11 +2,12 @@
 #include "api/common/list.hpp"
 #include "api/common/names.hpp"
 #include "api/common/object_body.hpp"
-#include "api/common/views.hpp"
 #include "api/routes.hpp"
 #include "api/tenants/tenant_body.hpp"
 #include "api/tenants/tenant_lifecycle.hpp"
 #include "api/tenants/tenant_list.hpp"
+#include "api/tenants/tenant_view.hpp"
+#include "store/catalog/tenants/tenant_search.hpp"
 
 namespace postrider::api {
 
@@ -18,9 +19,9 @@ std::variant<store::tenant_change, problem> read_tenant(const call& request) {
   if (request.request.body.empty())
     return store::tenant_change{};
   return read_object(request, tenant_body.names(),
-                     [&](object_reader& body, faults&) {
+                     [&](object_reader& body, faults& found) {
                        body.require_unchanged("id", request.parameter);
-                       return read_tenant_fields(body);
+                       return read_tenant_fields(body, found);
                      });
 }
 
@@ -30,11 +31,14 @@ problem reserved() {
           "cannot be created or deleted; use PATCH to change its limits"};
 }
 
-void answer_tenant(call& to, const std::optional<store::tenant_row>& row,
+void answer_tenant(call& to, store::catalog& db,
+                   const std::optional<store::tenant_row>& row,
                    int status = 200) {
   if (!row)
     return answer(to, no_tenant());
-  answer_json(to, status, render(write_tenant, *row),
+  answer_json(to, status,
+              render(write_diagnosed_tenant,
+                     store::diagnose_tenants(db, {*row}).front()),
               {{"ETag", etag_of(row->version)}});
 }
 
@@ -56,11 +60,12 @@ void put_tenant(call_ptr request) {
           call& of, store::catalog& db, std::optional<std::int64_t> version) {
         if (auto refused = prepare_tenant_id(of, db, id))
           return answer(of, *std::move(refused));
-        const bool made = store::put_tenant(db, id, body.name.value_or(""),
-                                            limits_of(body), version);
+        const bool made = store::put_tenant(
+            db, id, body.name.value_or(""), limits_of(body), version,
+            body.contacts.value_or(std::vector<std::string>{}));
         if (!made)
           of.on->engine.changed();
-        answer_tenant(of, store::find_tenant(db, id), made ? 201 : 200);
+        answer_tenant(of, db, store::find_tenant(db, id), made ? 201 : 200);
       });
 }
 
@@ -81,7 +86,7 @@ void patch_tenant(call_ptr request) {
         const auto row = store::change_tenant(db, id, body, version);
         if (row)
           of.on->engine.changed();
-        answer_tenant(of, row);
+        answer_tenant(of, db, row);
       });
 }
 
@@ -94,17 +99,32 @@ void get_tenant(call_ptr request) {
               const auto row = store::find_tenant(db, id);
               if (row && is_known(of, row->version))
                 return answer_unchanged(of, row->version);
-              answer_tenant(of, row);
+              answer_tenant(of, db, row);
             });
 }
 
+std::variant<std::string, problem>
+read_tenant_search(const query_values& query) {
+  auto text = query.find("q").value_or("");
+  if (text.size() > 1024)
+    return bad_query("q must be at most 1024 bytes");
+  return text;
+}
+
+list_page<store::diagnosed_tenant> find_tenant_page(store::catalog& db,
+                                                    const std::string& text,
+                                                    const list_place& place) {
+  if (text.empty()) {
+    auto page = tenants_of(db, {}, place);
+    return {store::diagnose_tenants(db, std::move(page.rows)), page.next};
+  }
+  auto found = store::search_tenants(db, text, place.key, place.limit);
+  return {store::diagnose_tenants(db, std::move(found.rows)), found.next};
+}
+
 void get_tenants(call_ptr request) {
-  answer_list(
-      std::move(request), {"tenants", 0}, read_no_filter,
-      [](store::catalog& db, no_filter, const list_place& place) {
-        return tenants_of(db, {}, place);
-      },
-      write_tenant);
+  answer_list(std::move(request), {"tenants", 0}, read_tenant_search,
+              find_tenant_page, write_diagnosed_tenant);
 }
 
 void delete_tenant(call_ptr request) {
@@ -139,27 +159,6 @@ void delete_tenant(call_ptr request) {
   });
 }
 
-const shape tenant_shown{
-    "Tenant",
-    "",
-    {{"id", a_text, "", always},
-     {"name", a_text, "", always},
-     {"max_in_flight", or_null(a_count),
-      "Null if the configured default applies.", always},
-     {"rate", or_null(a_number), "Null if the configured default applies.",
-      always},
-     {"ingest_rate", or_null(a_number),
-      "Null if the configured default applies.", always},
-     {"daily_bytes", or_null(a_count),
-      "Null if the configured default applies.", always},
-     {"monthly_events", or_null(a_count), "Null if unlimited.", always},
-     {"managed", a_flag,
-      "Whether a configuration file declares it. Applying the file reverts "
-      "other changes.",
-      always},
-     {"version", a_count, "Resource version, as in the ETag.", always},
-     {"created_at", a_time, "", always}}};
-
 } // namespace
 
 std::vector<route> tenant_routes() {
@@ -167,6 +166,9 @@ std::vector<route> tenant_routes() {
       {"GET", "/v1/tenants", get_tenants, scope::read, belongs::to_platform,
        operation{.id = "list_tenants",
                  .summary = "List tenants by id",
+                 .query = {{"q", a_text,
+                            "Part of the id or name, in any case. One page "
+                            "searches up to 200,000 tenants."}},
                  .answer = &tenant_shown,
                  .page = true}},
       {"PUT", "/v1/tenants/{id}", put_tenant, scope::manage,

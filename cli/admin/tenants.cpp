@@ -1,6 +1,7 @@
 #include "api/api_client.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/problem_text.hpp"
+#include "core/text/text_decoder.hpp"
 
 namespace postrider::app {
 
@@ -17,7 +18,19 @@ struct tenant_options : get_options {
   std::string ingest_rate;
   std::string daily_bytes;
   std::string monthly_events;
+  std::vector<std::string> contacts;
 };
+
+void write_contacts(api::json_writer& out,
+                    const std::vector<std::string>& contacts) {
+  if (contacts.empty())
+    return;
+  out.key("contacts").begin_array();
+  if (contacts.size() > 1 || fold_case(contacts.front()) != "none")
+    for (const auto& address : contacts)
+      out.string(address);
+  out.end_array();
+}
 
 std::string body_of(const tenant_options& options) {
   api::json_writer out;
@@ -28,6 +41,7 @@ std::string body_of(const tenant_options& options) {
   write_number_or_none(out, "ingest_rate", options.ingest_rate);
   write_size_or_none(out, "daily_bytes", options.daily_bytes);
   write_number_or_none(out, "monthly_events", options.monthly_events);
+  write_contacts(out, options.contacts);
   out.end_object();
   return out.take();
 }
@@ -80,6 +94,11 @@ void add_members(CLI::App& verb, tenant_options& into) {
                   "Events accepted per calendar month, or none")
       ->check(number_or_none())
       ->type_name("N");
+  verb.add_option("--contacts", into.contacts,
+                  "E-mail addresses to notify, separated by commas, or none")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->type_name("LIST");
 }
 
 struct removal : get_options {
@@ -100,13 +119,16 @@ void add_tenants(CLI::App& root, action& chosen) {
   auto* noun = add_noun(root, "tenants", "Manage tenants");
   add_list_command(*noun, chosen, "list", "List tenants by ID",
                    "  postrider tenants list\n"
+                   "  postrider tenants list --q acme\n"
                    "  postrider tenants list --all --plain",
                    "/v1/tenants",
                    {{"ID", "id"},
                     {"NAME", "name"},
                     {"IN FLIGHT", "max_in_flight"},
                     {"RATE", "rate"},
-                    {"CREATED", "created_at"}});
+                    {"CREATED", "created_at"},
+                    {"CONDITION", "condition.state"}},
+                   {{"q", "TEXT", "Part of the ID or name, in any case"}});
   add_get_command(*noun, chosen, "get", "Show a tenant",
                   "  postrider tenants get acme", "/v1/tenants/{}",
                   "Tenant ID");
@@ -118,6 +140,7 @@ void add_tenants(CLI::App& root, action& chosen) {
   auto [changing, change_given] = add_client_command<tenant_options>(
       *noun, chosen, "update", "Update only the specified fields",
       "  postrider tenants update acme --max-in-flight 50\n"
+      "  postrider tenants update acme --contacts ops@example.com\n"
       "  postrider tenants update acme --rate none",
       update);
   add_id(*changing, change_given->id, "Tenant ID");

@@ -58,8 +58,8 @@ void fill_endpoint_defaults(endpoint_fields& fields) {
 
 /// The API accepts and ignores these, which would hide a mistake in a file.
 void reject_read_only(const config::resource& from, api::faults& found) {
-  for (const auto* name :
-       {"managed", "version", "warnings", "created_at", "updated_at"})
+  for (const auto* name : {"managed", "version", "warnings", "created_at",
+                           "updated_at", "condition"})
     if (from.fields.contains(name))
       found.add(api::pointer_to("", name), "immutable", "is read-only");
 }
@@ -130,8 +130,9 @@ private:
       body.fail("id", "reserved_tenant",
                 "is reserved for operational events; endpoints can use this "
                 "tenant without declaring it");
-    const auto fields = api::read_tenant_fields(body);
-    return {id, fields.name.value_or(""), api::limits_of(fields)};
+    const auto fields = api::read_tenant_fields(body, found);
+    return {id, fields.name.value_or(""), api::limits_of(fields),
+            fields.contacts.value_or(std::vector<std::string>{})};
   }
 
   store::declared_event_type read_event_type(config::resource from,

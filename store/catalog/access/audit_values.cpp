@@ -65,6 +65,7 @@ members members_of(const tenant_row& row) {
       {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
   out.emplace_back("monthly_events",
                    plain(number_or_null(row.limits.monthly_events)));
+  out.emplace_back("contacts", plain(row.contacts));
   if (row.svix_uid)
     out.emplace_back("svix_uid", plain(*row.svix_uid));
   return out;

@@ -24,11 +24,20 @@ std::optional<resource_change> reconcile(catalog& db, transaction& work,
   compare_limit("ingest_rate", &tenant_limits::ingest_rate);
   compare_limit("daily_bytes", &tenant_limits::daily_bytes);
   compare_limit("monthly_events", &tenant_limits::monthly_events);
+  const auto address_list = [](const std::vector<std::string>& addresses) {
+    std::string items;
+    for (const auto& one : addresses)
+      items += (items.empty() ? "" : ",") + json_string(one);
+    return '[' + items + ']';
+  };
+  compare_field(fields, "contacts", address_list(stored.contacts),
+                address_list(wanted.contacts));
   auto change = change_of(row ? std::optional{row->managed} : std::nullopt,
                           std::move(fields));
   if (!change)
     return change;
-  put_tenant(db, work, wanted.id, wanted.name, wanted.limits);
+  put_tenant(db, work, wanted.id, wanted.name, wanted.limits, {},
+             wanted.contacts);
   work.exec_params0("update postrider.tenant set managed = true where id = $1 "
                     "and not managed",
                     wanted.id);

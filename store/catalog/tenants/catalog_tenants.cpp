@@ -9,6 +9,8 @@
 
 #include <fmt/core.h>
 
+#include <sstream>
+
 namespace postrider::store {
 
 namespace {
@@ -18,6 +20,7 @@ constexpr const char* select_tenant =
     "max_in_flight, rate, version, ingest_rate, daily_bytes, "
     "postrider.epoch_ms(updated_at), "
     "coalesce(metadata, '{}'), managed, monthly_events, "
+    "array_to_string(contacts, ' ') as contacts, "
     "(select a.id from postrider.imported_application a "
     "where a.tenant = tenant.id) as svix_id, "
     "(select coalesce(u.uid, '') from postrider.application_uid u "
@@ -71,7 +74,18 @@ tenant_row read_tenant(const pqxx::row& row) {
   out.svix_id = text_of(row["svix_id"]);
   if (!row["svix_uid"].is_null())
     out.svix_uid = text_of(row["svix_uid"]);
+  std::istringstream contacts{text_of(row["contacts"])};
+  for (std::string address; contacts >> address;)
+    out.contacts.push_back(address);
   return out;
+}
+
+void store_contacts(transaction& work, const std::string& id,
+                    const contacts_change& contacts) {
+  if (contacts)
+    work.exec_params0("update postrider.tenant set contacts = $2::text[] "
+                      "where id = $1 and contacts <> $2::text[]",
+                      id, text_array(*contacts));
 }
 
 void require_monthly_quota(transaction& work, std::optional<int> events) {
@@ -147,9 +161,21 @@ std::optional<tenant_row> find_tenant(transaction& work, const std::string& id,
   return read_tenant(rows[0]);
 }
 
+std::vector<tenant_row> find_tenants(transaction& work,
+                                     const std::vector<std::string>& ids) {
+  std::vector<tenant_row> out;
+  for (const auto& row :
+       work.exec_params(std::string{select_tenant}
+                            + "where id = any($1::text[]) order by id",
+                        text_array(ids)))
+    out.push_back(read_tenant(row));
+  return out;
+}
+
 bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
-                std::optional<std::int64_t> expected) {
+                std::optional<std::int64_t> expected,
+                const contacts_change& contacts) {
   const auto was = hold(work, id, expected);
   if (expected && !was)
     throw error{error::kind::conflict, "tenant not found"};
@@ -174,15 +200,17 @@ bool put_tenant(catalog& db, transaction& work, const std::string& id,
                         limits.ingest_rate, limits.daily_bytes,
                         limits.monthly_events)[0]
           .as<bool>();
+  store_contacts(work, id, contacts);
   note_tenant(work, db.state().by, was, find_tenant(work, id));
   return made;
 }
 
 bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits,
-                std::optional<std::int64_t> expected) {
+                std::optional<std::int64_t> expected,
+                const contacts_change& contacts) {
   return db.state().link.run([&](transaction& work) {
-    return put_tenant(db, work, id, name, limits, expected);
+    return put_tenant(db, work, id, name, limits, expected, contacts);
   });
 }
 
@@ -239,6 +267,7 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
         "where id = $1",
         id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes,
         to.metadata, to.monthly_events);
+    store_contacts(work, id, to.contacts);
     if (to.svix_uid) {
       require_feature(work, "svix_uids", "changing an application's uid");
       work.exec_params0("insert into postrider.application_uid "

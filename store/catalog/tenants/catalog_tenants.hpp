@@ -11,9 +11,13 @@ namespace postrider::store {
 
 std::optional<tenant_row> find_tenant(transaction& work, const std::string& id,
                                       const char* lock = "");
+/// Those that exist, by id.
+std::vector<tenant_row> find_tenants(transaction& work,
+                                     const std::vector<std::string>& ids);
 bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
-                std::optional<std::int64_t> expected = {});
+                std::optional<std::int64_t> expected = {},
+                const contacts_change& contacts = {});
 bool add_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name = "", const tenant_limits& limits = {},
                 const std::string& metadata = "{}");

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace postrider::store {
 
@@ -36,7 +37,11 @@ struct tenant_row {
   std::string svix_id = {};    ///< if it was imported from Svix
   /// Set once a Svix client has changed the uid; empty if it removed it.
   std::optional<std::string> svix_uid = {};
+  std::vector<std::string> contacts = {}; ///< e-mail addresses
 };
+
+/// E-mail addresses to store; nothing keeps those that the tenant has.
+using contacts_change = std::optional<std::vector<std::string>>;
 
 /// A change of a tenant: what is absent stays, and 0 is the configuration's.
 struct tenant_change {
@@ -48,6 +53,7 @@ struct tenant_change {
   std::optional<std::string> metadata = {};
   std::optional<std::string> svix_uid = {}; ///< `conflict` if it is taken
   std::optional<int> monthly_events = {};
+  contacts_change contacts = {};
 };
 
 /// The order of a list of tenants, and which ones it leaves out.
@@ -66,7 +72,8 @@ enum class removal { removed, not_found, in_use, reserved };
 /// is thrown when the tenant has another one.
 bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits = {},
-                std::optional<std::int64_t> expected = {});
+                std::optional<std::int64_t> expected = {},
+                const contacts_change& contacts = {});
 /// False when it was there, and is as it was.
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits = {},
