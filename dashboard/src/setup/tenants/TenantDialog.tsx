@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../../api/client";
+import type { Condition } from "../../api/types";
 import { toast } from "../../components/Toast";
 import { navigate, path } from "../../lib/router";
 import { ifMatch, unusedPath } from "../form/common";
@@ -16,6 +17,10 @@ export interface Tenant {
   ingest_rate: number | null;
   daily_bytes: number | null;
   monthly_events: number | null;
+  contacts: string[];
+  condition: Pick<Condition, "state" | "affected" | "more"> & {
+    problems: number;
+  };
   managed: boolean;
   version: number;
   created_at: string;
@@ -28,6 +33,15 @@ const limitFields = [
   numberField("daily_bytes", "Payload bytes per day", "Default"),
   numberField("monthly_events", "Events per month", "Unlimited"),
 ];
+
+/** Reads a list as mail programs copy it: `"Doe, J." <j@example.com>; …`. */
+const splitAddresses = (text = ""): string[] =>
+  text
+    .replace(/"[^"]*"/g, "")
+    .replace(/(@\S+)\s+(?![\s<])/g, "$1,")
+    .split(/[,;]/)
+    .map((item) => item.trim())
+    .filter(Boolean);
 
 /** Edits `tenant`, or creates one. */
 export function TenantDialog(props: {
@@ -49,10 +63,20 @@ export function TenantDialog(props: {
       label: "Name",
       hint: "The customer sees it in the portal.",
     },
+    {
+      name: "contacts",
+      label: "Contacts",
+      placeholder: "ops@example.com",
+      hint: "Up to 10 e-mail addresses, separated by commas. With a mail server configured, they are told when an endpoint fails, is disabled or recovers.",
+      kind: "list",
+      // Unlike other lists, its items can hold spaces.
+      local: true,
+    },
     ...when(tenant, ...limitFields),
   ]);
+  const contacts = splitAddresses(form.values.contacts);
   const create = async () => {
-    const body = form.body();
+    const body = { ...form.body(), contacts };
     const target = await unusedPath("/v1/tenants", form.values.id);
     const { id } = await api<Tenant>("PUT", target, { body });
     toast("The tenant was created.");
@@ -60,7 +84,7 @@ export function TenantDialog(props: {
   };
   const update = async ({ id, version }: Tenant) => {
     await api("PATCH", path`/v1/tenants/${id}`, {
-      body: form.body(null),
+      body: { ...form.body(null), contacts },
       headers: ifMatch(version),
     });
     toast("The tenant was saved.");

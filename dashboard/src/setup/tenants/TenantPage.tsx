@@ -17,6 +17,7 @@ import { FormDialog } from "../form/Forms";
 import { useForm } from "../form/useForm";
 import { LinkButton, ManagedNotice, useManagesPlatform } from "../parts";
 import { PortalLinks } from "./PortalLinks";
+import { TenantCondition } from "./TenantCondition";
 import { type Tenant, TenantDialog } from "./TenantDialog";
 
 /** It receives Postrider's own events, and cannot be deleted. */
@@ -87,6 +88,10 @@ function Settings({ tenant }: { tenant: Tenant }): VNode {
       <Facts
         items={[
           [
+            "Contacts",
+            tenant.contacts.join(", ") || <span class="muted">None</span>,
+          ],
+          [
             "Concurrency",
             limit(tenant.max_in_flight, perNode("request", "at once")),
           ],
@@ -125,7 +130,7 @@ function Shortcuts({ tenant }: { tenant: string }): VNode {
 }
 
 export function TenantPage({ id }: { id: string }): VNode {
-  const resource = useResource<Tenant>(path`/v1/tenants/${id}`);
+  const resource = useResource<Tenant>(path`/v1/tenants/${id}`, 5000);
   const mayManage = useManagesPlatform();
   const shown = resource.data;
   return (
@@ -139,6 +144,9 @@ export function TenantPage({ id }: { id: string }): VNode {
         {(tenant) => (
           <>
             <ManagedNotice of={tenant} />
+            <Card title="Condition">
+              <TenantCondition tenant={tenant} />
+            </Card>
             <Shortcuts tenant={id} />
             <div class="columns">
               <Settings tenant={tenant} />

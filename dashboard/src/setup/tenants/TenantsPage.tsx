@@ -1,13 +1,17 @@
 import { Building2, Plus } from "lucide";
 import type { VNode } from "preact";
 import { DialogButton } from "../../components/Buttons";
+import { type Filter, FilterBar, useFilters } from "../../components/Filters";
 import { Card, Page } from "../../components/Layout";
 import { PagedTable } from "../../components/PagedTable";
 import { Empty } from "../../components/States";
 import { Time } from "../../components/Time";
 import { href, path } from "../../lib/router";
 import { useManagesPlatform } from "../parts";
+import { TenantCondition } from "./TenantCondition";
 import { type Tenant, TenantDialog } from "./TenantDialog";
+
+const filters: Filter[] = [{ name: "q", label: "Name or id" }];
 
 const hasOwnLimits = (row: Tenant) =>
   (row.max_in_flight ??
@@ -29,9 +33,12 @@ export function TenantsPage(): VNode {
       actions={create}
     >
       <Card flush>
+        <FilterBar filters={filters} />
         <PagedTable<Tenant>
           caption="Tenants"
           path="/v1/tenants"
+          filters={useFilters(filters)}
+          refreshMs={5000}
           rowKey={(row) => row.id}
           rowHref={(row) => href(path`/tenants/${row.id}`)}
           columns={[
@@ -41,6 +48,10 @@ export function TenantsPage(): VNode {
               cell: (row) => row.name || row.id,
             },
             { title: "Id", cell: (row) => <code>{row.id}</code> },
+            {
+              title: "Condition",
+              cell: (row) => <TenantCondition tenant={row} />,
+            },
             {
               title: "Limits",
               cell: (row) => (hasOwnLimits(row) ? "Its own" : "Default"),
