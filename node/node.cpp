@@ -10,6 +10,7 @@
 #include "node/log/log.hpp"
 #include "node/metrics/exporter.hpp"
 #include "node/node_config.hpp"
+#include "node/notifications/notification_service.hpp"
 #include "node/process/exit_code.hpp"
 #include "node/public_listeners.hpp"
 #include "node/readiness.hpp"
@@ -63,6 +64,11 @@ public:
                      && !state.connections.status().yields_sources
                      && !resources_.readiness();
             })},
+        notifications_{config_, log_,
+                       [this] {
+                         const auto& state = engine_.state();
+                         return state.migrated && state.storage_up;
+                       }},
         reloader_{std::move(started),
                   {std::move(again),
                    [this](const auto& wanted, const auto& changes) {
@@ -85,6 +91,7 @@ public:
     }
     engine_.start();
     sources_.start();
+    notifications_.start();
     admin_.start();
     listeners_.start();
     const bool has_api = listeners_.api_server() != nullptr;
@@ -116,10 +123,12 @@ public:
     if (begun_)
       serve_on(reloader_.running().shutdown.delay);
     stopping_ = true;
+    notifications_.drain();
     sources_.stop();
     calls_.end_waits();
     clean_ = engine_.stop();
     listeners_.stop();
+    notifications_.stop();
     spans_.stop();
     admin_.stop();
     log_(clean_ ? actors::level::info : actors::level::warn, "node",
@@ -249,6 +258,7 @@ private:
       engine_.apply(part);
       calls_.apply(options_for(wanted));
       sources_.apply(source_plan(wanted));
+      notifications_.apply(wanted);
       listeners_.apply(listener);
       lines_.use_level(wanted.log.level);
     };
@@ -378,6 +388,7 @@ private:
   std::string told_ = "nothing yet"; ///< what was missing when it was told last
   resource_sync resources_;
   actors::source_supervisor sources_;
+  notification_service notifications_;
   reloader reloader_;                ///< the last: it uses all of them
 };
 

@@ -1,6 +1,7 @@
 #include "core/version.hpp"
 #include "node/log/log_line.hpp"
 #include "node/metrics/families.hpp"
+#include "node/notifications/mail_meters.hpp"
 
 namespace postrider::app::metrics {
 
@@ -44,6 +45,13 @@ void add_node(page& to, const sources& from) {
     to.counter("postrider_trace_spans_total",
                "Sampled spans, by what became of them.",
                static_cast<double>(value), {{"result", result}});
+  for (const auto& [result, value] : {std::pair{"sent", &mails_counted.sent},
+                                      {"failed", &mails_counted.failed},
+                                      {"rejected", &mails_counted.rejected},
+                                      {"expired", &mails_counted.expired}})
+    to.counter("postrider_notification_mails_total",
+               "Notification mails, by result. Failed ones are retried.",
+               *value, {{"result", result}});
   to.counter("postrider_actor_restarts_total",
              "Actor restarts after a failure.",
              static_cast<double>(from.engine.state().restarts));

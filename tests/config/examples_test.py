@@ -9,7 +9,7 @@ from http.client import HTTPConnection
 from pathlib import Path
 
 import harness
-from declared import DeclaredTest
+from declared import TENANT, DeclaredTest
 
 EXAMPLES = Path(__file__).resolve().parents[2] / "config/examples"
 SECRET = "a-secret-that-the-receiver-already-has"
@@ -88,6 +88,22 @@ class Examples(DeclaredTest):
         self.assertEqual(webhook.headers["X-Acme-Version"], "2")
         self.assertEqual(webhook.headers["X-Acme-Topic"], "order.paid")
         self.assertEqual(json.loads(webhook.body)["data"], {"order": 17})
+
+    def test_incidents_to_slack(self):
+        self.variables = {"SLACK_WEBHOOK_URL": f"{self.origin}/slack"}
+        self.statuses["/orders"] = 400
+        text = (EXAMPLES / "incidents-to-slack.toml").read_text().replace(
+            '"templates/', f'"{EXAMPLES}/templates/')
+        file = self.write(text + TENANT + self.endpoint("orders"))
+        with self.node(file, "notifications.failing_after=0s"):
+            self.deliver()
+            self.assertTrue(harness.poll(lambda: len(self.received) == 2))
+        self.assertEqual(self.received[1].path, "/slack")
+        shown = json.loads(self.received[1].body)["blocks"][0]["text"]["text"]
+        title, payload = shown.split("\n")
+        self.assertEqual(title, "incident.opened")
+        self.assertEqual(json.loads(payload)["uid"], "orders")
+        self.assertIn("HTTP 400", json.loads(payload)["message"])
 
     def test_gember(self):
         with self.example("gember") as api:

@@ -45,6 +45,7 @@ class TwoNodes(Cluster):
             if LONG:
                 time.sleep(6)  # some connections are opened by periodic work
             names = set.union(*map(self.connections, self.nodes))
+            names.discard("notifications")  # readiness does not depend on it
             self.assertLessEqual(SHORT_FORM, names)
             for name in sorted(names if LONG else SHORT_FORM):
                 print("refusing", name, flush=True)

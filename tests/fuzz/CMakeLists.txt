@@ -65,6 +65,9 @@ set(sources
   core/json/json_tree.cpp
   core/json/json_writer.cpp
   core/names.cpp
+  core/notifications/link.cpp
+  core/notifications/mailbox.cpp
+  core/notifications/mime.cpp
   core/portal/setting_values.cpp
   core/public_id.cpp
   core/schedule.cpp
