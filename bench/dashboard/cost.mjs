@@ -1,6 +1,7 @@
-// What an open overview page costs the node and PostgreSQL.
+// What an open overview page and the scan for problems cost.
 import { setTimeout as sleep } from "node:timers/promises";
 
+import { processCpu } from "../peers/cpu.mjs";
 import { signIn } from "./browser.mjs";
 import { underLoad } from "./load.mjs";
 import { median } from "./median.mjs";
@@ -26,6 +27,20 @@ function replay(node, requests, window, windowMs) {
         await node.call("GET", path);
       }),
   ]);
+}
+
+/**
+ * The CPU seconds of the connections that look for problems and incidents. One
+ * of them also stores the statistics.
+ * @param {Node} node
+ */
+async function scanCpuOf(node) {
+  const pids = await node.psql(
+    "-c",
+    "select pid from pg_stat_activity where application_name in " +
+      "('postrider tallies', 'postrider notifications')",
+  );
+  return () => processCpu(pids.split("\n").map(Number));
 }
 
 /**
@@ -75,8 +90,11 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
     ((repeated.cores - idle.cores) * repeated.elapsed) /
     (repeated.result * recordedSeconds);
 
+  const scanCpu = await scanCpuOf(node);
+  let scanShare = 0;
   const rounds = await underLoad(node, receiver, async () => {
     await undisturbed(); // Warm-up.
+    const [scanBefore, allBefore] = [scanCpu(), node.cpu()];
     const done = [];
     for (let pair = 0; pair < pairs; pair++) {
       // The order alternates, so that a drift in speed cancels out.
@@ -86,6 +104,7 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
       );
       done.push({ withPage, without: first ?? (await undisturbed()) });
     }
+    scanShare = (scanCpu() - scanBefore) / (node.cpu() - allBefore);
     return done;
   });
 
@@ -97,6 +116,7 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
     cores_for_page: pageCores,
     cores_delivering: deliveringCores,
     cpu_percent: (100 * pageCores) / deliveringCores,
+    scan_cpu_percent: 100 * scanShare,
     rate_without_page: median(rounds.map(({ without }) => without.rate)),
     rate_with_page: median(rounds.map(({ withPage }) => withPage.rate)),
     rate_ratio: median(ratios),

@@ -21,6 +21,7 @@ async function sharedPages(node) {
   );
   return [
     "/",
+    "/problems",
     `/search?q=${key}`,
     "/search?q=no-such-id",
     "/events",
@@ -30,7 +31,7 @@ async function sharedPages(node) {
     `/deliveries/${id}`,
     `/attempts/${attempts.data[0].id}`,
     "/endpoints",
-    "/endpoints?health=suspended",
+    "/endpoints?condition=failing",
     "/endpoints?q=no-such-host",
     `/endpoints/${endpoint}`,
     `/endpoints/${endpoint}/edit`,
@@ -47,9 +48,26 @@ const operatorPages = [
   "/nodes",
   "/sources",
   "/tenants",
+  "/tenants?q=no-such-name",
   "/tenants/large",
   "/keys",
   "/audit-log",
+];
+
+/**
+ * One of the many small tenants, which have few of the events.
+ * @param {Node} node
+ */
+export const findQuietTenant = (node) =>
+  node.psql("-c", "select max(id) from postrider.tenant where id ~ '^tenant-'");
+
+const quietPages = [
+  "/",
+  "/problems",
+  "/events",
+  "/deliveries",
+  "/endpoints",
+  "/dead-letters",
 ];
 
 /**
@@ -59,15 +77,19 @@ const operatorPages = [
  */
 export async function timePages(node, browser, { loads, pages }) {
   const shared = await sharedPages(node);
-  const { token } = await node.call("POST", "/v1/tenants/large/portal", {});
+  /** @param {string} tenant */
+  const tokenOf = async (tenant) =>
+    (await node.call("POST", `/v1/tenants/${tenant}/portal`, {})).token;
+  const quiet = await findQuietTenant(node);
   const results = [];
-  for (const [path, bearer, hashes] of [
+  for (const [path, bearer, hashes, note = ""] of [
     ["/ui/", node.key, [...shared, ...operatorPages]],
-    ["/ui/portal", token, shared],
+    ["/ui/portal", await tokenOf("large"), shared],
+    ["/ui/portal", await tokenOf(quiet), quietPages, " (quiet tenant)"],
   ]) {
     const tab = await signIn(browser, node.origin + path, bearer);
     for (const hash of hashes) {
-      const page = `${path}#${hash}`;
+      const page = `${path}#${hash}${note}`;
       if (!pages.test(page)) continue;
       const times = [];
       while (times.length < loads) times.push((await tab.load(hash)).ms);

@@ -7,7 +7,8 @@ import { parseArgs } from "node:util";
 import { launchBrowser } from "./browser.mjs";
 import { measureCost } from "./cost.mjs";
 import { startNode, startReceiver } from "./node.mjs";
-import { timePages } from "./pages.mjs";
+import { findQuietTenant, timePages } from "./pages.mjs";
+import { timeSearches } from "./search.mjs";
 import { countRows, readSeed, seed } from "./seed.mjs";
 
 const usage = `Usage: bench/dashboard/run.mjs --dir DIR [OPTIONS]
@@ -24,6 +25,7 @@ const usage = `Usage: bench/dashboard/run.mjs --dir DIR [OPTIONS]
 Exits with 8 if a target is missed.`;
 
 const usableMs = 1000;
+const searchMs = 3000;
 const cpuPercent = 3;
 
 function readOptions() {
@@ -100,7 +102,9 @@ async function measure(options) {
     print(cost);
     const pages = await timePages(node, browser, options);
     console.table(pages);
-    return { database, cost, pages };
+    const searches = await timeSearches(node, await findQuietTenant(node));
+    console.table(searches);
+    return { database, cost, pages, searches };
   } finally {
     await browser?.close();
     await node?.stop();
@@ -116,6 +120,11 @@ try {
     .map(({ page }) => `${page} took over ${usableMs} ms`);
   if (results.cost.cpu_percent >= cpuPercent)
     missed.push(`an open page costs ${cpuPercent} % or more`);
+  if (results.cost.scan_cpu_percent >= cpuPercent)
+    missed.push(`looking for problems costs ${cpuPercent} % or more`);
+  for (const { search, ms_per_100000 } of results.searches)
+    if (ms_per_100000 > searchMs)
+      missed.push(`searching by ${search} took over ${searchMs} ms`);
   if (options.report)
     writeFileSync(options.report, JSON.stringify({ ...results, missed }));
   for (const target of missed) console.log(`Missed: ${target}`);

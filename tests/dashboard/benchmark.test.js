@@ -43,14 +43,22 @@ test("seeds a database, delivers and loads pages", (t) => {
   const { status, stderr } = run(dir, ...size, only, "--report", report);
   assert.ok(status === 0 || status === targetMissed, stderr);
 
-  const { database, cost, pages } = JSON.parse(fs.readFileSync(report, "utf8"));
+  const { database, cost, pages, searches } = JSON.parse(
+    fs.readFileSync(report, "utf8"),
+  );
+  assert.ok(searches[0].searched > 1000);
   assert.ok(database.attempts >= 40_000);
   assert.ok(database.endpoints >= 400);
   assert.ok(database.dead_letters > 0 && database.held_deliveries > 0);
   assert.ok(cost.requests_per_second > 0 && cost.cores_delivering > 0);
   assert.deepEqual(
     pages.map(({ page }) => page),
-    ["/ui/#/dead-letters", "/ui/#/audit-log", "/ui/portal#/dead-letters"],
+    [
+      "/ui/#/dead-letters",
+      "/ui/#/audit-log",
+      "/ui/portal#/dead-letters",
+      "/ui/portal#/dead-letters (quiet tenant)",
+    ],
   );
 });
 
