@@ -200,6 +200,8 @@ void write_series(json_writer& out, const chart& what,
                                      std::pair{"cancelled", tally::cancelled}})
       line(name,
            [&, kind = kind](const tally& point) { out.number(point[kind]); });
+    line("expired",
+         [&](const tally& point) { out.number(point.expired_unsent()); });
   }
   out.end_object();
 }
@@ -330,6 +332,8 @@ std::vector<member> lines() {
   std::vector<member> out;
   for (const auto* name : {"succeeded", "retried", "failed", "cancelled"})
     out.push_back({name, list_of(a_count), "For the `deliveries` metric."});
+  out.push_back({"expired", list_of(a_count),
+                 "The part of `failed` that expired while it waited."});
   for (const auto* name : {"p50", "p95", "p99"})
     out.push_back(
         {name, list_of(or_null(a_count)), "For the `duration_ms` metric."});

@@ -78,12 +78,6 @@ void write_certificate(json_writer& out, const std::string& chain) {
 }
 
 /// Null: none of its own.
-void write_rate(json_writer& out, std::string_view name,
-                const std::optional<double>& rate) {
-  out.key(name);
-  rate ? out.decimal(*rate) : out.null();
-}
-
 void write_members(json_writer& out, const store::delivery_row& row) {
   out.key("id").string(delivery_public_id(row.name()));
   out.key("event").string(event_public_id(row.event));
@@ -230,26 +224,6 @@ void write_attempt(json_writer& out, const store::attempt_row& row) {
   out.key("response").begin_object();
   out.key("body_excerpt").string(row.status ? row.response : "");
   out.end_object().end_object();
-}
-
-void write_tenant(json_writer& out, const store::tenant_row& row) {
-  out.note_owner(row.id);
-  out.begin_object();
-  out.key("id").string(row.id);
-  out.key("name").string(row.name);
-  out.key("max_in_flight");
-  row.limits.max_in_flight ? out.number(*row.limits.max_in_flight) : out.null();
-  write_rate(out, "rate", row.limits.rate);
-  write_rate(out, "ingest_rate", row.limits.ingest_rate);
-  out.key("daily_bytes");
-  row.limits.daily_bytes ? out.number(*row.limits.daily_bytes) : out.null();
-  out.key("monthly_events");
-  row.limits.monthly_events ? out.number(*row.limits.monthly_events)
-                            : out.null();
-  out.key("managed").boolean(row.managed);
-  out.key("version").number(row.version);
-  write_time(out, "created_at", row.created_at);
-  out.end_object();
 }
 
 void write_operation(json_writer& out, const store::operation_row& row) {

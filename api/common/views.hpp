@@ -25,7 +25,6 @@ void write_event(json_writer& out, const store::event_row& row);
 void write_delivery(json_writer& out, const store::delivery_row& row);
 void write_dead_letter(json_writer& out, const store::delivery_row& row);
 void write_attempt(json_writer& out, const store::attempt_row& row);
-void write_tenant(json_writer& out, const store::tenant_row& row);
 void write_operation(json_writer& out, const store::operation_row& row);
 void write_node(json_writer& out, const store::node_row& row);
 

@@ -4,6 +4,8 @@
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
 
+#include <nlohmann/json.hpp>
+
 namespace postrider::app {
 
 namespace {
@@ -23,7 +25,8 @@ int show_problems(const problem_list_options& options) {
   api_session api{options};
   const auto summary = having(
       "totals", api.get(path + (query.text().empty() ? "?" : "&") + "limit=1"));
-  const auto totals = json_member(summary, "totals");
+  const auto totals =
+      nlohmann::ordered_json::parse(summary).at("totals").dump();
   if (options.json) {
     std::string rows;
     const bool more = api.each(

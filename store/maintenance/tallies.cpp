@@ -71,6 +71,8 @@ with taken as (
   insert into postrider.fine_tally as t (at, counts)
   select fine_bin, array[0, 0, count(*) filter (where outcome <> 'cancelled'),
                          count(*) filter (where outcome = 'cancelled')]
+         || array_fill(0::int8, array[29])
+         || count(*) filter (where reason = 'expired')
   from taken group by 1 order by 1
   on conflict (at) do update
     set counts = postrider.add_counts(t.counts, excluded.counts)

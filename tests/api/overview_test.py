@@ -153,7 +153,8 @@ class Series(InsightCase):
         attempts = self.attempts(20)
         self.assertEqual({row["node"] for row in attempts if row["sent"]},
                          {"a", "b"})
-        expected = {"succeeded": 16, "retried": 0, "failed": 2, "cancelled": 2}
+        expected = {"succeeded": 16, "retried": 0, "failed": 2, "cancelled": 2,
+                    "expired": 0}
         for step in "10s", "30s", "1m", "5m":
             self.wait(lambda step=step: expected == {
                 name: sum(line)

@@ -241,8 +241,7 @@ class Lists(ProblemCase):
 
         self.wait(lambda: metrics() == {f"postrider_problems{labels} 1",
                                         f"postrider_problem_events{labels} 2"})
-        token = self.api.call("POST", "/v1/tenants/acme/portal-links",
-                              {})["token"]
+        token = self.api.call("POST", "/v1/tenants/acme/portal", {})["token"]
         row, = self.api.call("GET", "/v1/problems", key=token)["data"]
         self.assertIn("support", row["condition"]["remedy"])
         self.assertNotIn("support", self.condition(endpoint)["remedy"])

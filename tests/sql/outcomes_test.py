@@ -82,9 +82,9 @@ class Outcomes(unittest.TestCase):
         sql(self.db, "begin; select postrider.publish('t', 'disabled', '1');"
             "rollback")
 
-        names = "succeeded", "failed", "cancelled"
-        for endpoint, counts in ((retrying, (0, 0, 1)), (held, (1, 1, 3)),
-                                 (disabled, (0, 0, 4))):
+        names = "succeeded", "failed", "cancelled", "expired"
+        for endpoint, counts in ((retrying, (0, 0, 1, 0)), (held, (1, 1, 3, 1)),
+                                 (disabled, (0, 0, 4, 0))):
             self.expect(dict(zip(names, counts)),
                         lambda: self.get(endpoint + "/stats")["deliveries"])
         self.expect(dict(zip(names, (1, 1, 9))), self.finished)
