@@ -41,6 +41,15 @@ void write_fields(const sealing_place& at, const endpoint_fields& to) {
   std::vector<std::string> values{std::to_string(key)};
   for (const auto& [column, value] : stored_columns(at, to))
     sql += fmt::format(", {} = {}", column, bind_column(value, values));
+  // The trigger does not see a change of subscriptions.
+  if (to.types) {
+    values.push_back(text_array(*to.types));
+    sql += fmt::format(
+        ", updated_at = case when (select array_agg(pattern) @> ${0}::text[] "
+        "and array_agg(pattern) <@ ${0}::text[] from postrider.subscription "
+        "where endpoint = $1::int8) then updated_at else now() end",
+        values.size());
+  }
   work.exec_unprepared(sql + " where id = $1::int8", values);
   if (!to.types)
     return;
