@@ -67,6 +67,10 @@ public:
     find_by_id(ascii_lower(text));
     if (matches_.empty())
       find_by_name(text);
+    if (matches_.empty() && ascii_lower(text).starts_with("bat_"))
+      hint_ = "This is the webhook-id of a batch, which is a hash of its body "
+              "and is not stored. Search for the id or event_id of any item "
+              "in that body instead.";
   }
 
   void write(json_writer& out) const {
@@ -76,7 +80,8 @@ public:
       one.tenant ? out.owner(*one.tenant) : out.key("tenant").null();
       out.key("label").string(one.label).end_object();
     }
-    out.end_array().key("complete").boolean(complete_).end_object();
+    out.end_array().key("complete").boolean(complete_);
+    out.text_if("hint", hint_).end_object();
   }
 
 private:
@@ -137,6 +142,7 @@ private:
   std::optional<std::string> tenant_;
   std::vector<search_match> matches_;
   bool complete_ = true;
+  std::string_view hint_;
 };
 
 void get_search(call_ptr request) {
@@ -178,7 +184,8 @@ const shape search_shown{
      {"complete", a_flag,
       "False if there are too many tenants to look for a producer's id in all "
       "of them. Set `tenant` then.",
-      always}}};
+      always},
+     {"hint", a_text, "Why this kind of id cannot be found."}}};
 
 } // namespace
 

@@ -5,6 +5,7 @@
 #include "api/routes.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/endpoints/filter_trial.hpp"
+#include "store/catalog/events/withheld.hpp"
 
 namespace postrider::api {
 
@@ -45,6 +46,8 @@ void answer_match(call& request, store::catalog& db, const event_name& name,
     return answer(request, no_event());
   if (event->erased_at)
     return answer(request, payload_erased(*event));
+  if (store::is_withheld(db, *event))
+    return answer(request, payload_withheld());
   if (asked.endpoint) {
     const auto id = parse_endpoint_id(*asked.endpoint);
     const auto row = id ? store::find_endpoint(db, *id) : std::nullopt;
@@ -101,7 +104,7 @@ std::vector<route> filter_routes() {
            .body = &match_body,
            .example = R"({"filter":{"payload":{"country":["DE"]}}})",
            .answer = &match_result,
-           .refusals = {{410, "payload_erased"}}}},
+           .refusals = {{409, "not_due"}, {410, "payload_erased"}}}},
   };
 }
 

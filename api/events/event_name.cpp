@@ -47,4 +47,9 @@ problem payload_erased(const store::event_row& event) {
           "the payload was erased on " + to_rfc3339(*event.erased_at)};
 }
 
+problem payload_withheld() {
+  return {409, "not_due",
+          "the payload of a scheduled event is hidden until it is due"};
+}
+
 } // namespace postrider::api

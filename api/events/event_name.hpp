@@ -25,4 +25,7 @@ std::optional<store::event_row> find_event(store::catalog& db,
 /// 410: its payload was erased.
 problem payload_erased(const store::event_row& event);
 
+/// 409: see store/catalog/events/withheld.hpp.
+problem payload_withheld();
+
 } // namespace postrider::api

@@ -2,15 +2,29 @@
 #include "api/common/views.hpp"
 #include "api/deliveries/owner_wait.hpp"
 #include "api/events/event_name.hpp"
+#include "api/events/event_view.hpp"
 #include "api/routes.hpp"
+#include "store/catalog/events/withheld.hpp"
 
 namespace postrider::api {
 
+route event_search_route();
+route event_routing_route();
+
 namespace {
 
-std::variant<store::event_filter, problem>
+struct event_list_query : store::event_filter {
+  bool with_outcome = false;
+};
+
+std::variant<event_list_query, problem>
 read_event_filter(const query_values& query) {
-  store::event_filter filter;
+  event_list_query filter;
+  if (const auto include = query.find("include")) {
+    if (*include != "outcome")
+      return bad_query("include must be outcome");
+    filter.with_outcome = true;
+  }
   filter.tenant = query.find("tenant");
   if (auto refused = read_type_pattern(query, filter.type))
     return *std::move(refused);
@@ -20,18 +34,18 @@ read_event_filter(const query_values& query) {
 }
 
 // A key is the id's text, which no other form of it can stand for.
-list_page<store::event_row> find_events(store::catalog& db,
-                                        const store::event_filter& filter,
-                                        const list_place& place) {
+list_page<listed_event> find_events(store::catalog& db,
+                                    const event_list_query& filter,
+                                    const list_place& place) {
   auto found =
       store::list_events(db, filter, parse_event_id(place.key), place.limit);
-  return {std::move(found.rows),
+  return {listed_events(db, std::move(found.rows), filter.with_outcome),
           found.next ? event_public_id(*found.next) : std::string{}};
 }
 
 void get_events(call_ptr request) {
   answer_list(std::move(request), {"events", 0}, read_event_filter, find_events,
-              write_event);
+              write_listed_event);
 }
 
 void get_event(call_ptr request) {
@@ -58,6 +72,8 @@ void get_payload(call_ptr request) {
       return answer(of, no_event());
     if (row && row->erased_at)
       return answer(of, payload_erased(*row));
+    if (row && store::is_withheld(db, *row))
+      return answer(of, payload_withheld());
     auto payload = row ? store::find_payload(db, row->id) : std::nullopt;
     if (!payload)
       return answer(of, no_event());
@@ -86,29 +102,6 @@ void erase_payload(call_ptr request) {
             });
 }
 
-const shape event_shown{
-    "Event",
-    "An event without its payload.",
-    {{"id", id_of_kind("evt"), "", always},
-     {"tenant", a_text, "", always},
-     {"key", a_text, "The client-assigned id or Idempotency-Key."},
-     {"type", a_text, "", always},
-     {"kind", one_of({"event", "command"}), "", always},
-     {"content_type", a_text, "", always},
-     {"headers", some_headers, "Sensitive header values are masked.", always},
-     {"ordering_key", a_text, ""},
-     {"correlation_id", a_text, ""},
-     {"producer", a_text, ""},
-     {"schema_version", a_text, ""},
-     {"occurred_at", a_time, ""},
-     {"accepted_at", a_time, "", always},
-     {"deliver_at", a_time, "When its deliveries are due, if scheduled."},
-     {"expires_at", a_time, "When its unfinished deliveries fail."},
-     {"size", a_count, "Payload size in bytes.", always},
-     {"deliveries", a_count, "Number of endpoints the event was routed to.",
-      always},
-     {"payload_erased_at", a_time, ""}}};
-
 const shape payload_bytes{"Payload",
                           R"({"description":"The original payload bytes,)"
                           R"( with their media type."})"};
@@ -132,14 +125,16 @@ std::vector<route> event_routes() {
                      {"type", a_text,
                       "Event type or pattern, such as `order.*`."},
                      {"since", a_time, "Accepted at or after this time."},
-                     {"until", a_time, "Accepted before this time."}},
-           .answer = &event_shown,
+                     {"until", a_time, "Accepted before this time."},
+                     {"include", one_of({"outcome"}),
+                      "Adds each event's `outcome`."}},
+           .answer = &event_shape(),
            .page = true}},
       {"GET", "/v1/events/{id}", get_event, scope::read, belongs::to_filter,
        operation{.id = "get_event",
                  .summary = "Get an event",
                  .query = {whose_key},
-                 .answer = &event_shown}},
+                 .answer = &event_shape()}},
       {"GET", "/v1/events/{id}/payload", get_payload, scope::read,
        belongs::to_filter,
        operation{.id = "get_event_payload",
@@ -147,7 +142,9 @@ std::vector<route> event_routes() {
                  .query = {whose_key},
                  .answer = &payload_bytes,
                  .answer_type = "*/*",
-                 .refusals = {{410, "payload_erased"}}}},
+                 .refusals = {{409, "not_due"}, {410, "payload_erased"}}}},
+      event_search_route(),
+      event_routing_route(),
       {"DELETE", "/v1/events/{id}/payload", erase_payload, scope::manage,
        belongs::to_filter,
        operation{

@@ -10,6 +10,7 @@
 #include "core/json/json_text.hpp"
 #include "core/public_id.hpp"
 #include "core/svix_id.hpp"
+#include "store/catalog/events/withheld.hpp"
 
 #include <cmath>
 
@@ -176,7 +177,7 @@ void show_attempt(json_writer& out, const store::attempt_row& row,
 std::optional<std::string> payload_to_show(store::catalog& db,
                                            const store::event_row& row,
                                            bool with_content) {
-  if (!with_content)
+  if (!with_content || store::is_withheld(db, row))
     return std::nullopt;
   auto found = row.erased_at ? std::nullopt : store::find_payload(db, row.id);
   return found ? std::move(found->bytes) : R"({"expired":true})";

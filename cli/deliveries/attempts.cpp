@@ -1,6 +1,12 @@
 #include "cli/client/client_command.hpp"
+#include "cli/client/printable.hpp"
+#include "cli/client/problem_text.hpp"
 #include "cli/client/time_argument.hpp"
 #include "cli/deliveries/result_filter.hpp"
+#include "core/crypto/base64.hpp"
+
+#include <cstdio>
+#include <nlohmann/json.hpp>
 
 namespace postrider::app {
 
@@ -53,6 +59,34 @@ int list_attempts(const attempt_list& options) {
                             "cannot be combined with other filters"};
 }
 
+/// Prints the request's body, or else its cURL command.
+int print_rebuilt_request(const get_options& options, bool as_curl) {
+  api_session api{options};
+  const auto text =
+      having("notes", api.get(fmt::format("/v1/attempts/{}/request/body",
+                                          path_segment(options.id))));
+  if (options.json) {
+    print_object(options, text);
+    return exit_done;
+  }
+  const auto request = nlohmann::json::parse(text);
+  if (as_curl && !request.value("curl", nlohmann::json{}).is_string())
+    throw failure{exit_failed, "there is no cURL command for a broker "
+                               "endpoint, or for a body over 4 MiB"};
+  const auto bytes =
+      as_curl ? request.value("curl", "") + '\n'
+              : request.value(
+                  "body",
+                  decode_base64(request.value("body_base64", "")).value_or(""));
+  if (std::fwrite(bytes.data(), 1, bytes.size(), stdout) != bytes.size()
+      || std::fflush(stdout) != 0)
+    throw failure{exit_failed, "cannot write to standard output"};
+  if (!options.quiet)
+    for (const auto& note : request.at("notes"))
+      fmt::print(stderr, "note: {}\n", printable(note.get<std::string>()));
+  return exit_done;
+}
+
 } // namespace
 
 void add_attempts(CLI::App& root, action& chosen) {
@@ -92,6 +126,20 @@ void add_attempts(CLI::App& root, action& chosen) {
                   "Show the URL and headers of an attempt's request",
                   "  postrider attempts request att_…",
                   "/v1/attempts/{}/request", "Attempt ID");
+  auto [body, body_given] = add_client_command<get_options>(
+      *noun, chosen, "body", "Print the body of an attempt's request",
+      "  postrider attempts body att_… > body.json",
+      [](const get_options& options) {
+        return print_rebuilt_request(options, false);
+      });
+  add_id(*body, body_given->id, "Attempt ID");
+  auto [curl, curl_given] = add_client_command<get_options>(
+      *noun, chosen, "curl",
+      "Print an attempt's request as a cURL command, with secrets masked",
+      "  postrider attempts curl att_…", [](const get_options& options) {
+        return print_rebuilt_request(options, true);
+      });
+  add_id(*curl, curl_given->id, "Attempt ID");
 }
 
 } // namespace postrider::app

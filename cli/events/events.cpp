@@ -2,6 +2,7 @@
 #include "cli/client/confirm.hpp"
 #include "cli/client/follow_operation.hpp"
 #include "cli/client/problem_text.hpp"
+#include "cli/events/event_lists.hpp"
 #include "core/public_id.hpp"
 
 #include <cstdio>
@@ -80,25 +81,33 @@ int replay_event(const replayed_event& options) {
       api.call("POST", path_of_event(options, "/replay"), body.take()));
 }
 
+struct routed_event : one_event {
+  std::string endpoint;
+};
+
+int show_routing(const routed_event& options) {
+  auto path = path_of_event(options, "/routing");
+  if (!options.endpoint.empty())
+    path +=
+        fmt::format("{}endpoint={}", path.find('?') == path.npos ? '?' : '&',
+                    path_segment(options.endpoint));
+  api_session api{options};
+  list_output out{options,
+                  {{"ENDPOINT", "endpoint"},
+                   {"URL", "url"},
+                   {"RESULT", "result"},
+                   {"DELIVERY", "delivery"},
+                   {"WHY", "message"}}};
+  out.finish(api.each(path, 0, [&](std::string_view row) { out.add(row); }));
+  return exit_done;
+}
+
 } // namespace
 
 void add_events(CLI::App& root, action& chosen) {
-  auto* noun = add_noun(root, "events", "Inspect, replay and erase events");
-  add_list_command(*noun, chosen, "list", "List events, newest first",
-                   "  postrider events list --tenant acme --type order.paid\n"
-                   "  postrider events list --since 1h --limit 1000 --plain",
-                   "/v1/events",
-                   {{"ACCEPTED", "accepted_at"},
-                    {"TYPE", "type"},
-                    {"TENANT", "tenant"},
-                    {"DELIVERIES", "deliveries"},
-                    {"SIZE", "size"},
-                    {"KEY", "key"},
-                    {"ID", "id"}},
-                   {tenant_list_filter,
-                    {"type", "TYPE", "Filter by event type"},
-                    {"since", "TIME", "Accepted since this time or age"},
-                    {"until", "TIME", "Accepted before this time"}});
+  auto* noun =
+      add_noun(root, "events", "Find, inspect, replay and erase events");
+  add_event_lists(*noun, chosen);
   const auto add_one = [&](const char* name, const char* description,
                            const char* examples,
                            int (*work)(const one_event&)) {
@@ -117,6 +126,15 @@ void add_events(CLI::App& root, action& chosen) {
           "  postrider events erase evt_…\n"
           "  postrider events erase order-17-paid --tenant acme --yes",
           erase);
+  auto [routing, routed] = add_client_command<routed_event>(
+      *noun, chosen, "routing",
+      "Show which endpoints got an event, and why the others did not",
+      "  postrider events routing evt_…\n"
+      "  postrider events routing evt_… --endpoint ep_…",
+      show_routing);
+  add_id(*routing, routed->id, "evt_…, or your own id with --tenant");
+  add_tenant_option(*routing, routed->tenant);
+  add_endpoint_option(*routing, routed->endpoint);
   auto [again, given] = add_client_command<replayed_event>(
       *noun, chosen, "replay", "Replay one event as new deliveries",
       "  postrider events replay evt_…\n"

@@ -221,6 +221,7 @@ TEST_F(api_audit, HoldsEveryChangeWithItsAuthorAndOrigin) {
       "POST /api/v1/auth/logout",
       "POST /v1/events",
       "POST /v1/events/batch",
+      "POST /v1/events/search",
       "POST /v1/events/{id}/match",
       "POST /v1/events/{id}/preview",
       "POST /api/v1/app/{app}/msg",

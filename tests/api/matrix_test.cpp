@@ -120,7 +120,7 @@ scope scope_by_rule(const api::route& one) {
                            "/v1/sources/{id}/acknowledge", "/v1/sequence"})
     if (path.starts_with(noun))
       return scope::admin;
-  if (one.method == "GET")
+  if (one.method == "GET" || path == "/v1/events/search")
     return path.ends_with("/secret") ? scope::manage : scope::read;
   return path == "/v1/events" || path == "/v1/events/batch"
                  || path.ends_with("/msg") || path.ends_with("/precheck/active")

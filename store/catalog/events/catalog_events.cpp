@@ -3,6 +3,7 @@
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
 #include "store/catalog/events/events.hpp"
+#include "store/catalog/events/withheld.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/queue/packs.hpp"
@@ -20,7 +21,8 @@ const std::string select_event = std::string{"select "} + event_owner + R"(
        octet_length(payload) as size, deliveries,
        postrider.epoch_ms(erased_at) as erased_at,
        postrider.epoch_ms(deliver_at) as deliver_at,
-       postrider.epoch_ms(expires_at) as expires_at
+       postrider.epoch_ms(expires_at) as expires_at,
+       (deliver_at > now()) is true as early
 from postrider.event v )";
 
 // There is no index by tenant or type, which each event would pay for: a page
@@ -83,7 +85,7 @@ select id from (select id, deliveries from v
 group by id having count(*) - 1 >= max(deliveries))",
     packs::block_of("w.first"), " and ", packs::block_of("w.last"));
 
-event_row read_event(const pqxx::row& row) {
+event_row read_event(catalog& db, const pqxx::row& row) {
   event_row out;
   out.id = id_of(row["id"]);
   out.tenant = text_of(row["tenant"]);
@@ -92,7 +94,8 @@ event_row read_event(const pqxx::row& row) {
   out.kind = text_of(row["kind"]) == "command" ? event_kind::command
                                                : event_kind::event;
   out.content_type = text_of(row["content_type"]);
-  if (!row["headers"].is_null())
+  if (!row["headers"].is_null()
+      && !(withholds_scheduled(db) && row["early"].as<bool>()))
     out.headers = parse_headers(row["headers"].c_str());
   out.ordering_key = text_of(row["ordering_key"]);
   out.correlation_id = text_of(row["correlation_id"]);
@@ -108,18 +111,34 @@ event_row read_event(const pqxx::row& row) {
   return out;
 }
 
-std::optional<event_row> find_event(transaction& work, const std::string& id) {
+std::optional<event_row> find_event(catalog& db, transaction& work,
+                                    const std::string& id) {
   const auto rows = work.exec_params(select_event + "where id = $1::uuid", id);
   if (rows.empty())
     return std::nullopt;
-  return read_event(rows[0]);
+  return read_event(db, rows[0]);
 }
 
 } // namespace
 
+bool withholds_scheduled(catalog& db) {
+  return db.state().by.portal_link.has_value();
+}
+
+bool is_withheld(catalog& db, const event_row& event) {
+  if (!event.deliver_at || !withholds_scheduled(db))
+    return false;
+  return db.state().link.run([&](transaction& work) {
+    return !work.exec_params("select 1 from postrider.event "
+                             "where id = $1::uuid and deliver_at > now()",
+                             to_string(event.id))
+                .empty();
+  });
+}
+
 std::optional<event_row> find_event(catalog& db, const uuid& id) {
   return db.state().link.run(
-      [&](transaction& work) { return find_event(work, to_string(id)); });
+      [&](transaction& work) { return find_event(db, work, to_string(id)); });
 }
 
 std::optional<event_row> find_event_by_key(catalog& db,
@@ -133,7 +152,7 @@ std::optional<event_row> find_event_by_key(catalog& db,
             tenant, key_of_id(key), key);
         if (rows.empty())
           return std::nullopt;
-        auto found = find_event(work, text_of(rows[0][0]));
+        auto found = find_event(db, work, text_of(rows[0][0]));
         return found && found->tenant == tenant ? found : std::nullopt;
       });
 }
@@ -143,8 +162,9 @@ std::optional<payload_row> find_payload(catalog& db, const uuid& id) {
                                  -> std::optional<payload_row> {
     const auto rows =
         work.exec_params("select payload, content_type from postrider.event "
-                         "where id = $1::uuid",
-                         to_string(id));
+                         "where id = $1::uuid "
+                         "and ($2::boolean and deliver_at > now()) is not true",
+                         to_string(id), withholds_scheduled(db));
     if (rows.empty())
       return std::nullopt;
     return payload_row{pqxx::binarystring{rows[0][0]}.str(),
@@ -173,7 +193,7 @@ event_page list_events(catalog& db, const event_filter& filter,
           out.next = out.rows.back().id;
           return out;
         }
-        out.rows.push_back(read_event(row));
+        out.rows.push_back(read_event(db, row));
       }
       if (found["looked"].as<int>() < look)
         return event_page{std::move(out.rows), std::nullopt};
@@ -193,7 +213,7 @@ std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids) {
   });
   std::vector<event_row> out;
   for (const auto& row : rows)
-    out.push_back(read_event(row));
+    out.push_back(read_event(db, row));
   return out;
 }
 
