@@ -33,24 +33,39 @@ export function SearchPage(): VNode {
   const { tenant } = useSession();
   const { query } = useLocation();
   const q = query.q?.trim() ?? "";
-  const result = useResource<{ data: Match[]; complete: boolean }>(
-    q ? withQuery("/v1/search", { q, tenant: query.tenant }) : null,
-  );
+  const result = useResource<{
+    data: Match[];
+    complete: boolean;
+    hint?: string;
+  }>(q ? withQuery("/v1/search", { q, tenant: query.tenant }) : null);
   const matches =
     result.data?.data.filter(({ kind }) => kind !== "tenant" || !tenant) ?? [];
   const only = matches.length === 1 && matches[0] && pageOf(matches[0]);
   useLayoutEffect(() => {
     if (only) redirect(only);
   }, [only]);
-  const nothing = (
+  const hint = result.data?.hint;
+  const nothing = hint ? (
+    <Empty icon={SearchX} title="This id is not stored">
+      {hint}
+    </Empty>
+  ) : (
     <Empty
       icon={SearchX}
       title="Nothing has this id"
       action={
         q && (
-          <a class="button" href={href("/endpoints", { q })}>
-            Search endpoint URLs and descriptions
-          </a>
+          <div class="row">
+            <a
+              class="button"
+              href={href("/events", { text: q, tenant: query.tenant })}
+            >
+              Search payloads
+            </a>
+            <a class="button" href={href("/endpoints", { q })}>
+              Search endpoint URLs and descriptions
+            </a>
+          </div>
         )
       }
     >

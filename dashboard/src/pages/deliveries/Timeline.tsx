@@ -12,6 +12,7 @@ import { describeEndReason, describeResult } from "../../lib/explanations";
 import { formatMillis, humanize } from "../../lib/format";
 import { path } from "../../lib/router";
 import { endpointHref } from "../endpoints/EndpointName";
+import { RequestBody } from "./RequestBody";
 
 interface Request {
   method: string | null;
@@ -57,6 +58,7 @@ function Exchange({ attempt }: { attempt: Attempt }): VNode {
                   Rebuilt from the event and the endpoint's current settings
                   {endpoint_changed && ", which have changed since"}.
                 </small>
+                {url && <RequestBody attempt={attempt.id} />}
               </>
             )}
           </Load>

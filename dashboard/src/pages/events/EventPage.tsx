@@ -16,9 +16,17 @@ import { href, path } from "../../lib/router";
 import { DeliveryActions } from "../deliveries/DeliveryActions";
 import { Timeline } from "../deliveries/Timeline";
 import { EndpointName } from "../endpoints/EndpointName";
+import { ResendButton } from "../recovery/Resend";
 import { Payload } from "./Payload";
+import { canResend, Routing } from "./Routing";
 
-function Deliveries({ rows }: { rows: Delivery[] }): VNode {
+function Deliveries({
+  event,
+  rows,
+}: {
+  event: Event;
+  rows: Delivery[];
+}): VNode {
   const troubled = (row: Delivery) => Number(row.state !== "succeeded");
   return (
     <>
@@ -32,6 +40,9 @@ function Deliveries({ rows }: { rows: Delivery[] }): VNode {
                 <EndpointName link id={delivery.endpoint} />
               </h3>
               <DeliveryActions small delivery={delivery} />
+              {delivery.ended_at && canResend(event) && (
+                <ResendButton event={event.id} endpoint={delivery.endpoint} />
+              )}
               <a
                 class="button small quiet"
                 href={href(path`/deliveries/${delivery.id}`)}
@@ -110,7 +121,19 @@ function EventFacts({ event }: { event: Event }): VNode {
           ["Content type", event.content_type],
           ["Size", formatBytes(event.size)],
           ["Ordering key", event.ordering_key],
-          ["Correlation id", event.correlation_id],
+          [
+            "Correlation id",
+            event.correlation_id && (
+              <a
+                href={href("/events", {
+                  tenant: !tenant ? event.tenant : null,
+                  correlation_id: event.correlation_id,
+                })}
+              >
+                {event.correlation_id}
+              </a>
+            ),
+          ],
           ["Producer", event.producer],
         ]}
       />
@@ -150,9 +173,10 @@ export function EventPage({ id }: { id: string }): VNode {
                   </Empty>
                 }
               >
-                {(rows) => <Deliveries rows={rows} />}
+                {(rows) => <Deliveries event={data} rows={rows} />}
               </Paged>
             </Card>
+            <Routing event={data} />
           </>
         )}
       </Load>

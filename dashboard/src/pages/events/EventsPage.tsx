@@ -1,8 +1,8 @@
 import { Zap } from "lucide";
 import type { VNode } from "preact";
 import { useSession } from "../../api/session";
-import type { Event } from "../../api/types";
 import {
+  type Filter,
   FilterBar,
   sinceFilter,
   tenantFilter,
@@ -10,18 +10,31 @@ import {
   useFilters,
 } from "../../components/Filters";
 import { Card, Page } from "../../components/Layout";
-import { PagedTable } from "../../components/PagedTable";
+import { Paged } from "../../components/PagedTable";
 import { Empty } from "../../components/States";
-import { TwoLines } from "../../components/Table";
-import { Time } from "../../components/Time";
-import { formatBytes, formatCount } from "../../lib/format";
-import { href, path } from "../../lib/router";
+import { href, useLocation } from "../../lib/router";
+import { EventSearch } from "./EventSearch";
+import { EventTable, type ListedEvent } from "./EventTable";
 
-const filters = [typeFilter, tenantFilter, sinceFilter];
+/** Any of these turns the list into a search. */
+const searchFilters: Filter[] = [
+  { name: "text", label: "Payload contains" },
+  { name: "correlation_id", label: "Correlation id" },
+  {
+    name: "filter",
+    label: "Filter pattern",
+    placeholder: '{"payload":{"id":[17]}}',
+  },
+];
+
+const filters = [...searchFilters, typeFilter, tenantFilter, sinceFilter];
 
 export function EventsPage(): VNode {
-  const { tenant, portal } = useSession();
+  const { portal } = useSession();
+  const { query } = useLocation();
   const values = useFilters(filters);
+  const searching =
+    query.history === "all" || searchFilters.some(({ name }) => values[name]);
   return (
     <Page
       title="Events"
@@ -29,59 +42,42 @@ export function EventsPage(): VNode {
     >
       <Card flush>
         <FilterBar filters={filters} />
-        <PagedTable<Event>
-          caption="Events"
-          path="/v1/events"
-          filters={values}
-          refreshMs={10_000}
-          rowKey={(row) => row.id}
-          rowHref={(row) => href(path`/events/${row.id}`)}
-          columns={[
-            {
-              title: "Event",
-              kind: "main",
-              cell: (row) => <TwoLines first={row.type} second={row.id} />,
-            },
-            { title: "Producer's id", cell: (row) => row.key ?? "–" },
-            !tenant && { title: "Tenant", cell: (row) => row.tenant },
-            {
-              title: "Deliveries",
-              kind: "number",
-              cell: (row) => formatCount(row.deliveries),
-            },
-            {
-              title: "Size",
-              kind: "number",
-              cell: (row) => formatBytes(row.size),
-            },
-            {
-              title: "Accepted",
-              kind: "number",
-              cell: (row) => <Time at={row.accepted_at} />,
-            },
-          ]}
-          scanHint={
-            <>
-              <a href={href("/deliveries", { tenant: values.tenant })}>
-                Deliveries
-              </a>{" "}
-              reaches further back.
-            </>
-          }
-          empty={
-            <Empty icon={Zap} title="No events yet">
-              {portal ? (
-                "Events appear here as they happen in your account."
-              ) : (
-                <>
-                  Publish one with <code>postrider send</code>,{" "}
-                  <code>POST /v1/events</code> or{" "}
-                  <code>postrider.publish()</code> in SQL.
-                </>
-              )}
-            </Empty>
-          }
-        />
+        {searching ? (
+          <EventSearch criteria={values} />
+        ) : (
+          <Paged<ListedEvent>
+            path="/v1/events"
+            filters={values}
+            fixed={{ include: "outcome" }}
+            refreshMs={10_000}
+            scanHint={
+              <a
+                href={href("/events", {
+                  ...query,
+                  cursor: null,
+                  history: "all",
+                })}
+              >
+                Search the whole history
+              </a>
+            }
+            empty={
+              <Empty icon={Zap} title="No events yet">
+                {portal ? (
+                  "Events appear here as they happen in your account."
+                ) : (
+                  <>
+                    Publish one with <code>postrider send</code>,{" "}
+                    <code>POST /v1/events</code> or{" "}
+                    <code>postrider.publish()</code> in SQL.
+                  </>
+                )}
+              </Empty>
+            }
+          >
+            {(rows) => <EventTable rows={rows} />}
+          </Paged>
+        )}
       </Card>
     </Page>
   );

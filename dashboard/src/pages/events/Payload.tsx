@@ -67,6 +67,11 @@ export function Payload({ event }: { event: Event }): VNode {
         <p class="muted">
           The payload was erased <Time at={erased} />.
         </p>
+      ) : payload.error?.code === "not_due" ? (
+        <p class="muted">
+          The payload is hidden until the event is due,{" "}
+          <Time due at={event.deliver_at} />.
+        </p>
       ) : (
         <Load of={payload}>
           {({ text }) =>

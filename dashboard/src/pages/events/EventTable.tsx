@@ -1,0 +1,81 @@
+import type { VNode } from "preact";
+import { useSession } from "../../api/session";
+import type { Event } from "../../api/types";
+import { Badge } from "../../components/Badge";
+import type { Tone } from "../../components/States";
+import { Table, TwoLines } from "../../components/Table";
+import { Time } from "../../components/Time";
+import { formatBytes, formatCount } from "../../lib/format";
+import { href, path } from "../../lib/router";
+
+const outcomes = {
+  succeeded: ["good", "Delivered"],
+  partly: ["warn", "Partly delivered"],
+  failed: ["bad", "Failed"],
+  cancelled: ["warn", "Cancelled"],
+  pending: ["info", "Pending"],
+  scheduled: ["info", "Scheduled"],
+  no_receiver: ["muted", "No endpoint"],
+  unknown: ["muted", "Unknown"],
+} satisfies Record<string, [Tone, string]>;
+
+const counted = ["succeeded", "pending", "failed", "cancelled"] as const;
+
+type Outcome = { state: keyof typeof outcomes } & Partial<
+  Record<(typeof counted)[number], number>
+>;
+
+export type ListedEvent = Event & { outcome: Outcome };
+
+function OutcomeCell({ outcome }: { outcome: Outcome }): VNode {
+  const [tone, label] = outcomes[outcome.state];
+  const counts = counted
+    .filter((name) => outcome[name])
+    .map((name) => `${formatCount(outcome[name] ?? 0)} ${name}`);
+  return (
+    <TwoLines
+      first={<Badge tone={tone}>{label}</Badge>}
+      second={counts.length > 1 && counts.join(", ")}
+    />
+  );
+}
+
+export function EventTable({ rows }: { rows: ListedEvent[] }): VNode {
+  const { tenant } = useSession();
+  return (
+    <Table
+      caption="Events"
+      rows={rows}
+      rowKey={(row) => row.id}
+      rowHref={(row) => href(path`/events/${row.id}`)}
+      columns={[
+        {
+          title: "Event",
+          kind: "main",
+          cell: (row) => <TwoLines first={row.type} second={row.id} />,
+        },
+        {
+          title: "Outcome",
+          cell: (row) => <OutcomeCell outcome={row.outcome} />,
+        },
+        { title: "Producer's id", cell: (row) => row.key ?? "–" },
+        !tenant && { title: "Tenant", cell: (row) => row.tenant },
+        {
+          title: "Deliveries",
+          kind: "number",
+          cell: (row) => formatCount(row.deliveries),
+        },
+        {
+          title: "Size",
+          kind: "number",
+          cell: (row) => formatBytes(row.size),
+        },
+        {
+          title: "Accepted",
+          kind: "number",
+          cell: (row) => <Time at={row.accepted_at} />,
+        },
+      ]}
+    />
+  );
+}
