@@ -166,10 +166,7 @@ await dashboardSuite(async (suite) => {
     assert.equal(idsAt("late").length, 1);
     await open(`/endpoints/${late.id}`);
     await loaded(page, "late");
-    await page
-      .locator(".figures")
-      .getByText("1 delivered, 10 expired")
-      .waitFor();
+    await page.locator(".figures").getByText("10 expired").waitFor();
     assert.doesNotMatch(
       await page.innerText("main"),
       /receiver (is|keeps)|HTTP [45]/,

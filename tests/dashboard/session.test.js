@@ -83,6 +83,7 @@ await dashboardSuite(async (suite) => {
     await page.getByRole("dialog").waitFor();
     for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
     await page.getByText("This endpoint is paused").waitFor();
+    await node.call("POST", `/v1/endpoints/${id}/resume`);
     await page.keyboard.press("/");
     await page.keyboard.type("jk?");
     assert.equal(await page.getByRole("searchbox").inputValue(), "jk?");

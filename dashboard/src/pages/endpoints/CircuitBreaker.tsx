@@ -25,10 +25,17 @@ export const circuitStates: Record<string, string> = {
   suspended: "Open (suspended)",
 };
 
-const describeState = (state: string) =>
-  circuitStates[state] ?? humanize(state);
+function describeChange({ from, to }: Change): string {
+  if (to === "paused" || to === "disabled") return humanize(to);
+  if (from === "paused") return "Resumed";
+  if (from === "disabled") return "Enabled";
+  return `${circuitStates[from] ?? from} → ${(circuitStates[to] ?? to).toLowerCase()}`;
+}
 
-export function CircuitBreaker(props: { id: string; health: Health }): VNode {
+export function CircuitBreaker(props: {
+  id: string;
+  health: Health & { open?: number };
+}): VNode {
   const { id, health } = props;
   const history = useLoader(
     `${id} ${health.since ?? ""} ${health.paused}`,
@@ -44,7 +51,12 @@ export function CircuitBreaker(props: { id: string; health: Health }): VNode {
           ["Circuit", circuitStates[health.state]],
           [
             "Next probe",
-            health.next_trial_at && <Time due at={health.next_trial_at} />,
+            health.next_trial_at &&
+              (health.open === 0 ? (
+                "None until an event is pending"
+              ) : (
+                <Time due at={health.next_trial_at} />
+              )),
           ],
         ]}
       />
@@ -58,10 +70,7 @@ export function CircuitBreaker(props: { id: string; health: Health }): VNode {
             >
               {data.map((change, index) => (
                 <li key={index} class={toneOf(change.to)}>
-                  <strong>
-                    {describeState(change.from)} →{" "}
-                    {describeState(change.to).toLowerCase()}
-                  </strong>
+                  <strong>{describeChange(change)}</strong>
                   <small>
                     <Time at={change.at} />
                     {change.cause && ` · ${describeHealthCause(change.cause)}`}

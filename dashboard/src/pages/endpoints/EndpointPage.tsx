@@ -71,7 +71,9 @@ function Figures({ id, health }: { id: string; health: Backlog }): VNode {
       recent ? (
         <>
           {formatCount(recent.succeeded)} delivered
-          {recent.expired > 0 && `, ${formatCount(recent.expired)} expired`}
+          {recent.expired > 0 && (
+            <div>{formatCount(recent.expired)} expired</div>
+          )}
         </>
       ) : (
         <span aria-busy={!stats.error}>–</span>
