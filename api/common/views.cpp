@@ -93,6 +93,12 @@ void write_members(json_writer& out, const store::delivery_row& row) {
   if (row.last_status)
     out.key("last_status_code").number(*row.last_status);
   out.text_if("last_error", row.last_error);
+  if (row.replay) {
+    out.key("replay").begin_object();
+    out.key("id").string(row.replay->id);
+    out.key("state").string(to_string(row.replay->state));
+    out.end_object();
+  }
   if (row.brings) {
     out.key("event_details");
     write_event(out, *row.brings);

@@ -24,10 +24,6 @@ std::optional<problem> refusal_of(store::retry_answer said) {
     return problem{409, "not_due",
                    "the event cannot be sent before its deliver_at; publish "
                    "a new event instead"};
-  case store::retry_answer::replayed:
-    return problem{409, "already_replayed",
-                   "a replay has already delivered this event to the endpoint; "
-                   "to send it once more, use POST /v1/events/{id}/replay"};
   }
   return std::nullopt;
 }

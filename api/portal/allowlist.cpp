@@ -107,7 +107,7 @@ std::optional<problem> refuse_portal_route(const portal_grant& grant,
   if (std::ranges::count(portal_allowlist, name) == 0)
     return problem{403, "forbidden", "a portal link cannot call " + name};
   if (grant.read_only && wanted.whose != belongs::to_caller
-      && (wanted.method != "GET" || wanted.needs != scope::read))
+      && wanted.needs != scope::read)
     return problem{403, "forbidden",
                    "a read-only portal link cannot call " + name};
   return std::nullopt;

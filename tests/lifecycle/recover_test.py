@@ -261,7 +261,7 @@ class Recover(RecoverCase):
         self.expect_missed(endpoint)
         self.assertEqual(self.requests, [])
 
-    def test_a_replayed_failure_says_so_and_is_not_retried(self):
+    def test_a_replayed_failure_says_so_and_is_not_retried_in_bulk(self):
         endpoint = self.endpoint()
         event, = self.send(400, [0])
         failure = self.api.only_delivery(event)
@@ -275,14 +275,13 @@ class Recover(RecoverCase):
             [row.get("replay")
              for row in self.get(f"/v1/deliveries?event={event}")["data"]],
             [None, replay, replay])
-        for verb in "/retry", "/reset":
-            refused = self.api.request("POST", failure + verb)
-            self.assertEqual((refused.status, refused.json()["code"]),
-                             (409, "already_replayed"))
         self.assertEqual(self.api.call("POST", "/v1/dead-letters/retry", {
             "expect_count": 0, "reset": True})["retried"], 0)
         self.expect_missed(endpoint)
         self.assertEqual(self.accepted, [0])
+        # Whoever names the delivery still gets what earlier releases did.
+        self.api.call("POST", failure + "/retry")
+        self.wait_state(failure, "succeeded")
 
 
 class Dropped(RecoverCase):

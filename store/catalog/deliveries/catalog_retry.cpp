@@ -53,16 +53,6 @@ bool disabled(transaction& work, const pqxx::row& of) {
       .as<bool>();
 }
 
-bool has_successful_replay(transaction& work, const pqxx::row& of,
-                           const delivery_ref& id) {
-  return !work.exec_params("select from postrider.other_deliveries($1::int8, "
-                           "$2::uuid, $3::int8) "
-                           "where delivery > $3::int8 and state = 'succeeded'",
-                           of["endpoint"].as<std::int64_t>(),
-                           text_of(of["event"]), id.id)
-              .empty();
-}
-
 bool fits(const pqxx::row& row, const delivery_ref& id) {
   return salt_of(id_of(row["event"])) == id.salt;
 }
@@ -111,8 +101,6 @@ retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
       return retry_answer::event_dropped;
     if (ended[0]["early"].as<bool>())
       return retry_answer::not_due;
-    if (!arrived && has_successful_replay(work, ended[0], id))
-      return retry_answer::replayed;
     if (arrived)
       work.exec_params(unpack_sql, id.id);
     const auto put =

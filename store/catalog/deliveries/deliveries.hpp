@@ -64,7 +64,6 @@ enum class retry_answer {
   endpoint_disabled,
   event_dropped, ///< by retention, or its payload was erased
   not_due,       ///< its event's `deliver_at` has not come
-  replayed,      ///< a replay of it has succeeded
 };
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id);
