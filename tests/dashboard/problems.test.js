@@ -164,7 +164,11 @@ await dashboardSuite(async (suite) => {
       return deliveries.succeeded === 1 && deliveries.expired === 10;
     });
     assert.equal(idsAt("late").length, 1);
-    await open(`/endpoints/${late.id}`);
+    await open("/?tenant=initech");
+    const chart = (name) => page.getByRole("region", { name });
+    await chart("Throughput").getByText("1 delivered, 10 expired").waitFor();
+    await chart("Success rate").getByText("100% of 1 attempt").waitFor();
+    await page.goto(`${node.api}/ui/#/endpoints/${late.id}`);
     await loaded(page, "late");
     await page.locator(".figures").getByText("10 expired").waitFor();
     assert.doesNotMatch(
