@@ -2,7 +2,7 @@ import type { Delivery } from "../../api/types";
 import { StateBadge } from "../../components/Badge";
 import { type Column, TwoLines } from "../../components/Table";
 import { Time } from "../../components/Time";
-import { describeResult } from "../../lib/explanations";
+import { describeEndReason, describeResult } from "../../lib/explanations";
 import { href, path } from "../../lib/router";
 import { EndpointName } from "../endpoints/EndpointName";
 import { replayNote } from "../recovery/replayNote";
@@ -55,7 +55,9 @@ export const deliveryColumns = (
   },
   result: {
     title: "Last result",
-    cell: (row) => describeResult(row.last_status_code, row.last_error) || "–",
+    cell: (row) =>
+      describeResult(row.last_status_code, row.last_error) ||
+      (row.reason ? describeEndReason(row.reason) : "–"),
   },
   attempts: { title: "Attempts", kind: "number", cell: (row) => row.attempts },
   accepted: {
