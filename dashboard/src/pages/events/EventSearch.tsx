@@ -2,7 +2,7 @@ import { SearchX } from "lucide";
 import type { VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { api, type ApiError, toApiError } from "../../api/client";
-import { Empty, ErrorNotice } from "../../components/States";
+import { Empty, ErrorNotice, Notice } from "../../components/States";
 import { plural } from "../../lib/format";
 import type { Query } from "../../lib/router";
 import { EventTable, type ListedEvent } from "./EventTable";
@@ -110,7 +110,17 @@ export function EventSearch({ criteria }: { criteria: Query }): VNode {
     <>
       {error && (
         <div class="search-error">
-          <ErrorNotice error={error} />
+          {error.errors.length > 0 ? (
+            <Notice tone="bad" role="alert" title="The search is not valid">
+              {error.errors.map(({ pointer, detail }) => (
+                <p key={pointer + detail}>
+                  <code>{pointer.slice(1)}</code> {detail}
+                </p>
+              ))}
+            </Notice>
+          ) : (
+            <ErrorNotice error={error} />
+          )}
         </div>
       )}
       {!refused && (
