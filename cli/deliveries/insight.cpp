@@ -81,6 +81,8 @@ int show_matches(const search_options& options) {
   out.finish(false);
   if (json_member(body, "complete") == "false")
     fmt::print(stderr, "not every tenant was searched; add --tenant\n");
+  if (const auto hint = shown_member(body, "hint"); hint != "-")
+    fmt::print(stderr, "{}\n", hint);
   return exit_done;
 }
 

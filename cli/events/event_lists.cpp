@@ -52,10 +52,22 @@ int print_event_list(const event_list_options& options) {
   query.add("tenant", options.tenant)
       .add("type", options.type)
       .add("since", time_argument("--since", options.since))
-      .add("until", time_argument("--until", options.until))
-      .add("include", with_outcome ? "outcome" : "");
-  return print_list(options, "/v1/events" + query.text(),
-                    event_columns(with_outcome));
+      .add("until", time_argument("--until", options.until));
+  const auto plain_path = "/v1/events" + query.text();
+  if (with_outcome) {
+    try {
+      query.add("include", "outcome");
+      return print_list(options, "/v1/events" + query.text(),
+                        event_columns(true));
+    } catch (const failure& error) {
+      // A node of an earlier release does not know the parameter.
+      if (error.code() != exit_refused
+          || std::string_view{error.what()}.find("include")
+                 == std::string::npos)
+        throw;
+    }
+  }
+  return print_list(options, plain_path, event_columns(false));
 }
 
 /// An open JSON object, to which each request adds its limit and cursor.
