@@ -191,7 +191,7 @@ condition diagnose(const endpoint_facts& of, const losses& lost,
     out.since = std::max(out.since, reset_time(of));
   out.waiting = std::min(of.backlog.open, condition::most_counted);
   if (out.state() != condition_state::behind)
-    out.lost = std::min<std::int64_t>(lost.count, condition::most_counted);
+    out.lost = std::min<std::int64_t>(lost.count, losses::most_counted);
   out.more =
       of.backlog.open > out.waiting || (out.lost > 0 && lost.count > out.lost);
   if (blames_receiver(out.cause))

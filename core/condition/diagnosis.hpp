@@ -43,6 +43,8 @@ struct endpoint_facts {
 
 /// Deliveries that were dead-lettered or dropped, and not sent again.
 struct losses {
+  static constexpr int most_counted = 1'000;
+
   std::int64_t count = 0;
   /// The latest dead letter.
   std::optional<time> failed_at;

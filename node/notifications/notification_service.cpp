@@ -121,12 +121,13 @@ notification_service::watch_incidents(const settings& with) {
     }
   }
   const bool more = store::advance_incidents(*link_, with.rules);
-  // With many problems, a pass that finds nothing takes 2 % of the time.
+  // With many problems, a pass that finds nothing takes about 0.5 % of the
+  // time.
   const auto took =
       std::chrono::ceil<duration>(std::chrono::steady_clock::now() - began);
-  return more
-             ? took
-             : std::clamp(took * 50, notification_poll, notification_poll * 10);
+  return more ? took
+              : std::clamp((took - duration{10}) * 200, notification_poll,
+                           notification_poll * 10);
 }
 
 notification_service::duration

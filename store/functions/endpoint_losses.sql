@@ -11,6 +11,7 @@ set enable_bitmapscan = off
 set jit = off as $$
 #variable_conflict use_variable
 declare
+  horizon timestamptz := now() + interval '2 h';
   /*citus: homes smallint[] := partitions_of(endpoint); */
 begin
   return query
@@ -23,14 +24,15 @@ begin
                and not exists (select from attempt as l
                                where l.delivery = a.delivery and l.final
                                  /*citus: and l.partition = a.partition */
-                                 and l.number > a.number and l.at >= since)
+                                 and l.number > a.number and l.at < horizon
+                                 and l.at > a.at - interval '2 h')
                and not exists (select from replayed as r
                                where r.event = a.event and r.endpoint = a.endpoint
                                  and r.delivery > a.delivery) as is_missed
         from attempt as a
         where a.endpoint between endpoint and endpoint
           and a.outcome <> 'succeeded' and a.at >= since and a.final
-          /*citus: and a.partition = any(homes) */
+          and a.at < horizon /*citus: and a.partition = any(homes) */
           and (a.outcome = 'failed'
                or a.reason in ('endpoint_disabled', 'shed', 'evicted'))
         order by a.endpoint desc, a.at desc limit most) as a

@@ -15,6 +15,8 @@ declare
   failed_at timestamptz;
   succeeded_at timestamptz;
   packed_at timestamptz;
+  -- Spares the lookups in the empty tables of the coming days.
+  horizon timestamptz := now() + interval '2 h';
   /*citus: homes smallint[] := partitions_of(endpoint); */
 begin
   -- With `between`, only an index that starts with the endpoint gives the order.
@@ -22,7 +24,7 @@ begin
   into failed_at, status, error
   from (select a.at, a.status, a.error, a.reason, a.outcome, a.sent
         from attempt as a
-        where a.endpoint between endpoint and endpoint
+        where a.endpoint between endpoint and endpoint and a.at < horizon
           and a.outcome <> 'succeeded' /*citus: and a.partition = any(homes) */
         order by a.endpoint desc, a.at desc limit 1000) as a
   where a.outcome = 'failed' and (a.sent or a.reason is distinct from 'expired')
@@ -36,13 +38,21 @@ begin
   from (select a.at
         from (select a.at, a.outcome, a.endpoint, a.delivery from attempt as a
               where a.endpoint between endpoint and endpoint and a.final
-                /*citus: and a.partition = any(homes) */
-              order by a.endpoint desc, a.delivery desc limit 10000) as a
+                and a.at < horizon /*citus: and a.partition = any(homes) */
+              order by a.endpoint desc, a.delivery desc limit 2000) as a
         where a.outcome = 'succeeded'
         order by a.endpoint desc, a.delivery desc limit 20) as a;
+  -- A longer streak is taken to begin where the search ended.
+  if succeeded_at is null then
+    select a.at into succeeded_at from attempt as a
+    where a.endpoint between endpoint and endpoint and a.final
+      and a.at < horizon /*citus: and a.partition = any(homes) */
+    order by a.endpoint desc, a.delivery desc offset 1999 limit 1;
+    succeeded_at := succeeded_at - interval '1 us';
+  end if;
   select max(s.at) into packed_at
   from (select s.at from success as s
-        where s.endpoint between endpoint and endpoint
+        where s.endpoint between endpoint and endpoint and s.at < horizon
           /*citus: and s.partition = any(homes) */
         order by s.endpoint desc, s.block desc limit 200) as s;
   succeeded_at := coalesce(greatest(succeeded_at, packed_at), '-infinity');
@@ -53,7 +63,7 @@ begin
           from attempt as a
           where a.endpoint between endpoint and endpoint
             and a.outcome <> 'succeeded' and a.at > greatest(succeeded_at, reset)
-            /*citus: and a.partition = any(homes) */
+            and a.at < horizon /*citus: and a.partition = any(homes) */
           order by a.endpoint, a.at limit 1000) as a
     where a.outcome = 'failed' and (a.number = 0 or reset > succeeded_at)
       and (a.sent or a.reason is distinct from 'expired')

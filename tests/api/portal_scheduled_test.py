@@ -79,6 +79,7 @@ class Scheduled(PortalCase):
             "GET", f"/v1/attempts/{attempt['id']}/request/body", key=self.token)
         self.assertEqual(response.status, 409)
         for path, body in (
+                (f"/v1/endpoints/{self.hook}/recover", {}),
                 *(("/v1/replays", {"filter": {"status": status}})
                   for status in ("any", "missing", "cancelled")),
                 *((f"{self.app}/endpoint/{hook}/{action}", SINCE)

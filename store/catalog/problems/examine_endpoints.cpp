@@ -90,9 +90,9 @@ std::vector<diagnosed> examine_endpoints(transaction& work,
                         .count());
   }
   auto backlogs = read_backlogs(work, ids);
-  for (const auto& row :
-       work.exec_params(endpoint_losses_sql, number_array(ids),
-                        number_array(since), condition::most_counted + 1)) {
+  for (const auto& row : work.exec_params(
+           endpoint_losses_sql, number_array(ids), number_array(since),
+           diagnosis::losses::most_counted + 1)) {
     auto& one = live.at(row["id"].as<std::int64_t>());
     one.facts.backlog = std::move(backlogs[one.result.endpoint]);
     one.result.now = diagnosis::diagnose(

@@ -17,10 +17,13 @@ using std::chrono::milliseconds;
 using scan_clock = std::chrono::steady_clock;
 
 constexpr milliseconds scan_budget{200};
+constexpr milliseconds urgent_scan_budget{800};
 constexpr milliseconds shortest_scan_pause{2'000};
 constexpr milliseconds longest_scan_pause{10'000};
-constexpr int scan_rest = 40;
-constexpr std::size_t examined_at_once = 50;
+// What a small installation's scan may take without delaying the next.
+constexpr milliseconds quick_scan{30};
+constexpr int scan_rest = 100;
+constexpr std::size_t examined_at_once = 20;
 constexpr int most_backlogs_scanned = 10'000;
 constexpr int most_queued_for_scan = 3'000;
 
@@ -35,32 +38,35 @@ select case when next_at between now() + interval '10 ms' and now() + interval '
                                    now() - interval '1 min')) as since
 from postrider.problem_scan)";
 
-// The endpoints that may have a problem but no row, in a random order, since
-// some stay ok. The row without an endpoint says where the next scan continues.
-constexpr const char* suspects_sql = R"(
+// Endpoints with an old delivery but no problem yet. Some stay ok, so the order
+// is random. The row without an endpoint says where the next scan continues.
+constexpr const char* late_suspects_sql = R"(
 with heads as materialized (
-  select * from postrider.first_deliveries($1::int8, $2::int4)
-), suspects as (
-  select endpoint from heads h
-  where event < postrider.uuid_at(now() - $3::int8 * interval '1 s')
-    and (event < postrider.uuid_at(now() - $4::int8 * interval '1 s')
-         or (select ordering = 'strict' from postrider.endpoint
-             where id = h.endpoint))
-  union all
-  select endpoint from postrider.dead_lettered_endpoints(
-    timestamptz 'epoch' + $5::int8 * interval '1 ms')
-  union all
-  select endpoint from postrider.endpoint_health where state <> 'healthy'
-  union all
-  select endpoint from postrider.endpoint_health where paused
-)
+  select * from postrider.first_deliveries($1::int8, $2::int4))
 (select endpoint, null::int8 as after
- from (select endpoint from suspects
-       except select endpoint from postrider.problem) s
- where (select deleted_at is null from postrider.endpoint where id = s.endpoint)
- order by random() limit $6::int4)
+ from heads h
+ where event < postrider.uuid_at(now() - $3::int8 * interval '1 s')
+   and not exists (select from postrider.problem p where p.endpoint = h.endpoint)
+   and (select deleted_at is null
+               and (ordering = 'strict' or h.event < postrider.uuid_at(
+                      now() - $4::int8 * interval '1 s'))
+        from postrider.endpoint where id = h.endpoint)
+ order by random() limit $5::int4)
 union all
 select null, case when count(*) = $2::int4 then max(endpoint) else 0 end from heads)";
+
+// Endpoints with a dead letter since $1, or a stored state, but no problem yet.
+constexpr const char* failure_suspects_sql = R"(
+select endpoint
+from ((select endpoint from postrider.dead_lettered_endpoints(
+         timestamptz 'epoch' + $1::int8 * interval '1 ms')
+       union all
+       select endpoint from postrider.endpoint_health where state <> 'healthy'
+       union all
+       select endpoint from postrider.endpoint_health where paused)
+      except select endpoint from postrider.problem) s
+where (select deleted_at is null from postrider.endpoint where id = s.endpoint)
+order by random() limit $2::int4)";
 
 constexpr const char* changed_health_sql = R"(
 select distinct c.endpoint
@@ -70,7 +76,8 @@ where c.at > timestamptz 'epoch' + $1::int8 * interval '1 ms'
        where p.endpoint = c.endpoint)
 limit $2::int4)";
 
-// The others keep their state until their health changes.
+// Those selected by $1 keep their state until their health changes, so only
+// their counts age.
 constexpr const char* oldest_checked_sql = R"(
 select endpoint from postrider.problem
 where endpoint > 0
@@ -94,6 +101,8 @@ public:
   }
 
   bool empty() const { return next_ == keys_.size(); }
+  /// Empty, and not cut short when it was filled.
+  bool is_done() const { return empty() && next_ < most_queued_for_scan; }
 
   /// The next ones that are not in `taken`, which they join.
   std::vector<std::int64_t> take(std::set<std::int64_t>& taken) {
@@ -109,11 +118,11 @@ private:
   std::size_t next_ = 0;
 };
 
-/// Takes turns between the queues, so that each advances in every scan.
+/// Takes turns between the queues, so that each advances in every call.
 void examine_queues(transaction& work, std::span<scan_queue> queues,
-                    scan_clock::time_point until,
+                    milliseconds budget, std::set<std::int64_t>& taken,
                     std::vector<diagnosed>& into) {
-  std::set<std::int64_t> taken;
+  const auto until = scan_clock::now() + budget;
   do {
     for (auto& queue : queues)
       if (const auto keys = queue.take(taken); !keys.empty())
@@ -130,28 +139,34 @@ milliseconds scan_once(transaction& work) {
     return milliseconds{wait};
   const auto since = state["since"].as<std::int64_t>();
   walk_only(work);
-  const auto suspects = work.exec_params(
-      suspects_sql, state["after_endpoint"].as<std::int64_t>(),
+  const auto late = work.exec_params(
+      late_suspects_sql, state["after_endpoint"].as<std::int64_t>(),
       most_backlogs_scanned, diagnosis::blocked_after.count(),
-      diagnosis::late_after.count(), since, most_queued_for_scan);
+      diagnosis::late_after.count(), most_queued_for_scan);
   std::int64_t after = 0;
-  for (const auto& row : suspects)
+  for (const auto& row : late)
     after = std::max(after, row["after"].as<std::int64_t>(0));
   const auto queue_of = [&](const char* sql, auto which) {
     return scan_queue{work.exec_params(sql, which, most_queued_for_scan)};
   };
-  std::array queues{queue_of(changed_health_sql, since), scan_queue{suspects},
-                    queue_of(oldest_checked_sql, false),
-                    queue_of(oldest_checked_sql, true)};
+  std::array urgent{queue_of(changed_health_sql, since),
+                    queue_of(failure_suspects_sql, since)};
+  std::array others{
+      scan_queue{late}, queue_of(oldest_checked_sql, false),
+      scan_queue{work.exec_params(oldest_checked_sql, true, examined_at_once)}};
   auto found = examine_sources(work);
-  examine_queues(work, queues, scan_clock::now() + scan_budget, found);
+  std::set<std::int64_t> taken;
+  examine_queues(work, urgent, urgent_scan_budget, taken, found);
+  examine_queues(work, others, scan_budget, taken, found);
   store_conditions(work, found);
-  const auto pause = std::clamp(
-      std::chrono::ceil<milliseconds>(scan_clock::now() - begun) * scan_rest,
-      shortest_scan_pause, longest_scan_pause);
-  const bool is_complete = queues[0].empty() && queues[1].empty()
-                           && std::ssize(suspects) <= most_queued_for_scan;
-  work.exec_params(end_scan_sql, after, is_complete, pause.count());
+  const auto took = std::chrono::ceil<milliseconds>(scan_clock::now() - begun);
+  const bool is_urgent = !std::ranges::all_of(urgent, &scan_queue::is_done);
+  const auto pause = is_urgent
+                         ? took + shortest_scan_pause
+                         : std::clamp((took - quick_scan) * scan_rest,
+                                      shortest_scan_pause, longest_scan_pause);
+  work.exec_params(end_scan_sql, after, !is_urgent && others[0].is_done(),
+                   pause.count());
   return pause;
 }
 

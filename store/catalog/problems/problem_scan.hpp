@@ -11,7 +11,8 @@ class session;
 ///
 /// A scan examines endpoints for about 200 ms at most: those whose health has
 /// changed, new suspects, and the problems that were checked longest ago. The
-/// pause after it is 40 times its duration, from 2 to 10 s.
+/// pause after it grows with its duration, from 2 to 10 s. While failures are
+/// waiting to be examined, it takes up to 1 s in every 3.
 std::chrono::milliseconds scan_for_problems(session& link);
 
 } // namespace postrider::store
