@@ -8,6 +8,8 @@
 #include "store/catalog/deliveries/missed.hpp"
 #include "store/catalog/older_node.hpp"
 
+#include <charconv>
+
 namespace postrider::api {
 
 namespace {
@@ -33,9 +35,19 @@ void get_missed(call_ptr request) {
   if (auto refused =
           read_span(std::get<query_values>(query), period.since, period.until))
     return answer(*request, *std::move(refused));
+  int most = store::missed_count::most_examined;
+  if (const auto text = std::get<query_values>(query).find("examine")) {
+    const auto* end = text->data() + text->size();
+    const auto [stop, error] = std::from_chars(text->data(), end, most);
+    if (error != std::errc{} || stop != end || most < 1
+        || most > store::missed_count::most_examined)
+      return answer(*request,
+                    bad_query("examine must be an integer from 1 to 10000"));
+  }
   ask_store_by_id(std::move(request), parse_endpoint_id, no_endpoint,
-                  [period](call& of, store::catalog& db, const uuid& id) {
-                    const auto missed = store::count_missed(db, id, period);
+                  [period, most](call& of, store::catalog& db, const uuid& id) {
+                    const auto missed =
+                        store::count_missed(db, id, period, most);
                     if (!missed)
                       return answer(of, no_endpoint());
                     answer_json(of, 200, render(write_missed, *missed));
@@ -113,7 +125,12 @@ std::vector<route> missed_routes(const shape& started) {
        operation{.id = "count_missed",
                  .summary = "Count the events that an endpoint missed",
                  .about = "Counts what `recover` would send.",
-                 .query = {missed_since, missed_until},
+                 .query = {missed_since,
+                           missed_until,
+                           {"examine",
+                            whole_number(1, store::missed_count::most_examined),
+                            "How many failed attempts, and retries, to "
+                            "examine. Fewer are faster."}},
                  .answer = &missed_shown}},
       {"POST", "/v1/endpoints/{id}/recover", post_recover, scope::manage,
        belongs::to_endpoint,

@@ -89,6 +89,8 @@ class Failures(ProblemCase):
         self.wait(lambda: not self.problems()["data"])
         self.assertEqual(
             self.get("/v1/endpoints/{id}/missed", rejecting)["count"], 38)
+        quick = self.get("/v1/endpoints/{id}/missed", rejecting, examine=30)
+        self.assertEqual((quick["count"], quick["more"]), (30, True))
 
     def test_losses_between_successes_and_expiry(self):
         self.start()

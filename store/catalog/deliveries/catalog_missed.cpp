@@ -36,7 +36,8 @@ values ($1::uuid, 'recover', $2, 'failed', array[$3::int8],
 } // namespace
 
 std::optional<missed_count> count_missed(catalog& db, const uuid& endpoint,
-                                         const missed_period& period) {
+                                         const missed_period& period,
+                                         int most) {
   return db.state().link.run(
       [&](transaction& work) -> std::optional<missed_count> {
         const auto found =
@@ -44,7 +45,7 @@ std::optional<missed_count> count_missed(catalog& db, const uuid& endpoint,
         if (found.empty())
           return std::nullopt;
         const auto key = found[0]["id"].as<std::int64_t>();
-        return missed_query{key, period}.count(work).count;
+        return missed_query{key, period}.count(work, most).count;
       });
 }
 

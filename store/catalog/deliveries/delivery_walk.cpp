@@ -105,7 +105,8 @@ where event >= postrider.uuid_at(timestamptz 'epoch' + $1::int8 * interval '1 ms
   }
 
   /// Skips other tenants' deliveries while a large tenant has been quiet. It
-  /// costs a lookup per endpoint, so with too many it returns `before_`.
+  /// costs a lookup per endpoint, so with too many it returns `before_`. The
+  /// bound on the time spares the empty tables of the coming days.
   std::int64_t above_tenants_newest() {
     constexpr int most_endpoints = 20'000;
     const auto sql =
@@ -119,13 +120,14 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
     (select max(id + 0) from postrider.scheduled_delivery
      where endpoint = s.id and id + 0 < $2::int8),
     (select max(delivery) from postrider.attempt
-     where endpoint = s.id and final and delivery < $2::int8),
+     where endpoint = s.id and final and delivery < $2::int8
+       and at < now() + interval '2 h'),
     (select max(delivery) from )"
-        + packs::leading(
-            "p.delivery", "p",
-            "p.endpoint = s.id and p.delivery < $2::int8 and p.block <= "
-                + packs::block_of("$2::int8"),
-            "block desc", "1")
+        + packs::leading("p.delivery", "p",
+                         "p.endpoint = s.id and p.at < now() + interval '2 h' "
+                         "and p.delivery < $2::int8 and p.block <= "
+                             + packs::block_of("$2::int8"),
+                         "block desc", "1")
         + " as newest))), 0) from s) end";
     work_.exec0("set local jit = off");
     return work_.exec_params1(sql, filter_.tenant, before_, most_endpoints)[0]

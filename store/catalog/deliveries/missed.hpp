@@ -25,15 +25,18 @@ struct missed_period {
 };
 
 struct missed_count {
+  static constexpr int most_examined = 10'000;
+
   std::array<std::int64_t, missed_kinds.size()> by_kind{};
   std::int64_t total = 0;
   bool more = false;             ///< the counts are lower bounds
   std::optional<uuid> operation; ///< a recovery that is running
 };
 
-/// Examines a bounded number of rows. Nothing if there is no such endpoint.
+/// Examines up to `most` failed attempts and as many retries. Nothing if there
+/// is no such endpoint.
 std::optional<missed_count> count_missed(catalog& db, const uuid& endpoint,
-                                         const missed_period& period);
+                                         const missed_period& period, int most);
 
 enum class recover_refusal : std::uint8_t { no_endpoint, endpoint_disabled };
 

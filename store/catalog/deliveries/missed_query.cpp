@@ -8,8 +8,7 @@ namespace postrider::store {
 
 namespace {
 
-constexpr int missed_count_rows = 10'000;
-// There each row costs round trips to the workers.
+// On Citus each row costs round trips to the workers.
 constexpr int missed_count_rows_on_citus = 500;
 constexpr int missed_chunk_rows = 4'000;
 
@@ -137,16 +136,16 @@ pqxx::result missed_query::run(transaction& work,
                           number_of(period_.until));
 }
 
-missed_query::tally missed_query::count(transaction& work) const {
+missed_query::tally missed_query::count(transaction& work, int most) const {
   const auto rows = run(
       work, fmt::format(fmt::runtime(missed_count_sql),
                         fmt::arg("attempt", missed_attempt_columns),
                         fmt::arg("queue", missed_queue_columns),
                         fmt::arg("definition", missed_definition),
                         fmt::arg("direction", period_.until ? "asc" : "desc"),
-                        fmt::arg("rows", work.distributed()
-                                             ? missed_count_rows_on_citus
-                                             : missed_count_rows)));
+                        fmt::arg("rows", work.distributed() ? std::min(
+                                             most, missed_count_rows_on_citus)
+                                                            : most)));
   const bool ended_cut = rows[0]["ended_cut"].as<bool>();
   const bool pending_cut = rows[0]["pending_cut"].as<bool>();
   tally out;

@@ -25,8 +25,8 @@ public:
     std::int64_t after = 0;
     std::int64_t upto = 0;
   };
-  /// Examines up to 10,000 failed attempts and as many retries; 500 on Citus.
-  tally count(transaction& work) const;
+  /// Examines up to `most` failed attempts and as many retries; 500 on Citus.
+  tally count(transaction& work, int most = missed_count::most_examined) const;
 
   struct chunk {
     std::vector<std::int64_t> ids; ///< ascending

@@ -35,12 +35,17 @@ interface Missed {
 
 type Period = Partial<Record<"since" | "until", string>>;
 
+/** Without a period, as on a page, the count is quick and stops early. */
 export const useMissed = (
   endpoint: string | null,
   period?: Period,
 ): Resource<Missed> =>
   useResource<Missed>(
-    endpoint && withQuery(path`/v1/endpoints/${endpoint}/missed`, period),
+    endpoint &&
+      withQuery(
+        path`/v1/endpoints/${endpoint}/missed`,
+        period ?? { examine: 1000 },
+      ),
     5000,
   );
 
