@@ -17,6 +17,9 @@ class HealthHistory(InsightCase):
         self.start("health.min_outage=1s")
         endpoint = self.endpoint("/503", ordering="none")
         self.assertEqual(self.changes(endpoint), [])
+        # More than the probes use up, or the circuit could close as idle.
+        sql(self.db, "select postrider.publish('acme', 'a', '1') "
+            "from generate_series(1, 300)")
         self.degrade(endpoint)
         del self.statuses["/503"]
         self.wait(lambda: len(self.changes(endpoint)) == 2)

@@ -307,6 +307,9 @@ class EnumeratedParameters(InsightCase):
             return self.api.call("GET", route.format(id=self.healthy)
                                  + f"?{name}={value}")
 
+        # An only value has to differ from the parameter's absence.
+        values = [*values, ""] if len(values) == 1 else values
+
         def agree():
             lower = [get(value) for value in values]
             upper = [get(value.upper()) for value in values]

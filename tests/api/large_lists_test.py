@@ -1,5 +1,8 @@
 """Lists and counts that select a few rows from a large history."""
 import unittest
+from contextlib import closing
+
+import psycopg2
 
 from harness import migrated_database, node, poll, sql
 
@@ -41,6 +44,10 @@ class LargeLists(unittest.TestCase):
               case when n <= 1000 then 'large' else 'small' end, 0,
               'https://h.example/'
             from generate_series(1, 1100) as n order by n""")
+        # The lock of the scan for problems, which reads attempts too.
+        other = self.enterContext(closing(psycopg2.connect(self.db)))
+        other.cursor().execute("select pg_advisory_lock(7305452116)")
+        other.commit()
 
     def serve(self):
         sql(self.db, "analyze")
