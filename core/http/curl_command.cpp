@@ -57,7 +57,9 @@ std::string curl_command(std::string_view method, std::string_view url,
   };
   // For curl, `Name:` removes a header and `Name;` sends an empty one.
   for (const auto& [name, value] : headers)
-    add_header(name + (trim(value).empty() ? ";" : ": " + value));
+    add_header(trim(value).empty()
+                   ? name + ";"
+                   : std::string{name}.append(": ").append(value));
   if (body.size() > 1024)
     add_header("Expect:");
   return out + " \\\n  --data-binary @-";

@@ -17,6 +17,7 @@ SETTINGS = {
     "http2": True, "auth": None, "client_certificate": None,
     "method": "POST", "template": None,
     "health_policy": "default", "max_in_flight": 32}
+REPLAY = {"kind": "replay", "state": "done", "done": 1}
 
 
 class HistoryCase(unittest.TestCase):
@@ -90,7 +91,7 @@ class DeliveryRules(HistoryCase):
         self.endpoint(types=["user.*"])
         self.send(2, self.publish(1))
         self.expect("unexpected")
-        self.seen.operations.append({"state": "done", "done": 1})
+        self.seen.operations.append(REPLAY)
         self.expect()
 
     def test_rolled_back_event(self):
@@ -467,7 +468,7 @@ class SourceRules(HistoryCase):
     def another(self, endpoint):
         """A further delivery of the row: a replay, if `endpoint` has one."""
         if endpoint in self.seen.versions:
-            self.seen.operations.append({"state": "done", "done": 1})
+            self.seen.operations.append(REPLAY)
         else:
             self.endpoint(endpoint)
         delivery = Delivery(str(len(self.seen.deliveries)), "e0", endpoint,

@@ -59,7 +59,8 @@ ENDPOINT_FIELDS = {
 }
 SET_BY_RUNNER = {"tenant", "uid", "secret"}
 # PATCH accepts these only so that a fetched endpoint can be sent back.
-READ_ONLY = {"id", "health", "managed", "version", "created_at", "updated_at",
+READ_ONLY = {"condition",
+             "id", "health", "managed", "version", "created_at", "updated_at",
              "draining_since"}
 # The members of a group should agree on these (endpoints.md, "Order groups").
 GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]

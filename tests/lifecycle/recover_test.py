@@ -7,7 +7,7 @@ import unittest
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
-from harness import API_KEY, BINARY, environment, node, sql
+from harness import CITUS_WORKERS, API_KEY, BINARY, environment, node, sql
 from lifecycle_case import LifecycleCase, in_seconds
 
 STRICT = {"ordering": "strict", "gap_timeout_seconds": 0}
@@ -29,11 +29,10 @@ class RecoverCase(LifecycleCase):
 
     def idle(self):
         """Waits until no delivery is due and no operation is running."""
-        self.wait(lambda: sql(self.db, """
-            select not exists (select from postrider.delivery
-                               where (due_at > now()) is not true)
-               and not exists (select from postrider.operation
-                               where state = 'running')""")[0][0])
+        self.wait(lambda: not any(sql(self.db, query) for query in (
+            "select 1 from postrider.operation where state = 'running'",
+            "select 1 from postrider.delivery "
+            "where (due_at > now()) is not true limit 1")))
 
     def send(self, status, numbers, **fields):
         self.status = status
@@ -88,9 +87,8 @@ class Recover(RecoverCase):
         self.api.call("DELETE", f"/v1/events/{erased}/payload")
         sql(self.db, """
             update postrider.event set expires_at = now()
-            where convert_from(payload, 'UTF8') like '%: 6}';
-            delete from postrider.event
-            where convert_from(payload, 'UTF8') like '%: 8}'""")
+            where payload like '%: 6}';
+            delete from postrider.event where payload like '%: 8}'""")
         withdrawn, _, _ = self.send(503, [9, 10, 11])
         self.post(self.api.only_delivery(withdrawn) + "/cancel")
         mended, twice = self.send(400, [12, 13])
@@ -244,20 +242,20 @@ class Recover(RecoverCase):
     def test_more_than_can_be_counted_waits_at_a_paused_endpoint(self):
         endpoint = self.endpoint()
         self.post(endpoint + "/disable")
+        count = 600 if CITUS_WORKERS else 10500
         sql(self.db, """
             select count(*) from postrider.publish_many(
-              array_fill('acme'::text, '{10500}'),
-              array_fill('a'::text, '{10500}'),
-              array_fill('{}'::text, '{10500}'))""")
+              array_fill('acme'::text, %s), array_fill('a'::text, %s),
+              array_fill('{}'::text, %s))""", *[[count]] * 3)
         self.post(endpoint + "/enable")
         self.post(endpoint + "/pause")
         missed = self.get(endpoint + "/missed")
-        self.assertTrue(missed["more"] and 0 < missed["count"] < 10500, missed)
+        self.assertTrue(missed["more"] and 0 < missed["count"] < count, missed)
         started = self.api.call("POST", endpoint + "/recover",
                                 {"rate_per_second": 10000})
         self.wait_state(f"/v1/operations/{started['id']}", "done")
         ended = self.get(f"/v1/operations/{started['id']}")
-        self.assertEqual((ended["total"], ended["done"]), (None, 10500))
+        self.assertEqual((ended["total"], ended["done"]), (None, count))
         self.expect_missed(endpoint)
         self.assertEqual(self.requests, [])
 

@@ -195,8 +195,11 @@ private:
       return false;
     at_.below_event = id_of(rows.back()[0]);
     scanned_ += events_per_scan;
-    if (at_.stage == search_stage::all && scanned_ % quiet_sample_size == 0
-        && std::exchange(owned_, 0) < quiet_sample_size / 8)
+    sampled_ += events_per_scan;
+    // On a slow server, a request ends before the sample is whole.
+    if (at_.stage == search_stage::all
+        && (sampled_ == quiet_sample_size || clock::now() >= deadline_)
+        && std::exchange(owned_, 0) < std::exchange(sampled_, 0) / 8)
       start_following_deliveries();
     return true;
   }
@@ -368,6 +371,7 @@ private:
   std::optional<std::vector<std::int64_t>> endpoints_;
   std::int64_t width_ = quiet_sample_size;
   std::int64_t scanned_ = 0;
+  std::int64_t sampled_ = 0;
   std::int64_t owned_ = 0; ///< the tenant's among the current sample
   std::int64_t bytes_ = 0;
   std::vector<uuid> matches_;

@@ -56,7 +56,7 @@ template <class Check>
 void for_drawn_endpoints(Check check) {
   std::seed_seq seed{44};
   std::mt19937 random{seed};
-  for (int i = 0; i < 20'000 && !testing::Test::HasFailure(); ++i) {
+  for (int i = 0; i < 20'000 && !::testing::Test::HasFailure(); ++i) {
     SCOPED_TRACE(i);
     const auto [facts, lost] = draw_endpoint(random);
     check(facts, lost, diagnose(facts, lost, {}));
