@@ -56,6 +56,7 @@ TEST_F(api_catalog_health, ShowsANewEndpointAsHealthy) {
   expected["held"] = 0;
   expected["lag_seconds"] = 0;
   expected["limited_by"] = nullptr;
+  expected["condition"] = {{"state", "ok"}, {"affected", 0}};
   EXPECT_EQ(json_of(get(path + "/health")), expected);
   EXPECT_EQ(get("/v1/endpoints/ep_1/health").status, 404);
 }

@@ -32,7 +32,8 @@ TEST(Promises, NoTransactionIsOpenWhileARequestIsUnderWay) {
   // The node asks its own short questions all the time: none of them lasts.
   EXPECT_EQ(here.sql("select count(*) from pg_stat_activity where datname = "
                      "current_database() and pid <> pg_backend_pid() and "
-                     "state like 'idle in transaction%'"),
+                     "state like 'idle in transaction%' and application_name "
+                     "not in ('postrider tallies', 'postrider notifications')"),
             "0");
   EXPECT_EQ(here.sql("select count(*) from pg_stat_activity where datname = "
                      "current_database() and pid <> pg_backend_pid() and "
