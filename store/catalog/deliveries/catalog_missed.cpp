@@ -2,6 +2,7 @@
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/deliveries/missed_query.hpp"
 #include "store/catalog/deliveries/operation_start.hpp"
+#include "store/catalog/foreign.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/catalog/older_node.hpp"
 
@@ -44,6 +45,7 @@ std::optional<missed_count> count_missed(catalog& db, const uuid& endpoint,
             work.exec_params(recovered_endpoint_sql, to_string(endpoint));
         if (found.empty())
           return std::nullopt;
+        refuse_foreign(db.state().by, text_of(found[0]["tenant"]));
         const auto key = found[0]["id"].as<std::int64_t>();
         return missed_query{key, period}.count(work, most).count;
       });
