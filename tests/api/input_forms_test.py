@@ -305,7 +305,7 @@ class EnumeratedParameters(InsightCase):
     def expect_any_case(self, route, name, values):
         def get(value):
             return self.api.call("GET", route.format(id=self.healthy)
-                                 + f"?{name}={value}")
+                                 + (value and f"?{name}={value}"))
 
         # An only value has to differ from the parameter's absence.
         values = [*values, ""] if len(values) == 1 else values
