@@ -1,7 +1,5 @@
 #include "api/common/list.hpp"
 
-#include <charconv>
-
 namespace postrider::api {
 
 namespace {
@@ -44,13 +42,10 @@ std::variant<list_place, problem> read_place(const query_values& query,
                                              std::string_view list,
                                              std::size_t numbers) {
   list_place place;
-  if (auto limit = query.find("limit")) {
-    auto* end = limit->data() + limit->size();
-    auto [stop, error] = std::from_chars(limit->data(), end, place.limit);
-    if (error != std::errc{} || stop != end || place.limit < 1
-        || place.limit > highest_limit)
-      return bad_query("limit must be an integer from 1 to 250");
-  }
+  std::optional<int> limit;
+  if (auto refused = read_integer(query, "limit", 1, highest_limit, limit))
+    return *std::move(refused);
+  place.limit = limit.value_or(place.limit);
   if (auto cursor = query.find("cursor")) {
     const auto text = read_cursor(list, *cursor);
     auto way = text ? trail::parse(*text) : std::nullopt;

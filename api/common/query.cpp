@@ -10,9 +10,11 @@
 #include "core/text_encoding.hpp"
 #include "core/timestamp.hpp"
 
+#include <fmt/core.h>
 #include <re2/re2.h>
 
 #include <algorithm>
+#include <charconv>
 
 namespace postrider::api {
 
@@ -155,6 +157,22 @@ std::optional<std::string> tenant_in_query(const call& of) {
   for (auto& [name, value] : lenient_parameters(of.query))
     if (name == "tenant" && !value.empty())
       return std::move(value);
+  return std::nullopt;
+}
+
+std::optional<problem> read_integer(const query_values& query,
+                                    std::string_view name, int least, int most,
+                                    std::optional<int>& into) {
+  const auto text = query.find(name);
+  if (!text)
+    return std::nullopt;
+  int value = 0;
+  const auto* end = text->data() + text->size();
+  const auto [stop, error] = std::from_chars(text->data(), end, value);
+  if (error != std::errc{} || stop != end || value < least || value > most)
+    return bad_query(
+        fmt::format("{} must be an integer from {} to {}", name, least, most));
+  into = value;
   return std::nullopt;
 }
 

@@ -51,6 +51,11 @@ std::optional<problem> read_span(const query_values& query,
                                  const char* since_name = "since",
                                  const char* until_name = "until");
 
+/// An integer from `least` to `most`, where it is given.
+std::optional<problem> read_integer(const query_values& query,
+                                    std::string_view name, int least, int most,
+                                    std::optional<int>& into);
+
 /// The endpoint's id, where it is given.
 std::optional<problem> read_endpoint_id(const query_values& query,
                                         std::optional<uuid>& into);

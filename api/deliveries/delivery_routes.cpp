@@ -6,8 +6,6 @@
 #include "api/deliveries/status_filter.hpp"
 #include "api/routes.hpp"
 
-#include <charconv>
-
 namespace postrider::api {
 
 namespace {
@@ -42,14 +40,9 @@ read_delivery_filter(const query_values& query) {
     return *std::move(refused);
   if (auto refused = read_failure(query, filter.error))
     return *std::move(refused);
-  if (auto text = query.find("attempt_gte")) {
-    int least = 0;
-    const auto* end = text->data() + text->size();
-    const auto [stop, fault] = std::from_chars(text->data(), end, least);
-    if (fault != std::errc{} || stop != end || least < 0 || least > 1'000)
-      return bad_query("attempt_gte must be an integer from 0 to 1000");
-    filter.attempts = least;
-  }
+  if (auto refused =
+          read_integer(query, "attempt_gte", 0, 1'000, filter.attempts))
+    return *std::move(refused);
   if (auto refused = read_span(query, filter.since, filter.until))
     return *std::move(refused);
   if (auto refused = read_include(query, filter))

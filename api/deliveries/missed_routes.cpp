@@ -8,8 +8,6 @@
 #include "store/catalog/deliveries/missed.hpp"
 #include "store/catalog/older_node.hpp"
 
-#include <charconv>
-
 namespace postrider::api {
 
 namespace {
@@ -35,15 +33,11 @@ void get_missed(call_ptr request) {
   if (auto refused =
           read_span(std::get<query_values>(query), period.since, period.until))
     return answer(*request, *std::move(refused));
-  int most = store::missed_count::most_examined;
-  if (const auto text = std::get<query_values>(query).find("examine")) {
-    const auto* end = text->data() + text->size();
-    const auto [stop, error] = std::from_chars(text->data(), end, most);
-    if (error != std::errc{} || stop != end || most < 1
-        || most > store::missed_count::most_examined)
-      return answer(*request,
-                    bad_query("examine must be an integer from 1 to 10000"));
-  }
+  std::optional<int> examine;
+  if (auto refused = read_integer(std::get<query_values>(query), "examine", 1,
+                                  store::missed_count::most_examined, examine))
+    return answer(*request, *std::move(refused));
+  const int most = examine.value_or(store::missed_count::most_examined);
   ask_store_by_id(std::move(request), parse_endpoint_id, no_endpoint,
                   [period, most](call& of, store::catalog& db, const uuid& id) {
                     const auto missed =
