@@ -168,8 +168,7 @@ void write_endpoint(json_writer& out, const store::endpoint_row& row,
   out.end_object();
 }
 
-void write_event(json_writer& out, const store::event_row& row) {
-  out.begin_object();
+void write_event_members(json_writer& out, const store::event_row& row) {
   out.key("id").string(event_public_id(row.id));
   out.owner(row.tenant);
   out.text_if("key", unescaped_key(row.key));
@@ -188,6 +187,11 @@ void write_event(json_writer& out, const store::event_row& row) {
   out.key("size").number(row.size);
   out.key("deliveries").number(row.deliveries);
   write_time(out, "payload_erased_at", row.erased_at);
+}
+
+void write_event(json_writer& out, const store::event_row& row) {
+  out.begin_object();
+  write_event_members(out, row);
   out.end_object();
 }
 

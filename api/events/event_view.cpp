@@ -43,11 +43,12 @@ std::string_view outcome_name(const result_counts& counts, bool is_complete) {
   return counts.succeeded > 0 ? "succeeded" : "no_receiver";
 }
 
-std::string outcome_json(const listed_event& event) {
-  json_writer out;
-  out.begin_object();
-  if (!event.results)
-    return out.key("state").string("unknown").end_object().take();
+void write_outcome(json_writer& out, const listed_event& event) {
+  out.key("outcome").begin_object();
+  if (!event.results) {
+    out.key("state").string("unknown").end_object();
+    return;
+  }
   const auto counts = count_results(*event.results);
   out.key("state").string(
       outcome_name(counts, std::ssize(*event.results) >= event.deliveries));
@@ -55,7 +56,7 @@ std::string outcome_json(const listed_event& event) {
   out.key("pending").number(counts.pending + counts.scheduled);
   out.key("failed").number(counts.failed);
   out.key("cancelled").number(counts.cancelled);
-  return out.end_object().take();
+  out.end_object();
 }
 
 } // namespace
@@ -117,14 +118,11 @@ std::vector<listed_event> listed_events(store::catalog& db,
 }
 
 void write_listed_event(json_writer& out, const listed_event& event) {
-  if (!event.with_outcome)
-    return write_event(out, event);
-  json_writer plain;
-  write_event(plain, event);
-  auto text = plain.take();
-  text.insert(text.size() - 1, R"(,"outcome":)" + outcome_json(event));
-  out.note_owner(event.tenant);
-  out.raw(text);
+  out.begin_object();
+  write_event_members(out, event);
+  if (event.with_outcome)
+    write_outcome(out, event);
+  out.end_object();
 }
 
 } // namespace postrider::api
