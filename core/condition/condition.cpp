@@ -34,8 +34,8 @@ constexpr auto cause_table = [] {
       {circuit_open, failing, "circuit_open", "recover",
        "The receiver keeps failing, so the circuit is open and only probes are "
        "sent",
-       "Fix the receiver. Delivery resumes when a probe succeeds; enabling the "
-       "endpoint skips the wait."},
+       "Fix the receiver. Delivery resumes when a probe succeeds; resetting "
+       "the circuit breaker (`enable`) skips the wait."},
       {errors, failing, "errors", "recover",
        "Requests fail or get no response, and none has succeeded since",
        "Fix the receiver, then send what it missed instead of waiting for the "

@@ -20,9 +20,7 @@ constexpr milliseconds scan_budget{200};
 constexpr milliseconds urgent_scan_budget{800};
 constexpr milliseconds shortest_scan_pause{2'000};
 constexpr milliseconds longest_scan_pause{10'000};
-// What a small installation's scan may take without delaying the next.
-constexpr milliseconds quick_scan{30};
-constexpr int scan_rest = 100;
+constexpr int scan_rest = 40;
 constexpr std::size_t examined_at_once = 20;
 constexpr int most_backlogs_scanned = 10'000;
 constexpr int most_queued_for_scan = 3'000;
@@ -163,8 +161,8 @@ milliseconds scan_once(transaction& work) {
   const bool is_urgent = !std::ranges::all_of(urgent, &scan_queue::is_done);
   const auto pause = is_urgent
                          ? took + shortest_scan_pause
-                         : std::clamp((took - quick_scan) * scan_rest,
-                                      shortest_scan_pause, longest_scan_pause);
+                         : std::clamp(took * scan_rest, shortest_scan_pause,
+                                      longest_scan_pause);
   work.exec_params(end_scan_sql, after, !is_urgent && others[0].is_done(),
                    pause.count());
   return pause;
