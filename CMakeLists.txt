@@ -89,7 +89,7 @@ target_compile_options(postrider_flags INTERFACE
   $<$<BOOL:${POSTRIDER_WERROR}>:-Werror>
   # What one source of a united target has for itself, another may have as the
   # name of a variable.
-  $<$<NOT:$<BOOL:$<TARGET_PROPERTY:UNITY_BUILD>>>:-Wshadow>
+  $<$<NOT:$<BOOL:$<TARGET_PROPERTY:postrider_united>>>:-Wshadow>
   # GCC leaves it out of -Wconversion.
   $<$<CXX_COMPILER_ID:Clang>:-Wno-sign-conversion>
   # Compiles faster: no garbage collection below a heap of 512 MiB.

@@ -18,6 +18,9 @@ endfunction()
 # Makes the target a unity build, so that templates and inline functions are
 # compiled once for many sources. Each source joins the first unit that has
 # room and shares no private name with it, other than the listed overloads.
+# CMake's own unity files have absolute paths, with which ccache shares nothing
+# between checkouts. Set SKIP_UNITY_BUILD_INCLUSION first on a source that has
+# options of its own.
 #
 # Sources with failpoints get units of their own: the fault tests link their own
 # copies, and the linker must not need anything else from those units.
@@ -29,14 +32,16 @@ function(postrider_unite target)
   # GCC takes a unit's file for a header, whose types are everybody's.
   target_compile_options(${target} PRIVATE
     $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-  set_target_properties(${target} PROPERTIES
-    UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
+  set_target_properties(${target} PROPERTIES postrider_united ON)
   get_target_property(with_failpoints ${target} postrider_failpoints)
   get_target_property(sources ${target} SOURCES)
+  set(compiled ${sources})
+  set(units "")
   list(FILTER sources INCLUDE REGEX "[.]cpp$")
   foreach(source IN LISTS sources)
     get_source_file_property(generated ${source} GENERATED)
-    if(generated)
+    get_source_file_property(skip ${source} SKIP_UNITY_BUILD_INCLUSION)
+    if(generated OR skip)
       continue()
     endif()
     set(kind part)
@@ -55,9 +60,20 @@ function(postrider_unite target)
       endif()
     endforeach()
     list(APPEND names_in_${unit} ${names})
-    list(APPEND sources_in_${unit} ${source})
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
+    list(REMOVE_ITEM compiled ${source})
+    cmake_path(ABSOLUTE_PATH source NORMALIZE)
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${CMAKE_SOURCE_DIR}")
+    list(APPEND sources_in_${unit} "#include \"${source}\"\n")
+    list(APPEND units ${unit})
   endforeach()
+  list(REMOVE_DUPLICATES units)
+  foreach(unit IN LISTS units)
+    set(file "${CMAKE_CURRENT_BINARY_DIR}/Unity/${target}_${unit}.cpp")
+    list(JOIN sources_in_${unit} "" content)
+    file(CONFIGURE OUTPUT "${file}" CONTENT "${content}" @ONLY)
+    list(APPEND compiled "${file}")
+  endforeach()
+  set_target_properties(${target} PROPERTIES SOURCES "${compiled}")
 endfunction()
 
 # postrider_failpoints(<target> <source>...)
