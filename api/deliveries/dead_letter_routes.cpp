@@ -163,6 +163,8 @@ void get_dead_letters(call_ptr request) {
               deliveries_of, write_dead_letter);
 }
 
+constexpr int max_summary_examine = 1'000'000;
+
 void get_dead_letter_summary(call_ptr request) {
   auto query = read_query(*request);
   if (auto* refused = std::get_if<problem>(&query))
@@ -170,36 +172,43 @@ void get_dead_letter_summary(call_ptr request) {
   auto filter = read_dead_letter_filter(std::get<query_values>(query));
   if (auto* refused = std::get_if<problem>(&filter))
     return answer(*request, std::move(*refused));
-  ask_store(std::move(request), [filter = std::get<store::dead_letter_filter>(
-                                     filter)](call& of, store::catalog& db) {
-    const auto summary = store::summarize_dead_letters(db, filter);
-    json_writer out;
-    out.begin_object().key("count").number(summary.count);
-    out.key("groups").number(summary.groups);
-    out.key("data").begin_array();
-    for (const auto& one : summary.first) {
-      out.begin_object();
-      out.key("endpoint").string(endpoint_public_id(one.endpoint));
-      out.key("tenant").string(one.tenant);
-      out.key("error").string(one.error);
-      out.key("count").number(one.count);
-      out.key("oldest_at").string(to_rfc3339(one.oldest));
-      out.key("newest_at").string(to_rfc3339(one.newest));
-      out.end_object();
-    }
-    out.end_array().key("by_error").begin_array();
-    for (const auto& cause : summary.by_error) {
-      out.begin_object();
-      out.key("error").string(cause.error);
-      out.key("count").number(cause.count);
-      out.key("endpoints").number(cause.endpoints);
-      out.key("oldest_at").string(to_rfc3339(cause.oldest));
-      out.key("newest_at").string(to_rfc3339(cause.newest));
-      out.end_object();
-    }
-    out.end_array().end_object();
-    answer_json(of, 200, std::move(out));
-  });
+  std::optional<int> examine;
+  if (auto refused = read_integer(std::get<query_values>(query), "examine", 1,
+                                  max_summary_examine, examine))
+    return answer(*request, *std::move(refused));
+  ask_store(
+      std::move(request), [filter = std::get<store::dead_letter_filter>(filter),
+                           examine](call& of, store::catalog& db) {
+        const auto summary = store::summarize_dead_letters(db, filter, examine);
+        json_writer out;
+        out.begin_object().key("count").number(summary.count);
+        out.key("groups").number(summary.groups);
+        if (summary.counted_since)
+          out.key("counted_since").string(to_rfc3339(*summary.counted_since));
+        out.key("data").begin_array();
+        for (const auto& one : summary.first) {
+          out.begin_object();
+          out.key("endpoint").string(endpoint_public_id(one.endpoint));
+          out.key("tenant").string(one.tenant);
+          out.key("error").string(one.error);
+          out.key("count").number(one.count);
+          out.key("oldest_at").string(to_rfc3339(one.oldest));
+          out.key("newest_at").string(to_rfc3339(one.newest));
+          out.end_object();
+        }
+        out.end_array().key("by_error").begin_array();
+        for (const auto& cause : summary.by_error) {
+          out.begin_object();
+          out.key("error").string(cause.error);
+          out.key("count").number(cause.count);
+          out.key("endpoints").number(cause.endpoints);
+          out.key("oldest_at").string(to_rfc3339(cause.oldest));
+          out.key("newest_at").string(to_rfc3339(cause.newest));
+          out.end_object();
+        }
+        out.end_array().end_object();
+        answer_json(of, 200, std::move(out));
+      });
 }
 
 void retry_dead_letters(call_ptr request) {
@@ -216,6 +225,14 @@ std::vector<member> listed_members() {
   return out;
 }
 
+std::vector<member> summary_members() {
+  auto out = filter_members();
+  out.push_back({"examine", whole_number(1, max_summary_examine),
+                 "Count only among about this many of the latest failed "
+                 "deliveries, which is faster."});
+  return out;
+}
+
 std::vector<member> dead_letter_members() {
   auto out = delivery_members();
   out.push_back({"error", a_text, "Error code.", always});
@@ -229,6 +246,8 @@ const shape summary_shown{
     "",
     {{"count", a_count, "Total number of dead letters in all groups.", always},
      {"groups", a_count, "Total number of groups.", always},
+     {"counted_since", a_time,
+      "Set if `examine` left out dead letters before this time."},
      {"data",
       list_of(object_of({{"endpoint", id_of_kind("ep"), "", always},
                          {"tenant", a_text, "", always},
@@ -276,7 +295,7 @@ std::vector<route> dead_letter_routes() {
        belongs::to_filter,
        operation{.id = "summarize_dead_letters",
                  .summary = "Count dead letters by endpoint and error",
-                 .query = filter_members(),
+                 .query = summary_members(),
                  .answer = &summary_shown}},
       {"POST", "/v1/dead-letters/retry", retry_dead_letters, scope::manage,
        belongs::to_filter,

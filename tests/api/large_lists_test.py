@@ -92,6 +92,45 @@ class LargeLists(unittest.TestCase):
         self.assertFalse(page["has_more"])
         self.assertLess(self.attempts_read() - before, 20_000)
 
+    def test_a_retry_today_hides_no_newer_delivery_of_yesterday(self):
+        sql(self.db, DELIVERIES.format(
+            count=60_000, failed="false",
+            endpoint="case when n <= 30 then n else 1001 end"))
+        sql(self.db, """
+            create table postrider.attempt_earlier partition of
+              postrider.attempt for values from (minvalue)
+              to (date_trunc('day', now(), 'UTC') - interval '30 days');
+            update postrider.attempt set at = at - interval '40 days'
+            where delivery between 11 and 30""")
+        with self.serve() as (api, _):
+            page = api.call("GET", "/v1/deliveries?tenant=large")
+        self.assertEqual(len(page["data"]), 30)
+
+    def test_a_summary_examines_only_the_latest_failures(self):
+        sql(self.db, DELIVERIES.format(
+            count=22_000, failed="true",
+            endpoint="case when n <= 30 then 1001 else 1 end"))
+        sql(self.db, "update postrider.attempt "
+                     "set at = at + delivery * interval '1 ms'")
+        path = "/v1/dead-letters/summary?examine="
+        before = self.attempts_read()
+        with self.serve() as (api, _):
+            latest = api.call("GET", path + "100")
+        self.assertLess(self.attempts_read() - before, 2_000)
+        self.assertEqual(latest["count"], 101)
+        with self.serve() as (api, _):
+            since = latest.pop("counted_since")
+            self.assertEqual(latest, api.call(
+                "GET", f"/v1/dead-letters/summary?since={since}"))
+            for query, count in ("22000", 22_000), ("30&tenant=small", 30):
+                whole = api.call("GET", path + query)
+                self.assertEqual((whole["count"], whole.get("counted_since")),
+                                 (count, None))
+            self.assertEqual(api.call("GET", path + "9&type=b")["count"], 0)
+            self.assertEqual(
+                api.request("GET", path + "0").json()["detail"],
+                "examine must be an integer from 1 to 1000000")
+
     def test_a_page_of_events_searches_100000(self):
         sql(self.db, """
             insert into postrider.event (id, tenant, kind, type, content_type,

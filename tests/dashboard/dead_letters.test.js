@@ -84,12 +84,13 @@ await dashboardSuite(async (suite) => {
       await press(page, "Stop");
       await route.continue();
     });
-    await open("/dead-letters");
-    await page.getByRole("link", { name: "Include older ones" }).click();
-    await page
-      .getByText("Only the last 24 hours")
-      .waitFor({ state: "detached" });
-    await page.goto(`${node.api}/ui/#/dead-letters?endpoint=${id}`);
+    await open(`/endpoints/${id}`);
+    await page.getByRole("link", { name: /^\d,\d{3}\+$/ }).click();
+    await page.getByRole("link", { name: "Count all" }).click();
+    await cause(page, "Rejected (4xx)").getByText("5,200").waitFor();
+    assert.equal(await page.getByText("Counted since").count(), 0);
+    await page.goBack();
+    await page.getByText("Counted since").waitFor();
     await press(page, "Retry all matching");
     await press(page, "Retry 5,200 deliveries");
     const report = await page.getByText(/Stopped: .* of 5,200/).textContent();

@@ -77,6 +77,16 @@ await dashboardSuite(async (suite) => {
     await expectAccessible(page, "delivery");
     await search(page, hostile);
     await page.getByText("Nothing has this id").waitFor();
+
+    const traced = await given.publish("unwanted", { correlation_id: "cart-7" });
+    for (const [text, where, found] of [
+      ["cart-7", "correlation ids", `events/${traced.id}`],
+      ["ACME", "tenants", "tenants/acme"],
+    ]) {
+      await search(page, text);
+      await page.getByRole("link", { name: `Search ${where}` }).click();
+      await page.locator(`table a[href$="${found}"]`).first().waitFor();
+    }
   });
 
   await test("an id that two tenants use is listed", async ({ page, open }) => {

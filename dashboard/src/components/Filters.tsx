@@ -17,8 +17,6 @@ export interface Filter {
   placeholder?: string;
   /** Values and their labels; without them the filter is a text field. */
   options?: Record<string, string>;
-  /** The option that applies unless the URL has another, or "any". */
-  preset?: string;
 }
 
 export const optionsOf = (values: readonly string[]): Record<string, string> =>
@@ -68,10 +66,7 @@ type Values = Record<string, string | undefined>;
 const isPeriod = (filter: Filter) => filter.name === "since";
 
 function valueOf(filter: Filter, query: Values) {
-  // A default period could begin after the URL's `until`.
-  const preset = isPeriod(filter) && query.until ? "" : (filter.preset ?? "");
-  const value = query[filter.name]?.trim() || preset;
-  return filter.options && value === "any" ? "" : value;
+  return query[filter.name]?.trim() ?? "";
 }
 
 function useApplicable(filters: Filter[]): Filter[] {
@@ -135,7 +130,7 @@ function PeriodField(props: { filter: Filter; value: string }): VNode {
   const [opened, setOpened] = useState(false);
   const custom = opened || until !== "" || (value && !ageHours.has(value));
   const setSince = (since: string, others?: Query) =>
-    setQuery({ since: since || (filter.preset && "any"), ...others });
+    setQuery({ since, ...others });
   const choose = (option: string) => {
     setOpened(option === "custom");
     if (option !== "custom") setSince(option, { until: null });
@@ -180,7 +175,7 @@ function FilterField(props: { filter: Filter; value: string }): VNode {
   const apply = ({ currentTarget }: { currentTarget: { value: string } }) => {
     setDraft(null);
     setQuery({
-      [filter.name]: currentTarget.value.trim() || (filter.preset && "any"),
+      [filter.name]: currentTarget.value.trim(),
     });
   };
   const options = filter.options && {

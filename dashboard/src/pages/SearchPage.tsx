@@ -62,9 +62,23 @@ export function SearchPage(): VNode {
             >
               Search payloads
             </a>
-            <a class="button" href={href("/endpoints", { q })}>
-              Search endpoint URLs and descriptions
+            <a
+              class="button"
+              href={href("/events", {
+                correlation_id: q,
+                tenant: query.tenant,
+              })}
+            >
+              Search correlation ids
             </a>
+            <a class="button" href={href("/endpoints", { q })}>
+              Search endpoints
+            </a>
+            {!tenant && (
+              <a class="button" href={href("/tenants", { q })}>
+                Search tenants
+              </a>
+            )}
           </div>
         )
       }

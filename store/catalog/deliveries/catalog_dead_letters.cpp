@@ -5,6 +5,8 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 namespace postrider::store {
 
 namespace {
@@ -41,10 +43,17 @@ void note_treated(transaction& work, const author& by,
 } // namespace
 
 dead_letter_summary summarize_dead_letters(catalog& db,
-                                           const dead_letter_filter& filter) {
+                                           dead_letter_filter filter,
+                                           std::optional<int> examine) {
+  dead_letter_summary out;
+  if (examine)
+    out.counted_since = db.state().link.run([&](transaction& work) {
+      walk_only(work);
+      return dead_letter_query::start_of_latest(work, filter, *examine);
+    });
+  filter.since = std::max(filter.since, out.counted_since);
   const dead_letter_query those{filter};
   const auto rows = db.state().link.run([&](transaction& work) {
-    work.exec0("set local jit = off");
     return those.run(
         work,
         fmt::format(
@@ -64,7 +73,6 @@ dead_letter_summary summarize_dead_letters(catalog& db,
             "order by n desc, id, error",
             those.condition(), most_groups));
   });
-  dead_letter_summary out;
   for (const auto& row : rows) {
     if (row["endpoints"].is_null()) {
       out.first.push_back(read_group(row));
@@ -82,7 +90,6 @@ count_dead_letters(catalog& db, const dead_letter_filter& filter,
                    std::int64_t expected, std::int64_t& found) {
   const dead_letter_query those{filter};
   const auto row = db.state().link.run([&](transaction& work) {
-    work.exec0("set local jit = off");
     return those.run(
         work, fmt::format("select count(*) as n, "
                           "(extract(epoch from now()) * 1000000)::int8 as at "

@@ -35,15 +35,12 @@ std::string last_end(std::string_view attempt) {
 }
 
 dead_letter_query::dead_letter_query(const dead_letter_filter& filter)
-    : condition_{// The second outcome names the index that holds few rows.
-                 fmt::format("a.final and a.outcome = '{}' ",
-                             to_string(state_of(filter)))
-                 + "and a.outcome <> 'succeeded' "
-                   "and not exists (select from postrider.delivery o "
-                   "where o.partition = a.partition and o.id = a.delivery)"
-                 + last_end("a") + not_replayed("a")} {
+    // The second outcome names the index that holds few rows.
+    : ended_{
+        fmt::format("a.final and a.outcome = '{}' and a.outcome <> 'succeeded'",
+                    to_string(state_of(filter)))} {
   const auto add = [this](const char* condition, std::string value) {
-    condition_ += fmt::format(fmt::runtime(condition), bind(std::move(value)));
+    ended_ += fmt::format(fmt::runtime(condition), bind(std::move(value)));
   };
   const auto text = [](time_ms when) {
     return std::to_string(when.time_since_epoch().count());
@@ -71,9 +68,32 @@ dead_letter_query::dead_letter_query(const dead_letter_filter& filter)
   if (filter.until)
     add(" and a.at < timestamptz 'epoch' + {}::int8 * interval '1 ms'",
         text(*filter.until));
+  condition_ = ended_
+               + " and not exists (select from postrider.delivery o "
+                 "where o.partition = a.partition and o.id = a.delivery)"
+               + last_end("a") + not_replayed("a");
   // Last: it looks the event up.
   if (filter.type)
     condition_ += " and " + event_fits_type("a.event", bind(*filter.type));
+}
+
+std::optional<time_ms>
+dead_letter_query::start_of_latest(transaction& work, dead_letter_filter filter,
+                                   int most) {
+  filter.type.reset();
+  const dead_letter_query those{filter};
+  const auto failures = "from postrider.attempt a where " + those.ended_;
+  // For a tenant with few, the ordered scan would read everyone's failures.
+  if (those
+          .run(work, fmt::format("select {} offset {} limit 1", failures, most))
+          .empty())
+    return std::nullopt;
+  work.exec0("set local enable_sort = off");
+  const auto rows =
+      those.run(work, fmt::format("select postrider.epoch_ms(a.at) {} "
+                                  "order by a.at desc offset {} limit 1",
+                                  failures, most));
+  return rows.empty() ? std::nullopt : std::optional{time_of(rows[0][0])};
 }
 
 std::string dead_letter_query::bind(std::string value) {

@@ -22,12 +22,18 @@ class dead_letter_query {
 public:
   explicit dead_letter_query(const dead_letter_filter& filter);
 
+  /// When the latest `most` matching failures begin, of any event type and even
+  /// if they were sent again. Nothing if there are no more than that.
+  static std::optional<time_ms>
+  start_of_latest(transaction& work, dead_letter_filter filter, int most);
+
   const std::string& condition() const { return condition_; }
   /// One more parameter, as it stands in the statement.
   std::string bind(std::string value);
   pqxx::result run(transaction& work, const std::string& sql) const;
 
 private:
+  std::string ended_; ///< `condition_` without the costly lookups
   std::string condition_;
   std::vector<std::string> values_;
 };

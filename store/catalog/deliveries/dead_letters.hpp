@@ -54,6 +54,8 @@ struct dead_letter_summary {
   std::vector<dead_letter_group> first; ///< the largest, a bounded number
   /// Largest first. Error codes are a closed list, which bounds the size.
   std::vector<dead_letter_cause> by_error;
+  /// Set if earlier dead letters were not counted.
+  std::optional<time_ms> counted_since;
 };
 
 /// Where a walk over dead letters goes on: only those given up until `moment`
@@ -74,8 +76,10 @@ struct dead_letter_progress {
   std::optional<dead_letter_place> next; ///< nothing: the walk has ended
 };
 
+/// With `examine`, counts only among about that many of the latest failures.
 dead_letter_summary summarize_dead_letters(catalog& db,
-                                           const dead_letter_filter& filter);
+                                           dead_letter_filter filter,
+                                           std::optional<int> examine = {});
 /// Starts a walk over dead letters when there are `expected` of them; else
 /// gives nothing, and `found` how many there are.
 std::optional<dead_letter_place>

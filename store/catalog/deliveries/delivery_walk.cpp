@@ -3,6 +3,8 @@
 #include "store/catalog/deliveries/delivery_query.hpp"
 #include "store/queue/packs.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <chrono>
 #include <limits>
@@ -104,32 +106,44 @@ where event >= postrider.uuid_at(timestamptz 'epoch' + $1::int8 * interval '1 ms
         .as<std::int64_t>();
   }
 
+  /// The highest id below $2 that ended for the endpoint `s` when `at` held.
+  static std::string newest_ended(const std::string& at) {
+    return "(select max(delivery) from postrider.attempt where endpoint = s.id "
+           "and final and delivery < $2::int8 and "
+           + at + "), (select max(delivery) from "
+           + packs::leading("p.delivery", "p",
+                            "p.endpoint = s.id and p.delivery < $2::int8 and "
+                                + at + " and p.block <= "
+                                + packs::block_of("$2::int8"),
+                            "block desc", "1")
+           + " as newest)";
+  }
+
   /// Skips other tenants' deliveries while a large tenant has been quiet. It
-  /// costs a lookup per endpoint, so with too many it returns `before_`. The
-  /// bound on the time spares the empty tables of the coming days.
+  /// costs a lookup per endpoint and day, so it tries today first, and with too
+  /// many endpoints it returns `before_`.
   std::int64_t above_tenants_newest() {
     constexpr int most_endpoints = 20'000;
-    const auto sql =
+    const std::string earlier = "at < date_trunc('day', now(), 'UTC')";
+    const auto sql = fmt::format(
         R"(
 with s as materialized (
-  select id from postrider.endpoint where tenant = $1 limit $3::int4 + 1)
-select case when (select count(*) from s) > $3::int4 then $2::int8 else (
-  select 1 + coalesce(max(greatest(
+  select id from postrider.endpoint where tenant = $1 limit $3::int4 + 1
+), today as materialized (
+  select coalesce(max(greatest(
     (select max(id + 0) from postrider.delivery
      where endpoint = s.id and id + 0 < $2::int8),
     (select max(id + 0) from postrider.scheduled_delivery
-     where endpoint = s.id and id + 0 < $2::int8),
-    (select max(delivery) from postrider.attempt
-     where endpoint = s.id and final and delivery < $2::int8
-       and at < now() + interval '2 h'),
-    (select max(delivery) from )"
-        + packs::leading("p.delivery", "p",
-                         "p.endpoint = s.id and p.at < now() + interval '2 h' "
-                         "and p.delivery < $2::int8 and p.block <= "
-                             + packs::block_of("$2::int8"),
-                         "block desc", "1")
-        + " as newest))), 0) from s) end";
-    work_.exec0("set local jit = off");
+     where endpoint = s.id and id + 0 < $2::int8), {0})), 0) as id from s)
+select case when (select count(*) from s) > $3::int4 then $2::int8 else (
+  select 1 + case
+    when (id > (select max(delivery) from postrider.attempt where {1})
+          and {2} > (select max(block) from postrider.success where {1}))
+         is not false then id
+    else greatest(id, (select max(greatest({3})) from s)) end
+  from today) end)",
+        newest_ended("not " + earlier + " and at < now() + interval '2 h'"),
+        earlier, packs::block_of("id"), newest_ended(earlier));
     return work_.exec_params1(sql, filter_.tenant, before_, most_endpoints)[0]
         .as<std::int64_t>();
   }

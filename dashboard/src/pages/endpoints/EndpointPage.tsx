@@ -27,6 +27,7 @@ import { deliveryColumns, deliveryHref } from "../deliveries/columns";
 import { Freshness } from "../problems/Freshness";
 import { problemRefreshMs, useIsCurrent, useTotals } from "../problems/model";
 import { ReplayDialog } from "../recovery/ReplayDialog";
+import { quickCount, type Summary } from "../recovery/summary";
 import { CircuitBreaker } from "./CircuitBreaker";
 import { EndpointCondition } from "./EndpointCondition";
 import { EndpointControls } from "./EndpointControls";
@@ -40,8 +41,11 @@ interface Stats {
 }
 
 function Figures({ id, health }: { id: string; health: Backlog }): VNode {
-  const dead = useResource<{ count: number }>(
-    withQuery("/v1/dead-letters/summary", { endpoint: id }),
+  const dead = useResource<Summary>(
+    withQuery("/v1/dead-letters/summary", {
+      endpoint: id,
+      examine: quickCount,
+    }),
     10_000,
   );
   const stats = useResource<Stats>(path`/v1/endpoints/${id}/stats`, 10_000);
@@ -60,7 +64,7 @@ function Figures({ id, health }: { id: string; health: Backlog }): VNode {
       "Dead letters",
       dead.data ? (
         <a href={href("/dead-letters", { endpoint: id })}>
-          {formatCount(dead.data.count)}
+          {formatCount(dead.data.count) + (dead.data.counted_since ? "+" : "")}
         </a>
       ) : (
         <span aria-busy={!dead.error}>–</span>

@@ -26,14 +26,19 @@ import { deliveryColumns, deliveryHref } from "../deliveries/columns";
 import { EndpointName } from "../endpoints/EndpointName";
 import { ReplayDialog } from "./ReplayDialog";
 import { RetryDialog } from "./RetryDialog";
-import type { Group, Selection, Summary } from "./summary";
+import {
+  type Group,
+  quickCount,
+  type Selection,
+  type Summary,
+} from "./summary";
 
-const filtersFor = (oneDay: boolean): Filter[] => [
+const filters: Filter[] = [
   { name: "error", label: "Cause", options: errorLabels },
   endpointFilter,
   typeFilter,
   tenantFilter,
-  oneDay ? { ...sinceFilter, preset: "24h" } : sinceFilter,
+  sinceFilter,
 ];
 
 const maxEndpointGroups = 10;
@@ -142,57 +147,36 @@ function Groups({ summary, open }: { summary: Summary; open: Open }): VNode {
   );
 }
 
-const busyDay = 1000;
-
-/**
- * Counting takes time per dead letter. So unless the URL sets a time or an
- * endpoint, only the last day is counted if that alone has many.
- */
-function useSummary() {
-  const { query } = useLocation();
-  const given: Selection = useFilters(filtersFor(false));
-  const ofDay: Selection = useFilters(filtersFor(true));
-  const summaryOf = (values: Selection) =>
-    withQuery("/v1/dead-letters/summary", values);
-  const open = !query.since && !query.until && !query.endpoint;
-  const day = useResource<Summary>(open ? summaryOf(ofDay) : null, refreshMs);
-  const oneDay = (day.data?.count ?? 0) >= busyDay;
-  const whole = !open || (day.data !== undefined && !oneDay);
-  const all = useResource<Summary>(whole ? summaryOf(given) : null, refreshMs);
-  return {
-    given,
-    oneDay,
-    values: oneDay ? ofDay : given,
-    summary: whole ? all : day,
-  };
-}
-
 export function DeadLettersPage(): VNode {
   const { query } = useLocation();
   const { tenant } = useSession();
-  const { given, oneDay, values, summary } = useSummary();
-  const showOlder = (
-    <a href={href("/dead-letters", { ...query, cursor: null, since: "any" })}>
-      Include older ones
-    </a>
+  const given: Selection = useFilters(filters);
+  const summary = useResource<Summary>(
+    withQuery("/v1/dead-letters/summary", {
+      ...given,
+      examine: query.count === "all" ? null : quickCount,
+    }),
+    refreshMs,
   );
+  const countedSince = summary.data?.counted_since;
   // Kept here, since a group's row disappears while it is being retried.
   const [dialog, setDialog] = useState<{ action: string; filter: Selection }>();
   const open: Open = (action, narrower) =>
-    setDialog({ action, filter: { ...values, ...narrower } });
+    setDialog({ action, filter: { ...given, ...narrower } });
   const { event, endpoint, result, attempts, ended } = deliveryColumns(!tenant);
-  const actions = useCan("manage") && Boolean(summary.data?.count) && (
-    <>
-      <button onClick={() => open("replay")}>
-        <Icon of={History} />
-        Replay all matching
-      </button>
-      <button class="primary" onClick={() => open("retry")}>
-        <Icon of={RotateCw} />
-        Retry all matching
-      </button>
-    </>
-  );
+  const actions = useCan("manage") &&
+    Boolean(summary.data?.count || countedSince) && (
+      <>
+        <button onClick={() => open("replay")}>
+          <Icon of={History} />
+          Replay all matching
+        </button>
+        <button class="primary" onClick={() => open("retry")}>
+          <Icon of={RotateCw} />
+          Retry all matching
+        </button>
+      </>
+    );
   const BulkDialog = dialog?.action === "retry" ? RetryDialog : ReplayDialog;
   return (
     <Page
@@ -201,10 +185,14 @@ export function DeadLettersPage(): VNode {
       actions={actions}
     >
       <Card flush>
-        <FilterBar filters={filtersFor(oneDay)} />
-        {oneDay && (
+        <FilterBar filters={filters} />
+        {countedSince && (
           <p class="filter-note muted">
-            Only the last 24 hours are counted. {showOlder}
+            Counted since <Time at={countedSince} />. Retry and replay also
+            cover older ones.{" "}
+            <a href={href("/dead-letters", { ...query, count: "all" })}>
+              Count all
+            </a>
           </p>
         )}
       </Card>
