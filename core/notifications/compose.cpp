@@ -23,6 +23,7 @@ constexpr std::array<notice_wording, notice_kind_names.size()> notice_wordings{
      {"will be disabled", "about to be disabled"},
      {"is failing", "failing"},
      {"is blocked", "blocked"},
+     {"recovered, but is failing again", "failing again"},
      {"has recovered", "recovered"}}};
 
 std::string mail_label(std::string_view text) {
@@ -125,16 +126,30 @@ private:
   std::string html_;
 };
 
+/// Such as "At least 2 events are".
+std::string affected_events(const notice& one) {
+  return (one.more_affected ? "At least " : "") + std::to_string(one.affected)
+         + (one.affected == 1 ? " event is" : " events are");
+}
+
+std::string recovery_text(const notice& one) {
+  const std::string advice =
+      R"( Choose "Send missed events" on the endpoint's page to get them.)";
+  if (one.affected > 0)
+    return affected_events(one) + " still missing." + advice;
+  return one.more_affected ? "Older events may be missing." + advice
+                           : "No failed event is left to send.";
+}
+
 void describe_notice(mail_body& body, const notice& one) {
   body.heading(notice_headline(one));
-  if (one.kind == notice_kind::recovered)
-    body.paragraph("It accepts deliveries again. Check its delivery history "
-                   "for events that it missed, and send them again.");
   body.paragraph(one.cause);
-  if (one.affected > 0)
-    body.paragraph(
-        (one.more_affected ? "At least " : "") + std::to_string(one.affected)
-        + (one.affected == 1 ? " event is" : " events are") + " affected.");
+  if (one.kind == notice_kind::recovered)
+    body.paragraph("It accepts deliveries again. " + recovery_text(one));
+  else if (one.kind == notice_kind::failing_again)
+    body.paragraph("You will get another mail if the new failures last.");
+  else if (one.affected > 0)
+    body.paragraph(affected_events(one) + " affected.");
   if (one.kind == notice_kind::disabling && one.disables_at)
     body.paragraph("Unless it recovers, it will be disabled on "
                    + mail_time(*one.disables_at) + " and get no more events.");

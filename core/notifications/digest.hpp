@@ -17,11 +17,13 @@ enum class notice_kind : std::uint8_t {
   disabling,
   failing,
   blocked,
+  failing_again, ///< a recovery that was outdated before it was mailed
   recovered
 };
-/// As stored in `postrider.notice`.
-inline constexpr std::array<std::string_view, 5> notice_kind_names{
-    "disabled", "disabling", "failing", "blocked", "recovered"};
+/// As read from `postrider.notice`.
+inline constexpr std::array<std::string_view, 6> notice_kind_names{
+    "disabled", "disabling",     "failing",
+    "blocked",  "failing_again", "recovered"};
 
 /// The latest news of one endpoint.
 struct notice {
@@ -31,7 +33,7 @@ struct notice {
   std::string origin;      ///< the URL without its path, which may hold a token
   std::string cause;       ///< one sentence; empty once recovered
   std::string remedy;
-  std::int64_t affected = 0; ///< events
+  std::int64_t affected = 0; ///< events; once recovered, those still missed
   bool more_affected = false;
   std::chrono::sys_seconds since; ///< of the incident
   std::optional<std::chrono::sys_seconds> disables_at;

@@ -59,6 +59,57 @@ class Incidents(MailCase):
         self.assertEqual(
             len({about["incident"] for _, about in self.events("orders")}), 1)
 
+    def test_a_blocked_stream_is_one_until_it_is_recovered(self):
+        smtp = self.enterContext(SmtpServer())
+        api, _ = self.enterContext(self.node(
+            smtp, "health.degraded_after=1000",
+            "notifications.failing_after=1h"))
+        self.tenant(api, "acme")
+        endpoint = self.failing(api, "acme", "ledger", 503, retry="1h",
+                                ordering="strict", ordering_key="endpoint")
+        self.publish(api, "acme", "ledger")
+        path = f"/v1/endpoints/{endpoint}"
+        self.wait_for(
+            lambda: api.call("GET", path)["condition"]["state"] == "blocked"
+            and self.incident("ledger", "stage"))
+        self.sql("update postrider.incident "
+                 "set seen_at = seen_at - interval '1 hour'")
+        self.assertIn("HTTP 503", self.wait_for_mail(smtp, "acme", 1).body())
+        opened = self.events("ledger")[0][1]
+        self.assertEqual((opened["state"], opened["cause"], opened["affected"]),
+                         ("blocked", "failed_delivery", 2))
+        self.repair("ledger")
+        api.call("POST", path + "/recover")
+        self.assertIn("It accepts deliveries again. No failed event is left",
+                      self.wait_for_mail(smtp, "acme", 2).body())
+        self.assertEqual(self.stages("ledger"), ["opened", "resolved"])
+
+    def test_a_delayed_recovery_mail_tells_what_holds_when_it_is_sent(self):
+        smtp = self.enterContext(SmtpServer())
+        uids = ("steady", "again")
+        with self.node(smtp, "notifications.interval=1h") as (api, _):
+            ids = {}
+            for uid in uids:
+                self.tenant(api, uid)
+                ids[uid] = self.failing(api, uid, uid)
+            self.wait_for(lambda: len(smtp.mails) == 2)
+            for uid in uids:
+                self.repair(uid)
+                api.call("POST", f"/v1/endpoints/{ids[uid]}/enable")
+                self.publish(api, uid, uid)
+            self.wait_for(lambda: all("resolved" in self.stages(uid)
+                                      for uid in uids))
+        with self.node(smtp, "notifications.failing_after=1h") as (api, _):
+            self.statuses["/again/path-token?key=query-token"] = 400
+            self.publish(api, "again", "again")
+            self.wait_for(lambda: self.incident("again", "stage"))
+            self.sql("update postrider.recipient set due_at = now()")
+            self.assertIn('1 event is still missing. Choose "Send missed',
+                          self.wait_for_mail(smtp, "steady", 2).body())
+            self.assertEqual(
+                self.wait_for_mail(smtp, "again", 2).subject,
+                'Webhook endpoint "again" recovered, but is failing again')
+
     def test_only_lasting_failures_open_one_and_only_successes_resolve_it(self):
         smtp = self.enterContext(SmtpServer())
         rules = ("notifications.failing_after=1h",

@@ -137,6 +137,31 @@ class Mails(MailCase):
             stderr=subprocess.STDOUT, text=True, timeout=harness.TIMEOUT)
         return f"{done.returncode} {done.stdout}"
 
+    def test_a_reload_turns_them_on_and_changes_the_server(self):
+        first, second = (self.enterContext(SmtpServer()) for _ in range(2))
+        file = self.file("postrider.toml", b"")
+        command = [harness.BINARY, "serve", "--config", file]
+        for setting in (
+                "api.listen=127.0.0.1:0", "admin.listen=127.0.0.1:0",
+                "guard.allow=127.0.0.1/32", f"http.ca_file={harness.TLS_CERT}",
+                f"api.key_file={harness.API_KEY}",
+                f"storage.secret_key_file={harness.MASTER_KEY}",
+                "notifications.failing_after=0s"):
+            command += ["--set", setting]
+        api, _ = self.enterContext(
+            harness.serving(command, harness.environment(self.db)))
+        for tenant, server in ("one", first), ("two", second):
+            pairs = (one.split("=") for one in self.smtp_settings(server))
+            file.write_text("".join(
+                f"{key} = {value if value.isdigit() else repr(value)}\n"
+                for key, value in pairs))
+            api.call("POST", "/v1/config/reload")
+            self.tenant(api, tenant)
+            self.failing(api, tenant, tenant)
+            self.wait_for(lambda: server.to(f"{tenant}@example.com"))
+            self.wait_until_sent()
+        self.assertEqual((len(first.mails), len(second.mails)), (1, 1))
+
     def test_check_config_says_why_mail_would_fail(self):
         smtp = self.enterContext(SmtpServer())
         plain = self.enterContext(SmtpServer("none"))
