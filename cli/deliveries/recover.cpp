@@ -2,6 +2,7 @@
 
 #include "cli/client/client_command.hpp"
 #include "cli/client/confirm.hpp"
+#include "cli/client/failure.hpp"
 #include "cli/client/follow_operation.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
@@ -78,6 +79,18 @@ int recover_endpoint(const recover_options& options) {
 }
 
 } // namespace
+
+void suggest_recovery(api_session& api, const std::string& endpoint) {
+  try {
+    const auto missed = api.get("/v1/endpoints/" + path_segment(endpoint)
+                                + "/missed?examine=1000");
+    if (required_member(missed, "count") != "0")
+      fmt::print(stderr, "{}\ntry: postrider endpoints recover {}\n",
+                 describe_missed(missed), endpoint);
+  } catch (const failure&) {
+    // An older node has no such route, and the key may lack the scope `read`.
+  }
+}
 
 void add_recover(CLI::App& endpoints, action& chosen) {
   auto [verb, given] = add_client_command<recover_options>(

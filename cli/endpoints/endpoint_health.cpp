@@ -2,6 +2,7 @@
 #include "cli/client/confirm.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/problem_text.hpp"
+#include "cli/deliveries/recover.hpp"
 
 namespace postrider::app {
 
@@ -52,6 +53,8 @@ int operate(const operate_options& options, const char* verb,
     print_object(options, answer);
   else if (!options.quiet)
     fmt::print(stderr, "{} {}\n", done, options.id);
+  if (std::string_view{verb} == "enable" && !options.json && !options.quiet)
+    suggest_recovery(api, options.id);
   return exit_done;
 }
 

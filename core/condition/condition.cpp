@@ -23,7 +23,8 @@ constexpr auto cause_table = [] {
       {failed_delivery, blocked, "failed_delivery", "unblock",
        "A failed delivery blocks a strict stream",
        "Retry or cancel that delivery, or lower gap_timeout_seconds.",
-       "Retry or cancel that delivery."},
+       "Fix the receiver. Then retry or cancel the delivery that the "
+       "endpoint's page names."},
       {held_delivery, blocked, "held_delivery", "unblock",
        "A delivery to a paused or failing endpoint of its order group blocks a "
        "strict stream",
@@ -34,8 +35,11 @@ constexpr auto cause_table = [] {
       {circuit_open, failing, "circuit_open", "recover",
        "The receiver keeps failing, so the circuit is open and only probes are "
        "sent",
-       "Fix the receiver. Delivery resumes when a probe succeeds; resetting "
-       "the circuit breaker (`enable`) skips the wait."},
+       "Fix the receiver, then send what it missed. Delivery resumes when a "
+       "probe succeeds, or when you reset the circuit breaker by enabling the "
+       "endpoint.",
+       "Fix the receiver, then send what it missed. Delivery resumes when a "
+       "probe succeeds."},
       {errors, failing, "errors", "recover",
        "Requests fail or get no response, and none has succeeded since",
        "Fix the receiver, then send what it missed instead of waiting for the "
@@ -55,8 +59,9 @@ constexpr auto cause_table = [] {
        "Check the nodes, their master keys and the database.", platform_side},
       {retry_after, behind, "retry_after", "change_settings",
        "The receiver asked for a pause with Retry-After",
-       "Raise its rate limit, or set the endpoint's rate just below that "
-       "limit. Joining an order group also causes a short pause.",
+       "Raise the receiver's rate limit, or set the endpoint's rate just below "
+       "it. "
+       "An endpoint also pauses briefly when it joins an order group.",
        "Raise the receiver's rate limit to catch up sooner."},
       {rate, behind, "rate", "change_settings",
        "Events arrive faster than the endpoint's rate allows",

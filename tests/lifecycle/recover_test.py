@@ -213,6 +213,9 @@ class Recover(RecoverCase):
         command = ("endpoints", "recover", endpoint.split("/")[-1])
         self.assertEqual(self.cli(*command, "--dry-run").stdout,
                          "4 missed events (2 dead-lettered, 2 in backoff)\n")
+        self.assertEqual(
+            self.cli("endpoints", "enable", command[-1]).stderr.split("\n")[-2],
+            f"try: postrider endpoints recover {command[-1]}")
         self.assertEqual(self.cli(*command, "--yes").returncode, 6)
         self.assertEqual(
             self.cli(*command, "--yes", "--expect", "3").returncode, 6)
@@ -280,6 +283,27 @@ class Recover(RecoverCase):
         # Whoever names the delivery still gets what earlier releases did.
         self.api.call("POST", failure + "/retry")
         self.wait_state(failure, "succeeded")
+
+
+class OpenCircuit(RecoverCase):
+    settings = ("health.degraded_after=1", "health.cooldowns=1h")
+
+    def test_a_recovery_waits_until_the_circuit_is_closed(self):
+        endpoint = self.endpoint(retry="2h")
+        self.send(400, range(3))
+        self.status = 503
+        self.publish([3])
+        self.wait(lambda: self.get(endpoint + "/health")["state"] == "degraded")
+        self.status = 204
+        started = self.api.call("POST", endpoint + "/recover")
+        self.wait_state(f"/v1/operations/{started['id']}", "done")
+        self.wait(lambda: self.get(endpoint + "/health")["held"] == 4)
+        self.expect_missed(endpoint)
+        self.assertEqual(self.accepted, [])
+        self.post(endpoint + "/enable")
+        self.wait(lambda: len(self.accepted) == 4)
+        self.idle()
+        self.assertEqual(sorted(self.accepted), [0, 1, 2, 3])
 
 
 class Dropped(RecoverCase):

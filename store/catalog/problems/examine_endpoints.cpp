@@ -24,7 +24,8 @@ select k.id, )" + std::string{status_expression}
          as not_before,
        postrider.epoch_ms(f.began_at) as failing_since,
        case when f.status >= 300 then 'HTTP ' || f.status
-            else replace(f.error, '_', ' ') end as last_failure,
+            else replace(regexp_replace(f.error, '^timeout_(.*)', '\1 timeout'),
+                         '_', ' ') end as last_failure,
        )" + problem_columns() + R"(
 from unnest($1::int8[]) as k(id)
 left join postrider.endpoint e on e.id = k.id
