@@ -6,6 +6,7 @@
 #include "api/routes.hpp"
 #include "core/http/header_names.hpp"
 #include "store/catalog/events/event_search.hpp"
+#include "store/catalog/tenants/tenants.hpp"
 
 #include <algorithm>
 #include <array>
@@ -127,6 +128,10 @@ event_search_request read_event_search(object_reader& body, faults& found) {
 void answer_event_search(call& to, store::catalog& db,
                          const event_search_request& asked,
                          const store::search_position& from) {
+  // Otherwise a mistyped tenant would look like a missing event.
+  if (const auto& tenant = asked.search.scope.tenant;
+      tenant && !store::find_tenant(db, *tenant))
+    return answer(to, no_tenant());
   auto found = store::search_events(db, asked.search, from, asked.limit);
   json_writer out;
   begin_page(out);
@@ -185,7 +190,7 @@ route event_search_route() {
               .body_restricts = true,
               .example = R"({"text":"ada@example.com","type":"order.*"})",
               .answer = &event_search_result,
-              .refusals = {{400, "bad_cursor"}},
+              .refusals = {{400, "bad_cursor"}, {404, "not_found"}},
               // A read needs no stored response.
               .deduplicates = true}};
 }

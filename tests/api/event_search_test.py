@@ -148,6 +148,15 @@ class Matching(SearchCase):
             self.assertIn(words, response.body.decode())
         self.assertEqual(sql(self.db, count), before)
 
+    def test_only_the_named_tenant_is_searched(self):
+        own = self.send("needle")
+        self.send("needle", tenant=self.other)
+        self.assertEqual(self.found(text="needle"), [own])
+        typo = self.api.request(
+            "POST", SEARCH, {"tenant": self.tenant.upper(), "text": "needle"})
+        self.assertEqual((typo.status, typo.json()["detail"]),
+                         (404, "tenant not found"))
+
     def test_a_new_tenant_does_not_find_a_deleted_ones_events(self):
         self.send("needle")
         self.api.call("DELETE", f"/v1/tenants/{self.tenant}")
