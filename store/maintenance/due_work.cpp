@@ -82,7 +82,6 @@ where name = $1 and state <> 'starting'
 
 due_work::remainder due_work::remaining() {
   return link_->run([this](transaction& work) {
-    work.exec0("set local jit = off");
     const auto count = [&](bool unblocked) {
       const auto row =
           work.exec_params1(remainder_sql, last_delivery_, began_, unblocked);

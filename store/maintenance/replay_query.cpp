@@ -291,7 +291,7 @@ pqxx::row replay_query::run(transaction& work, const std::string& rest) const {
   if (walks_deliveries_)
     walk_only(work);
   else
-    work.exec0("set local jit = off; set local search_path = postrider");
+    work.exec0("set local search_path = postrider");
   return work.exec_params1(parts_ + rest,
                            pqxx::prepare::make_dynamic_params(values_));
 }

@@ -251,7 +251,6 @@ public:
       return day_need::open;
     // Attempts are many, and those that are looked for have an index.
     work.exec0("set local enable_seqscan = off");
-    work.exec0("set local jit = off");
     std::optional<std::string> since;
     if (from)
       since = date_text(*from);
@@ -266,7 +265,6 @@ public:
   void shrink(day which, std::optional<day> letters_from) {
     const auto date = date_text(which);
     const auto kept = link_.run([&](transaction& work) {
-      work.exec0("set local jit = off");
       return work.exec_params(scheduled_events_sql, date);
     });
     if (kept.empty())

@@ -15,7 +15,7 @@ namespace {
 
 // Excludes detach_deleted_tenant, which moves endpoints to another tenant.
 constexpr const char* begin_adding_sql =
-    "set local jit = off; select pg_advisory_xact_lock_shared(7305452022)";
+    "select pg_advisory_xact_lock_shared(7305452022)";
 
 // In one order for all nodes, so that two which write the same sums never wait
 // in a circle.

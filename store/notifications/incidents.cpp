@@ -267,7 +267,6 @@ bool advance_incidents(session& link, const notification_settings& rules) {
   return link.run([&](transaction& work) {
     if (!work.exec1(incident_turn_sql)[0].as<bool>())
       return false;
-    work.exec0("set local jit = off");
     work.exec0(on_diagnosis(begin_incidents_sql));
     work.exec0(on_diagnosis(note_quiet_sql));
     work.exec_params0(on_diagnosis(forget_incidents_sql),

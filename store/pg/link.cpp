@@ -51,6 +51,7 @@ set exit_on_error = off;
 set enable_indexscan = on;
 set enable_indexonlyscan = on;
 set enable_nestloop = on;
+set jit = off;
 set enable_tidscan = on;
 set enable_partition_pruning = on;
 set plan_cache_mode = auto)";

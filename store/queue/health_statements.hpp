@@ -13,12 +13,9 @@
 namespace postrider::store::statements {
 
 inline std::vector<std::string> health_settings() {
-  return {"set enable_seqscan = off",
-          "set enable_bitmapscan = off",
-          "set enable_mergejoin = off",
-          "set enable_hashjoin = off",
-          "set plan_cache_mode = force_generic_plan",
-          "set jit = off"};
+  return {"set enable_seqscan = off", "set enable_bitmapscan = off",
+          "set enable_mergejoin = off", "set enable_hashjoin = off",
+          "set plan_cache_mode = force_generic_plan"};
 }
 
 /// One row, null where nothing was moved.

@@ -64,10 +64,8 @@ inline std::string committed(const char* alias, int n) {
 /// price that a disabled scan carries would also make the server compile each
 /// statement, and start workers for it.
 inline std::vector<std::string> reader_settings() {
-  return {"set enable_seqscan = off",
-          "set enable_bitmapscan = off",
+  return {"set enable_seqscan = off", "set enable_bitmapscan = off",
           "set plan_cache_mode = force_generic_plan",
-          "set jit = off",
           "set max_parallel_workers_per_gather = 0",
           "set default_transaction_read_only = on"};
 }

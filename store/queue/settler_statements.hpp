@@ -27,7 +27,7 @@ namespace postrider::store::statements {
 inline std::vector<std::string> settler_settings() {
   return {"set enable_seqscan = off", "set enable_bitmapscan = off",
           "set enable_mergejoin = off",
-          "set plan_cache_mode = force_generic_plan", "set jit = off"};
+          "set plan_cache_mode = force_generic_plan"};
 }
 
 /// All succeeded: rows are deleted and their final attempts appended; nothing

@@ -21,6 +21,7 @@ SETTINGS = {
     "transform_null_equals": ("on", "off"),
     "quote_all_identifiers": ("on", "off"),
     "client_min_messages": ("error", "warning"),
+    "jit": ("on", "off"),
     "exit_on_error": ("on", "off"),
     "idle_session_timeout": ("20s", "0"),
     "lock_timeout": ("20s", "5s"),

@@ -12,7 +12,7 @@ namespace {
 // and a trigger would keep the scan that it planned while they were small.
 constexpr const char* begin_import_sql = R"(
 select pg_advisory_xact_lock(7305452090);
-set local enable_seqscan = off; set local jit = off)";
+set local enable_seqscan = off)";
 
 // Like every writer, locks tenants before the lock on endpoint versions.
 constexpr const char* lock_tenants_sql = R"(

@@ -56,7 +56,6 @@ std::vector<problem_row> list_problems(catalog& db, const problem_filter& by,
   if (by.state)
     state = to_string(*by.state);
   return db.state().link.run([&](transaction& work) {
-    work.exec0("set local jit = off");
     std::vector<problem_row> out;
     for (const auto& row :
          work.exec_params(list_problems_sql, by.tenant, by.with_endpoints,
@@ -69,7 +68,6 @@ std::vector<problem_row> list_problems(catalog& db, const problem_filter& by,
 
 problem_totals count_problems(catalog& db, const problem_filter& by) {
   return db.state().link.run([&](transaction& work) {
-    work.exec0("set local jit = off");
     problem_totals out;
     const auto scan = work.exec1(last_scan_sql);
     out.checked_at = optional_time_of(scan["checked_at"]);

@@ -118,7 +118,7 @@ std::vector<overview_candidate>
 find_worst(transaction& work, const std::optional<std::string>& tenant,
            overview& into) {
   // Unlike `walk_only`, allows hash joins: thousands may be failing at once.
-  work.exec0("set local jit = off; set local enable_seqscan = off; "
+  work.exec0("set local enable_seqscan = off; "
              "set local enable_bitmapscan = off; "
              "set local max_parallel_workers_per_gather = 0");
   const auto found = work.exec_params1(statements::overview_candidates, tenant);

@@ -33,7 +33,6 @@ tenant_matches search_tenants(catalog& db, const std::string& text,
                               const std::string& after, int limit) {
   const int page_size = bounded_limit(limit);
   return db.state().link.run([&](transaction& work) {
-    work.exec0("set local jit = off");
     std::vector<std::string> ids;
     for (const auto& row :
          work.exec_params(fmt::format(matching_tenants_sql,
