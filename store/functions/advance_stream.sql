@@ -29,6 +29,13 @@ declare
   overtook boolean := false;
   released int := 0;
 begin
+  -- A change of the settings that has not committed cannot see what this
+  -- transaction has blocked, so the stream is examined again.
+  if not pg_try_advisory_xact_lock_shared(7305453, ordering_lock_key(endpoint)) then
+    perform wake_streams(endpoint, stream);
+    return false;
+  end if;
+
   -- What was blocked before the endpoint's ordering changed waits for nothing.
   if (select e.ordering <> 'strict' from endpoint as e where e.id = endpoint) then
     update delivery as d

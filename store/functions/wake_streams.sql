@@ -1,5 +1,6 @@
 -- Makes the first blocked delivery of each stream due, or of one stream, so that
--- the partition's owner examines the stream again.
+-- the partition's owner examines the stream again. Without `stream` it announces
+-- a change of the settings, and waits for the outcomes that used the old ones.
 create or replace function postrider.wake_streams(
   endpoint bigint, stream bigint default null) returns void
 language plpgsql
@@ -11,6 +12,9 @@ declare
   next numeric;
   moment timestamptz;
 begin
+  if stream is null then
+    perform pg_advisory_xact_lock(7305453, ordering_lock_key(endpoint));
+  end if;
   for member in select * from strict_members(endpoint) loop
     next := coalesce(stream, -9223372036854775808);
     while next <= coalesce(stream, 9223372036854775807) loop

@@ -1,7 +1,10 @@
 """Strict ordering: blocking, the gap timeout and what an operator can do."""
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
+import psycopg2
 from harness import CITUS_WORKERS, sql
 from ordering_case import OrderingCase
 
@@ -110,6 +113,45 @@ class Strict(OrderingCase):
                 self.wait(lambda: self.count() == 1)
                 self.assertEqual(self.numbers(), list(range(1, 40)))
                 self.api.call("DELETE", path)
+
+    def test_a_change_unblocks_what_is_blocked_before_it_commits(self):
+        sql(self.db, """
+            create function stall() returns trigger language plpgsql
+            set lock_timeout = 0 as $$
+            begin perform pg_advisory_xact_lock(1); return null; end $$;
+            create trigger stall after insert on postrider.audit_log
+            execute function stall()""")
+        for change in ({"gap_timeout_seconds": 0.1}, {"ordering": "fifo"}):
+            with (self.subTest(change), ThreadPoolExecutor() as pool,
+                  closing(psycopg2.connect(self.db)) as other):
+                self.requests.clear()
+                path = self.endpoint(ordering="strict", retry="1h",
+                                     gap_timeout_seconds=0)
+                self.send(1)
+                self.wait(lambda: self.count("attempts = 1"))
+                other.cursor().execute("select pg_advisory_xact_lock(1)")
+                patch = pool.submit(self.api.call, "PATCH", path, change)
+                self.wait(lambda: sql(self.db, """
+                    select from pg_stat_activity where wait_event = 'advisory'
+                      and datname = current_database()"""))
+                self.send(2, 3)
+                self.wait(lambda: self.count("blocked_at is not null") == 2)
+                other.rollback()
+                patch.result()
+                self.wait(lambda: self.count() == 1)
+                self.assertEqual(self.numbers(), [1, 2, 3])
+                self.api.call("DELETE", path)
+                self.wait_empty()
+
+    def test_what_stays_blocked_after_a_change_counts_as_lag(self):
+        path, _ = self.block()
+        sql(self.db, """
+            update postrider.endpoint set ordering = 'fifo';
+            update postrider.delivery
+            set blocked_at = now() - interval '1 min'
+            where blocked_at is not null""")
+        self.assertGreater(
+            self.api.call("GET", f"{path}/health")["lag_seconds"], 59)
 
     def test_the_gap_timeout_ends_the_block_once(self):
         self.endpoint(ordering="strict", retry="1h", gap_timeout_seconds=1.5)

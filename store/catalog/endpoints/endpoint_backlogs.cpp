@@ -25,6 +25,10 @@ select e.id, e.ordering = 'strict' as is_strict, counted.open, counted.held,
        (select -postrider.ms_until(d.due_at)
         from postrider.retrying_deliveries(e.id, '-infinity', 1) d)
          as retry_lag_ms,
+       case when e.ordering <> 'strict' then (
+         select -postrider.ms_until(d.blocked_at)
+         from postrider.retrying_deliveries(e.id, '6000-01-01', 1) d)
+       end as formerly_strict_ms,
        (select b.causes[array_position(b.endpoints, e.id)]
         from postrider.node_bottleneck b
         where b.node = p.owner and b.sampled_at > now() - interval '15 s')
@@ -105,9 +109,12 @@ endpoint_backlog backlog_of(const pqxx::row& row) {
   endpoint_backlog out;
   out.open = row["open"].as<int>();
   out.held = row["held"].as<int>();
-  out.lag = std::max({milliseconds{0},
-                      delivery_age(row, "head").value_or(milliseconds{0}),
-                      milliseconds{row["retry_lag_ms"].as<std::int64_t>(0)}});
+  if (const auto wait = row["formerly_strict_ms"]; !wait.is_null())
+    out.stream_wait = milliseconds{wait.as<std::int64_t>()};
+  out.lag =
+      std::max({milliseconds{0}, out.stream_wait.value_or(milliseconds{0}),
+                delivery_age(row, "head").value_or(milliseconds{0}),
+                milliseconds{row["retry_lag_ms"].as<std::int64_t>(0)}});
   out.backoff_age = delivery_age(row, "waiter");
   out.sampled = parse_bottleneck(row["bottleneck"].c_str());
   out.has_owner = row["has_owner"].as<bool>();
