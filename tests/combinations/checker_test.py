@@ -545,7 +545,8 @@ class ProblemRules(HistoryCase):
 
     def test_a_long_wait_is_reported_within_30_s(self):
         self.send(45, self.publish(1))
-        for during, *rules in ((), "unreported"), ([40], "unreported"), ([25],):
+        for during, *rules in ((), "unreported"), ([40], "unreported"), (
+                [5], "unreported"), ([25],):
             self.report("rate", during)
             self.expect(*rules)
 

@@ -23,9 +23,9 @@ def waits_are_reported(facts):
                     if one.final or one.reason), math.inf)
         reports = reports_between(
             facts, max(event.ended, event.deliver_at or 0), end)
-        if (len(reports) >= REPORT_WITHIN
-                and not facts.calls(delivery.endpoint, "delete")
-                and not names(reports[:REPORT_WITHIN], delivery.endpoint)):
+        if not facts.calls(delivery.endpoint, "delete") and not all(
+                names(reports[n - REPORT_WITHIN:n], delivery.endpoint)
+                for n in range(REPORT_WITHIN, len(reports) + 1)):
             yield violation("unreported", "waited without a problem", delivery)
 
 
