@@ -60,8 +60,7 @@ constexpr auto cause_table = [] {
       {retry_after, behind, "retry_after", "change_settings",
        "The receiver asked for a pause with Retry-After",
        "Raise the receiver's rate limit, or set the endpoint's rate just below "
-       "it. "
-       "An endpoint also pauses briefly when it joins an order group.",
+       "it. An endpoint also pauses briefly when it joins an order group.",
        "Raise the receiver's rate limit to catch up sooner."},
       {rate, behind, "rate", "change_settings",
        "Events arrive faster than the endpoint's rate allows",

@@ -67,7 +67,7 @@ await dashboardSuite(async (suite) => {
   await test("a disabled endpoint is pointed out", async ({ page, open }) => {
     const { id } = await given.withDeadLetters("off", 1);
     await node.call("POST", `/v1/endpoints/${id}/disable`);
-    await open(`/dead-letters?endpoint=${id}`);
+    await open(`/dead-letters?endpoint=${id}&since=any`);
     await press(page, "Retry all matching");
     await page.getByText("its deliveries would be skipped").waitFor();
     await press(page, "Enable");

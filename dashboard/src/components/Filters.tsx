@@ -66,7 +66,9 @@ type Values = Record<string, string | undefined>;
 const isPeriod = (filter: Filter) => filter.name === "since";
 
 function valueOf(filter: Filter, query: Values) {
-  return query[filter.name]?.trim() ?? "";
+  const value = query[filter.name]?.trim() ?? "";
+  // Bookmarks from 0.2.0 can have `since=any`.
+  return isPeriod(filter) && value === "any" ? "" : value;
 }
 
 function useApplicable(filters: Filter[]): Filter[] {
