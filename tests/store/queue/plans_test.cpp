@@ -1,3 +1,4 @@
+#include "store/pg/session.hpp"
 #include "store/queue/backlog_statements.hpp"
 #include "store/queue/health_statements.hpp"
 #include "store/queue/reader.hpp"
@@ -45,7 +46,8 @@ const std::vector<hot> flips{
 // The plans that a connection with these settings would keep.
 std::string plan(const std::string& url,
                  const std::vector<std::string>& settings, const hot& one) {
-  sql db{url};
+  store::session link{url, "plans"};
+  const auto db = [&](const std::string& text) { return link.execute(text); };
   for (const auto& setting : settings)
     db(setting);
   db(fmt::format("prepare s as {}", one.what.sql));
