@@ -52,7 +52,7 @@ class Mails(MailCase):
             self.assertTrue(mail.raw.isascii())
             self.assertLessEqual(max(map(len, mail.raw.splitlines())), 100)
             page = mail.body("html")
-            self.assertNotRegex(page, "<b>|<i>")
+            self.assertNotRegex(page, r"<[bi]\b")
             self.assertIn("#1a73e8", page)
             for body in (mail.body(), html.unescape(page)):
                 self.assertIn(f"contact of {text}.", body)
