@@ -291,10 +291,8 @@ class OpenCircuit(RecoverCase):
     def test_a_recovery_waits_until_the_circuit_is_closed(self):
         endpoint = self.endpoint(retry="2h")
         self.send(400, range(3))
-        self.status = 503
-        self.publish([3])
+        self.send(503, [3])
         self.wait(lambda: self.get(endpoint + "/health")["state"] == "degraded")
-        self.status = 204
         started = self.api.call("POST", endpoint + "/recover")
         self.wait_state(f"/v1/operations/{started['id']}", "done")
         self.wait(lambda: self.get(endpoint + "/health")["held"] == 4)
