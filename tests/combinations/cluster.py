@@ -14,6 +14,7 @@ MAX_NODES = 3
 CONFIG = {
     "api.listen": "127.0.0.1:0", "admin.listen": "127.0.0.1:0",
     "api.key_file": str(harness.API_KEY), "api.max_batch": 5000,
+    "api.max_body": "3MiB",
     "storage.secret_key_file": str(harness.MASTER_KEY),
     "guard.allow": ["127.0.0.1/32"], "guard.brokers": ["127.0.0.1/32"],
     "http.ca_file": str(harness.TLS_CERT), "http.timeout": f"{MIN_TIMEOUT}s",

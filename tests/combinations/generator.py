@@ -7,8 +7,8 @@ A script stays valid when steps, endpoints or tenants are removed.
 import math
 import random
 
-from settings import (AT_START, ENDPOINT_FIELDS, GROUP_FIELDS, RELOADABLE,
-                      SOURCES, draw)
+from settings import (AT_START, ENDPOINT_FIELDS, GROUP_FIELDS, LARGE_BYTES,
+                      LARGE_STREAMS, RELOADABLE, SOURCES, draw)
 
 SECONDS = 14
 TENANTS = 10
@@ -121,6 +121,27 @@ def incident(rng, endpoint, backlog):
     return steps
 
 
+def large_incident(rng, endpoint):
+    """A large event among small ones, before most settings have changed."""
+    at = duration(rng, 0.05, SECONDS / 2)
+    steps = rng.choice([[], fault(rng, at, endpoint), [
+        {"at": at, "do": "pause", "endpoint": endpoint},
+        {"at": at + duration(rng, 0.1, 2), "do": "resume",
+         "endpoint": endpoint}]])
+    # SQL takes at most 1 MiB.
+    steps += [{"at": at, "do": "publish", "seed": rng.randrange(10**6),
+               "via": rng.choice(["api", "batch"] * 4 + SOURCES), "count": 5,
+               "large": rng.randint(*LARGE_BYTES)}, publish(rng, at, 3)]
+    for action in rng.choice([[], ["retry"], ["cancel"], ["cancel", "retry"],
+                              ["erase"], ["replay_event"],
+                              ["pause", "resume"]]):
+        at += duration(rng, 0.002, 1)
+        steps.append({"at": at, "do": action, "endpoint": endpoint})
+        if action not in ("pause", "resume"):
+            steps[-1] |= {"pick": ["large"], "index": 0}
+    return steps
+
+
 def in_order(rng, steps):
     """Sorts the steps and chooses the node that each one goes to."""
     return [step | {"at": round(min(step["at"], SECONDS), 3),
@@ -128,14 +149,22 @@ def in_order(rng, steps):
             for step in sorted(steps, key=lambda step: step["at"])]
 
 
-def tenant(rng, name, flooded):
+def tenant(rng, name, flooded, large_stream):
+    members = "ab" if "order_group" in large_stream else "a"
+    count = 1 if flooded else rng.randint(len(members), 3)
     endpoints = {name + letter: draw(rng, ENDPOINT_FIELDS)
-                 for letter in "abc"[:1 if flooded else rng.randint(1, 3)]}
+                 for letter in "abc"[:count]}
     shared = {field: rng.choice(ENDPOINT_FIELDS[field])
               for field in GROUP_FIELDS}
     steps = [publish(rng, rng.uniform(0, SECONDS)) for _ in range(10)]
     steps += [{"at": rng.uniform(2, SECONDS), "do": "reset_row",
                "index": rng.randrange(20)} for _ in range(3)]
+    if large_stream:
+        shared["ordering"] = large_stream.get(
+            "ordering", rng.choice(["fifo", "strict"]))
+        for letter in members:
+            endpoints[name + letter] |= shared | large_stream
+        steps += large_incident(rng, name + "a")
     for endpoint, fields in endpoints.items():
         if fields["order_group"]:
             fields |= shared
@@ -158,11 +187,13 @@ def cluster_step(rng):
 
 def generate(seed):
     rng = random.Random(seed)
+    large_streams = dict(enumerate(LARGE_STREAMS, 1))
     return {
         "config": draw(rng, RELOADABLE | AT_START),
         "nodes": ["all", *rng.choices(["all", "api"],
                                       k=rng.choice([0, 1, 1, 2]))],
         "steps": in_order(rng, [cluster_step(rng)
                                 for _ in range(rng.randint(0, 5))]),
-        "tenants": {f"t{number}": tenant(rng, f"t{number}", number == 0)
+        "tenants": {f"t{number}": tenant(rng, f"t{number}", number == 0,
+                                         large_streams.get(number, {}))
                     for number in range(TENANTS)}}

@@ -25,6 +25,7 @@ http {
   client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t;
   uwsgi_temp_path t; scgi_temp_path t;
   access_log off; error_log stderr emerg; client_body_buffer_size 128k;
+  client_max_body_size 0;
   server {
     listen 127.0.0.1:%(port)d ssl http2;
     ssl_certificate %(certificate)s; ssl_certificate_key %(key)s;

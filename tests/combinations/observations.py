@@ -48,6 +48,10 @@ class Event:
     source: str = ""  # the step's `via`, if a source published it
 
     @property
+    def is_large(self):
+        return len(self.payload) > 2**20
+
+    @property
     def has_fields(self):
         """For filters and ordering keys (incoming.md, "Compressed bodies")."""
         return self.is_json and self.source != "gzip"

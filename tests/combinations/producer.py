@@ -39,15 +39,20 @@ def public_id(event_uuid):
                             for at in range(125, -1, -5))
 
 
-def random_event(rng, name):
-    key = rng.choice("abcdef")
+def random_event(rng, name, step, position):
+    key, type_, account = map(rng.choice, ("abcdef", TYPES, "xxy"))
     note = "poison" if rng.random() < 0.15 else "x" * rng.choice([0, 9, 600])
+    if "large" in step:
+        # Every endpoint subscribes to these, and has them in one stream.
+        key, type_, account = "a", "order.paid", "x"
+        if position == step["count"] // 2:
+            note += rng.randbytes(step["large"] // 2).hex()
     is_json = rng.random() < 0.9
     # Parsing and serializing this JSON would change it.
     text = (f'{{ "name":"<{name}>",  "key": "{key}", "total":1.50,\n'
             f'"note":"\\u00e9é{note}"}}' if is_json else f"\0<{name}>{note}\n")
-    return Event(name, text.encode(), rng.choice(TYPES), key, rng.choice("xxy"),
-                 is_json)
+    return Event(name, text.encode(), type_, key, account, is_json,
+                 position=position)
 
 
 class Producer:
@@ -60,12 +65,11 @@ class Producer:
 
     def new_events(self, step):
         rng = random.Random(step.get("seed", 0))
-        events = [random_event(rng, f"e{self.count + position}")
+        events = [random_event(rng, f"e{self.count + position}", step, position)
                   for position in range(step["count"])]
         self.count += len(events)
         now = time.time()
-        for position, event in enumerate(events):
-            event.position = position
+        for event in events:
             if "deliver_in" in step:
                 event.deliver_at = round(now + step["deliver_in"], 3)
             if "expire_in" in step:
@@ -105,6 +109,15 @@ class Producer:
             self.insert(self.connection, events)
             self.connection.commit()
             self.accept(events)
+
+    def large_event(self):
+        """The id of the tenant's large event, if it has one yet."""
+        for key, event in self.seen.sourced.items():
+            if event.is_large:
+                self.sources.await_events()
+                return self.sources.event_id(key)
+        return next((event.id for event in list(self.seen.events.values())
+                     if event.is_large), None)
 
     def subscribers(self, event):
         deleted = {call.endpoint for call in self.seen.calls

@@ -29,6 +29,7 @@ def delivery_timeline(seen, delivery):
         name, "published until", clock(event.ended), f"key={event.key}",
         event.deliver_at and f"deliver_at={clock(event.deliver_at)}",
         event.expires_at and f"expires_at={clock(event.expires_at)}",
+        event.is_large and "large",
         event.is_old and "backdated", event.source and f"via {event.source}")
     requests = [one for one in seen.requests if one.item(delivery)]
     for number, request in both_ends(list(enumerate(requests))):

@@ -66,6 +66,14 @@ READ_ONLY = {"condition",
 # The members of a group should agree on these (endpoints.md, "Order groups").
 GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]
 
+# Nodes store, read and sign a payload over 1 MiB apart from the others.
+LARGE_BYTES = (1127 * 1024, 2047 * 1024)
+# Each script has a large event for an endpoint that starts with each of these.
+LARGE_STREAMS = [
+    {"ordering": "fifo"}, {"ordering": "strict"}, {"order_group": "g"},
+    {"batch": ENDPOINT_FIELDS["batch"][-2], "url": "http", "format": "raw"},
+    {"template": ENDPOINT_FIELDS["template"][-1], "batch": None}]
+
 RELOADABLE = {
     "delivery.per_endpoint": [8, 128, 128],
     "delivery.settle_delay": ["3ms", "3ms", "30ms"],

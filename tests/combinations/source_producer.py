@@ -44,7 +44,9 @@ class SourceProducer:
                     "type_header": "X-Type", "forward_headers": ["X-Account"]})
             assert call.status < 300, response.body
             self.has_webhook_source = True
-        body = gzip.compress(message["payload"])
+        # Level 0 keeps a large body large.
+        body = gzip.compress(message["payload"],
+                             0 if len(message["payload"]) > 2**20 else 9)
         headers = message["headers"] | {
             "Content-Type": message["content_type"], "Content-Encoding": "gzip",
             "X-Id": message["id"], "X-Type": message["type"],

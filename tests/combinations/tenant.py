@@ -158,9 +158,12 @@ class Tenant:
                         item = request.items[step["index"] % len(request.items)]
                         return self.cluster.get(
                             f"/v1/deliveries/{item.delivery}")
-            elif rows := self.cluster.get(
+                continue
+            field, value = (("event", self.producer.large_event())
+                            if kind == "large" else ("state", kind))
+            if rows := value and self.cluster.get(
                     f"/v1/deliveries?endpoint={self.ids[endpoint]}"
-                    f"&state={kind}&limit=20")["data"]:
+                    f"&{field}={value}&limit=20")["data"]:
                 return rows[step["index"] % len(rows)]
         return None
 
