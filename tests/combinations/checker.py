@@ -4,6 +4,7 @@ A rule must hold on a machine of any speed, so it compares the order of
 observations, not their distance. Each exception names its source in docs/.
 """
 import delivery_rules
+import grant_rules
 import history_rules
 import limit_rules
 import order_rules
@@ -12,7 +13,8 @@ import source_rules
 from facts import Facts
 
 RULES = (delivery_rules.RULES + history_rules.RULES + limit_rules.RULES
-         + order_rules.RULES + problem_rules.RULES + source_rules.RULES)
+         + order_rules.RULES + problem_rules.RULES + source_rules.RULES
+         + grant_rules.RULES)
 
 
 def check(seen):

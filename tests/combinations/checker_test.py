@@ -5,8 +5,8 @@ import unittest
 
 from checker import check
 from delivery_rules import traits_of
-from observations import (Attempt, Call, Delivery, Event, Item, Observations,
-                          Report, Request, Row, Version)
+from observations import (Attempt, Call, Credential, Delivery, Event, Item,
+                          Login, Observations, Report, Request, Row, Version)
 
 SETTINGS = {
     "url": "http://127.0.0.1/a.0", "target": None, "types": ["*"],
@@ -531,6 +531,43 @@ class SourceRules(HistoryCase):
         self.send(4, self.first)
         self.expect("reopened")
         self.seen.calls.append(Call("reset_row", 3, math.inf, subject="e0"))
+        self.expect()
+
+
+class SqsRules(HistoryCase):
+    def setUp(self):
+        super().setUp()
+        self.endpoint(url="sqs+http://127.0.0.1/1/shared")
+
+    def test_only_the_tenants_own_credentials(self):
+        for credential in (Credential("other", "sqs", 9),
+                           Credential("t", "sts", 9), None):
+            self.seen.logins = [Login("t", "sqs", 1, credential)]
+            self.expect("wrong-credentials")
+
+    def test_expired_credentials(self):
+        for at, *rules in (8,), (9, "expired-credentials"):
+            self.seen.logins = [
+                Login("t", "sqs", at, Credential("t", "sqs", 9))]
+            self.expect(*rules)
+
+    def test_only_sqs_rejects_and_only_a_large_event(self):
+        self.record(2, self.publish(1), None, error="broker_rejected",
+                    reason="rejected")
+        self.expect("false-reason")
+        self.seen.events["e0"].payload *= 2**20
+        self.expect()
+        self.endpoint()
+        self.expect("false-reason")
+
+    def test_only_rabbitmq_messages_may_be_seen_late(self):
+        for published, arrived in (1, 3.8), (2, 3.2):
+            delivery = self.publish(published)
+            self.arrive(arrived, delivery, status="broker").is_direct = True
+            self.record(4, delivery)
+            delivery.attempts[0].status = None
+        self.expect("order")
+        self.seen.requests[0].is_direct = False
         self.expect()
 
 

@@ -51,8 +51,8 @@ def toml(keys):
 
 
 class Node:
-    def __init__(self, name, role, config, sources, db, folder):
-        self.name, self.role, self.sources = name, role, sources
+    def __init__(self, name, role, config, tables, db, folder):
+        self.name, self.role, self.tables = name, role, tables
         self.file = folder / f"{name}.toml"
         self.log = folder / f"{name}.log"
         self.config = CONFIG | {"node.name": name, "node.role": role}
@@ -66,7 +66,8 @@ class Node:
         self.config |= config
         self.file.write_text(
             toml(self.config) + FIXED_PROBE_SCHEDULE + PROFILE
-            + "".join("[[source]]\n" + toml(one) for one in self.sources))
+            + "".join(f"[[{kind}]]\n" + toml(one)
+                      for kind, rows in self.tables.items() for one in rows))
 
     def request(self, method, path, body, headers):
         """With `headers`, sends `body` as it is and without the API key."""
@@ -97,9 +98,9 @@ class Node:
 class Cluster:
     """One thread changes the membership; any thread may send requests."""
 
-    def __init__(self, db, config, sources, folder):
+    def __init__(self, db, config, tables, folder):
         self.db, self.config, self.folder = db, config, folder
-        self.sources = sources
+        self.tables = tables
         self.started = []
         self.live = []
         self.calls = []
@@ -107,7 +108,7 @@ class Cluster:
 
     def join(self, role):
         node = Node(f"n{len(self.started)}-{role}", role, self.config,
-                    self.sources, self.db, self.folder)
+                    self.tables, self.db, self.folder)
         self.started.append(node)
         self.live = [*self.live, node]
         return node

@@ -102,8 +102,8 @@ def traits_of(settings):
     target, batch = settings["target"], bool(settings["batch"])
     template = settings["template"]
     return {
-        "address": target["routing_key"] if target
-        else settings["url"].rpartition("/")[2],
+        "address": target.get("routing_key") or settings["headers"]["X-Address"]
+        if target else settings["url"].rpartition("/")[2],
         "format": "standard" if batch and settings["format"] == "raw"
         else settings["format"].removesuffix("-typed"),
         "batch": batch, "label": settings["headers"].get("X-Label"),

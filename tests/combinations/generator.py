@@ -7,8 +7,9 @@ A script stays valid when steps, endpoints or tenants are removed.
 import math
 import random
 
-from settings import (AT_START, ENDPOINT_FIELDS, GROUP_FIELDS, LARGE_BYTES,
-                      LARGE_STREAMS, RELOADABLE, SOURCES, draw)
+from settings import (AT_START, ENDPOINT_FIELDS, GRANTS, GROUP_FIELDS,
+                      LARGE_BYTES, LARGE_STREAMS, PROVIDERS, RELOADABLE,
+                      SOURCES, WEBHOOKS, draw)
 
 SECONDS = 14
 TENANTS = 10
@@ -25,13 +26,22 @@ def duration(rng, shortest, longest):
         rng.uniform(math.log(shortest), math.log(longest))), 3)
 
 
-def publish(rng, at, count=None):
+def plain_publish(rng, at, via, count):
     step = {"at": at, "do": "publish", "seed": rng.randrange(10**6),
-            "via": rng.choice(["api", "batch", "sql"] * 3
-                              + ["write_back"] * 2 + SOURCES),
-            "count": count or rng.choice([1, 1, 2, 3, 8])}
-    if step["via"] in ("api", "gzip") and step["count"] > 3:
-        step["via"] = "batch"
+            "via": via, "count": count}
+    if via == "provider":
+        step |= {"provider": rng.choice(PROVIDERS),
+                 "redeliver": rng.choice([None, "afterwards", "at once"])}
+    return step
+
+
+def publish(rng, at, count=None):
+    count = count or rng.choice([1, 1, 2, 3, 8])
+    via = rng.choice(["api", "batch", "sql"] * 3 + ["write_back"] * 2
+                     + ["provider"] + SOURCES)
+    if via in ("api", *WEBHOOKS) and count > 3:
+        via = "batch"
+    step = plain_publish(rng, at, via, count)
     if rng.random() < 0.01:
         step["raise_sequence_by"] = rng.choice([1000, 10**9])
     if step["via"] in SOURCES:
@@ -129,9 +139,9 @@ def large_incident(rng, endpoint):
         {"at": at + duration(rng, 0.1, 2), "do": "resume",
          "endpoint": endpoint}]])
     # SQL takes at most 1 MiB.
-    steps += [{"at": at, "do": "publish", "seed": rng.randrange(10**6),
-               "via": rng.choice(["api", "batch"] * 4 + SOURCES), "count": 5,
-               "large": rng.randint(*LARGE_BYTES)}, publish(rng, at, 3)]
+    via = rng.choice(["api", "batch", "batch", "provider"] * 2 + SOURCES)
+    steps += [plain_publish(rng, at, via, 5)
+              | {"large": rng.randint(*LARGE_BYTES)}, publish(rng, at, 3)]
     for action in rng.choice([[], ["retry"], ["cancel"], ["cancel", "retry"],
                               ["erase"], ["replay_event"],
                               ["pause", "resume"]]):
@@ -164,6 +174,8 @@ def tenant(rng, name, flooded, large_stream):
             "ordering", rng.choice(["fifo", "strict"]))
         for letter in members:
             endpoints[name + letter] |= shared | large_stream
+        if endpoints[name + "a"]["url"] == "sqs":  # which would refuse it
+            endpoints[name + "a"]["url"] = "https"
         steps += large_incident(rng, name + "a")
     for endpoint, fields in endpoints.items():
         if fields["order_group"]:
@@ -173,6 +185,7 @@ def tenant(rng, name, flooded, large_stream):
         if flooded:  # more than the engine changes in one statement
             steps += incident(rng, endpoint, rng.choice([300, 1200, 2200]))
     return {"endpoints": endpoints, "steps": in_order(rng, steps),
+            "grant": rng.choice(GRANTS),
             "old_events": rng.choice([None] * 6 + [
                 {"days": 2, "count": 4}, {"days": 3, "count": 4}])}
 

@@ -6,7 +6,7 @@ from generator import generate
 from harness import migrated_database, node
 from report import script_text
 from seeds_test import SHORT_SEEDS
-from settings import SOURCES, unknown_fields
+from settings import GRANTS, PROVIDERS, SOURCES, unknown_fields
 from shrinker import shrink
 
 
@@ -31,6 +31,18 @@ class Generator(unittest.TestCase):
                 for tenant in script["tenants"].values()
                 for step in tenant["steps"]}
         self.assertLessEqual({*SOURCES, "reset_row", "drain"}, used)
+
+    def test_the_fixed_seeds_cover_providers_grants_and_large_events(self):
+        tenants = [tenant for script in map(generate, SHORT_SEEDS)
+                   for tenant in script["tenants"].values()]
+        steps = [step for tenant in tenants for step in tenant["steps"]]
+        self.assertEqual(set(PROVIDERS), {
+            step["provider"] for step in steps if step.get("redeliver")})
+        self.assertEqual(set(GRANTS), {
+            tenant["grant"] for tenant in tenants
+            for one in tenant["endpoints"].values() if one["url"] == "sqs"})
+        self.assertLessEqual({"retry", "cancel", "erase"}, {
+            step["do"] for step in steps if step.get("pick") == ["large"]})
 
     def test_shrinking_keeps_only_the_cause(self):
         def failing_tenants(script):

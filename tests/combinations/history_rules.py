@@ -106,6 +106,10 @@ def has_cause(facts, delivery, attempt, since):
         case "rejected" if attempt.error == "broker_unroutable":
             return any((settings["target"] or {}).get("unroutable") == "fail"
                        for settings in versions)
+        case "rejected" if attempt.error == "broker_rejected":
+            # targets.md, "SQS": a message may have 1 MiB.
+            return event.is_large and any(settings["url"].startswith("sqs")
+                                          for settings in versions)
         case "rejected":
             return attempt.status in (400, 401, 422) or attempt.status and any(
                 settings["retry_statuses"] for settings in versions)
@@ -114,7 +118,7 @@ def has_cause(facts, delivery, attempt, since):
         case "gone":
             return attempt.status == 410
         case "unusable":
-            return (attempt.error == "template_failure" and not event.is_json
+            return (attempt.error == "template_failure" and not event.is_object
                     and any("set" in (settings["template"] or {})
                             for settings in versions))
     return False

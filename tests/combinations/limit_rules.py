@@ -47,7 +47,7 @@ def concurrency_is_limited(facts):
     awaited = {request: delivery for delivery in facts.deliveries
                if facts.requests[delivery.id] == facts.confirmed(delivery)
                for request in facts.requests[delivery.id]
-               if request.status != "broker"}
+               if not request.was_queued}
     in_flight = []
     for request in sorted(awaited, key=lambda request: request.arrived):
         in_flight = [request, *(other for other in in_flight

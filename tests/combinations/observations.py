@@ -52,6 +52,11 @@ class Event:
         return len(self.payload) > 2**20
 
     @property
+    def is_object(self):
+        """Some providers send a JSON array, in which a path finds nothing."""
+        return self.is_json and self.payload.startswith(b"{")
+
+    @property
     def has_fields(self):
         """For filters and ordering keys (incoming.md, "Compressed bodies")."""
         return self.is_json and self.source != "gzip"
@@ -90,11 +95,33 @@ class Request:
     status: int | str = 200  # or "hang", "reset", "broker"
     traits: dict = field(default_factory=dict)  # what it shows of the settings
     is_authentic: bool = True
-    is_direct: bool = False  # it came through neither nginx nor a broker
+    is_direct: bool = False  # it came through neither nginx nor RabbitMQ
+
+    @property
+    def was_queued(self):
+        """RabbitMQ confirmed it at some time before it arrived."""
+        return self.status == "broker" and not self.is_direct
 
     def item(self, delivery):
         return next((item for item in self.items
                      if item.delivery == delivery.id), None)
+
+
+@dataclass
+class Credential:
+    """An AWS key or a web identity token."""
+    tenant: str
+    service: str  # "sqs" or "sts"
+    expires: float
+
+
+@dataclass
+class Login:
+    """A tenant's message to SQS, or a request to STS for its role."""
+    tenant: str
+    service: str
+    at: float  # when it was signed; for a token, when it arrived
+    credential: Credential | None  # None if it was never issued
 
 
 @dataclass
@@ -147,6 +174,7 @@ class Observations:
     rows: list[Row] = field(default_factory=list)
     calls: list[Call] = field(default_factory=list)
     requests: list[Request] = field(default_factory=list)
+    logins: list[Login] = field(default_factory=list)
     deliveries: list[Delivery] = field(default_factory=list)
     health: dict[str, dict] = field(default_factory=dict)
     reports: list[Report] = field(default_factory=list)

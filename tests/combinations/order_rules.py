@@ -3,6 +3,7 @@ import math
 from collections import defaultdict
 
 from facts import response_of, violation
+from settings import WEBHOOKS
 from skipped_members import may_be_skipped
 
 # Each delivery is compared with this many neighbours on either side.
@@ -11,10 +12,10 @@ NEIGHBOURS = 40
 
 def key_of(settings, event):
     return {"endpoint": None,
-            "event": None if event.source == "gzip" else event.key,
+            "event": None if event.source in WEBHOOKS else event.key,
             "header:X-Account": event.account,
-            "json:/key": event.key if event.has_fields else None
-            }[settings["ordering_key"]]
+            "json:/key": event.key if event.has_fields and event.is_object
+            else None}[settings["ordering_key"]]
 
 
 class Entry:
@@ -82,7 +83,7 @@ def published_before(first, second):
 def overtakes(request, earlier):
     """Whether `request` arrived before `earlier` did, for certain."""
     # The consumer of the broker's queue lags behind the HTTP receiver.
-    if earlier.status == "broker" and request.status != "broker":
+    if earlier.was_queued and not request.was_queued:
         return request.arrived < earlier.signed
     return request.arrived < earlier.arrived
 
@@ -97,7 +98,7 @@ def disorders(facts, a, b):
             yield "order", b.first, a.first.arrived
     elif a.first_was_answered and overtakes(b.first, a.first):
         yield "order", b.first, a.first.arrived
-    elif (a.requests == a.confirmed and a.first.status != "broker"
+    elif (a.requests == a.confirmed and not a.first.was_queued
           and a.first.arrived < b.first.arrived < a.first.answered):
         yield "overlap", b.first, a.first.answered
     elif a.confirmed and b.first.arrived < a.confirmed[-1].arrived:

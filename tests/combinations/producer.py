@@ -43,11 +43,11 @@ def random_event(rng, name, step, position):
     key, type_, account = map(rng.choice, ("abcdef", TYPES, "xxy"))
     note = "poison" if rng.random() < 0.15 else "x" * rng.choice([0, 9, 600])
     if "large" in step:
-        # Every endpoint subscribes to these, and has them in one stream.
+        # As JSON, these pass every filter and share a stream.
         key, type_, account = "a", "order.paid", "x"
         if position == step["count"] // 2:
             note += rng.randbytes(step["large"] // 2).hex()
-    is_json = rng.random() < 0.9
+    is_json = rng.random() < 0.9 or "provider" in step
     # Parsing and serializing this JSON would change it.
     text = (f'{{ "name":"<{name}>",  "key": "{key}", "total":1.50,\n'
             f'"note":"\\u00e9é{note}"}}' if is_json else f"\0<{name}>{note}\n")

@@ -18,6 +18,7 @@ from problem_watch import ProblemWatch, await_reports, \
 from recovery import recover
 from source_queue import SourceQueue
 from source_rules import rows_show_outcomes
+from sqs_receiver import SqsReceiver
 from tenant import Tenant
 
 LOG_LIMIT = 50  # lines per second and component (operating.md)
@@ -76,7 +77,9 @@ def read_history(tenant):
 def read_sources(tenant):
     seen = tenant.seen
     for row in tenant.cluster.rows(f"/v1/events?tenant={tenant.name}"):
-        key = re.split("[: ]", row["key"])[-1]
+        key = row.get("correlation_id")  # see SourceProducer.post_as
+        if key not in seen.sourced:
+            key = re.split("[: ]", row["key"] or "")[-1]
         if event := seen.sourced.get(key):
             seen.event_ids.setdefault(key, []).append(row["id"])
             event.id = row["id"]
@@ -136,13 +139,19 @@ def set_up(script, cluster, *peers):
 def run(script, broker_port, folder):
     """Returns each tenant's observations, and leaves node logs in `folder`."""
     requests = []
+    grants = {name: part.get("grant", "file")
+              for name, part in script["tenants"].items()}
     with migrated_database() as db, http_receiver(requests) as receiver, \
             closing(BrokerReceiver(broker_port, requests)) as broker, \
             database() as app_db, closing(Outboxes(app_db)) as outboxes, \
             closing(SourceQueue(broker_port)) as queue, \
-            closing(Cluster(db, script["config"], sources_of(
-                script, outboxes, queue), folder)) as cluster:
-        tenants = set_up(script, cluster, receiver, broker, outboxes, queue)
+            closing(SqsReceiver(grants, receiver.modes, requests,
+                                folder)) as sqs, \
+            closing(Cluster(db, script["config"], {
+                "source": sources_of(script, outboxes, queue),
+                "grant": list(map(sqs.grant, grants))}, folder)) as cluster:
+        tenants = set_up(script, cluster, receiver, broker, sqs, outboxes,
+                         queue)
         with closing(ProblemWatch(cluster, tenants)):
             play_all(script, cluster, tenants)
             for tenant in tenants:
@@ -156,6 +165,7 @@ def run(script, broker_port, folder):
         seen = tenant.seen
         seen.requests = [request for request in requests
                          if request.endpoint in tenant.ids]
+        seen.logins = [one for one in sqs.logins if one.tenant == tenant.name]
         seen.calls += cluster.calls
         seen.crashes = crashes
         seen.splits = splits_of(tenant)

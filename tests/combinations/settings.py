@@ -2,13 +2,18 @@
 
 TYPES = ["order.line-item", "order.paid", "users/create"]
 MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
-# The ways to publish besides the API and SQL; `gzip` is an incoming webhook.
-SOURCES = ["outbox", "write_back", "replication", "queue", "gzip"]
+WEBHOOKS = ["gzip", "provider"]
+# The ways to publish besides the API and SQL.
+SOURCES = ["outbox", "write_back", "replication", "queue", *WEBHOOKS]
+PROVIDERS = ["github"] * 4 + ["stripe", "shopify", "twilio", "square", "adyen",
+                              "sendgrid", "hubspot", "meta"]
+# Where a tenant's SQS endpoints get their keys.
+GRANTS = ["web_identity", "assume_role", "file"]
 
 # A repeated value is more likely. The runner replaces `url` with a receiver's
 # URL of that scheme, and `target` and `client_certificate` with real values.
 ENDPOINT_FIELDS = {
-    "url": ["http"] * 4 + ["https"] * 3 + ["amqp"],
+    "url": ["http"] * 4 + ["https"] * 3 + ["amqp", "sqs"],
     "target": [{"message_id": "delivery"}, {"message_id": "event_key"},
                {"unroutable": "fail"}],
     "types": [["*"], ["*"], ["order.*"], ["order.paid", "users/*"]],

@@ -59,9 +59,9 @@ def smaller(rng, tenant):
         endpoints = {
             name: {field: fields[field] for field in kept if field in fields}
             for name, fields in endpoints.items()}
-    variant = {"endpoints": endpoints, "steps": steps}
-    if tenant.get("old_events") and rng.random() < 0.5:
-        variant["old_events"] = tenant["old_events"]
+    variant = tenant | {"endpoints": endpoints, "steps": steps}
+    if not tenant.get("old_events") or rng.random() >= 0.5:
+        variant.pop("old_events", None)
     return variant
 
 

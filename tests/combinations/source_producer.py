@@ -3,7 +3,9 @@ import gzip
 import hmac
 import math
 import time
+from concurrent.futures import ThreadPoolExecutor
 
+import providers
 from harness import poll
 from observations import Call
 
@@ -15,35 +17,69 @@ class SourceProducer:
         self.cluster, self.seen = cluster, seen
         self.outboxes, self.queue = outboxes, queue
         self.waiting = []
-        self.has_webhook_source = False
+        self.webhook_sources = set()
 
     def publish(self, step, events, messages):
         """Does not wait for a table or queue to be read."""
         began = time.time()
         for event, message in zip(events, messages, strict=True):
             event.began, event.source = began, step["via"]
-            message["id"] = key = f"{self.seen.tenant}.{event.name}"
+            message["id"] = key = self.key_of(event)
             message["payload"] = event.payload
             self.seen.sourced[key] = event
             self.waiting.append(key)
         if step["via"] == "gzip":
             for message in messages:
-                self.post(step["node"], message)
+                self.post_gzip(step["node"], message)
+        elif step["via"] == "provider":
+            self.post_as(step["provider"], step, events)
         elif step["via"] == "queue":
             self.queue.send(messages)
         else:
             self.outboxes.insert(step["via"], messages)
 
-    def post(self, node, message):
-        source = f"in-{self.seen.tenant}"
-        if not self.has_webhook_source:
+    def key_of(self, event):
+        return f"{self.seen.tenant}.{event.name}"
+
+    def webhook_source(self, node, settings):
+        """Creates it on first use, and returns its id."""
+        source = f"{settings['provider']}-{self.seen.tenant}"
+        if source not in self.webhook_sources:
             call, response = self.cluster.request(
-                node, "PUT", f"/v1/sources/{source}", {
-                    "tenant": self.seen.tenant, "provider": "hmac",
-                    "secret": WEBHOOK_SECRET, "id_header": "X-Id",
-                    "type_header": "X-Type", "forward_headers": ["X-Account"]})
+                node, "PUT", f"/v1/sources/{source}", settings | {
+                    "tenant": self.seen.tenant,
+                    "forward_headers": ["X-Account"]})
             assert call.status < 300, response.body
-            self.has_webhook_source = True
+            self.webhook_sources.add(source)
+        return source
+
+    def post_as(self, provider, step, events):
+        """A redelivery goes to the next node.
+
+        The request id becomes the `correlation_id`, which identifies an event
+        whatever the node has deduplicated on.
+        """
+        node = step["node"]
+        source = self.webhook_source(node, providers.source_settings(provider))
+
+        def send(to, event, is_retry=False):
+            body, headers = providers.webhook(provider, event, is_retry)
+            self.post(to, source, body, headers | {
+                "X-Account": event.account, "X-Request-Id": self.key_of(event)})
+
+        nodes = [node, node + 1] if step["redeliver"] == "at once" else [node]
+        with ThreadPoolExecutor(len(nodes)) as pool:
+            for event in events:
+                providers.reshape(provider, event)
+                list(pool.map(send, nodes, [event] * len(nodes)))
+        if step["redeliver"] == "afterwards":
+            for event in events:
+                send(node + 1, event, is_retry=True)
+
+    def post_gzip(self, node, message):
+        source = self.webhook_source(node, {
+            "provider": "hmac", "secret": WEBHOOK_SECRET, "id_header": "X-Id",
+            "type_header": "X-Type"})
         # Level 0 keeps a large body large.
         body = gzip.compress(message["payload"],
                              0 if len(message["payload"]) > 2**20 else 9)
@@ -52,7 +88,9 @@ class SourceProducer:
             "X-Id": message["id"], "X-Type": message["type"],
             "X-Signature": hmac.digest(WEBHOOK_SECRET.encode(), body,
                                        "sha256").hex()}
+        self.post(node, source, body, headers)
 
+    def post(self, node, source, body, headers):
         def status():
             call, _ = self.cluster.request(node, "POST", f"/in/{source}", body,
                                            headers)
@@ -62,8 +100,12 @@ class SourceProducer:
         assert (answer := poll(status)) == 200, answer
 
     def event_id(self, key):
-        found = self.cluster.get(
-            f"/v1/search?tenant={self.seen.tenant}&q={key}")
+        if self.seen.sourced[key].source == "provider":
+            found = self.cluster.request(0, "POST", "/v1/events/search", {
+                "tenant": self.seen.tenant, "correlation_id": key})[1].json()
+        else:
+            found = self.cluster.get(
+                f"/v1/search?tenant={self.seen.tenant}&q={key}")
         return next((row["id"] for row in found["data"]), None)
 
     def await_events(self):

@@ -6,6 +6,7 @@ from observations import Call, Observations, Version
 from producer import Producer
 from rabbitmq import AUTH
 from source_producer import SourceProducer
+from sqs_receiver import REGION
 from wire import SECRET
 
 # For the fields that a shrunk script leaves out.
@@ -14,9 +15,9 @@ DEFAULTS = {"url": "http", "types": ["*"], "retry": "500ms attempts=100",
 
 
 class Tenant:
-    def __init__(self, name, cluster, receiver, broker, outboxes, queue):
+    def __init__(self, name, cluster, receiver, broker, sqs, outboxes, queue):
         self.name, self.cluster = name, cluster
-        self.receiver, self.broker = receiver, broker
+        self.receiver, self.broker, self.sqs = receiver, broker, sqs
         self.seen = Observations(name)
         self.sources = SourceProducer(cluster, self.seen, outboxes, queue)
         self.producer = Producer(cluster, self.seen, self.sources)
@@ -43,6 +44,11 @@ class Tenant:
             "target": None, "client_certificate": None}
         if fields["format"] == "cloudevents-binary":
             body["batch"] = None
+        if scheme == "sqs":
+            return body | {
+                "url": self.sqs.url, "auth": {"type": "grant"}, "batch": None,
+                "method": "POST", "target": {"region": REGION},
+                "headers": fields.get("headers", {}) | {"X-Address": address}}
         if body["batch"] and scheme != "amqp":
             body["template"] = None
         if scheme == "amqp":
@@ -82,6 +88,11 @@ class Tenant:
         body = {name: value for name, value in self.body_of(endpoint).items()
                 if name in fields or "profile" in fields
                 or value != before.get(name)}
+        # PATCH merges `target`, and each broker refuses another's settings.
+        current = self.seen.versions[endpoint][-1].settings["target"]
+        if current and body.get("target") and (
+                body.get("url", before["url"]) != before["url"]):
+            body["target"] = dict.fromkeys(current) | body["target"]
         call, response = self.call(step, "PATCH", path, body, detail=fields)
         if call.status == 200:
             self.seen.versions[endpoint].append(

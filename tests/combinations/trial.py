@@ -63,7 +63,8 @@ def try_script(name, script, options):
         for part, label in (("versions", "endpoints"),
                             ("sourced", "events from sources"),
                             ("deliveries", "deliveries"),
-                            ("requests", "requests")))
+                            ("requests", "requests"),
+                            ("logins", "uses of a grant")))
     totals += f", {time.time() - began:.0f} s"
     if not findings:
         print(f"{name}: ok ({totals})", flush=True)

@@ -11,9 +11,9 @@ from observations import Item, Request
 
 SIGNING_KEY = b"test-only-signing-key-0123456789"
 SECRET = "whsec_" + base64.b64encode(SIGNING_KEY).decode()
-# The generator's JSON payloads are flat objects.
+# The generator's JSON payloads are flat objects, or arrays of one.
 EMBEDDED_PAYLOAD = re.compile(
-    rb'"(?:data|payload)(?:":(\{[^}]*\})|_base64":"([^"]*)")')
+    rb'"(?:data|payload)(?:":(\{[^}]*\}|\[[^]]*\])|_base64":"([^"]*)")')
 
 
 def decoded(text):
