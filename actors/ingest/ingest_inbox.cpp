@@ -1,5 +1,7 @@
 #include "actors/ingest/ingest_inbox.hpp"
 
+#include "core/large_payload.hpp"
+
 #include <caf/send.hpp>
 
 #include <utility>
@@ -8,11 +10,15 @@ namespace postrider::actors {
 
 namespace {
 
-bool is_large(const ingest_call& call) {
-  return call.count() == 1 && call.bytes() > ingest_inbox::large_bytes;
+bool is_large_call(const ingest_call& call) {
+  return call.count() == 1 && is_large_payload(call.bytes());
 }
 
 } // namespace
+
+bool ingest_inbox::is_large(const ingest_batch& taken) {
+  return !taken.empty() && is_large_call(*taken.front());
+}
 
 void ingest_inbox::put(ingest_call_ptr call) {
   std::unique_lock lock{mutex_};
@@ -21,7 +27,7 @@ void ingest_inbox::put(ingest_call_ptr call) {
     call->finish(ingest_status::unavailable, {});
     return;
   }
-  const bool large = is_large(*call);
+  const bool large = is_large_call(*call);
   auto& bytes = large ? waiting_large_bytes_ : bytes_;
   if (bytes >= max_bytes) {
     lock.unlock();
@@ -114,7 +120,7 @@ ingest_batch ingest_inbox::take(std::size_t most) {
 }
 
 void ingest_inbox::release(const ingest_batch& taken) {
-  if (taken.empty() || !is_large(*taken.front()))
+  if (!is_large(taken))
     return;
   const std::lock_guard lock{mutex_};
   committing_large_ = false;

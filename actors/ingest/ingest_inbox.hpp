@@ -20,9 +20,10 @@ public:
   /// Payload bytes per commit. Encoding and sending a batch copies it several
   /// times, and libpq never shrinks its buffer.
   static constexpr std::size_t max_batch_bytes = 2 << 20;
-  /// A lone event above this size is large. Large ones wait in a queue of their
-  /// own and are committed one at a time, so that others can pass them.
-  static constexpr std::size_t large_bytes = 1 << 20;
+
+  /// A lone event with a large payload. Those wait in a queue of their own and
+  /// are committed one at a time, so that others can pass them.
+  static bool is_large(const ingest_batch& taken);
 
   /// Keeps a call until it is taken. Answers it as `unavailable` while nobody
   /// takes any.

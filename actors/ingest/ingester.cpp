@@ -54,8 +54,9 @@ struct ingester_state {
   void commit_some() {
     auto store = idle.back();
     idle.pop_back();
-    options.counters->ingests = ++under_way;
     auto batch = options.inbox->take(options.most);
+    if (!ingest_inbox::is_large(batch))
+      options.counters->ingests = ++under_way;
     since.reset();
     const auto calls = batch;
     const auto began = self->clock().now();
@@ -65,14 +66,15 @@ struct ingester_state {
     asked.then(
         [this, store, id, began, calls](const fresh_ptr& made) {
           watch.done(id);
-          options.inbox->release(calls);
-          remember(calls, self->clock().now() - began);
-          committed(store, made);
+          freed(store, calls);
+          if (!ingest_inbox::is_large(calls))
+            remember(calls, self->clock().now() - began);
+          committed(made);
         },
         [this, store, calls, id](const caf::error& fault) {
           watch.done(id);
-          options.inbox->release(calls);
-          failed(store, calls, fault);
+          freed(store, calls);
+          failed(calls, fault);
         });
   }
 
@@ -106,14 +108,15 @@ struct ingester_state {
     self->delayed_send(self, wait, atom::tick_v);
   }
 
-  void freed(const ingest_store_actor& store) {
-    options.counters->ingests = --under_way;
+  void freed(const ingest_store_actor& store, const ingest_batch& calls) {
+    options.inbox->release(calls);
+    if (!ingest_inbox::is_large(calls))
+      options.counters->ingests = --under_way;
     idle.push_back(store);
   }
 
-  void committed(const ingest_store_actor& store, const fresh_ptr& made) {
+  void committed(const fresh_ptr& made) {
     options.counters->storage_up = true;
-    freed(store);
     if (const auto reader = options.inbox->reader())
       self->send(*reader, atom::fresh_v, made);
     options.ring();
@@ -121,12 +124,10 @@ struct ingester_state {
   }
 
   /// Whether it was stored is unknown: the callers repeat with their keys.
-  void failed(const ingest_store_actor& store, const ingest_batch& calls,
-              const caf::error& fault) {
+  void failed(const ingest_batch& calls, const caf::error& fault) {
     options.log(level::warn, name, "commit failed: " + text_of(fault));
     for (const auto& call : calls)
       call->finish(ingest_status::unavailable, {});
-    freed(store);
     commit();
   }
 
@@ -134,7 +135,7 @@ struct ingester_state {
   ingester_options options;
   request_watch watch;
   std::vector<ingest_store_actor> idle;
-  std::uint64_t under_way = 0;     ///< commits
+  std::uint64_t under_way = 0;     ///< commits that are worth waiting for
   std::size_t last_events = 0;     ///< of the last commit
   duration last_took{0};           ///< the same
   std::optional<time_point> since; ///< what waits was first seen

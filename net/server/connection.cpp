@@ -1,6 +1,7 @@
 #include "net/server/connection.hpp"
 
 #include "core/failpoint.hpp"
+#include "core/large_payload.hpp"
 #include "net/server/slot.hpp"
 #include "net/server/wire.hpp"
 
@@ -20,8 +21,6 @@ namespace {
 
 constexpr std::size_t first_buffer = 8 * 1024;
 constexpr std::size_t body_buffer = 64 * 1024;
-/// Verifying more than this would hold up the loop's other connections.
-constexpr std::size_t large_body = std::size_t{1} << 20;
 /// How much of a refused request is read so that its sender, still writing,
 /// gets to see the answer (K-13).
 constexpr std::size_t max_discard = 32 * 1024 * 1024;
@@ -270,7 +269,7 @@ void connection::read_body() {
 void connection::end_demand(std::optional<received_body> body) {
   stage_ = stage::handling;
   const bool is_large =
-      body && body->bytes.size() > large_body && reader_->is_open();
+      body && is_large_payload(body->bytes.size()) && reader_->is_open();
   auto hand_over = [done = std::exchange(demand_, {}).done,
                     body = std::move(body)]() mutable {
     try {

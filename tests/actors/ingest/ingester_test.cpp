@@ -202,6 +202,18 @@ TEST_F(IngesterOfTwo, IsForWhatHasWaitedBehindALongCommit) {
   EXPECT_EQ(script_.commits.size(), 1u);
 }
 
+TEST_F(IngesterOfTwo, IsUsedAtOnceBesideALargePayload) {
+  tell(other_.commits.empty() ? store_ : other_store_, atom::free_v);
+  std::vector<new_event> large(1);
+  large[0].payload.resize(2 << 20);
+  inbox_->put(std::make_shared<actors::ingest_call>(std::move(large),
+                                                    [](auto, const auto&) {}));
+  settle();
+  call(1);
+  settle();
+  EXPECT_EQ(commits(), 3u);
+}
+
 TEST_F(IngesterOfTwo, IsForAFullCommit) {
   call(4);
   call(5);

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <concepts>
+#include <utility>
+
+namespace postrider {
+
+/// Whether a payload takes too long to verify, commit, read or sign among other
+/// events. Each of those stages handles large payloads apart, one at a time.
+constexpr bool is_large_payload(std::integral auto bytes) {
+  return std::cmp_greater(bytes, 1 << 20);
+}
+
+} // namespace postrider
