@@ -1,6 +1,8 @@
 #include "core/failpoint.hpp"
 #include "core/ordering/read_window.hpp"
 
+#include "core/large_payload.hpp"
+
 #include <algorithm>
 
 namespace postrider {
@@ -306,7 +308,7 @@ void read_window::give_back(const delivery& row) {
 }
 
 int read_window::room() const {
-  if (bytes_ >= limits_.bytes || rows_.size() >= limits_.rows)
+  if (bytes_.used() >= limits_.bytes || rows_.size() >= limits_.rows)
     return 0;
   return static_cast<int>(limits_.rows - rows_.size());
 }
@@ -324,27 +326,28 @@ void read_window::hold(const delivery& row) {
   if (of.rows++ == 0)
     of.left = earned_by(row.endpoint);
   of.retries += row.due != 0;
-  if (const auto group = groups_.find(row.endpoint); group != groups_.end()) {
-    ++group_rows_[group->second];
-    group_bytes_[group->second] += static_cast<std::size_t>(size);
-  }
-  of.bytes += static_cast<std::size_t>(size);
-  bytes_ += static_cast<std::size_t>(size);
+  const auto tenant = tenant_of(row.endpoint);
+  if (tenant)
+    ++group_rows_[*tenant];
+  const auto bytes = static_cast<std::size_t>(size);
+  const bool large = is_large_payload(bytes);
+  of.bytes += bytes;
+  of.large_bytes += large ? bytes : 0;
+  (large ? large_bytes_ : bytes_).add(tenant, bytes);
 }
 
 void read_window::release(const held& row) {
   const auto of = totals_.find(row.endpoint);
   ++of->second.left;
-  if (const auto group = groups_.find(row.endpoint); group != groups_.end()) {
-    const auto rows = group_rows_.find(group->second);
-    group_bytes_[group->second] -= static_cast<std::size_t>(row.size);
-    if (--rows->second == 0) {
+  const auto tenant = tenant_of(row.endpoint);
+  if (tenant)
+    if (const auto rows = group_rows_.find(*tenant); --rows->second == 0)
       group_rows_.erase(rows);
-      group_bytes_.erase(group->second);
-    }
-  }
-  bytes_ -= static_cast<std::size_t>(row.size);
-  of->second.bytes -= static_cast<std::size_t>(row.size);
+  const auto bytes = static_cast<std::size_t>(row.size);
+  const bool large = is_large_payload(bytes);
+  of->second.bytes -= bytes;
+  of->second.large_bytes -= large ? bytes : 0;
+  (large ? large_bytes_ : bytes_).remove(tenant, bytes);
   of->second.retries -= row.due != 0;
   if (--of->second.rows > 0)
     return;

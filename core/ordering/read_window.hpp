@@ -3,6 +3,7 @@
 #include "core/model.hpp"
 #include "core/ordering/handover.hpp"
 #include "core/ordering/late_watch.hpp"
+#include "core/ordering/payload_budget.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -222,7 +223,9 @@ public:
   std::int64_t cursor() const noexcept { return cursor_; }
   std::int64_t allocated() const noexcept { return allocated_; }
   std::size_t size() const noexcept { return rows_.size(); }
-  std::size_t bytes() const noexcept { return bytes_; }
+  std::size_t bytes() const noexcept {
+    return bytes_.used() + large_bytes_.used();
+  }
   std::size_t watched() const noexcept { return late_.watched(); }
   /// A transaction that may still run may have written at or below the cursor.
   bool may_be_late() const noexcept {
@@ -265,6 +268,7 @@ private:
     std::size_t bytes = 0;
     std::size_t left = 0; ///< rows that have left since the first came
     std::size_t retries = 0; ///< of `rows`
+    std::size_t large_bytes = 0; ///< of `bytes`
   };
   struct wide_share {
     std::size_t rows = 0;
@@ -311,6 +315,8 @@ private:
   bool is_known(std::int64_t id) const;
   bool has_room(const delivery& row);
   bool admit_beyond_share(const delivery& row);
+  payload_budget::tenant tenant_of(std::int64_t endpoint) const;
+  const payload_budget& budget_for(std::size_t size) const;
   bool payload_fits(std::int64_t endpoint, std::size_t size) const;
   bool admit_payload(const delivery& row);
   bool awaits_bytes(std::int64_t endpoint) const;
@@ -372,7 +378,6 @@ private:
   std::unordered_map<std::int64_t, std::uint64_t> groups_;
   std::unordered_map<std::int64_t, wide_share> widened_;
   std::unordered_map<std::uint64_t, std::size_t> group_rows_;
-  std::unordered_map<std::uint64_t, std::size_t> group_bytes_;
   /// The size of the payload that did not fit, per endpoint, until it does.
   std::unordered_map<std::int64_t, std::size_t> oversized_;
   std::int64_t share_turn_ = 0; ///< the endpoint that was read by itself last
@@ -384,7 +389,9 @@ private:
   /// whatever the answer says.
   std::int64_t due_again_ = std::numeric_limits<std::int64_t>::max();
   std::map<std::int64_t, lag> due_lagging_; ///< `after` is a due time
-  std::size_t bytes_ = 0;
+  payload_budget bytes_;
+  /// Large payloads have a second budget, so that others never wait for them.
+  payload_budget large_bytes_;
   std::uint64_t late_found_ = 0;
   int quiet_ = 0; ///< questions since something came for an idle endpoint
 };

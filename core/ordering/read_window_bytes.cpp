@@ -1,24 +1,26 @@
 // Keeps large payloads for slow endpoints from filling the prefetch buffer.
 #include "core/ordering/read_window.hpp"
 
+#include "core/large_payload.hpp"
+
 #include <algorithm>
 
 namespace postrider {
+
+payload_budget::tenant read_window::tenant_of(std::int64_t endpoint) const {
+  const auto group = groups_.find(endpoint);
+  return group == groups_.end() ? payload_budget::tenant{} : group->second;
+}
+
+const payload_budget& read_window::budget_for(std::size_t size) const {
+  return is_large_payload(size) ? large_bytes_ : bytes_;
+}
 
 bool read_window::payload_fits(std::int64_t endpoint, std::size_t size) const {
   // Payloads this small reach the row limits before the byte limit.
   if (size * limits_.rows <= limits_.bytes)
     return true;
-  // The last eighth is reserved for progressively smaller payloads.
-  const auto free = limits_.bytes - std::min(limits_.bytes, bytes_);
-  if (free < limits_.bytes / 8 && size > free / 8)
-    return false;
-  // A tenant gets three quarters of what the other tenants leave.
-  const auto group = groups_.find(endpoint);
-  if (group == groups_.end())
-    return true;
-  const auto used = group_bytes_.find(group->second);
-  return used == group_bytes_.end() || used->second <= 3 * free;
+  return budget_for(size).fits(tenant_of(endpoint), size, limits_.bytes);
 }
 
 /// Remembers a refusal, so that the row is not queried again until it fits.

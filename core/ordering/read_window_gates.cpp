@@ -117,11 +117,13 @@ std::size_t read_window::assign(std::int64_t endpoint, std::uint64_t group) {
   if (!groups_.try_emplace(endpoint, group).second)
     return std::numeric_limits<std::size_t>::max();
   const auto has = held_by(endpoint);
-  const bool fits = has.rows == 0 || group_bytes_[group] == 0
-                    || payload_fits(endpoint, has.bytes / has.rows);
+  const auto size = has.rows == 0 ? 0 : has.bytes / has.rows;
+  const bool fits =
+      budget_for(size).used_by(group) == 0 || payload_fits(endpoint, size);
   const auto keep = fits ? group_share(endpoint) : 0;
   group_rows_[group] += has.rows;
-  group_bytes_[group] += has.bytes;
+  bytes_.attribute(group, has.bytes - has.large_bytes);
+  large_bytes_.attribute(group, has.large_bytes);
   return keep;
 }
 

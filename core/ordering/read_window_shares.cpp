@@ -279,7 +279,7 @@ std::size_t read_window::share_of(std::int64_t endpoint, const total& has,
 
 /// Of the bytes it may have an eighth of what is left, and one row of any size.
 std::size_t read_window::byte_share() const {
-  return (limits_.bytes - std::min(limits_.bytes, bytes_)) / 8;
+  return bytes_.free(limits_.bytes) / 8;
 }
 
 bool read_window::fills_share(std::int64_t endpoint) const {

@@ -42,6 +42,19 @@ TEST_F(ReadWindowBytes, ManyTenantsLeaveRoomForSmallerPayloads) {
   EXPECT_TRUE(offer(20, mib / 4));
 }
 
+TEST_F(ReadWindowBytes, LargePayloadsHaveTheirOwnBudget) {
+  EXPECT_TRUE(offer(1, 25 * mib));
+  EXPECT_TRUE(offer(1, 25 * mib));
+  EXPECT_FALSE(offer(1, 25 * mib));
+  EXPECT_TRUE(offer(2, 25 * mib));
+  EXPECT_FALSE(offer(3, 2 * mib));
+  EXPECT_TRUE(offer(3, mib));
+  EXPECT_TRUE(offer(1, 100));
+  EXPECT_TRUE(window_.next_shares().empty());
+  window_.leave(1);
+  EXPECT_EQ(window_.next_shares().size(), 2U);
+}
+
 TEST_F(ReadWindowBytes, QueriesARefusedRowOnlyOnceItFits) {
   fill_share_of(1);
   EXPECT_TRUE(window_.next_shares().empty());
