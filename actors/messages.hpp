@@ -12,17 +12,20 @@
 #include "store/queue/leases.hpp"
 #include "store/queue/reader.hpp"
 #include "store/queue/settler.hpp"
+#include "targets/target.hpp"
 
 #include <atomic>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace postrider::store {
@@ -37,7 +40,7 @@ using time_point = std::chrono::steady_clock::time_point;
 /// A claimed delivery with all that is needed to attempt it.
 struct work {
   delivery row;
-  event_ptr event; ///< null when the event is gone
+  event_ptr event; ///< null when the event is gone; lacks a large payload
   endpoint_ptr to; ///< null when there is no such endpoint
   /// When the row was read: `row.remaining` counts from there.
   time_point read_at;
@@ -90,6 +93,20 @@ struct contents {
   store::stream_places places = {};
   std::unordered_map<std::int64_t, std::int64_t> sequence_offsets = {};
 };
+
+/// An attempt whose large payload has yet to be read.
+struct encode_query {
+  using encoder = std::function<targets::message(event_content)>;
+
+  event_ptr event;
+  encoder encode;                    ///< runs on the store's thread
+  std::weak_ptr<const void> awaited; ///< expires when the requester gives up
+};
+
+/// The message, or what encoding threw, or else the event as it is now: erased,
+/// or null if it is gone.
+using encoded_event =
+    std::variant<targets::message, std::exception_ptr, event_ptr>;
 
 /// How an endpoint's rows are to be read from now on.
 struct gate_change {

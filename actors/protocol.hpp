@@ -107,6 +107,10 @@ using read_store_actor = caf::typed_actor<
     // Endpoints above a version; below 0 asks only for the present version.
     caf::replies_to<atom::changed, std::int64_t>::with<endpoint_changes>>;
 
+/// Reads and encodes large payloads on a connection and a thread of its own.
+using payload_store_actor = caf::typed_actor<
+    caf::replies_to<atom::content, encode_query>::with<encoded_event>>;
+
 /// Writes outcomes on a connection and a thread of its own.
 using settle_store_actor = caf::typed_actor<
     caf::replies_to<atom::settle, settlement_list>::with<settle_report>>;
@@ -292,6 +296,8 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::content_query)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::contents)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::delivery_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::due_query)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::encode_query)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::encoded_event)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::endpoint_changes)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::endpoint_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::fresh_ptr)

@@ -39,6 +39,8 @@ struct store_options {
 /// connection is an error reply, and the next message tries to connect again.
 read_store_actor spawn_read_store(caf::actor_system& system,
                                   store_options options);
+payload_store_actor spawn_payload_store(caf::actor_system& system,
+                                        store_options options);
 settle_store_actor spawn_settle_store(caf::actor_system& system,
                                       store_options options);
 lease_store_actor spawn_lease_store(caf::actor_system& system,

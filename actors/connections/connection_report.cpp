@@ -13,6 +13,7 @@ connection_user user_of_component(std::string_view component) {
   static const std::map<std::string_view, connection_user> users{
       {"settle_store", {"settler", need::outcomes, true}},
       {"read_store", {"reader", need::delivery, true}},
+      {"payload_store", {"payloads", need::delivery}},
       {"health_store", {"health", need::delivery}},
       {"lease_store", {"leases", need::delivery}},
       {"ingest_store", {"ingest", need::requests}},

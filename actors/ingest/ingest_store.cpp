@@ -17,8 +17,7 @@ namespace postrider::actors {
 
 namespace {
 
-// Payloads of one commit that are kept for the reader at most, but for a lone
-// one.
+// Payloads of one commit that are kept for the reader at most.
 constexpr std::size_t most_bytes = 1 << 20;
 
 /// As the reader would find it.
@@ -93,7 +92,7 @@ struct ingest_store_state {
     for (std::size_t i = 0; i < events.size(); ++i) {
       const auto& result = got.results[i];
       bytes += events[i].payload.size();
-      if ((bytes <= most_bytes || events.size() == 1) && result.deliveries > 0
+      if (bytes <= most_bytes && result.deliveries > 0
           && result.what == ingest_result::status::accepted)
         to.events.push_back(
             content_of(std::move(events[i]), result, last_delivery));

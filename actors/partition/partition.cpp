@@ -56,10 +56,11 @@ struct partition_state {
                          breakers, streams, lease, restart};
   poison_isolation poison{context, queues, deliveries,
                           intake,  lease,  [this] { pump(); }};
-  request_sender sender{context,  queues,   gates,  deliveries,
-                        outcomes, breakers, streams};
   result_handler results{context,  queues,   gates,   deliveries,
                          outcomes, breakers, streams, intake};
+  large_requests large{context, gates, deliveries, results};
+  request_sender sender{context,  queues,   gates,   deliveries,
+                        outcomes, breakers, streams, large};
 };
 
 /// Leaves what is in flight to a successor, so that it is not sent again.

@@ -16,6 +16,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace postrider::tracing {
 class tracer;
@@ -57,6 +58,7 @@ struct partition_options {
   /// Requests still in flight this much later are aborted.
   std::chrono::milliseconds abort_after{0};
   std::shared_ptr<tracing::tracer> tracer = {}; ///< null: tracing is off
+  std::optional<payload_store_actor> payloads = {}; ///< for large payloads
 };
 
 /// Whom the driver of a partition deals with.

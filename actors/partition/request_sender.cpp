@@ -62,7 +62,8 @@ void request_sender::start(open_attempt& leader, bool alone) {
     return gates_.offer_probe(of);
   }
   const auto& to = *what.to;
-  const bool batched = targets::is_batched(to);
+  const bool large = has_large_payload(what);
+  const bool batched = targets::is_batched(to) && !large;
   members_.clear();
   members_.push_back(&leader);
   followers found;
@@ -78,19 +79,23 @@ void request_sender::start(open_attempt& leader, bool alone) {
   if (batched)
     take_followers(leader, found);
 
-  auto request = encode(leader);
+  auto request = large ? targets::message{} : encode(leader);
   deliveries_.start(leader, members_, context_.now());
   leader.concurrency = ++of.running;
   leader.probe = of.word.circuit_open;
   if (leader.probe)
     of.probed = of.word.probe;
   const auto& options = context_.options;
-  jobs_.push_back(
-      {{std::move(request), what.to,
-        to.connect_timeout.count() > 0 ? to.connect_timeout
-                                       : options.connect_timeout,
-        context_.timeout_of(to), options.begin_before, options.abort_after},
-       std::make_shared<attempt_ticket>(deliveries_.inbox(), leader.ticket)});
+  http_job job{
+      {std::move(request), what.to,
+       to.connect_timeout.count() > 0 ? to.connect_timeout
+                                      : options.connect_timeout,
+       context_.timeout_of(to), options.begin_before, options.abort_after},
+      std::make_shared<attempt_ticket>(deliveries_.inbox(), leader.ticket)};
+  if (large)
+    large_.send(leader, std::move(job));
+  else
+    jobs_.push_back(std::move(job));
 }
 
 void request_sender::flush() {
@@ -140,7 +145,8 @@ bool request_sender::fill_batch(endpoint_gate& of, open_attempt& leader,
         auto& open = deliveries_.at(next.id);
         if (const auto end = refuse(context_, open.what))
           found.refused.emplace_back(&open, *end);
-        else if (batch.add(item_of(open, to, of.splitter)))
+        else if (!has_large_payload(open.what)
+                 && batch.add(item_of(open, to, of.splitter)))
           members_.push_back(&open);
         else
           return batch_fit::no;

@@ -1,25 +1,28 @@
 #pragma once
 
+#include "actors/partition/large_requests.hpp"
 #include "actors/partition/strict_streams.hpp"
 
 namespace postrider::actors {
 
 /// Starts attempts. The delivery that was taken from its queue leads a request:
 /// it has the ticket, the rate token and the concurrency slot. An endpoint with
-/// `batch` adds companions; any other request has one member.
+/// `batch` adds companions, except to a large payload; any other request has
+/// one member.
 class request_sender {
 public:
   request_sender(partition_context& context, lines& queues,
                  endpoint_gates& gates, delivery_table& deliveries,
                  outcome_writer& outcomes, circuit_breakers& breakers,
-                 strict_streams& streams)
+                 strict_streams& streams, large_requests& large)
       : context_{context},
         queues_{queues},
         gates_{gates},
         deliveries_{deliveries},
         outcomes_{outcomes},
         breakers_{breakers},
-        streams_{streams} {}
+        streams_{streams},
+        large_{large} {}
 
   /// Starts the leader's request, ends the delivery or puts it back. With
   /// `alone` it gets no companions. If this throws, its request has not
@@ -51,6 +54,7 @@ private:
   outcome_writer& outcomes_;
   circuit_breakers& breakers_;
   strict_streams& streams_;
+  large_requests& large_;
   batch_members members_; ///< of the request being built; keeps its capacity
   http_job_list jobs_;
 };

@@ -180,8 +180,24 @@ bool result_handler::split(endpoint_gate& of, open_attempt& leader,
 
 void result_handler::defer(endpoint_gate& of, open_attempt& leader) {
   const auto& options = context_.options;
-  ++options.counters->deferred;
   breakers_.note_stalling(of, true);
+  put_back(of, leader);
+  const auto now = context_.now();
+  const auto until = options.ours->backoff_until(of.to->id, now);
+  context_.wake_in(until.value_or(now + options.defer) - now);
+}
+
+void result_handler::withdraw(open_attempt& leader,
+                              std::chrono::milliseconds pause) {
+  auto& of = breakers_.gate_of(leader.what.to);
+  deliveries_.members_of(leader, members_);
+  gates_.wait_for_timer(of.to->id);
+  put_back(of, leader);
+  context_.wake_in(pause);
+}
+
+void result_handler::put_back(endpoint_gate& of, open_attempt& leader) {
+  ++context_.options.counters->deferred;
   requeue_companions(leader);
   stop(of, leader);
   if (leader.probe)
@@ -190,9 +206,6 @@ void result_handler::defer(endpoint_gate& of, open_attempt& leader) {
     deliveries_.put_back(leader);
     gates_.offer_probe(of);
   }
-  const auto now = context_.now();
-  const auto until = options.ours->backoff_until(of.to->id, now);
-  context_.wake_in(until.value_or(now + options.defer) - now);
 }
 
 void result_handler::record(endpoint_gate& of, open_attempt& leader,

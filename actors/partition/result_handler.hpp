@@ -29,6 +29,9 @@ public:
   bool collect();
   /// Fails the requests whose worker has died with them. True if any.
   bool fail_silent();
+  /// Takes back a request that no worker has seen. Its endpoint, and so its
+  /// order group, waits for `pause`.
+  void withdraw(open_attempt& leader, std::chrono::milliseconds pause);
   /// Leaves the results that it has not handled to a successor.
   void hand_over();
 
@@ -43,6 +46,7 @@ private:
   bool split(endpoint_gate& of, open_attempt& leader,
              const attempt_result& result, const settlement_plan& plan);
   void defer(endpoint_gate& of, open_attempt& leader);
+  void put_back(endpoint_gate& of, open_attempt& leader);
   void record(endpoint_gate& of, open_attempt& leader, attempt_result& result);
   void requeue_companions(open_attempt& leader);
   void stop(endpoint_gate& of, open_attempt& leader);

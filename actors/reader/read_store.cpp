@@ -1,6 +1,7 @@
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
 #include "actors/supervision/metered.hpp"
+#include "core/large_payload.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>
@@ -30,19 +31,35 @@ struct read_store_state {
     return watch.run<T>(what, std::move(call));
   }
 
+  std::unordered_map<uuid, event_ptr> events(const content_query& asked) {
+    std::unordered_map<uuid, event_ptr> out;
+    std::vector<uuid> large;
+    for (std::size_t next = 0; next < asked.events.size();) {
+      std::vector<uuid> ids;
+      for (std::int64_t bytes = 0;
+           next < asked.events.size() && bytes < payload_bytes_per_query;
+           ++next) {
+        if (const auto size = asked.sizes.at(next); is_large_payload(size)) {
+          large.push_back(asked.events[next]);
+        } else {
+          ids.push_back(asked.events[next]);
+          bytes += size;
+        }
+      }
+      if (out.empty())
+        out = reader->events(ids);
+      else
+        out.merge(reader->events(ids));
+    }
+    for (const auto& id : large)
+      if (auto event = reader->event_without_payload(id))
+        out.emplace(id, std::move(event));
+    return out;
+  }
+
   contents content(const content_query& asked) {
     contents out;
-    const std::span ids{asked.events};
-    for (std::size_t from = 0, to = 0; from < ids.size(); from = to) {
-      std::int64_t bytes = 0;
-      while (to < ids.size() && bytes < payload_bytes_per_query)
-        bytes += asked.sizes.at(to++);
-      auto part = reader->events(ids.subspan(from, to - from));
-      if (from == 0)
-        out.events = std::move(part);
-      else
-        out.events.merge(part);
-    }
+    out.events = events(asked);
     if (!asked.endpoints.empty())
       out.endpoints = with_members(reader->endpoints(asked.endpoints));
     if (!asked.ordered.empty())

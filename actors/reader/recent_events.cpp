@@ -4,18 +4,11 @@ namespace postrider::actors {
 
 void recent_events::add(std::span<const event_ptr> events) {
   for (const auto& one : events) {
-    if (one->payload->size() > large_bytes) {
-      large_.push_back(one);
-      large_bytes_ += one->payload->size();
-      continue;
-    }
     if (!known_.try_emplace(one->id, one).second)
       continue;
     order_.push_back(one->id);
     bytes_ += one->payload->size();
   }
-  for (; large_bytes_ > most_large_bytes; large_.pop_front())
-    large_bytes_ -= large_.front()->payload->size();
   while (order_.size() > most || bytes_ > most_bytes) {
     const auto oldest = known_.find(order_.front());
     bytes_ -= oldest->second->payload->size();
@@ -24,13 +17,7 @@ void recent_events::add(std::span<const event_ptr> events) {
   }
 }
 
-event_ptr recent_events::find(const uuid& id) {
-  for (auto one = large_.begin(); one != large_.end(); ++one)
-    if (auto found = *one; found->id == id) {
-      large_bytes_ -= found->payload->size();
-      large_.erase(one);
-      return found;
-    }
+event_ptr recent_events::find(const uuid& id) const {
   const auto place = known_.find(id);
   return place == known_.end() ? nullptr : place->second;
 }

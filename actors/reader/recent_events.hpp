@@ -15,23 +15,17 @@ class recent_events {
 public:
   static constexpr std::size_t most = 4'000;
   static constexpr std::size_t most_bytes = 4 << 20; ///< of payloads
-  /// Payloads above `large_bytes` have room of their own, and leave it when
-  /// they are found. Reading one would hold up all other reads.
-  static constexpr std::size_t large_bytes = 1 << 20;
-  static constexpr std::size_t most_large_bytes = 64 << 20;
 
   void add(std::span<const event_ptr> events);
   /// Null when it is not here, or no more.
-  event_ptr find(const uuid& id);
+  event_ptr find(const uuid& id) const;
   /// Of their payloads.
-  std::size_t bytes() const noexcept { return bytes_ + large_bytes_; }
+  std::size_t bytes() const noexcept { return bytes_; }
 
 private:
   std::unordered_map<uuid, event_ptr> known_;
   std::deque<uuid> order_;
   std::size_t bytes_ = 0;
-  std::deque<event_ptr> large_;
-  std::size_t large_bytes_ = 0;
 };
 
 } // namespace postrider::actors

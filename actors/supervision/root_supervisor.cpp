@@ -116,7 +116,9 @@ struct root_state {
     std::vector<http_worker_actor> workers;
     for (const auto& senders : options.senders)
       workers.push_back(watch(spawn_http_worker(system, senders)));
-    node = watch(spawn_node_supervisor(system, options.node,
+    auto leasing = options.node;
+    leasing.partition.payloads = watch(spawn_payload_store(system, store));
+    node = watch(spawn_node_supervisor(system, std::move(leasing),
                                        watch(spawn_lease_store(system, store)),
                                        *reader, health, std::move(workers)));
     spawn_services();

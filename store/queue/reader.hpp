@@ -142,6 +142,8 @@ public:
   /// Contents by id, in one statement. Unknown ids are absent, and so is what
   /// can't be sent as it stands.
   std::unordered_map<uuid, event_ptr> events(std::span<const uuid> ids);
+  /// Its `payload` is null. Null if `events` would leave it out.
+  event_ptr event_without_payload(const uuid& id);
 
   /// Numbers the rows that need it, on a second connection, and finds their
   /// predecessors.

@@ -33,7 +33,7 @@ constexpr int typed_extensions_column = 28;
 constexpr int fields_column = 29;
 
 // Nothing for a row that can't be sent as it stands.
-event_ptr read_event(const pg::rows& from, int row) {
+std::shared_ptr<event_content> read_event(const pg::rows& from, int row) {
   auto out = std::make_shared<event_content>();
   out->id = from.id(row, 0);
   out->type = from.bytes(row, 1);
@@ -170,6 +170,15 @@ std::unordered_map<uuid, event_ptr> reader::events(std::span<const uuid> ids) {
     if (auto event = read_event(found, row))
       out.emplace(event->id, std::move(event));
   }
+  return out;
+}
+
+event_ptr reader::event_without_payload(const uuid& id) {
+  const auto found =
+      impl_->link.run(statements::event_without_payload, pg::params{}.id(id));
+  auto out = found.size() == 0 ? nullptr : read_event(found, 0);
+  if (out)
+    out->payload.reset();
   return out;
 }
 

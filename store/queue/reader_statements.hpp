@@ -230,16 +230,24 @@ select postrider.end_deliveries($1::int2[], $2::int8[], $3::text[], $4::uuid,
 inline constexpr pg::statement await_commits{
     "await_commits", "select postrider.await_commits()"};
 
+#define POSTRIDER_SELECT_EVENT(payload)                                        \
+  "select id, type, content_type, headers::text, traceparent, " payload        \
+  ", erased_at is not null, key, correlation_id, producer, schema_version, "   \
+  "ordering_key, occurred_at, kind = 'command', deliveries, "                  \
+  "coalesce(last_delivery, 0)"
+
 /// The bounds are those of the array: with them alone the server knows which
 /// days to look into before it starts.
-inline constexpr pg::statement events{"events", R"(
-select id, type, content_type, headers::text, traceparent, payload,
-       erased_at is not null, key, correlation_id, producer, schema_version,
-       ordering_key, occurred_at, kind = 'command', deliveries,
-       coalesce(last_delivery, 0)
+inline constexpr pg::statement events{"events",
+                                      POSTRIDER_SELECT_EVENT("payload") R"(
 /*plain*/ from postrider.event
 where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid /*end*/
 /*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */)"};
+
+inline constexpr pg::statement event_without_payload{
+    "event_without_payload",
+    POSTRIDER_SELECT_EVENT("''::bytea") " from postrider.event "
+                                        "where id = $1::uuid"};
 
 /// Endpoints for which something is to be done now, whether or not they have
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells

@@ -11,6 +11,7 @@ postrider_test(actors_test UNITE LABEL unit
     partition/partition_careful_test.cpp
     partition/partition_guards_test.cpp
     partition/partition_heir_test.cpp
+    partition/partition_large_test.cpp
     partition/partition_outage_test.cpp
     partition/partition_test.cpp
     partition/partition_trials_test.cpp

@@ -93,7 +93,7 @@ postrider_test(faults_test UNITE LABEL faults
     node_pause_test.cpp
     odd_answers_test.cpp
     order_faults_test.cpp
-    poison_test.cpp
+    large_payload_test.cpp poison_test.cpp
     pressure_test.cpp
     release_binary_test.cpp
     reset_stages_test.cpp

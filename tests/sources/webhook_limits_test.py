@@ -1,9 +1,12 @@
 """Large incoming webhooks, and GitHub's ids that several hooks share."""
+import base64
+import hmac
 import json
 import socket
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from operator import itemgetter
 
 import psycopg2
 from harness import TIMEOUT, poll, sql
@@ -51,6 +54,47 @@ class WebhookLimits(WebhookCase):
         body = body_of(25_000_000)
         self.assertEqual(self.post("in", body, github(body)).status, 200)
         self.assertTrue(self.delivered(1)[0].body == body)
+
+    def test_another_node_signs_a_large_event_in_every_format(self):
+        self.node = self.start("", "node.role=api")
+        self.start("", name="b")
+        self.put("in")
+        forms = {"/raw": ({}, lambda body: body),
+                 "/cloud": ({"format": "cloudevents"}, itemgetter("data")),
+                 "/batch": ({"format": "cloudevents", "batch": {}},
+                            lambda body: body[0]["data"])}
+        key = b"k" * 24
+        for path, (keys, _) in forms.items():
+            self.node.api.call("POST", "/v1/endpoints", {
+                "tenant": "acme", "url": self.origin + path, "types": ["*"],
+                "secret": "whsec_" + base64.b64encode(key).decode()} | keys)
+        sizes = [MIB + 1, 20, 3 * MIB, MIB]
+        for body in map(body_of, sizes):
+            self.assertEqual(self.post("in", body, github(body)).status, 200)
+        got = {path: [] for path in forms}
+        for one in self.delivered(12):
+            signed = "{webhook-id}.{webhook-timestamp}.".format_map(one.headers)
+            mac = hmac.digest(key, signed.encode() + one.body, "sha256")
+            self.assertEqual(one.headers["webhook-signature"],
+                             "v1," + base64.b64encode(mac).decode())
+            payload = forms[one.path][1](json.loads(one.body))
+            got[one.path].append(len(json.dumps(payload)))
+        self.assertEqual(got, dict.fromkeys(forms, sizes))
+
+    def test_a_lost_connection_for_payloads_costs_no_attempt(self):
+        self.node = self.start(self.endpoint("push"))
+        self.put("in")
+        body = body_of(2 * MIB)
+        for count in (1, 2):
+            self.assertEqual(self.post("in", body, github(body)).status, 200)
+            self.delivered(count)
+            self.assertEqual(sql(self.db, """
+                select pg_terminate_backend(pid) from pg_stat_activity
+                where datname = current_database()
+                  and application_name = 'postrider payloads'"""), [(True,)])
+        self.eventually(lambda: sql(
+            self.db, "select outcome::text from postrider.any_attempt"),
+            [("succeeded",)] * 2)
 
     def test_unverified_bodies_do_not_use_the_buffer_of_the_api(self):
         self.node = self.start("", "api.max_buffered_bytes=2MiB")
