@@ -4,7 +4,8 @@ namespace postrider::store {
 
 // Retention looks whether a day of events is still needed and then drops it;
 // who puts an ended delivery back needs its event. Neither may begin while the
-// other is between its look and its commit.
+// other is between its look and its commit. The same goes for deleting an
+// endpoint that has drained.
 
 /// Whether retention may work now; held until the transaction ends.
 inline constexpr const char* try_retention_lock =

@@ -1,5 +1,7 @@
 """Deleting an endpoint after its last delivery."""
+import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 from harness import poll, sql
 from two_node_case import TwoNodeCase
@@ -56,6 +58,36 @@ class DeleteWhenDrained(TwoNodeCase):
                 sql(self.db, "select postrider.drained_endpoints(9)"), [])
         self.assertTrue(poll(lambda: self.is_gone(endpoint)))
         self.assertEqual(self.payloads(1), [1])
+
+    def test_waits_for_a_retry_that_has_not_committed(self):
+        endpoint = self.endpoint()
+        self.respond(400)
+        self.publish(1)
+        delivery = poll(lambda: self.deliveries("state=failed"))[0]["id"]
+        self.respond(204)
+        sql(self.db, """
+            create function stall() returns trigger set lock_timeout = 0 as
+              'begin perform pg_advisory_xact_lock(42); return new; end'
+              language plpgsql;
+            create trigger stall before insert on postrider.audit_log
+              for each row when (new.action = 'delivery.retried')
+              execute function stall()""")
+        with ThreadPoolExecutor() as pool, self.producer() as blocker:
+            # An older transaction delays the deletion until the retry is stuck.
+            with self.producer() as older:
+                older.execute("select pg_current_xact_id()")
+                self.drain(endpoint)
+                blocker.execute("select pg_advisory_xact_lock(42)")
+                retry = pool.submit(self.api.call, "POST",
+                                    f"/v1/deliveries/{delivery}/retry")
+                self.assertTrue(poll(lambda: sql(self.db, """
+                    select from pg_stat_activity where wait_event = 'advisory'
+                      and datname = current_database()""")))
+            time.sleep(3)  # a node finds the endpoint without deliveries
+        retry.result()
+        self.assertTrue(poll(lambda: self.is_gone(endpoint)))
+        self.assertEqual([one["state"] for one in self.deliveries()],
+                         ["succeeded"])
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/error.hpp"
+#include "store/maintenance/retention_lock.hpp"
 #include "store/queue/endings.hpp"
 
 #include <string>
@@ -134,13 +135,16 @@ std::optional<endpoint_row> delete_when_drained(catalog& db, const uuid& id) {
 }
 
 void delete_drained_endpoints(session& link) {
-  const auto keys = link.execute("select postrider.drained_endpoints(200)");
-  if (keys.empty())
+  constexpr const char* drained_sql = "select postrider.drained_endpoints(200)";
+  if (link.execute(drained_sql).empty())
     return;
   author node;
   node.what = "node";
   const auto marked = link.run([&](transaction& work) {
-    auto out = mark_deleted(work, keys);
+    // Keeps retries and replays out between the check and the commit.
+    if (!work.exec1(try_retention_lock)[0].as<bool>())
+      return std::vector<deleted_endpoint>{};
+    auto out = mark_deleted(work, work.exec(drained_sql));
     for (const auto& one : out) {
       const auto row = work.exec_params1(
           "select tenant from postrider.endpoint where id = $1", one.key);
@@ -149,7 +153,7 @@ void delete_drained_endpoints(session& link) {
     }
     return out;
   });
-  cancel_open(link, marked); // an operator may have retried one meanwhile
+  cancel_open(link, marked); // of a producer that took over an hour
 }
 
 } // namespace postrider::store
