@@ -15,6 +15,9 @@ declare
   failed_at timestamptz;
   succeeded_at timestamptz;
   packed_at timestamptz;
+  earliest timestamptz;
+  examined int;
+  seen bigint;
   -- Spares the lookups in the empty tables of the coming days.
   horizon timestamptz := now() + interval '2 h';
   /*citus: homes smallint[] := partitions_of(endpoint); */
@@ -33,22 +36,20 @@ begin
     return;
   end if;
 
-  -- No index orders successes by time, but the latest deliveries have the latest.
-  select max(a.at) into succeeded_at
-  from (select a.at
-        from (select a.at, a.outcome, a.endpoint, a.delivery from attempt as a
-              where a.endpoint between endpoint and endpoint and a.final
-                and a.at < horizon /*citus: and a.partition = any(homes) */
-              order by a.endpoint desc, a.delivery desc limit 2000) as a
-        where a.outcome = 'succeeded'
-        order by a.endpoint desc, a.delivery desc limit 20) as a;
+  -- No index orders successes by time. The latest deliveries usually have the
+  -- latest, but a retry or a stream that was blocked succeeds after newer ones.
+  foreach examined in array array[20, 2000] loop
+    select max(a.at) filter (where a.outcome = 'succeeded'), count(*), min(a.at)
+    into succeeded_at, seen, earliest
+    from (select a.at, a.outcome from attempt as a
+          where a.endpoint between endpoint and endpoint and a.final
+            and a.at < horizon /*citus: and a.partition = any(homes) */
+          order by a.endpoint desc, a.delivery desc limit examined) as a;
+    exit when succeeded_at >= failed_at or seen < examined;
+  end loop;
   -- A longer streak is taken to begin where the search ended.
-  if succeeded_at is null then
-    select a.at into succeeded_at from attempt as a
-    where a.endpoint between endpoint and endpoint and a.final
-      and a.at < horizon /*citus: and a.partition = any(homes) */
-    order by a.endpoint desc, a.delivery desc offset 1999 limit 1;
-    succeeded_at := succeeded_at - interval '1 us';
+  if succeeded_at is null and seen = examined then
+    succeeded_at := earliest - interval '1 us';
   end if;
   select max(s.at) into packed_at
   from (select s.at from success as s

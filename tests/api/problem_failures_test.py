@@ -54,6 +54,24 @@ class Failures(ProblemCase):
         quick = self.get("/v1/endpoints/{id}/missed", rejecting, examine=30)
         self.assertEqual((quick["count"], quick["more"]), (30, True))
 
+    def test_the_success_of_an_old_delivery_ends_a_streak(self):
+        self.start()
+        endpoint = self.own("a", 500, retry="1h")
+        self.send(type="a")
+        self.attempts(endpoint=endpoint)
+        old = self.requests("a")[0].headers["webhook-id"]
+        self.statuses["/a"] = 204
+        for count in range(2, 27):
+            self.send(type="a")
+            self.wait(lambda: sql(self.db, "select count(*) from "
+                                  "postrider.attempt") == [(count,)])
+        self.statuses["/a"] = 400
+        self.send(type="a")
+        self.reaches(endpoint, state="failing", cause="dead_letters")
+        self.statuses["/a"] = 204
+        self.api.call("POST", f"/v1/deliveries/{old}/retry")
+        self.reaches(endpoint, **OK)
+
     def test_losses_between_successes_and_expiry(self):
         self.start()
         mixed = self.own("mixed", 422)
