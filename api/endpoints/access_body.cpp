@@ -54,6 +54,15 @@ std::optional<std::string> read_auth_field(object_reader& auth,
   return text;
 }
 
+std::optional<url_refusal> refuse_token_url(const auth_members& auth,
+                                            target_kind kind,
+                                            const address_guard& guard) {
+  const auto server = auth.find("token_url");
+  if (server == auth.end())
+    return std::nullopt;
+  return refuse_target(server->second, guard, kind == target_kind::kafka);
+}
+
 void read_auth(object_reader& body, const address_guard& guard,
                endpoint_fields& fields, faults& found) {
   const auto* value = body.find("auth");
@@ -75,17 +84,12 @@ void read_auth(object_reader& body, const address_guard& guard,
     members.emplace("type", "");
   if (const auto fault = refuse_auth(members))
     return inner.fail(fault->member, "bad_auth", fault->what);
-  if (const auto server = members.find("token_url"); server != members.end()) {
-    // Kafka's token server is judged like a broker. An update may lack the URL,
-    // and every connection is checked anyway.
-    const bool may_be_kafka =
-        !fields.url || kind_of_url(*fields.url) == target_kind::kafka;
-    const auto why = refuse_target(server->second, guard);
-    if (why
-        && (!may_be_kafka
-            || refuse_target(server->second, guard.for_brokers())))
-      return inner.fail("token_url", why->code, why->what);
-  }
+  // For an update without a URL, `check_token_url` decides which list applies.
+  const auto why =
+      refuse_token_url(members, kind_of_url(fields.url.value_or("")), guard);
+  if (why
+      && (fields.url || refuse_token_url(members, target_kind::kafka, guard)))
+    return inner.fail("token_url", why->code, why->what);
   merge_auth(body, std::move(members), fields);
 }
 
@@ -176,6 +180,17 @@ void check_authorization(const endpoint_fields& change,
     found.add("/signature", "not_together",
               "cannot use the header Authorization together with auth or "
               "credentials in the URL");
+}
+
+void check_token_url(const endpoint_fields& change,
+                     const store::endpoint_row& current,
+                     const address_guard& guard, faults& found) {
+  const auto kind = kind_of_url(change.url.value_or(current.url));
+  if (!change.auth && kind == kind_of_url(current.url))
+    return;
+  if (const auto why =
+          refuse_token_url(change.auth.value_or(current.auth), kind, guard))
+    found.add("/auth/token_url", why->code, why->what);
 }
 
 std::optional<problem> drop_masked(endpoint_fields& patch,

@@ -33,4 +33,10 @@ void refuse_masks(const endpoint_fields& fields, faults& found);
 void check_authorization(const endpoint_fields& change,
                          const store::endpoint_row& current, faults& found);
 
+/// Checks the token server if `auth` or the kind of target changes: Kafka's
+/// against `guard.brokers`, and any other against `guard.allow`.
+void check_token_url(const endpoint_fields& change,
+                     const store::endpoint_row& current,
+                     const address_guard& guard, faults& found);
+
 } // namespace postrider::api

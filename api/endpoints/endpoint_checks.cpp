@@ -19,11 +19,13 @@ endpoint_draft read_new_endpoint(const json_value& body,
 }
 
 void check_changed_endpoint(const endpoint_fields& change,
-                            const store::endpoint_row& row, faults& found) {
+                            const store::endpoint_row& row,
+                            const address_guard& guard, faults& found) {
   const auto url = change.url.value_or(row.url);
   if (change.url || change.target || change.auth)
     check_destination(url, change.target.value_or(row.target),
                       change.auth.value_or(row.auth), found);
+  check_token_url(change, row, guard, found);
   check_batching(change.batch.value_or(row.batch), url,
                  change.format.value_or(row.format), found);
   check_request_shape(change, row, found);

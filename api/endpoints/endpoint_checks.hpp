@@ -11,6 +11,7 @@ endpoint_draft read_new_endpoint(const json_value& body,
 
 /// Checks that the changed fields fit those that `row` keeps.
 void check_changed_endpoint(const endpoint_fields& change,
-                            const store::endpoint_row& row, faults& found);
+                            const store::endpoint_row& row,
+                            const address_guard& guard, faults& found);
 
 } // namespace postrider::api

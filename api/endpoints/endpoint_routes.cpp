@@ -108,8 +108,8 @@ struct change {
 std::variant<change, problem> plan(store::catalog& db, const uuid& id,
                                    const endpoint_patch& patch,
                                    std::optional<std::int64_t> wanted,
-                                   bool by_portal,
-                                   const named_policies& policies) {
+                                   bool by_portal, const api_options& options) {
+  const auto& policies = options.policies;
   change result{patch.fields, wanted};
   const bool masks = has_masks(patch.fields);
   const bool profiled = patch.fields.profile || patch.fields.ordering;
@@ -135,7 +135,7 @@ std::variant<change, problem> plan(store::catalog& db, const uuid& id,
     result.fields.batch = read_batch_limits(
         {json_kind::object, patch.batch},
         parse_batch(row->batch).value_or(batch_limits{}), found);
-  check_changed_endpoint(result.fields, *row, found);
+  check_changed_endpoint(result.fields, *row, options.guard, found);
   if (!found.empty())
     return invalid_body(found);
   if (masks)
@@ -168,7 +168,7 @@ void apply(call& request, store::catalog& db, const uuid& id,
                     bad_query("`tenant` is not the endpoint's tenant"));
   for (int round = 0; round < most_rounds; ++round) {
     auto planned = plan(db, id, patch, wanted, request.who.portal.has_value(),
-                        request.on->options.policies);
+                        request.on->options);
     if (auto* refused = std::get_if<problem>(&planned))
       return answer(request, std::move(*refused));
     const auto& [fields, expected] = std::get<change>(planned);

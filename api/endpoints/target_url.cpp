@@ -36,14 +36,17 @@ std::optional<url_refusal> refuse_server(const url& target,
 } // namespace
 
 std::optional<url_refusal> refuse_target(const std::string& text,
-                                         const address_guard& guard) {
-  const auto parsed = parse_destination(text);
+                                         const address_guard& guard,
+                                         bool for_broker) {
+  auto parsed = parse_destination(text);
   if (const auto* fault = std::get_if<url_fault>(&parsed))
     return url_refusal{"bad_url", fault->what};
-  for (const auto& server : std::get<destination_url>(parsed).servers)
+  for (auto& server : std::get<destination_url>(parsed).servers) {
+    server.broker = server.broker || for_broker;
     if (auto why =
             refuse_server(server, server.broker ? guard.for_brokers() : guard))
       return why;
+  }
   return std::nullopt;
 }
 

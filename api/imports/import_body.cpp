@@ -117,7 +117,7 @@ store::endpoint_import read_imported_endpoint(const json_value& value,
                                 endpoint_fields& change) {
     faults errors;
     apply_profile_change(change, row, options.policies, errors);
-    check_changed_endpoint(change, row, errors);
+    check_changed_endpoint(change, row, options.guard, errors);
     return fault_lines(errors);
   };
   return out;

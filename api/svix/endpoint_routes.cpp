@@ -149,6 +149,7 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
   }
   faults found;
   check_authorization(draft.fields, was, found);
+  check_token_url(draft.fields, was, request.on->options.guard, found);
   if (!found.empty())
     return answer_invalid(request, invalid_body(found));
   if (auto refused = restrict_svix_change(request, draft, was))

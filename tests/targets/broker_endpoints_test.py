@@ -10,6 +10,7 @@ AUTH = {"type": "basic", "username": "relay", "password": "hunter2-hunter2"}
 AMQP = {"tenant": "acme", "types": ["*"], "url": "amqp://127.0.0.2/shop",
         "auth": AUTH, "target": {"exchange": "app.events"}}
 HTTP = {"tenant": "acme", "types": ["*"], "url": "https://127.0.0.1/"}
+KAFKA = {"url": "kafka://127.0.0.2/orders"}
 
 
 class BrokerEndpointsTest(unittest.TestCase):
@@ -206,6 +207,42 @@ class BrokerEndpointsTest(unittest.TestCase):
         response = self.api.request("POST", "/v1/endpoints", AMQP)
         self.assertEqual((response.status, response.json()["code"]),
                          (409, "upgrade_in_progress"))
+
+    def test_a_partial_change_to_oauthbearer_waits_for_older_nodes(self):
+        self.start()
+        bearer = {"auth": {"type": "bearer", "token": "t"}}
+        kafka, http = self.create(HTTP | KAFKA), self.create(HTTP | bearer)
+        sql(self.db, """
+            insert into postrider.node (id, name, lease_ms, migrations, role)
+            values (gen_random_uuid(), 'old', 600000, 80, 'api')""")
+        for path, patch, status in (
+                (kafka, bearer, 409), (http, KAFKA, 409),
+                (kafka, {"auth": {"type": "grant"}}, 409),
+                (kafka, {"auth": AUTH}, 200), (kafka, KAFKA, 200),
+                (http, bearer, 200)):
+            with self.subTest(patch):
+                self.assertEqual(
+                    self.api.request("PATCH", path, patch).status, status)
+
+    def test_the_kind_of_target_selects_the_allowlist_of_a_token_url(self):
+        self.start()
+        for_http, for_kafka = ({"auth": {
+            "type": "oauth2", "client_id": "a", "client_secret": "b",
+            "token_url": f"https://127.0.0.{last}/"}} for last in (1, 2))
+        http, kafka = self.create(HTTP), self.create(HTTP | KAFKA)
+        self.api.call("PATCH", http, for_http)
+        self.api.call("PATCH", kafka, for_kafka)
+        svix = "/api/v1/app/acme/endpoint/" + kafka.rpartition("/")[2]
+        for method, path, body in (
+                ("POST", "/v1/endpoints", HTTP | KAFKA | for_http),
+                ("PATCH", http, KAFKA), ("PATCH", http, for_kafka),
+                ("PATCH", kafka, {"url": HTTP["url"]}),
+                ("PATCH", svix, {"url": HTTP["url"]}),
+                ("PATCH", kafka, for_http)):
+            with self.subTest(path=path, body=body):
+                response = self.api.request(method, path, body)
+                self.assertEqual(response.status, 422)
+                self.assertRegex(response.body, b"token_url.*SSRF")
 
 
 if __name__ == "__main__":

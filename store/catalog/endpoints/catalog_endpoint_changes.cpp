@@ -133,6 +133,13 @@ change_endpoint(catalog& db, transaction& work, const uuid& id,
                 fmt::format("version: the current version is {}, not {}",
                             version, *expected)};
   const auto was = find_endpoint(work, id);
+  // Which credentials an older node understands depends on the URL.
+  if (fields.url.has_value() != fields.auth.has_value()) {
+    endpoint_fields merged;
+    merged.url = fields.url.value_or(was->url);
+    merged.auth = fields.auth.value_or(was->auth);
+    require_capable_nodes(work, merged);
+  }
   write_fields({work, db.state().keys, found[0]["id"].as<std::int64_t>(), id},
                fields);
   auto out = find_endpoint(work, id);
