@@ -3,6 +3,7 @@
 #include "api/endpoints/named_policies.hpp"
 #include "api/meters.hpp"
 #include "api/ports.hpp"
+#include "core/grant.hpp"
 #include "core/http/address.hpp"
 #include "core/portal/settings.hpp"
 #include "net/http_server.hpp"
@@ -42,6 +43,7 @@ struct api_options {
   bool tls = false; ///< whether the API listener serves HTTPS
   std::string user_agent = "postrider"; ///< of requests to endpoints
   std::size_t max_incoming_body = std::size_t{25} << 20; ///< of any source
+  std::vector<grant> grants = {};
 };
 
 struct service;

@@ -74,7 +74,8 @@ parse_destination(std::string_view text) {
   const auto path = text.substr(std::min(text.find('/'), text.size()));
   auto hosts = text.substr(0, text.size() - path.size());
   if (text.find('@') != std::string_view::npos)
-    return url_fault{"has an @ that does not end user:password@"};
+    return url_fault{"has an @ that does not end user:password@ (in a key or "
+                     "password, / ? and # must be percent-encoded)"};
   if (text.find('?') != std::string_view::npos)
     return url_fault{"a broker's URL has no query; settings go in `target`"};
   destination_url out{scheme->kind, {}};

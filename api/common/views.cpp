@@ -2,6 +2,7 @@
 
 #include "api/common/header_body.hpp"
 #include "api/common/rfc3339.hpp"
+#include "api/common/warnings.hpp"
 #include "api/problems/condition_view.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
@@ -144,7 +145,8 @@ void write_profile_fields(json_writer& out, const endpoint_fields& fields) {
 }
 
 void write_endpoint(json_writer& out, const store::endpoint_row& row,
-                    std::string_view secret, audience to) {
+                    std::string_view secret, audience to,
+                    const std::vector<fault>& warnings) {
   out.begin_object();
   out.key("id").string(endpoint_public_id(row.id));
   out.owner(row.tenant);
@@ -165,6 +167,7 @@ void write_endpoint(json_writer& out, const store::endpoint_row& row,
   write_time(out, "draining_since", row.draining_since);
   write_condition(out, row.diagnosis, to);
   out.text_if("secret", secret);
+  write_warnings(out, warnings);
   out.end_object();
 }
 

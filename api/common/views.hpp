@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/json/faults.hpp"
 #include "core/json/json_writer.hpp"
 #include "store/catalog/deliveries/deliveries.hpp"
 #include "store/catalog/deliveries/operations.hpp"
@@ -17,7 +18,8 @@ namespace postrider::api {
 /// Each appends one object, as the API shows it.
 void write_endpoint(json_writer& out, const store::endpoint_row& row,
                     std::string_view secret = {},
-                    audience to = audience::operators);
+                    audience to = audience::operators,
+                    const std::vector<fault>& warnings = {});
 void write_profile_fields(json_writer& out, const endpoint_fields& fields);
 /// The members alone, into an object that was begun.
 void write_health_members(json_writer& out, const store::health_view& row);

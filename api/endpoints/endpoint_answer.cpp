@@ -9,9 +9,11 @@
 namespace postrider::api {
 
 void answer_endpoint(call& to, int status, const store::endpoint_row& row,
-                     std::string_view secret) {
+                     std::string_view secret,
+                     const std::vector<fault>& warnings) {
   json_writer out;
-  write_endpoint(out, visible_to(to.who, row), secret, audience_of(to.who));
+  write_endpoint(out, visible_to(to.who, row), secret, audience_of(to.who),
+                 warnings);
   std::vector<header> headers{{"ETag", etag_of(row.version)}};
   if (status == 201)
     headers.push_back(

@@ -15,7 +15,8 @@ namespace postrider::api {
 /// One endpoint with its ETag, and its place when it is new. `secret` is shown
 /// where it is given.
 void answer_endpoint(call& to, int status, const store::endpoint_row& row,
-                     std::string_view secret = {});
+                     std::string_view secret = {},
+                     const std::vector<fault>& warnings = {});
 
 /// Makes one. A problem when another of its tenant has the uid; nothing when
 /// there is no such tenant.

@@ -4,6 +4,7 @@
 #include "api/endpoints/access_body.hpp"
 #include "api/endpoints/batch_body.hpp"
 #include "api/endpoints/broker_fields.hpp"
+#include "api/endpoints/target_url.hpp"
 #include "api/endpoints/template_body.hpp"
 
 namespace postrider::api {
@@ -30,6 +31,26 @@ void check_changed_endpoint(const endpoint_fields& change,
                  change.format.value_or(row.format), found);
   check_request_shape(change, row, found);
   check_authorization(change, row, found);
+}
+
+std::vector<fault> endpoint_warnings(const std::string& tenant,
+                                     const std::string& address,
+                                     const auth_members& auth,
+                                     const std::vector<grant>& grants) {
+  const auto parsed = parse_destination(address);
+  const auto* where = std::get_if<destination_url>(&parsed);
+  if (!where)
+    return {};
+  if (host_may_be_credential(where->servers.front()))
+    return {
+        {"/url", "bad_url",
+         std::string{"has an internal host name; "} + unencoded_slash_hint}};
+  const broker_settings destination{where->servers, {}, auth};
+  if (wants_grant(destination) && !find_grant(&grants, tenant, destination))
+    return {
+        {"/auth", "bad_auth",
+         std::string{missing_grant} + "; attempts fail on a node without one"}};
+  return {};
 }
 
 } // namespace postrider::api

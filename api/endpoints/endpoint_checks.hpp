@@ -14,4 +14,10 @@ void check_changed_endpoint(const endpoint_fields& change,
                             const store::endpoint_row& row,
                             const address_guard& guard, faults& found);
 
+/// What is valid, but will probably fail. Other tenants' grants have no effect.
+std::vector<fault> endpoint_warnings(const std::string& tenant,
+                                     const std::string& address,
+                                     const auth_members& auth,
+                                     const std::vector<grant>& grants);
+
 } // namespace postrider::api

@@ -26,6 +26,14 @@ namespace {
 
 constexpr std::string_view list_of_endpoints = "endpoints";
 
+void answer_saved_endpoint(call& request, int status,
+                           const store::endpoint_row& row,
+                           std::string_view secret = {}) {
+  answer_endpoint(request, status, row, secret,
+                  endpoint_warnings(row.tenant, row.url, row.auth,
+                                    request.on->options.grants));
+}
+
 void create(call& request, store::catalog& db, const endpoint_draft& draft) {
   auto made =
       make_endpoint(db, draft.tenant, draft.uid, draft.fields, *draft.key);
@@ -35,7 +43,7 @@ void create(call& request, store::catalog& db, const endpoint_draft& draft) {
   if (!row)
     return answer(request, unknown_tenant());
   request.on->engine.changed();
-  answer_endpoint(request, 201, *row, draft.key->text());
+  answer_saved_endpoint(request, 201, *row, draft.key->text());
 }
 
 void post_endpoint(call_ptr request) {
@@ -186,7 +194,7 @@ void apply(call& request, store::catalog& db, const uuid& id,
     if (!row)
       return answer(request, no_endpoint());
     request.on->engine.changed();
-    return answer_endpoint(request, 200, *row);
+    return answer_saved_endpoint(request, 200, *row);
   }
   answer(request,
          try_again(

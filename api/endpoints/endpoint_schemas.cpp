@@ -1,6 +1,7 @@
 #include "api/endpoints/endpoint_schemas.hpp"
 
 #include "api/openapi/bodies.hpp"
+#include "api/openapi/components.hpp"
 #include "api/problems/condition_view.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/profile.hpp"
@@ -183,7 +184,8 @@ const shape endpoint_change_body =
               read_only("condition", condition_schema()),
               read_only("draining_since", a_time), read_only("managed", a_flag),
               read_only("version", a_count), read_only("created_at", a_time),
-              read_only("updated_at", a_time)});
+              read_only("updated_at", a_time),
+              read_only("warnings", list_of(one_fault()))});
 
 const shape secret_change_body{
     "SecretChange",
@@ -246,7 +248,8 @@ const shape endpoint_shown{
          {"updated_at", a_time, "", always},
          {"draining_since", a_time,
           "Set if it will be deleted once its deliveries have finished."},
-         {"secret", a_text,
-          "The signing secret, included only on creation."}})};
+         {"secret", a_text, "The signing secret, included only on creation."},
+         {"warnings", list_of(one_fault()),
+          "Probable mistakes, included only when it is saved."}})};
 
 } // namespace postrider::api

@@ -11,6 +11,10 @@ std::optional<url_refusal> refuse_server(const url& target,
                                          const address_guard& guard) {
   constexpr std::string_view blocked = "address_blocked";
   const std::string allowlist = target.broker ? "guard.brokers" : "guard.allow";
+  if (host_may_be_credential(target) && guard.allow.empty())
+    return url_refusal{blocked,
+                       "has an internal host name, blocked by SSRF protection ("
+                           + allowlist + "); " + unencoded_slash_hint};
   if (auto why = guard.refuse_port(target.port))
     return url_refusal{blocked, "port " + std::to_string(target.port)
                                     + " is blocked by SSRF protection"};
@@ -48,6 +52,12 @@ std::optional<url_refusal> refuse_target(const std::string& text,
       return why;
   }
   return std::nullopt;
+}
+
+bool host_may_be_credential(const url& server) {
+  return !server.literal && server.host.find('.') == std::string::npos
+         && server.host != "localhost"
+         && server.target.find('@') < server.target.find('?');
 }
 
 } // namespace postrider::api

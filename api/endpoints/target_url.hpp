@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/http/address.hpp"
+#include "core/http/url.hpp"
 
 #include <optional>
 #include <string>
@@ -18,5 +19,13 @@ struct url_refusal {
 std::optional<url_refusal> refuse_target(const std::string& text,
                                          const address_guard& guard,
                                          bool for_broker = false);
+
+/// `https://KE/Y@example.com` is a valid URL with the host `ke`. It cannot be
+/// told from an internal host with an @ in its path.
+bool host_may_be_credential(const url& server);
+
+inline constexpr const char* unencoded_slash_hint =
+    "if the text before the @ is a key or password, write its / as %2F, and "
+    "otherwise the @ as %40";
 
 } // namespace postrider::api

@@ -1,6 +1,7 @@
 #include "api/endpoints/url_body.hpp"
 
 #include "api/endpoints/target_url.hpp"
+#include "core/destination.hpp"
 #include "core/http/url_credentials.hpp"
 #include "store/pg/member_json.hpp"
 
@@ -18,6 +19,7 @@ amqp_options check_url(object_reader& body, const address_guard& guard,
   else if (const auto* option = std::get_if<url_fault>(&options))
     error = url_refusal{"bad_url", option->what};
   else if (error && error->code == "bad_url"
+           && kind_of_url(*fields.url) == target_kind::http
            && fields.url->find('@') != std::string::npos)
     error->what += " (in a password, / ? and # must be percent-encoded)";
   if (error) {

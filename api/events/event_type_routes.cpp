@@ -1,6 +1,7 @@
 #include "api/common/etag.hpp"
 #include "api/common/list.hpp"
 #include "api/common/names.hpp"
+#include "api/common/warnings.hpp"
 #include "api/events/event_type_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/openapi/components.hpp"
@@ -33,12 +34,7 @@ void write_event_type(json_writer& out, const store::event_type_row& row,
     out.key("sample").raw(fields.sample);
   out.key("created_at").string(to_rfc3339(row.created_at));
   out.key("updated_at").string(to_rfc3339(row.updated_at));
-  if (!warnings.empty()) {
-    out.key("warnings").begin_array();
-    for (const auto& one : warnings)
-      write_fault(out, one);
-    out.end_array();
-  }
+  write_warnings(out, warnings);
   out.end_object();
 }
 

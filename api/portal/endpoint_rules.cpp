@@ -15,7 +15,7 @@ namespace {
 
 constexpr auto echoed_fields = std::to_array<std::string_view>(
     {"id", "tenant", "uid", "health", "managed", "version", "created_at",
-     "updated_at", "draining_since", "condition"});
+     "updated_at", "draining_since", "condition", "warnings"});
 
 bool portal_may_set(std::string_view field) {
   return std::ranges::count(portal_endpoint_fields, field) > 0;

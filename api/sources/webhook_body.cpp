@@ -1,5 +1,7 @@
 #include "api/sources/webhook_body.hpp"
 
+#include "api/common/warnings.hpp"
+#include "api/openapi/components.hpp"
 #include "api/problems/condition_view.hpp"
 #include "api/sources/webhook_settings.hpp"
 #include "sources/webhook/keys.hpp"
@@ -26,7 +28,9 @@ std::vector<member> webhook_source_members() {
                "Until when the replaced secret is also accepted."},
               {"managed", a_flag, "Whether a configuration file declares it."},
               {"created_at", a_time, ""},
-              {"updated_at", a_time, ""}});
+              {"updated_at", a_time, ""},
+              {"warnings", list_of(one_fault()),
+               "Probable mistakes, included only when it is saved."}});
   return out;
 }
 
@@ -52,7 +56,8 @@ const shape& webhook_source_body() {
                     read_only("managed", a_flag),
                     read_only("condition", condition_schema()),
                     read_only("created_at", a_time),
-                    read_only("updated_at", a_time)});
+                    read_only("updated_at", a_time),
+                    read_only("warnings", list_of(one_fault()))});
     return shape{"WebhookSource",
                  "A source that receives a provider's webhooks. Omitted "
                  "settings get their defaults.",
@@ -103,7 +108,8 @@ std::optional<webhook::settings> parse_stored_settings(std::string_view json) {
 
 void write_webhook_source(json_writer& out,
                           const store::webhook_source_row& row,
-                          const api_options& node) {
+                          const api_options& node,
+                          const std::vector<fault>& warnings) {
   out.begin_object();
   out.key("id").string(row.id);
   out.key("kind").string(webhook_kind);
@@ -121,7 +127,21 @@ void write_webhook_source(json_writer& out,
   out.key("created_at").string(to_rfc3339(row.created_at));
   out.key("updated_at").string(to_rfc3339(row.updated_at));
   write_condition(out, row.diagnosis, audience::operators);
+  write_warnings(out, warnings);
   out.end_object();
+}
+
+std::vector<fault> webhook_source_warnings(std::string_view stored_settings,
+                                           std::size_t max_incoming_body) {
+  const auto settings = parse_stored_settings(stored_settings);
+  if (!settings
+      || static_cast<std::size_t>(settings->max_body_bytes)
+             <= max_incoming_body)
+    return {};
+  return {{"/max_body_bytes", "out_of_range",
+           "exceeds the node's limit of " + std::to_string(max_incoming_body)
+               + " bytes, which applies instead (incoming.max_body, at most a "
+                 "quarter of api.max_buffered_bytes)"}};
 }
 
 } // namespace postrider::api

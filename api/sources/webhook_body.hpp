@@ -31,6 +31,11 @@ std::optional<webhook::settings> parse_stored_settings(std::string_view json);
 
 void write_webhook_source(json_writer& out,
                           const store::webhook_source_row& row,
-                          const api_options& node);
+                          const api_options& node,
+                          const std::vector<fault>& warnings = {});
+
+/// Settings that are valid, but do not apply on this node.
+std::vector<fault> webhook_source_warnings(std::string_view stored_settings,
+                                           std::size_t max_incoming_body);
 
 } // namespace postrider::api

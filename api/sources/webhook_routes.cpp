@@ -32,7 +32,10 @@ void store_webhook_source(call& request, store::catalog& db,
     if (is_new)
       headers.push_back({"Location", "/v1/sources/" + row.id});
     json_writer out;
-    write_webhook_source(out, row, request.on->options);
+    const auto& node = request.on->options;
+    write_webhook_source(
+        out, row, node,
+        webhook_source_warnings(row.settings, node.max_incoming_body));
     answer_json(request, is_new ? 201 : 200, std::move(out),
                 std::move(headers));
   } catch (const store::webhook_source_conflict& conflict) {

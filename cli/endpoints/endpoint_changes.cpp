@@ -1,6 +1,7 @@
 #include "api/api_client.hpp"
 #include "cli/client/client_command.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/print_saved.hpp"
 #include "cli/client/problem_text.hpp"
 #include "cli/endpoints/field_options.hpp"
 #include "cli/listen/signing_secret.hpp"
@@ -64,8 +65,8 @@ std::string body_of(const endpoint_options& options) {
 
 int create(const endpoint_options& options) {
   api_session api{options};
-  print_object(options, having("id", api.call("POST", "/v1/endpoints",
-                                              body_of(options))));
+  print_saved(options, having("id", api.call("POST", "/v1/endpoints",
+                                             body_of(options))));
   if (options.secret_file.empty() && !options.quiet)
     fmt::print(stderr, "give the secret to the receiver\n");
   return exit_done;
@@ -98,10 +99,10 @@ int update(const endpoint_options& options) {
   if (options.given.contains("--url") && !options.given.contains("--target"))
     require_node_at_url(options);
   api_session api{options};
-  print_object(options, having("id", api.call("PATCH",
-                                              "/v1/endpoints/"
-                                                  + path_segment(options.id),
-                                              body)));
+  print_saved(options,
+              having("id", api.call("PATCH",
+                                    "/v1/endpoints/" + path_segment(options.id),
+                                    body)));
   return exit_done;
 }
 

@@ -1,6 +1,7 @@
 #include "cli/sources/webhook_sources.hpp"
 
 #include "cli/client/client_command.hpp"
+#include "cli/client/print_saved.hpp"
 #include "cli/listen/signing_secret.hpp"
 #include "sources/webhook/settings.hpp"
 
@@ -58,9 +59,8 @@ std::string webhook_source_json(const webhook_source_options& options) {
 int put_webhook_source(const webhook_source_options& options) {
   const auto body = webhook_source_json(options);
   api_session api{options};
-  print_object(
-      options,
-      api.call("PUT", "/v1/sources/" + path_segment(options.id), body));
+  print_saved(options,
+              api.call("PUT", "/v1/sources/" + path_segment(options.id), body));
   return exit_done;
 }
 

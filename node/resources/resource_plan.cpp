@@ -5,6 +5,7 @@
 #include "api/common/views.hpp"
 #include "api/endpoints/access_body.hpp"
 #include "api/endpoints/endpoint_body.hpp"
+#include "api/endpoints/endpoint_checks.hpp"
 #include "api/endpoints/profiles.hpp"
 #include "api/events/event_type_body.hpp"
 #include "api/sources/webhook_body.hpp"
@@ -19,6 +20,7 @@
 #include "core/endpoint_field_table.hpp"
 #include "node/engine_settings.hpp"
 #include "node/resources/named_policies.hpp"
+#include "node/server_settings.hpp"
 #include "sources/queue/queue_reader.hpp"
 
 #include <algorithm>
@@ -118,6 +120,12 @@ public:
   resource_plan finish() { return std::move(plan_); }
 
 private:
+  void warn(const config::resource& from,
+            const std::vector<api::fault>& warnings) {
+    for (const auto& one : warnings)
+      plan_.warnings.push_back(from.warning(one.pointer, one.detail));
+  }
+
   static store::declared_tenant read_tenant(const config::resource& from,
                                             api::faults& found) {
     const auto json = from.body();
@@ -148,13 +156,12 @@ private:
     const auto json = from.body();
     auto fields =
         api::read_event_type({api::json_kind::object, json}, found, &warnings);
-    for (const auto& one : warnings)
-      plan_.warnings.push_back(from.warning(one.pointer, one.detail));
+    warn(from, warnings);
     return {name, std::move(fields)};
   }
 
-  static store::webhook_source_definition
-  read_source(const config::resource& from, api::faults& found) {
+  store::webhook_source_definition read_source(const config::resource& from,
+                                               api::faults& found) {
     auto names = api::webhook_source_body().names();
     std::ranges::replace(names, "id", "name");
     std::erase(names, "path");
@@ -168,13 +175,15 @@ private:
     auto out = api::read_webhook_source(body, found);
     out.id = body.id("name").value_or("");
     body.check_id("name", out.id);
+    warn(from, api::webhook_source_warnings(out.settings,
+                                            max_incoming_body(settings_)));
     return out;
   }
 
   /// Appends the policies and profile that the endpoint names to `definition`.
   store::declared_endpoint read_endpoint(const config::resource& from,
                                          std::string& definition,
-                                         api::faults& found) const {
+                                         api::faults& found) {
     const auto json = from.body();
     auto draft = api::read_endpoint({api::json_kind::object, json}, guard_,
                                     found, policies_);
@@ -198,6 +207,8 @@ private:
       definition += out.take();
     }
     fill_endpoint_defaults(draft.fields);
+    warn(from, api::endpoint_warnings(draft.tenant, *draft.fields.url,
+                                      *draft.fields.auth, settings_.grants));
     return {draft.tenant, draft.uid, std::move(draft.fields), draft.key};
   }
 

@@ -67,7 +67,7 @@ SET_BY_RUNNER = {"tenant", "uid", "secret"}
 # PATCH accepts these only so that a fetched endpoint can be sent back.
 READ_ONLY = {"condition",
              "id", "health", "managed", "version", "created_at", "updated_at",
-             "draining_since"}
+             "draining_since", "warnings"}
 # The members of a group should agree on these (endpoints.md, "Order groups").
 GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]
 

@@ -174,6 +174,27 @@ class Grants(SourceCase):
         self.node.reload(table("tenant", id="acme"))
         self.assertTrue(poll(lambda: "no [[grant]]" in self.probe(own)))
 
+    def test_saving_an_endpoint_without_a_grant_warns(self):
+        self.start(self.web_grant())
+        own, other = self.sqs_endpoint(), self.sqs_endpoint("other")
+        self.assertNotIn("warnings", own)
+        self.assertIn("no [[grant]]", other["warnings"][0]["detail"])
+        del other["secret"]
+        # The same, whether or not another tenant has a grant for the queue.
+        moved = self.node.api.call("PATCH", f"/v1/endpoints/{other['id']}",
+                                   other | {"url": self.queue + "2"})
+        self.assertEqual(moved["warnings"], other["warnings"])
+        done = self.node.cli("endpoints", "update", own["id"], "--target",
+                             self.queue + "2")
+        self.assertEqual(done.returncode, 0)
+        self.assertRegex(done.stderr, r"warning: /auth: .* no \[\[grant")
+        declared = table("endpoint", tenant="acme", uid="q", types=["*"],
+                         url=self.queue, auth=GRANT, target={"region": "r"})
+        self.assertNotIn("no [[grant]]",
+                         str(self.node.reload(self.web_grant() + declared)))
+        self.assertIn("no [[grant]]", str(self.node.reload(declared)))
+        self.assertIn("warnings", self.sqs_endpoint())
+
     def test_source(self):
         self.inbox.append({"MessageId": "m", "ReceiptHandle": "r", "Body": "1"})
         self.start(self.web_grant(tenant=None, source="shop") + table(

@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import harness
 from harness import poll, sql
+from runtime_case import table
 from webhook_case import SECRET, WebhookCase, github, hex_mac, post, stripe
 
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
@@ -191,6 +192,16 @@ class Requests(WebhookCase):
             lambda: self.post("gh", body, github(body)).status == 429))
         self.assertEqual(self.rejections("gh"),
                          {"schema_mismatch": 1, "tenant_quota": 1})
+
+    def test_a_limit_above_the_cap_gets_a_warning(self):
+        self.assertNotIn("warnings", self.put("gh", max_body_bytes=25 << 20))
+        saved = self.put("gh", max_body_bytes=26 << 20)
+        self.assertIn("incoming.max_body", saved["warnings"][0]["detail"])
+        self.node.api.call("PUT", "/v1/sources/gh", saved)
+        report = self.node.reload("incoming.max_body = '1MiB'\n" + table(
+            "source", name="in", tenant="acme", provider="github",
+            secret=SECRET, max_body_bytes=2 << 20))
+        self.assertIn("limit of 1048576 bytes", str(report["warnings"]))
 
     def test_answers_503_without_the_database(self):
         self.put("gh")
