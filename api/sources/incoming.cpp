@@ -59,7 +59,7 @@ void reject_webhook(call& request, const incoming_source& source, rejection why,
   on.rejections->add(source->id, source->tenant, why,
                      to_string(address_of(request)), request.id);
   if (response.detail.empty())
-    response.detail = webhook::text_of(why).detail;
+    response.detail = webhook::rejection_detail(source->settings.from, why);
   finish_incoming(request, std::move(response));
 }
 

@@ -5,6 +5,7 @@
 #include "api/sources/webhook_directory.hpp"
 #include "core/names.hpp"
 #include "sources/webhook/rejection_log.hpp"
+#include "sources/webhook/reply.hpp"
 
 #include <algorithm>
 
@@ -69,14 +70,16 @@ void put_source(call_ptr request) {
             });
 }
 
-void write_rejection(json_writer& out, const store::webhook_rejection& row) {
+void write_rejection(json_writer& out, const store::webhook_rejection& row,
+                     webhook::provider from) {
   out.begin_object();
   out.key("reason").string(row.reason);
   const auto& known = webhook::rejection_texts;
   if (const auto* text =
           std::ranges::find(known, row.reason, &webhook::rejection_text::name);
       text != known.end())
-    out.key("detail").string(text->detail);
+    out.key("detail").string(webhook::rejection_detail(
+        from, static_cast<webhook::rejection>(text - known.begin())));
   out.key("count").number(row.count);
   out.key("at").string(to_rfc3339(row.at));
   out.key("address").string(row.address);
@@ -85,20 +88,27 @@ void write_rejection(json_writer& out, const store::webhook_rejection& row) {
 }
 
 void get_source_rejections(call_ptr request) {
+  const auto from = std::make_shared<webhook::provider>();
   answer_source_list(
       std::move(request), "source-rejections",
-      [](call& of, store::catalog& db, const list_place& place)
+      [from](call& of, store::catalog& db, const list_place& place)
           -> std::optional<list_page<store::webhook_rejection>> {
         const std::string id{of.parameter};
-        if (!find_any_source(of, db))
+        const auto source = find_any_source(of, db);
+        if (!source)
           return std::nullopt;
+        if (const auto* row = std::get_if<store::webhook_source_row>(&*source))
+          if (const auto settings = parse_stored_settings(row->settings))
+            *from = settings->from;
         of.on->rejections->flush(db);
         return page_from(store::list_webhook_rejections(
                              db, id, page_at(place).before, place.limit + 1),
                          place.limit,
                          [](const auto& row) { return key_after(row.number); });
       },
-      write_rejection);
+      [from](json_writer& out, const store::webhook_rejection& row) {
+        write_rejection(out, row, *from);
+      });
 }
 
 std::string rejection_reasons() {

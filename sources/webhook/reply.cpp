@@ -86,4 +86,21 @@ reply accepted_reply(provider from, std::string_view event_id,
   return {"application/json", out.end_object().take()};
 }
 
+std::string rejection_detail(provider from, rejection why) {
+  if (from == provider::adyen && why == rejection::missing_signature)
+    return "the request has neither additionalData.hmacSignature nor the "
+           "header HmacSignature; generate an HMAC key for this webhook at "
+           "Adyen";
+  std::string out{text_of(why).detail};
+  if (why != rejection::bad_signature)
+    return out;
+  if (from == provider::adyen)
+    out += "; the secret must be this webhook's HMAC key in hexadecimal, and "
+           "the signature is made with its decoded bytes";
+  if (from == provider::square || from == provider::hubspot)
+    out += "; it also covers the notification URL, so set public_url to "
+           "exactly the URL that the provider has, without the query";
+  return out;
+}
+
 } // namespace postrider::webhook

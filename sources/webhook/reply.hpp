@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sources/webhook/rejection.hpp"
 #include "sources/webhook/request.hpp"
 #include "sources/webhook/settings.hpp"
 
@@ -30,5 +31,9 @@ std::optional<reply> handshake_reply(const settings& source,
 /// The reply once the event is committed.
 reply accepted_reply(provider from, std::string_view event_id,
                      bool is_duplicate);
+
+/// The text of a rejection, with its usual cause at this provider. Untrusted
+/// clients read it, so it quotes no setting.
+std::string rejection_detail(provider from, rejection why);
 
 } // namespace postrider::webhook

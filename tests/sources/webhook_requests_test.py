@@ -203,6 +203,21 @@ class Requests(WebhookCase):
             secret=SECRET, max_body_bytes=2 << 20))
         self.assertIn("limit of 1048576 bytes", str(report["warnings"]))
 
+    def test_a_401_names_the_usual_cause(self):
+        self.put("adyen", "adyen", secret="ab" * 32)
+        self.put("square", "square", public_url="https://hidden.example/in")
+        for name, header, hint in (
+                ("adyen", "Other", "generate an HMAC key"),
+                ("adyen", "HmacSignature", "hexadecimal"),
+                ("square", "X-Square-HmacSha256-Signature", "public_url")):
+            with self.subTest(hint):
+                response = self.post(name, b"{}", {header: "A" * 43 + "="})
+                self.assertEqual(response.status, 401)
+                self.assertIn(hint, response.json()["detail"])
+                self.assertNotIn(b"hidden", response.body)
+                self.assertIn(hint, str(self.node.api.call(
+                    "GET", f"/v1/sources/{name}/rejections")))
+
     def test_answers_503_without_the_database(self):
         self.put("gh")
         self.assertEqual(self.status_with("gh"), 200)
