@@ -1,6 +1,6 @@
 // Creating and editing RabbitMQ, Kafka and SQS endpoints.
 import assert from "node:assert/strict";
-import { expectError, fill, press } from "./forms.js";
+import { expectError, fill, press, sees } from "./forms.js";
 import { expectMembers, submitChanges, submitNew } from "./endpoint_form.js";
 import { dashboardSuite, expectAccessible } from "./support.js";
 
@@ -76,6 +76,38 @@ await dashboardSuite(
         "URL",
         "For RabbitMQ, enter a URL such as amqp://",
       );
+    });
+
+    await test("switches between logins", async ({ page, open }) => {
+      await open("/endpoints/new?tenant=acme");
+      await fill(page, {
+        Kafka: true,
+        URL: `${host}/orders`,
+        Login: {
+          option: "The node's identity, by a grant in its configuration",
+        },
+        "Event types": "never.sent",
+      });
+      const { id, auth } = await submitNew(page, node);
+      assert.deepEqual(auth, { type: "grant" });
+      await sees(page, "no [[grant]]");
+      const oauth2 = {
+        "Token URL": receiver.origin,
+        "Client id": "relay",
+        "Client secret": "hush",
+      };
+      for (const [type, option, values] of [
+        ["oauth2", "OAuth 2 client credentials", oauth2],
+        ["basic", "A user name by SASL, or none", login],
+        ["bearer", "Bearer token", { Token: "hush" }],
+      ]) {
+        await press(page, "Edit");
+        await fill(page, { Login: { option }, ...values });
+        if (type === "oauth2") await expectAccessible(page, "endpoint-login");
+        await submitChanges(page);
+        const stored = await node.call("GET", `/v1/endpoints/${id}`);
+        assert.equal(stored.auth.type, type);
+      }
     });
 
     await test("removes a Kafka login with its mechanism", async ({

@@ -88,6 +88,40 @@ await dashboardSuite(
       await untilStatus(node, "/v1/sources/new", 404);
     });
 
+    await test("asks for a provider's own fields", async ({ page, open }) => {
+      await open("/sources");
+      await press(page, "New webhook source");
+      await fill(page, {
+        Name: "own",
+        Tenant: "acme",
+        Meta: true,
+        Secret: secrets[0],
+        "Verify token": "word",
+      });
+      await press(page, "Create source");
+      const url = await block(page, "Source URL");
+      await press(page, "Edit");
+      await unfold(page, "Limits");
+      await fill(page, { "Largest body in bytes": "30000000" });
+      await press(page, "Save changes");
+      await sees(page, "incoming.max_body");
+      const query = "hub.mode=subscribe&hub.verify_token=word&hub.challenge=7";
+      assert.equal(await (await fetch(`${url}?${query}`)).text(), "7");
+
+      await press(page, "Edit");
+      await fill(page, {
+        Square: true,
+        Secret: secrets[1],
+        "Public URL": url,
+      });
+      await expectAccessible(page, "source-provider");
+      await press(page, "Save changes");
+      await block(page, "Source URL");
+      assert.equal((await stored("own")).public_url, url);
+      await press(page, "Delete", "Delete source");
+      await untilStatus(node, "/v1/sources/own", 404);
+    });
+
     await test("never replaces another source", async ({ page, open }) => {
       const source = { tenant: "acme", provider: "stripe", secret: secrets[0] };
       await node.call("PUT", "/v1/sources/billing", source);

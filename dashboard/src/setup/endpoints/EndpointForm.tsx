@@ -4,7 +4,6 @@ import { useResource } from "../../api/resource";
 import { useCan, useSession } from "../../api/session";
 import { Page } from "../../components/Layout";
 import { Load } from "../../components/States";
-import { toast } from "../../components/Toast";
 import { href, navigate, path, useLocation } from "../../lib/router";
 import { useTenantField } from "../form/common";
 import {
@@ -15,6 +14,7 @@ import {
   when,
 } from "../form/fields";
 import { PageForm } from "../form/Forms";
+import { toastSaved } from "../form/saved";
 import { type Form, useForm } from "../form/useForm";
 import { ManagedNotice, NotAllowed, SecretDialog } from "../parts";
 import { valuesOfEndpoint } from "./body";
@@ -140,7 +140,11 @@ function CreateForm(): VNode {
     if (pasted !== "http" && !tenant) form.set({ kind: pasted });
   }, [pasted]);
   const [created, setCreated] = useState<EndpointDetails | null>(null);
-  const save = async () => setCreated(await createEndpoint(form, tenant));
+  const save = async () => {
+    const saved = await createEndpoint(form, tenant);
+    if (saved.warnings) toastSaved("endpoint", saved);
+    setCreated(saved);
+  };
   return (
     <>
       <PageForm
@@ -187,8 +191,7 @@ function EditForm({ endpoint }: { endpoint: EndpointDetails }): VNode {
   const seen = useRef(opened);
   const page = path`/endpoints/${endpoint.id}`;
   const save = async () => {
-    await updateEndpoint(form, seen, portal);
-    toast("The endpoint was saved.");
+    toastSaved("endpoint", await updateEndpoint(form, seen, portal));
     navigate(page);
   };
   return (

@@ -2,6 +2,7 @@ import { api, ApiError } from "../../api/client";
 import { path } from "../../lib/router";
 import { ifMatch } from "../form/common";
 import { changedMembers } from "../form/fields";
+import type { Saved } from "../form/saved";
 import type { Form } from "../form/useForm";
 import { endpointChanges, valuesOfEndpoint } from "./body";
 import type { EndpointDetails } from "./model";
@@ -9,7 +10,7 @@ import type { EndpointDetails } from "./model";
 export function createEndpoint(
   form: Form,
   tenant: string | null,
-): Promise<EndpointDetails> {
+): Promise<EndpointDetails & Saved> {
   const required = ["tenant", "types", "target", "auth"];
   const body = { tenant, ...endpointChanges(form, required) };
   return api("POST", "/v1/endpoints", { body });
@@ -25,11 +26,11 @@ export async function updateEndpoint(
   form: Form,
   seen: { current: EndpointDetails },
   portal: boolean,
-): Promise<void> {
+): Promise<Saved> {
   // The portal must state the headers again that a new host is to get.
   const moved = portal && form.values.url !== form.initial.url;
   const body = endpointChanges(form, moved ? ["headers"] : []);
-  if (!Object.keys(body).length) return;
+  if (!Object.keys(body).length) return {};
   const target = path`/v1/endpoints/${seen.current.id}`;
   const before = valuesOfEndpoint(seen.current);
   const latest = (seen.current = await api<EndpointDetails>("GET", target, {
@@ -45,5 +46,5 @@ export async function updateEndpoint(
         "Reload the page to see it, or save again to apply your changes anyway.",
       409,
     );
-  await api("PATCH", target, { body, headers: ifMatch(latest.version) });
+  return api("PATCH", target, { body, headers: ifMatch(latest.version) });
 }

@@ -5,7 +5,6 @@ import { useResource } from "../../api/resource";
 import { useCan } from "../../api/session";
 import { Page } from "../../components/Layout";
 import { Load, Notice } from "../../components/States";
-import { toast } from "../../components/Toast";
 import { href, navigate, path, useLocation } from "../../lib/router";
 import { unusedPath, useTenantField } from "../form/common";
 import {
@@ -18,6 +17,7 @@ import {
   when,
 } from "../form/fields";
 import { PageForm } from "../form/Forms";
+import { type Saved, toastSaved } from "../form/saved";
 import { useForm } from "../form/useForm";
 import { ManagedNotice, NotAllowed } from "../parts";
 import { type AnySource, providers, type WebhookSource } from "./model";
@@ -140,9 +140,9 @@ function WebhookForm(props: { source?: WebhookSource }): VNode {
     const target = await (source
       ? unchangedPath(source)
       : unusedPath("/v1/sources", form.values.id));
-    const { id } = await api<WebhookSource>("PUT", target, { body });
-    toast("The source was saved.");
-    navigate(path`/sources/${id}`);
+    const saved = await api<WebhookSource & Saved>("PUT", target, { body });
+    toastSaved("source", saved);
+    navigate(path`/sources/${saved.id}`);
   };
   return (
     <PageForm
