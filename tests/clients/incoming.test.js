@@ -2,13 +2,13 @@
 // signature, before a node gets it.
 import assert from "node:assert/strict";
 import { createHmac, createSign, generateKeyPairSync, webcrypto } from "node:crypto";
+import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 
 import { sign } from "@octokit/webhooks-methods";
 import sendgrid from "@sendgrid/eventwebhook";
 import "@shopify/shopify-api/adapters/web-api";
 import { ApiVersion, LogSeverity, shopifyApi } from "@shopify/shopify-api";
-import { setCrypto } from "@shopify/shopify-api/runtime";
 import bolt from "@slack/bolt";
 import { Webhook } from "standardwebhooks";
 import Stripe from "stripe";
@@ -18,7 +18,7 @@ import twilio from "twilio";
 import { startNode } from "./node.js";
 
 // Shopify's adapter expects a global `crypto`, which Node.js 18 lacks.
-setCrypto(webcrypto);
+globalThis.crypto ??= webcrypto;
 
 const secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 const form = { "content-type": "application/x-www-form-urlencoded" };
@@ -112,10 +112,35 @@ test("Shopify", async () => {
     isEmbeddedApp: false,
     logger: { level: LogSeverity.Error },
   });
-  const rawRequest = new Request(node.api, { method: "POST", headers });
-  assert.ok((await webhooks.validate({ rawBody, rawRequest })).valid);
-  await send("shopify", rawBody, headers);
-  await expectTypes("shopify", ["orders.create"]);
+  const unprefixed = {
+    ...Object.fromEntries(
+      Object.entries(headers).map(([name, value]) => [name.slice(2), value]),
+    ),
+    "shopify-topic": "Product",
+    "shopify-action": "update",
+    "shopify-webhook-id": "another",
+    "shopify-event-id": "1",
+  };
+  for (const sent of [headers, unprefixed]) {
+    const rawRequest = new Request(node.api, { method: "POST", headers: sent });
+    const result = await webhooks.validate({ rawBody, rawRequest });
+    assert.ok(result.valid);
+    assert.equal(result.action, sent["shopify-action"]);
+    await send("shopify", rawBody, sent);
+  }
+  await expectTypes("shopify", ["orders.create", "product.update"]);
+});
+
+test("Meta", async () => {
+  // The package does not export the function that its server verifies with.
+  const entry = createRequire(import.meta.url).resolve("whatsapp");
+  const { generateXHub256Sig } = createRequire(entry)("./utils.js");
+  await create("meta", "meta", { verify_token: "word" });
+  const body = '{"object":"whatsapp_business_account","text":"\\u00e9 é"}';
+  await send("meta", body, {
+    "x-hub-signature-256": `sha256=${generateXHub256Sig(body, secret)}`,
+  });
+  await expectTypes("meta", ["whatsapp_business_account"]);
 });
 
 function slackHeaders(body) {

@@ -5,13 +5,12 @@ import { webcrypto } from "node:crypto";
 import { verify } from "@octokit/webhooks-methods";
 import "@shopify/shopify-api/adapters/web-api";
 import { ApiVersion, LogSeverity, shopifyApi } from "@shopify/shopify-api";
-import { setCrypto } from "@shopify/shopify-api/runtime";
 import bolt from "@slack/bolt";
 import Stripe from "stripe";
 import { Webhook } from "svix";
 
 // Shopify's adapter expects a global `crypto`, which Node.js 18 lacks.
-setCrypto(webcrypto);
+globalThis.crypto ??= webcrypto;
 
 /** Shopify's verifier requires these besides the signature. */
 export const shopifyHeaders = {
