@@ -27,4 +27,17 @@ inline std::string read_identity_file(const std::string& key,
   }
 }
 
+/// The same for a token, which may be in quotes, as `jq` prints it.
+inline std::string read_identity_token(const std::string& key,
+                                       const std::string& path) {
+  auto text = read_identity_file(key, path);
+  if (text.find_first_of(" \t\n") != std::string::npos)
+    throw input_error{"the grant's " + key
+                      + " must contain only the token, on one line"};
+  if (text.size() > 2 && text.front() == text.back()
+      && (text.front() == '"' || text.front() == '\''))
+    return text.substr(1, text.size() - 2);
+  return text;
+}
+
 } // namespace postrider::targets

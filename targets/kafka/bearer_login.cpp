@@ -44,8 +44,9 @@ void bearer_login::renew(rd_kafka_t* handle, connections& state) {
     return renew_from_server(handle, state);
   try {
     install(handle, state,
-            token_file_.empty() ? token_
-                                : read_identity_file("token_file", token_file_),
+            token_file_.empty()
+                ? token_
+                : read_identity_token("token_file", token_file_),
             assumed_token_life);
   } catch (const input_error& error) {
     fail(state, error.what());

@@ -51,8 +51,8 @@ void fetch_keys(net::http_client& loop, const node_identity& identity,
   try {
     text = has_keys ? read_identity_file("credentials_file",
                                          identity.credentials_file)
-                    : read_identity_file("web_identity_token_file",
-                                         identity.web_identity_token_file);
+                    : read_identity_token("web_identity_token_file",
+                                          identity.web_identity_token_file);
   } catch (const input_error& error) {
     return assume_role({{}, error.what()});
   }

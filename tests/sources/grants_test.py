@@ -135,6 +135,15 @@ class Grants(SourceCase):
         self.assertEqual(self.probe(endpoint), "ExpiredToken")
         self.eventually(lambda: self.probe(endpoint), "succeeded")
 
+    def test_a_token_may_have_quotes_but_no_comment(self):
+        self.start(self.web_grant())
+        self.file.write_text("# note\na.b\n")
+        endpoint = self.sqs_endpoint()
+        self.assertIn("only the token", self.probe(endpoint))
+        self.file.write_text(' "a.b" \r\n', "utf-8-sig")
+        self.eventually(lambda: self.probe(endpoint), "succeeded")
+        self.assertEqual(self.sts_calls[0]["WebIdentityToken"], "a.b")
+
     def test_credentials_file_rotates(self):
         self.expiry = {key: time.time() + 3600 for key in "ABCD"}
         self.start(self.grant(credentials_file=str(self.file), profile="p"))
