@@ -36,8 +36,6 @@ net::http_server_options listener_options(const config::api_config& from,
   return out;
 }
 
-} // namespace
-
 std::size_t max_incoming_body(const config::config& from) {
   const auto wanted = from.incoming_max_body != 0
                           ? from.incoming_max_body
@@ -45,6 +43,8 @@ std::size_t max_incoming_body(const config::config& from) {
   const auto buffer = from.api.max_buffered_bytes;
   return buffer != 0 ? std::min(wanted, buffer / 4) : wanted;
 }
+
+} // namespace
 
 api::api_options api_options(const config::config& from,
                              std::shared_ptr<api::api_meters> meters) {

@@ -8,9 +8,6 @@
 
 namespace postrider::app {
 
-/// The largest body that any webhook source may accept.
-std::size_t max_incoming_body(const config::config& from);
-
 /// What the API is to go by until the next reload.
 api::api_options api_options(const config::config& from,
                              std::shared_ptr<api::api_meters> meters);

@@ -20,7 +20,6 @@
 #include "core/endpoint_field_table.hpp"
 #include "node/engine_settings.hpp"
 #include "node/resources/named_policies.hpp"
-#include "node/server_settings.hpp"
 #include "sources/queue/queue_reader.hpp"
 
 #include <algorithm>
@@ -160,8 +159,8 @@ private:
     return {name, std::move(fields)};
   }
 
-  store::webhook_source_definition read_source(const config::resource& from,
-                                               api::faults& found) {
+  static store::webhook_source_definition
+  read_source(const config::resource& from, api::faults& found) {
     auto names = api::webhook_source_body().names();
     std::ranges::replace(names, "id", "name");
     std::erase(names, "path");
@@ -175,8 +174,6 @@ private:
     auto out = api::read_webhook_source(body, found);
     out.id = body.id("name").value_or("");
     body.check_id("name", out.id);
-    warn(from, api::webhook_source_warnings(out.settings,
-                                            max_incoming_body(settings_)));
     return out;
   }
 
@@ -207,8 +204,10 @@ private:
       definition += out.take();
     }
     fill_endpoint_defaults(draft.fields);
-    warn(from, api::endpoint_warnings(draft.tenant, *draft.fields.url,
-                                      *draft.fields.auth, settings_.grants));
+    // Other warnings would make `--strict` fail files that releases accept.
+    if (member_or(*draft.fields.auth, "type") == "grant")
+      warn(from, api::endpoint_warnings(draft.tenant, *draft.fields.url,
+                                        *draft.fields.auth, settings_.grants));
     return {draft.tenant, draft.uid, std::move(draft.fields), draft.key};
   }
 

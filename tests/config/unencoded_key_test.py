@@ -7,7 +7,8 @@ import sys
 import tempfile
 import unittest
 
-from harness import API_KEY, BINARY, MASTER_KEY, TIMEOUT, environment
+from harness import (API_KEY, BINARY, MASTER_KEY, TIMEOUT, environment,
+                     migrated_database, node)
 
 OFFLINE = ["unshare", "--net"]
 ALLOW = 'guard.allow = ["127.0.0.1/32"]\n'
@@ -40,18 +41,23 @@ class UnencodedKey(unittest.TestCase):
 
     def test_an_http_url_is_valid_only_where_internal_hosts_are(self):
         for login in "hunter/2", "hunter/2:", "hunter:2024/x":
-            for allow in "", ALLOW:
-                with self.subTest(login=login, allow=allow):
-                    self.assertIn("%2F", self.check(
-                        allow + ENDPOINT, f"https://{login}@127.0.0.1/in",
-                        bool(allow)))
+            with self.subTest(login=login):
+                url = f"https://{login}@127.0.0.1/in"
+                self.assertIn("%2F", self.check(ENDPOINT, url, False))
+                # A warning would change the exit code with --strict.
+                self.assertNotIn("%2F", self.check(ALLOW + ENDPOINT, url, True))
 
-    def test_other_at_signs_get_no_warning(self):
-        for rest in ("a.example/b@c.example", "localhost/a@b", "127.0.0.1/@a",
-                     "shop/in?to=a@b.example", "shop/a%40b",
-                     "hunter%2F2@127.0.0.1/"):
-            self.assertNotIn("%2F", self.check(
-                ALLOW + ENDPOINT, "https://" + rest, True))
+    def test_the_api_warns_only_if_the_host_may_be_a_key(self):
+        # Without an event, no name is looked up.
+        with migrated_database() as db, node(db) as (api, _):
+            api.call("PUT", "/v1/tenants/a", {})
+            warned = [rest for rest in (
+                "hunter/2@127.0.0.1/", "a.example/b@c.example", "localhost/a@b",
+                "127.0.0.1/@a", "shop/in?to=a@b.example", "shop/a%40b",
+                "hunter%2F2@127.0.0.1/") if "warnings" in api.call(
+                    "POST", "/v1/endpoints",
+                    {"tenant": "a", "types": ["*"], "url": "https://" + rest})]
+        self.assertEqual(warned, ["hunter/2@127.0.0.1/"])
 
 
 if __name__ == "__main__":

@@ -201,7 +201,8 @@ class Requests(WebhookCase):
         report = self.node.reload("incoming.max_body = '1MiB'\n" + table(
             "source", name="in", tenant="acme", provider="github",
             secret=SECRET, max_body_bytes=2 << 20))
-        self.assertIn("limit of 1048576 bytes", str(report["warnings"]))
+        # It would change the exit code of `check-config --strict`.
+        self.assertNotIn("max_body", str(report["warnings"]))
 
     def test_a_401_names_the_usual_cause(self):
         self.put("adyen", "adyen", secret="ab" * 32)
