@@ -86,8 +86,8 @@ install_interop_packages() {
   [ "${mode-}" = --interop ] || return 0
   install_interop_python schemathesis schemathesis.txt
   install_interop_server postgresql postgresql=18
-  install_interop_server mysql mysql-server=8
-  install_interop_server rabbitmq rabbitmq-server=4
+  install_interop_server mysql mysql-server=8.4
+  install_interop_server rabbitmq rabbitmq-server=4.2
   install_interop_server librdkafka 'librdkafka>=2.6.1'
   install_interop_server ../moto moto=5.1
   install_interop_jars kafka
@@ -104,7 +104,7 @@ run_interop_tests() (
 database_tests_on_postgresql_18() {
   local programs=$interop_folder/postgresql/bin
   if [ ! -d "$programs" ]; then
-    echo "skipped: needs micromamba to install PostgreSQL 18"
+    skip_check "database tests on PostgreSQL 18" "needs micromamba to install it"
     return
   fi
   deploy/prepare unit

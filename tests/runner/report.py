@@ -1,9 +1,9 @@
 """Sums up a test run: report.py FOLDER.
 
 FOLDER holds CTest's JUnit files, and the names of other checks in the files
-`passed` and `failed`. Names each failed and skipped test, prints the totals,
-and exits with 1 if a test failed or none passed. Writes a regular expression
-for the failed tests and checks to the file `failed-filter`.
+`passed`, `failed` and `skipped`. Names each failed and skipped test, prints the
+totals, and exits with 1 if a test failed or none passed. Writes a regular
+expression for the failed tests and checks to the file `failed-filter`.
 """
 
 import re
@@ -17,6 +17,10 @@ GOOGLETEST = re.compile(
     re.MULTILINE | re.DOTALL)
 # How node:test and unittest report their counts.
 SCRIPT_PASSED = re.compile(r"^(?:[#ℹ] pass|Ran) (\d+)", re.MULTILINE)
+# unittest names a skipped case only when it is verbose, but always counts it.
+SCRIPT_SKIP = re.compile(
+    r"^(\w+) \(\S+\)(?:\n.*)? \.\.\. skipped .(.*).$", re.MULTILINE)
+SCRIPT_SKIPPED = re.compile(r"^(?:OK|FAILED) \(.*skipped=(\d+)", re.MULTILINE)
 
 
 @dataclass
@@ -38,15 +42,26 @@ class Totals:
             else:
                 self.failed.append(test)
 
+        skipped_cases = self.add_script_skips(name, output)
         if case.get("status") == "run":
             if "[==========]" not in output:
                 count = SCRIPT_PASSED.search(output)
-                self.passed += int(count[1]) if count else 1
+                self.passed += int(count[1]) - skipped_cases if count else 1
         elif skipped_itself(case):
             if not inner:
                 self.skip(name, output)
         elif all(result != "FAILED" for _, _, result in inner):
             self.failed.append(name)  # crashed, timed out, leaked or missing
+
+    def add_script_skips(self, name: str, output: str) -> int:
+        """Adds the cases that unittest skipped, and returns their number."""
+        count = sum(map(int, SCRIPT_SKIPPED.findall(output)))
+        named = SCRIPT_SKIP.findall(output)
+        for test, reason in named:
+            self.skip(f"{name}.{test}", reason)
+        for _ in range(count - len(named)):
+            self.skip(name, "one case; run the script with -v for its name")
+        return count
 
     def skip(self, name: str, reason: str) -> None:
         self.skipped.append(f"{name}: {' '.join(reason.split())}")
@@ -70,7 +85,7 @@ def filter_for(names: list[str]) -> str:
 
 def main(folder: Path) -> int:
     totals = Totals(len(lines_of(folder / "passed")),
-                    lines_of(folder / "failed"))
+                    lines_of(folder / "failed"), lines_of(folder / "skipped"))
     to_repeat = list(totals.failed)
     for file in sorted(folder.glob("*.xml")):
         for case in ElementTree.parse(file).iter("testcase"):

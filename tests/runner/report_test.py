@@ -14,6 +14,21 @@ PASS = "[ RUN      ] A.Passes\n[       OK ] A.Passes (0 ms)\n"
 FAIL = "[ RUN      ] A.Fails\n[  FAILED  ] A.Fails (0 ms)\n"
 SKIP = ("[ RUN      ] A.Skips\na.cpp:1: Skipped\nneeds root\n"
         "[  SKIPPED ] A.Skips (0 ms)\n")
+SCRIPT = """
+import unittest
+class Servers(unittest.TestCase):
+    def test_a(self): pass
+    def test_b(self): self.skipTest("no b")
+    def test_c(self):
+        "Has a description."
+        self.skipTest("c isn't there")
+unittest.main()
+"""
+
+
+def script_output(*options):
+    return subprocess.run([sys.executable, "-c", SCRIPT, *options],
+                          capture_output=True, text=True).stderr
 
 
 def report(output, code, program="sh", failed_checks=""):
@@ -63,6 +78,16 @@ class Report(unittest.TestCase):
         self.assertEqual(report("# pass 7\n# fail 0\n", 0),
                          (0, "7 passed, 0 failed, 0 skipped"))
 
+    def test_names_the_skipped_cases_of_a_verbose_script(self):
+        self.assertEqual(report(script_output("-v"), 0),
+                         (0, "skipped: whole.test_b: no b",
+                          "skipped: whole.test_c: c isn't there",
+                          "1 passed, 0 failed, 2 skipped"))
+
+    def test_counts_the_skipped_cases_of_any_script(self):
+        self.assertEqual(report(script_output(), 0)[-1],
+                         "1 passed, 0 failed, 2 skipped")
+
 
 class AfterARun(unittest.TestCase):
     def setUp(self):
@@ -84,6 +109,14 @@ class AfterARun(unittest.TestCase):
             self.folder / "failed-filter").read_text())
         self.assertEqual(re.findall(r"Test +#\d+: (.*)", selected),
                          ["A.B", "P/A.B/(1, [2]+)"])
+
+    def test_missing_postgresql_18_is_a_skip(self):
+        self.run_here("bash", "-ec", '. "$0/stages.sh"; . "$0/interop.sh"; '
+                      "begin_run; database_tests_on_postgresql_18",
+                      REPORT.parent)
+        self.assertRegex(
+            self.run_here(sys.executable, REPORT, "build/results"),
+            r"skipped: database tests on PostgreSQL 18: .*\n.* 1 skipped")
 
     def test_the_twenty_slowest_tests_of_all_stages_are_listed(self):
         for first in 0, 1:

@@ -86,6 +86,11 @@ check() {
   fi
 }
 
+# skip_check NAME REASON: counts as one skipped test.
+skip_check() {
+  echo "$1: $2" | tee -a "$results/skipped"
+}
+
 # Runs the command in its own process group, on idle CPU time only.
 in_background() {
   : >"$results/background.log"
