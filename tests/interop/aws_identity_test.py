@@ -1,10 +1,13 @@
 """Grants on moto's STS and SQS, which check signatures with botocore."""
+import base64
 import json
+import os
 import re
 import sys
 import unittest
 import urllib.request
-from urllib.parse import urlencode
+from unittest import mock
+from urllib.parse import parse_qs, urlencode
 
 from harness import TIMEOUT, poll
 from sqs_server import require_moto, sqs_server
@@ -41,7 +44,10 @@ class AwsIdentity(SourceCase):
 
     def setUp(self):
         super().setUp()
-        self.sqs = self.enterContext(sqs_server())
+        self.recording = self.folder / "recording"
+        with mock.patch.dict(os.environ,
+                             MOTO_RECORDER_FILEPATH=str(self.recording)):
+            self.sqs = self.enterContext(sqs_server())
         self.aws = f"http://127.0.0.1:{self.sqs.port}"
         self.queue = self.sqs.call("CreateQueue", QueueName="q")["QueueUrl"]
         trust = policy(
@@ -87,7 +93,14 @@ class AwsIdentity(SourceCase):
         """That call is not signed, which moto's check does not allow for."""
         file = self.folder / "token"
         file.write_text("header.claims.signature")
+        self.post("/moto-api/recorder/start-recording", "")
         self.deliver(1, web_identity_token_file=str(file))
+        # moto accepts any token.
+        calls = map(json.loads, self.recording.read_text().splitlines())
+        forms = [parse_qs(base64.b64decode(call["body"]).decode())
+                 for call in calls]
+        self.assertIn([file.read_text()],
+                      [form.get("WebIdentityToken") for form in forms])
 
 
 if __name__ == "__main__":

@@ -5,8 +5,11 @@ import json
 import os
 import subprocess
 import tempfile
+import threading
 import time
 import unittest
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 from unittest import mock
 
@@ -20,12 +23,30 @@ from svix_sdk import TOOLS
 
 LOGIN = {"type": "basic", "username": "relay", "password": "s3cret"}
 SCRAM = ["SCRAM-SHA-256", "SCRAM-SHA-512"]
+TOKEN_LIFE = 10
 
 
 def jwt(seconds):
     parts = [{"alg": "none"}, {"sub": "relay", "exp": time.time() + seconds}]
     return "".join(base64.urlsafe_b64encode(json.dumps(part).encode())
                    .decode().rstrip("=") + "." for part in parts)
+
+
+@contextmanager
+def rotating(file):
+    """Keeps a short-lived token in the file."""
+    done = threading.Event()
+
+    def rotate():
+        while not done.wait(0.5):
+            file.with_suffix(".new").write_text(jwt(TOKEN_LIFE) + "\n")
+            file.with_suffix(".new").replace(file)
+    with ThreadPoolExecutor() as pool:
+        pool.submit(rotate)
+        try:
+            yield
+        finally:
+            done.set()
 
 
 class KafkaCluster(ReplicatedBrokerCase):
@@ -156,7 +177,8 @@ class KafkaCluster(ReplicatedBrokerCase):
         with mock.patch.dict(os.environ, LD_LIBRARY_PATH=str(library)):
             self.use_another_node(node(self.db, *self.settings))
         for mechanism in SCRAM:
-            self.endpoint(target={"sasl_mechanism": mechanism})
+            self.endpoint(target={"sasl_mechanism": mechanism},
+                          auth=LOGIN | {"username": f"only-{mechanism}"})
         self.send(1)
         self.wait_for("succeeded", 2)
         self.assertEqual(self.values(), [1, 1])
@@ -214,11 +236,17 @@ class KafkaCluster(ReplicatedBrokerCase):
         self.wait_for("broker_auth")
         self.assertIn("cannot read the grant's token_file",
                       self.attempts()[0][1])
-        token.write_text(jwt(600) + "\n")
+        self.enterContext(rotating(token))
         self.wait_for("succeeded")
         self.assertEqual(poll(lambda: sql(
             self.db, "select convert_from(payload, 'UTF8') from postrider.event"
             " where tenant = 'copy'")), [("1",)])
+        before, expired_at = len(self.attempts()), time.time() + TOKEN_LIFE + 1
+        while time.time() < expired_at:
+            delivered = self.delivered()
+            self.send(2)
+            self.wait_for("succeeded", delivered + 1)
+        self.assertEqual(set(self.errors()[before:]), {"succeeded"})
         self.assertIn("no [[grant]]", self.probe(
             self.endpoint(tenant="copy", auth={"type": "grant"}))[1])
 
@@ -238,4 +266,4 @@ class KafkaCluster(ReplicatedBrokerCase):
 
 if __name__ == "__main__":
     require_kafka()
-    unittest.main()
+    unittest.main(verbosity=2)  # names skipped cases for the summary

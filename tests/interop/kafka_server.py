@@ -78,8 +78,9 @@ group.initial.rebalance.delay.ms=0
 """)
         subprocess.run([*JAVA, "kafka.tools.StorageTool", "format", "-c",
                         self.file, "-t", "cG9zdHJpZGVyLXRlc3RzMQ",
-                        *(f"--add-scram=SCRAM-SHA-{bits}=[name=relay,"
-                          "password=s3cret]" for bits in (256, 512))],
+                        *(f"--add-scram=SCRAM-SHA-{bits}=[name={user},"
+                          "password=s3cret]" for bits in (256, 512)
+                          for user in ("relay", f"only-SCRAM-SHA-{bits}"))],
                        capture_output=True, timeout=120, check=True)
 
     def start(self) -> None:

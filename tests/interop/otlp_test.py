@@ -5,6 +5,7 @@ import re
 import sys
 import unittest
 
+from harness import poll
 from svix_sdk import ROOT, TOOLS, skip
 
 PACKAGES = next(TOOLS.glob("python/lib/*/site-packages"), TOOLS)
@@ -48,13 +49,18 @@ class Otlp(TracingCase):
                    RESOURCE_ATTRIBUTES="region=K%C3%B6ln")
         self.endpoint()
         self.publish(traceparent=SAMPLED)
-        self.collector.wait_for(2)
-        sources = [source for export in self.collector.accepted
-                   for source in decode(export.body).resource_spans]
-        self.assertEqual(attributes(sources[0].resource)["region"], "Köln")
-        ingest, attempt = sorted(
-            (span for source in sources for scope in source.scope_spans
-             for span in scope.spans), key=lambda s: s.start_time_unix_nano)
+
+        def sources():
+            return [source for export in self.collector.accepted
+                    for source in decode(export.body).resource_spans]
+
+        def spans():
+            return [span for source in sources() for scope in source.scope_spans
+                    for span in scope.spans]
+
+        self.assertTrue(poll(lambda: len(spans()) >= 2))
+        self.assertEqual(attributes(sources()[0].resource)["region"], "Köln")
+        ingest, attempt = sorted(spans(), key=lambda s: s.start_time_unix_nano)
         self.assertEqual(
             [(span.trace_id.hex(), span.parent_span_id.hex(), span.status.code)
              for span in (ingest, attempt)],
