@@ -19,6 +19,8 @@ struct exchange {
   /// A reused connection was lost under it, so it gets one new connection.
   bool needs_fresh = false;
   bool was_misdirected = false;
+  /// It uses HTTP/1.1 only for its body's size; see pool_http2.cpp.
+  bool diverted = false;
   int refusals = 0; ///< see `http2::max_refusals`
 
   exchange(http_request what, http_client::callback whom)

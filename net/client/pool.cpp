@@ -21,6 +21,12 @@ bool may_offer_http2(const http_request& request) {
                 <= http2::max_request_head;
 }
 
+/// A server with only HTTP/2 fails the handshake or selects no protocol.
+bool may_lack_http1(const dial_result& result) {
+  return result.link ? !result.link->negotiated("http/1.1")
+                     : result.error == attempt_error::tls_failure;
+}
+
 } // namespace
 
 pool::pool(boost::asio::io_context& io, http_client_settings settings,
@@ -145,9 +151,11 @@ void pool::dialled(dial_position which, dial_result result) {
   done.work->timings.dns = result.dns;
   done.work->timings.connect = result.connect;
   done.work->timings.tls = result.tls;
-  if (!result.link)
+  if (done.work->diverted && may_lack_http1(result))
+    undo_diversion(std::move(done.work));
+  else if (!result.link)
     fail_dial(done, result.error, std::move(result.detail));
-  else if (done.to != nullptr && result.link->negotiated_http2())
+  else if (done.to != nullptr && result.link->negotiated("h2"))
     start_session(done, std::move(*result.link));
   else
     start_connection(done, std::move(*result.link));

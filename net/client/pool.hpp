@@ -92,6 +92,7 @@ private:
     std::size_t streams = 0;
     steady::time_point remember_until;
     steady::time_point http1_until;
+    steady::time_point no_diversion_until;
   };
 
   bool serve(exchange_ptr& work);
@@ -111,6 +112,8 @@ private:
   const http_client_options& options() const;
 
   bool multiplex(exchange_ptr& work);
+  bool divert(exchange_ptr& work);
+  void undo_diversion(exchange_ptr work);
   void start_session(dialling& done, transport link);
   void release_followers(dialling& of, steady::time_point due_by);
   void resubmit(std::vector<exchange_ptr> requests);

@@ -4,6 +4,9 @@
 // HTTP/1.1 needs, and the first connection to negotiate HTTP/2 takes over the
 // requests of the other dials. From then on, requests follow a dial that is
 // under way instead of starting their own.
+//
+// A body that would wait for flow control is diverted to HTTP/1.1, which has
+// none. It is only sent there if the server selects HTTP/1.1 in the handshake.
 #include "net/client/http2/limits.hpp"
 #include "net/client/pool.hpp"
 
@@ -20,22 +23,35 @@ constexpr std::chrono::minutes remember_protocol{1};
 } // namespace
 
 bool pool::multiplex(exchange_ptr& work) {
+  const auto size = work->request.body ? work->request.body->size() : 0;
+  const bool large = size > http2::max_request_body;
   const auto found = http2_origins_.find(work->request);
   if (found == http2_origins_.end())
-    return false;
+    return large && divert(work);
   auto& to = found->second;
   const auto now = steady::now();
   if (now < to.http1_until) {
     work->request.http2 = false;
     return false;
   }
-  for (const auto& each : to.sessions)
-    if (each->room() > 0 && each->settings() == settings_
-        && now - each->born() < options().max_connection_age
-        && !(work->needs_fresh && each->reused())) {
+  const bool may_divert = now >= to.no_diversion_until;
+  if (may_divert && large)
+    return divert(work);
+  bool lacks_window = false;
+  for (const auto& each : to.sessions) {
+    if (each->settings() != settings_
+        || now - each->born() >= options().max_connection_age
+        || (work->needs_fresh && each->reused()))
+      continue;
+    if (may_divert && each->would_delay(size)) {
+      lacks_window = true;
+    } else if (each->room() > 0) {
       each->start(std::move(work));
       return true;
     }
+  }
+  if (lacks_window)
+    return divert(work);
   for (const auto each : to.dials)
     if (each->followers.size() + 1 < to.streams
         && each->connecting->settings() == settings_) {
@@ -46,6 +62,25 @@ bool pool::multiplex(exchange_ptr& work) {
       return true;
     }
   return false;
+}
+
+/// True if a connection took it that had chosen HTTP/1.1 over HTTP/2.
+bool pool::divert(exchange_ptr& work) {
+  if (!work->needs_fresh && reuse(work))
+    return true;
+  work->request.http2 = false;
+  work->diverted = true;
+  return false;
+}
+
+void pool::undo_diversion(exchange_ptr work) {
+  work->request.http2 = true;
+  work->diverted = false;
+  http2_origins_[origin_of(work->request)].no_diversion_until =
+      steady::now() + http2::fallback_period;
+  waiting_.push_front(std::move(work));
+  serve_waiting();
+  count();
 }
 
 void pool::start_session(dialling& done, transport link) {
@@ -141,7 +176,8 @@ void pool::sweep_origins(steady::time_point now) {
   std::erase_if(http2_origins_, [now](const auto& entry) {
     const auto& each = entry.second;
     return each.sessions.empty() && each.dials.empty()
-           && now >= std::max(each.remember_until, each.http1_until);
+           && now >= std::max({each.remember_until, each.http1_until,
+                               each.no_diversion_until});
   });
 }
 

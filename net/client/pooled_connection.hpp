@@ -13,6 +13,9 @@ namespace postrider::net::client {
 
 class pool;
 
+/// After writing about this much, a connection lets the loop serve the others.
+inline constexpr std::size_t max_write_per_turn = 256 << 10;
+
 /// An open connection of either protocol, as the pool sees it. Lives on the
 /// loop's thread.
 class pooled_connection

@@ -43,8 +43,10 @@ public:
   void secure(ssl_ptr tls) { tls_ = std::move(tls); }
   bool secured() const { return tls_ != nullptr; }
   state handshake();
-  /// After the handshake: the peer has chosen HTTP/2.
-  bool negotiated_http2() const { return tls_ && selected_http2(tls_.get()); }
+  /// After the handshake: the peer has selected this ALPN protocol.
+  bool negotiated(std::string_view protocol) const {
+    return tls_ && selected_protocol(tls_.get()) == protocol;
+  }
   /// After the handshake: it resumed a session.
   bool resumed() const;
   /// For a while, connections like this one offer no session.

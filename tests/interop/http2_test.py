@@ -1,16 +1,13 @@
-"""Delivery to real web servers is as good over HTTP/2 as over HTTP/1.1."""
+"""Real web servers get each event once, with `http2` on and off."""
 import re
-import sys
-import time
 import unittest
 from itertools import product
 
 from harness import migrated_database, node, poll, sql
-from svix_sdk import TOOLS, skip
-from web_servers import WebServers
+from web_servers import WebServers, publish
 
 # Bytes and events. Several servers close a connection after 1,000 requests.
-LOADS = {20: 1200, 100_000: 200}
+LOADS = {20: 1200, 30_000: 200, 100_000: 100}
 
 
 class Http2(unittest.TestCase):
@@ -25,7 +22,7 @@ class Http2(unittest.TestCase):
             self.admin.request("GET", "/metrics").body.decode())[1])
 
     def deliver(self, servers, name, size, ordering, http2):
-        """Returns the seconds from the first attempt to the end of the last."""
+        """Returns the protocols that were used."""
         count, tenant = LOADS[size], f"{name}-{size}-{ordering}-{http2}"
         self.api.call("PUT", f"/v1/tenants/{tenant}", {})
         made = self.api.call("POST", "/v1/endpoints", {
@@ -33,16 +30,9 @@ class Http2(unittest.TestCase):
             "http2": http2, "retry": "100ms attempts=5",
             "url": f"https://127.0.0.1:{servers.port}/{tenant}"})
         self.addCleanup(self.api.call, "DELETE", f"/v1/endpoints/{made['id']}")
-        other = "http1" if http2 else "http2"
-        before = self.requests_over(other)
-        sql(self.db, """
-            select postrider.publish_many(
-              array_fill(%s::text, array[n]), array_fill('a'::text, array[n]),
-              array_fill(to_jsonb(repeat('x', %s)), array[n]))
-            from (values (%s)) as given(n)""", tenant, size - 2, count)
-        began = time.monotonic()
+        before = {each: self.requests_over(each) for each in ("http1", "http2")}
+        publish(self.db, tenant, size, count)
         poll(lambda: not sql(self.db, "select from postrider.delivery limit 1"))
-        took = time.monotonic() - began
         self.assertEqual(sql(self.db, """
             select coalesce(a.status::text, a.response), count(*)
             from postrider.any_attempt a
@@ -57,18 +47,21 @@ class Http2(unittest.TestCase):
         if ordering != "none":
             sequence = [int(number) for _, number, _ in arrivals]
             self.assertEqual(sequence, sorted(sequence))
-        self.assertEqual(self.requests_over(other), before)
-        return took
+        return {each for each in before
+                if self.requests_over(each) > before[each]}
 
     def check(self, name):
         servers = self.enterContext(WebServers())
         getattr(servers, name)()
         for size, ordering in product(LOADS, ["none", "strict"]):
             with self.subTest(size=size, ordering=ordering):
-                http1, http2 = (self.deliver(servers, name, size, ordering, on)
-                                for on in (False, True))
-                print(f"{name}, {size} bytes, ordering {ordering}: HTTP/1.1 "
-                      f"{http1:.2f} s, HTTP/2 {http2:.2f} s", file=sys.stderr)
+                off, on = (self.deliver(servers, name, size, ordering, http2)
+                           for http2 in (False, True))
+                self.assertEqual(off, {"http1"})
+                if size == 30_000:  # as many as fit the server's windows
+                    self.assertIn("http2", on)
+                else:
+                    self.assertEqual(on, {"http2" if size == 20 else "http1"})
 
     def test_caddy(self):
         self.check("caddy")
@@ -88,6 +81,13 @@ class Http2(unittest.TestCase):
     def test_node(self):
         self.check("node")
 
+    def test_node_without_http1(self):
+        servers = self.enterContext(WebServers())
+        servers.node_without_http1()
+        for size in reversed(LOADS):
+            self.assertEqual(self.deliver(servers, "only", size, "none", True),
+                             {"http2"})
+
     def test_tomcat(self):
         self.check("tomcat")
 
@@ -96,6 +96,4 @@ class Http2(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if not (TOOLS / "debian").exists():
-        skip("the web servers are missing; tests/run --interop installs them")
-    unittest.main()
+    unittest.main(verbosity=2)  # names skipped cases for the summary

@@ -13,13 +13,24 @@ import unittest
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
-from harness import TLS_CERT, TLS_KEY, poll
+from harness import TLS_CERT, TLS_KEY, poll, sql
 from kafka_server import KEY_STORE_PASSWORD, key_store
 from ports import free_port
 from svix_sdk import ROOT, TOOLS
 
 DEBIAN = TOOLS / "debian/usr"
 RECEIVERS = ROOT / "tests/interop/receivers"
+NAMES = ["caddy", "go", "haproxy", "lighttpd", "nginx", "node", "tomcat",
+         "varnish"]
+
+
+def publish(db, tenant, size, count):
+    """Publishes events with payloads of `size` bytes in one commit."""
+    sql(db, """
+        select postrider.publish_many(
+          array_fill(%s::text, array[n]), array_fill('a'::text, array[n]),
+          array_fill(to_jsonb(repeat('x', %s)), array[n]))
+        from (values (%s)) as given(n)""", tenant, size - 2, count)
 
 
 def program(path):
@@ -69,11 +80,21 @@ class WebServers(ExitStack):
         self.run(port, "node", RECEIVERS / "receiver.mjs", port, self.arrivals)
         return port
 
+    def delayed(self, milliseconds):
+        """Returns a port that leads to the server with that round-trip time."""
+        port = free_port()
+        self.run(port, "node", RECEIVERS / "delay.mjs", port, self.port,
+                 milliseconds)
+        return port
+
     def receiver(self, *command, tls=(TLS_CERT, TLS_KEY)):
         self.run(self.port, *command, self.port, self.arrivals, *tls)
 
     def node(self):
         self.receiver("node", RECEIVERS / "receiver.mjs")
+
+    def node_without_http1(self):
+        self.receiver("env", "ONLY_HTTP2=1", "node", RECEIVERS / "receiver.mjs")
 
     def go(self):
         self.receiver(program(TOOLS / "go-receiver"))

@@ -1,7 +1,7 @@
 postrider_test(net_client_test UNITE LABEL unit SHARDS 4
   SOURCES
-    dns_cache_test.cpp http2_faults_test.cpp http2_streams_test.cpp
-    http_client_access_test.cpp
+    dns_cache_test.cpp http2_bodies_test.cpp http2_faults_test.cpp
+    http2_streams_test.cpp http_client_access_test.cpp
     http_client_deadline_test.cpp http_client_isolation_test.cpp
     http_client_cases_test.cpp http_client_dns_test.cpp
     http_client_guard_test.cpp

@@ -114,7 +114,11 @@ class Http2Nginx(unittest.TestCase):
         self.assertGreater(self.metric(refused), before)
 
     def test_low_limits_deliver_whole_bodies_in_order(self):
-        payload = json.dumps("x" * 100_000)
+        # Only the first fits the stream window.
+        for size, protocol in (1000, "HTTP/2.0"), (100_000, "HTTP/1.1"):
+            self.check_whole_and_in_order(json.dumps("x" * size), protocol)
+
+    def check_whole_and_in_order(self, payload, protocol):
         endpoints = [self.create("strict") for _ in range(6)]
         for endpoint in endpoints:
             self.publish(endpoint, 15, payload)
@@ -124,7 +128,7 @@ class Http2Nginx(unittest.TestCase):
             self.assertEqual(sequences, sorted(sequences))
             self.assertEqual(
                 {(one["protocol"], one["body"] == payload) for one in seen},
-                {("HTTP/2.0", True)})
+                {(protocol, True)})
 
     def test_the_switch_applies_to_the_next_delivery(self):
         endpoint = self.create("default", http2=False)

@@ -42,7 +42,8 @@ TEST(HttpClient, SendsAnEmptyAndALargeBody) {
   EXPECT_EQ(post(client, request_to(there.url(), large)).status, 200);
   EXPECT_EQ(there.arrivals().at(0).find("content-length"), "0");
   EXPECT_EQ(there.arrivals().at(1).body, large);
-  EXPECT_EQ(there.connections(), 1);
+  // One more asks for HTTP/1.1, which the HTTP/2 receiver does not select.
+  EXPECT_EQ(there.connections(), over_http2() ? 2 : 1);
 }
 
 TEST(HttpClient, DecidesByTheStatusLineWhateverTheBodyDoes) { // S3.9, G6

@@ -22,24 +22,37 @@ const server_identity& shared_identity() {
   return made;
 }
 
-void serve_http1(receiver_socket& socket) {
-  for (std::string request; socket.read_some(request);)
-    if (request.find("\r\n\r\n") + 6 == request.size()) {
-      request.clear();
-      socket.write_all("HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n");
-    }
+int select_first_offer(SSL*, const unsigned char** chosen, unsigned char* size,
+                       const unsigned char* offered, unsigned, void* http1) {
+  using enum http2_server::http1_offer;
+  *size = offered[0];
+  *chosen = offered + 1;
+  const auto how = *static_cast<http2_server::http1_offer*>(http1);
+  if (how == selected || std::string(*chosen, *chosen + *size) == "h2")
+    return SSL_TLSEXT_ERR_OK;
+  return how == ignored ? SSL_TLSEXT_ERR_NOACK : SSL_TLSEXT_ERR_ALERT_FATAL;
+}
+
+bool is_whole_request(const std::string& bytes) {
+  constexpr std::string_view field = "Content-Length: ";
+  const auto head = bytes.find("\r\n\r\n");
+  if (head == std::string::npos)
+    return false;
+  const auto length = bytes.substr(bytes.find(field) + field.size(), 10);
+  return bytes.size() == head + 4 + std::stoul(length);
 }
 
 } // namespace
 
-http2_server::http2_server(behaviour how)
+http2_server::http2_server(behaviour how, http1_offer http1)
     : how_{std::move(how)},
+      http1_{http1},
       tls_{SSL_CTX_new(TLS_server_method())},
       listener_{listen_on("127.0.0.1", 0, 1024)} {
   const auto& files = shared_identity().files;
   SSL_CTX_use_certificate_chain_file(tls_, files.certificate.c_str());
   SSL_CTX_use_PrivateKey_file(tls_, files.key.c_str(), SSL_FILETYPE_PEM);
-  prefer_http2(tls_);
+  SSL_CTX_set_alpn_select_cb(tls_, select_first_offer, &http1_);
   acceptor_ = std::thread{[this] { accept_all(); }};
 }
 
@@ -86,6 +99,17 @@ void http2_server::serve(receiver_socket& socket) {
   http2_peer peer{socket};
   if (peer.wait_for_preface())
     how_(peer, connections_++);
+}
+
+void http2_server::serve_http1(receiver_socket& socket) {
+  std::string request;
+  for (std::size_t had = 0; socket.read_some(request); had = request.size()) {
+    http1_bytes_ += request.size() - had;
+    if (is_whole_request(request)) {
+      request.clear();
+      socket.write_all("HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n");
+    }
+  }
 }
 
 } // namespace postrider::testing

@@ -54,8 +54,12 @@ void connection::give_up_soon() {
 }
 
 void connection::push() {
+  std::size_t sent = 0;
   while (!written() && !write_broken_) {
-    const auto [what, bytes] = link_.write(head_left_, body_left_);
+    if (sent >= max_write_per_turn)
+      return yield();
+    const auto [what, bytes] =
+        link_.write(head_left_, body_left_.substr(0, max_write_per_turn));
     if (what == transport::state::want_write
         || what == transport::state::want_read)
       return; // `ready` leads here again
@@ -64,12 +68,22 @@ void connection::push() {
       write_broken_ = true;
       return;
     }
+    sent += bytes;
     const auto of_head = std::min(bytes, head_left_.size());
     head_left_.remove_prefix(of_head);
     body_left_.remove_prefix(bytes - of_head);
     if (written())
       POSTRIDER_FAILPOINT("client.sent");
   }
+}
+
+void connection::yield() {
+  yielded_ = true;
+  boost::asio::post(link_.socket().get_executor(),
+                    [this, self = shared_from_this()] {
+                      yielded_ = false;
+                      ready(false);
+                    });
 }
 
 void connection::pull() {
@@ -206,8 +220,11 @@ void connection::ready(bool ended) {
     close();
     return owner_.closed(*this);
   }
-  push();
-  pull();
+  if (!yielded_)
+    push();
+  // An early response must not cut off a body that the socket still takes.
+  if (!yielded_)
+    pull();
 }
 
 } // namespace postrider::net::client

@@ -31,6 +31,7 @@ private:
   bool nothing_to_read();
   void give_up_soon();
   void push();
+  void yield();
   void pull();
   void take(std::string_view bytes);
   void broken(transport::state how);
@@ -46,6 +47,7 @@ private:
   std::optional<response_reader> reader_;
   bool reused_ = false;
   bool write_broken_ = false;
+  bool yielded_ = false; ///< `ready` is posted, to write more
   bool ended_ = false; ///< the peer sends no more
 };
 using connection_ptr = std::shared_ptr<connection>;

@@ -11,11 +11,18 @@ namespace postrider::net::client::http2 {
 /// fail the other streams too.
 inline constexpr std::size_t max_request_head = 8 << 10;
 
+/// A larger body uses HTTP/1.1 if the server has it. This is the default stream
+/// window, beyond which a body waits a round trip for each further window.
+/// Where windows are larger, it would hold up the requests behind it in the
+/// socket.
+inline constexpr std::size_t max_request_body = 65'535;
+
 /// A request fails when it is refused once more than this. A GOAWAY does not
 /// count if its connection has accepted another request.
 inline constexpr int max_refusals = 10;
 
-/// How long an origin gets HTTP/1.1 after it asked for it or broke HTTP/2.
+/// How long an origin gets HTTP/1.1 after it asked for it or broke HTTP/2, and
+/// how long no request is diverted to HTTP/1.1 after it did not select that.
 inline constexpr std::chrono::minutes fallback_period{10};
 
 /// Queued requests move to another connection after this long.

@@ -44,9 +44,14 @@ void session::start(exchange_ptr work) {
   const auto& limits =
       work->request.whole_answer ? settings_->whole : settings_->limits;
   queue_.emplace_back(std::move(work), limits);
+  bodies_queued_ += queue_.back().body_left.size();
   if (const auto now = steady::now(); idle_ && now - idle_since_ >= ping_after)
     ping(now);
   set_idle(false);
+  advance_soon();
+}
+
+void session::advance_soon() {
   if (std::exchange(flush_posted_, true))
     return;
   boost::asio::post(link_.socket().get_executor(),
@@ -76,7 +81,8 @@ void session::advance() {
     if (reject_if_broken() || !reap())
       break;
   }
-  lacks_window_ = !closed_ && !queue_.empty() && has_settings_ && !has_window();
+  lacks_window_ = !closed_ && has_settings_ && !has_window()
+                  && (!queue_.empty() || bodies_left_ >= max_waiting_bodies);
   if (draining_)
     hand_back_queue(0, !made_progress_);
   else
@@ -90,7 +96,7 @@ std::size_t session::queue_to_keep() const {
   if (!lacks_window_)
     return slots;
   std::size_t count = 0;
-  std::size_t bytes = 0;
+  std::size_t bytes = bodies_left_;
   for (auto each = queue_.begin();
        each != queue_.end() && bytes < max_waiting_bodies; ++each, ++count)
     bytes += each->body_left.size();
@@ -152,6 +158,8 @@ void session::finish(position which, attempt_error error, std::string detail) {
   if (open) {
     bodies_left_ -= which->body_left.size();
     detach(*which);
+  } else {
+    bodies_queued_ -= which->body_left.size();
   }
   ended_.splice(ended_.end(), open ? streams_ : queue_, which);
 }

@@ -32,6 +32,9 @@ public:
   bool usable() const { return handle_ != nullptr; }
   /// How many more requests it takes.
   std::size_t room() const;
+  /// Whether one more body of that size is known to exceed the server's
+  /// windows.
+  bool would_delay(std::size_t body) const;
   /// The server's last stream limit other than zero.
   std::size_t capacity() const { return capacity_; }
   /// It has answered a request.
@@ -60,6 +63,7 @@ private:
   // session.cpp
   /// Whether a server's error code blames our use of the protocol.
   static bool objects_to_http2(std::uint32_t code);
+  void advance_soon();
   void advance();
   bool reap();
   void end_stream(position which);
@@ -101,10 +105,11 @@ private:
 
   handle_ptr handle_;
   stream_list queue_;
-  stream_list streams_;         ///< open, by id
-  stream_list ended_;           ///< until `conclude` reports them
-  std::string unsent_;          ///< what the socket did not take
-  std::size_t bodies_left_ = 0; ///< bytes that open streams have yet to send
+  stream_list streams_;           ///< open, by id
+  stream_list ended_;             ///< until `conclude` reports them
+  std::string unsent_;            ///< what the socket did not take
+  std::size_t bodies_left_ = 0;   ///< bytes that open streams have yet to send
+  std::size_t bodies_queued_ = 0; ///< bytes
   std::uint64_t written_ = 0;
   /// Where a frame starts, at or after `written_`. The preface comes first.
   std::uint64_t next_frame_at_ = 24;
@@ -127,7 +132,7 @@ private:
   bool has_settings_ = false;
   bool made_progress_ = false; ///< the server has accepted a request
   bool draining_ = false;      ///< opens no stream; closes after the last one
-  bool lacks_window_ = false;  ///< for its queue, so it takes no more requests
+  bool lacks_window_ = false;  ///< for its bodies, so it takes no more
   bool write_broken_ = false;
   bool flush_posted_ = false;
   bool idle_ = false;

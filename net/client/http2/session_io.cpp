@@ -75,7 +75,10 @@ void session::flush() {
   if (write_broken_ || !write(std::exchange(unsent_, {})))
     return;
   auto& output = owner_.output();
+  const auto turn_ends_at = written_ + max_write_per_turn;
   do {
+    if (written_ >= turn_ends_at)
+      return advance_soon();
     output.clear();
     // One at a time, so that `may_open` sees the window that is left.
     bool opened = false;
@@ -91,6 +94,16 @@ void session::flush() {
 bool session::has_window() const {
   return std::cmp_greater(nghttp2_session_get_remote_window_size(handle_.get()),
                           bodies_left_);
+}
+
+bool session::would_delay(std::size_t body) const {
+  if (!has_settings_ || draining_)
+    return false;
+  const auto of_stream = nghttp2_session_get_remote_settings(
+      handle_.get(), NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE);
+  const auto shared = nghttp2_session_get_remote_window_size(handle_.get());
+  return body > of_stream
+         || std::cmp_greater(bodies_left_ + bodies_queued_ + body, shared);
 }
 
 bool session::may_open() const {
@@ -117,6 +130,7 @@ bool session::open_next() {
   meters.http2_requests.add();
   (last_opened_ == 0 ? meters.fresh : meters.reused).add();
   next->id = last_opened_ = id;
+  bodies_queued_ -= next->body_left.size();
   bodies_left_ += next->body_left.size();
   next->reused = reused();
   next->starts_at = written_ + owner_.output().size();

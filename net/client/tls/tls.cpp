@@ -222,11 +222,11 @@ bool offered_session(const ssl_st* tls) {
   return resumption && resumption->offered();
 }
 
-bool selected_http2(const ssl_st* tls) {
+std::string_view selected_protocol(const ssl_st* tls) {
   const unsigned char* name = nullptr;
   unsigned size = 0;
   SSL_get0_alpn_selected(tls, &name, &size);
-  return size == 2 && name[0] == 'h' && name[1] == '2';
+  return {reinterpret_cast<const char*>(name), size};
 }
 
 bool received_alert() {

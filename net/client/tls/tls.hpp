@@ -7,6 +7,7 @@
 #include <chrono>
 #include <memory>
 #include <string>
+#include <string_view>
 
 struct ssl_st;
 struct ssl_ctx_st;
@@ -65,8 +66,8 @@ private:
 /// The handshake will try to resume a session.
 bool offered_session(const ssl_st* tls);
 
-/// ALPN has selected h2.
-bool selected_http2(const ssl_st* tls);
+/// What ALPN has selected; empty if nothing.
+std::string_view selected_protocol(const ssl_st* tls);
 
 /// This thread's last TLS call failed because the peer sent an alert.
 bool received_alert();

@@ -19,7 +19,8 @@ function receive(request, response) {
 }
 
 const [cert, key] = files.map((file) => readFileSync(file));
+const allowHTTP1 = !process.env.ONLY_HTTP2;
 const server = cert
-  ? createSecureServer({ cert, key, allowHTTP1: true }, receive)
+  ? createSecureServer({ cert, key, allowHTTP1 }, receive)
   : createServer({ keepAliveTimeout: 600_000 }, receive);
 server.listen(port, "127.0.0.1");
