@@ -3,6 +3,7 @@ import base64
 import hmac
 import json
 import socket
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -80,6 +81,32 @@ class WebhookLimits(WebhookCase):
             payload = forms[one.path][1](json.loads(one.body))
             got[one.path].append(len(json.dumps(payload)))
         self.assertEqual(got, dict.fromkeys(forms, sizes))
+
+    def test_a_receiver_that_responds_first_gets_the_whole_body(self):
+        self.node = self.start("")
+        self.put("in")
+        server = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        server.settimeout(TIMEOUT)
+        self.node.api.call("POST", "/v1/endpoints", {
+            "tenant": "acme", "types": ["*"],
+            "url": f"http://127.0.0.1:{server.getsockname()[1]}/"})
+        body = body_of(12 * MIB)
+        for reads in (True, False):
+            self.assertEqual(self.post("in", body, github(body)).status, 200)
+            peer = self.enterContext(server.accept()[0])
+            request = self.enterContext(peer.makefile("rb"))
+            while request.readline().strip():
+                pass
+            peer.sendall(b"HTTP/1.1 204 OK\r\nConnection: close\r\n\r\n")
+            size = 0
+            # Slowly, so that the node finds its socket full.
+            while reads and (part := request.read(MIB // 4)):
+                size += len(part)
+                time.sleep(0.03)
+            self.assertEqual(size, len(body) if reads else 0)
+        self.eventually(lambda: sql(self.db, """
+            select outcome::text, error from postrider.any_attempt"""),
+            [("succeeded", None)] * 2)
 
     def test_a_lost_connection_for_payloads_costs_no_attempt(self):
         self.node = self.start(self.endpoint("push"))

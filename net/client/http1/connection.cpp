@@ -69,6 +69,8 @@ void connection::push() {
       return;
     }
     sent += bytes;
+    if (owes_body())
+      extend_grace();
     const auto of_head = std::min(bytes, head_left_.size());
     head_left_.remove_prefix(of_head);
     body_left_.remove_prefix(bytes - of_head);
@@ -111,16 +113,25 @@ void connection::take(std::string_view bytes) {
         std::chrono::duration_cast<std::chrono::milliseconds>(waited);
     owner_.meters().first_byte.observe(waited);
   }
+  const bool is_surplus = reader_->finished();
   reader_->feed(bytes);
   if (reader_->has_status())
     POSTRIDER_FAILPOINT("client.status_read");
-  if (reader_->finished())
+  if (is_surplus || (reader_->finished() && !owes_body()))
     return complete();
   if (reader_->has_status() && body_deadline_ == steady::time_point::max())
-    body_deadline_ =
-        settings_->options.await_body
-            ? work_->deadline
-            : std::min(work_->deadline, steady::now() + body_grace);
+    extend_grace();
+}
+
+/// A receiver may accept a request first and read its body afterwards.
+bool connection::owes_body() const {
+  return !written() && !write_broken_ && reader_->status() / 100 == 2;
+}
+
+void connection::extend_grace() {
+  body_deadline_ = settings_->options.await_body
+                       ? work_->deadline
+                       : std::min(work_->deadline, steady::now() + body_grace);
 }
 
 void connection::broken(transport::state how) {
@@ -191,7 +202,11 @@ bool connection::nothing_to_read() {
 }
 
 void connection::tick(steady::time_point now) {
-  if (now >= std::min(work_->deadline, body_deadline_) && !reader_->in_body())
+  // A slow reader makes room long before the socket is reported as writable.
+  if (now >= body_deadline_ && owes_body() && !yielded_)
+    push();
+  if (now >= std::min(work_->deadline, body_deadline_) && !reader_->in_body()
+      && !reader_->finished())
     give_up(written() ? attempt_error::timeout_response
                       : attempt_error::write_timeout);
   else if (now >= body_deadline_)
@@ -225,6 +240,8 @@ void connection::ready(bool ended) {
   // An early response must not cut off a body that the socket still takes.
   if (!yielded_)
     pull();
+  if (work_ && !yielded_ && reader_->finished() && !owes_body())
+    complete();
 }
 
 } // namespace postrider::net::client

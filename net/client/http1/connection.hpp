@@ -35,6 +35,8 @@ private:
   void pull();
   void take(std::string_view bytes);
   void broken(transport::state how);
+  bool owes_body() const;
+  void extend_grace();
   void complete();
   void give_up(attempt_error error);
   bool written() const { return head_left_.empty() && body_left_.empty(); }
