@@ -24,11 +24,13 @@ public:
   }
 
   /// The last eighth is reserved for progressively smaller payloads, and a
-  /// tenant gets three quarters of what the others leave.
+  /// tenant gets three quarters of what the others leave, or one payload.
   bool fits(tenant whose, std::size_t size, std::size_t limit) const {
     const auto left = free(limit);
-    return (left >= limit / 8 || size <= left / 8)
-           && used_by(whose) <= 3 * left;
+    if (left < limit / 8 && size > left / 8)
+      return false;
+    const auto own = used_by(whose);
+    return own == 0 || 4 * (own + size) <= 3 * (own + left);
   }
 
   void add(tenant whose, std::size_t size) {

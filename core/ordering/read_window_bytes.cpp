@@ -26,8 +26,12 @@ bool read_window::payload_fits(std::int64_t endpoint, std::size_t size) const {
 /// Remembers a refusal, so that the row is not queried again until it fits.
 bool read_window::admit_payload(const delivery& row) {
   const auto size = static_cast<std::size_t>(std::max(row.size, 0));
-  if (payload_fits(row.endpoint, size))
+  if (payload_fits(row.endpoint, size)) {
+    // Otherwise its followers would wait for room of the same size.
+    if (!oversized_.empty())
+      oversized_.erase(row.endpoint);
     return true;
+  }
   oversized_[row.endpoint] = size;
   return false;
 }

@@ -43,16 +43,30 @@ TEST_F(ReadWindowBytes, ManyTenantsLeaveRoomForSmallerPayloads) {
 }
 
 TEST_F(ReadWindowBytes, LargePayloadsHaveTheirOwnBudget) {
-  EXPECT_TRUE(offer(1, 25 * mib));
-  EXPECT_TRUE(offer(1, 25 * mib));
-  EXPECT_FALSE(offer(1, 25 * mib));
-  EXPECT_TRUE(offer(2, 25 * mib));
+  constexpr int push = 25'000'000;
+  EXPECT_TRUE(offer(1, push));
+  EXPECT_TRUE(offer(1, push));
+  EXPECT_FALSE(offer(1, push));
+  EXPECT_TRUE(offer(2, push));
   EXPECT_FALSE(offer(3, 2 * mib));
   EXPECT_TRUE(offer(3, mib));
   EXPECT_TRUE(offer(1, 100));
   EXPECT_TRUE(window_.next_shares().empty());
   window_.leave(1);
-  EXPECT_EQ(window_.next_shares().size(), 2U);
+  EXPECT_EQ(window_.next_shares().size(), 1U);
+}
+
+TEST_F(ReadWindowBytes, ForgetsARefusalOnceThePayloadWasAdmitted) {
+  offer(1, 60 * mib);
+  const std::vector waiting{next_row(2, 20 * mib)};
+  ASSERT_TRUE(window_.take({1, 2, 1}, waiting).empty());
+  window_.leave(1);
+  ASSERT_EQ(window_.take_shares(window_.next_shares(), waiting).size(), 1U);
+  ASSERT_TRUE(offer(1, 60 * mib));
+  window_.leave(2);
+  std::vector retry{testing::row(4, 2)};
+  retry[0].due = 5;
+  EXPECT_EQ(window_.take_due(retry, 100'000'000, 100'000'000).size(), 1U);
 }
 
 TEST_F(ReadWindowBytes, QueriesARefusedRowOnlyOnceItFits) {
