@@ -104,9 +104,8 @@ class WebhookLimits(WebhookCase):
                 size += len(part)
                 time.sleep(0.03)
             self.assertEqual(size, len(body) if reads else 0)
-        self.eventually(lambda: sql(self.db, """
-            select outcome::text, error from postrider.any_attempt"""),
-            [("succeeded", None)] * 2)
+        query = "select outcome::text, error from postrider.any_attempt"
+        self.eventually(lambda: sql(self.db, query), [("succeeded", None)] * 2)
 
     def test_a_lost_connection_for_payloads_costs_no_attempt(self):
         self.node = self.start(self.endpoint("push"))
