@@ -38,7 +38,10 @@ class Layouts(layouts_test.OnMysql):
 
 
 class Table(Shared, mysql_table_test.Table):
-    pass
+    def test_unknown_users_whichever_plugin_the_server_picks(self):
+        for n in range(30):
+            self.assert_problem("authentication failed|Access denied",
+                                url=self.server.url_of("app", f"nobody{n}:x"))
 
 
 class Schema(Shared, OutboxTest):

@@ -76,6 +76,15 @@ void set_mysql_tls(MYSQL* handle, const mysql_url& url) {
                   "client_ed25519");
 }
 
+std::string mysql_login_failure(MYSQL* handle) {
+  // MySQL gives an unknown user a random plugin, which may be a disabled one.
+  const auto* cause = mysql_errno(handle) == ER_PLUGIN_IS_NOT_LOADED
+                          ? "authentication failed (the user does not exist, "
+                            "or has a plugin that the server lacks): "
+                          : "";
+  return fmt::format("cannot connect: {}{}", cause, mysql_error(handle));
+}
+
 mysql_ptr connect_to_mysql(const mysql_url& url) {
   mysql_ptr out{mysql_init(nullptr), &mysql_close};
   if (!out)
@@ -97,8 +106,7 @@ mysql_ptr connect_to_mysql(const mysql_url& url) {
           url.database.empty() ? nullptr : url.database.c_str(), url.port,
           url.socket.empty() ? nullptr : url.socket.c_str(), 0)
       == nullptr)
-    throw error{error::kind::transient,
-                fmt::format("cannot connect: {}", mysql_error(out.get())),
+    throw error{error::kind::transient, mysql_login_failure(out.get()),
                 error_class::connection};
   if (url.tls >= mysql_url::tls_mode::required
       && mysql_get_ssl_cipher(out.get()) == nullptr)
