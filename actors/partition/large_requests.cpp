@@ -29,8 +29,13 @@ void large_requests::send(open_attempt& leader, http_job job) {
             if (auto* open = find(ticket))
               finish(*open, std::move(job), std::move(result));
           },
-          // The store actor has logged it.
-          [this, ticket](const caf::error&) {
+          [this, ticket](const caf::error& error) {
+            // The store actor reports database errors.
+            if (error == caf::sec::request_timeout)
+              context_.options.log(
+                  level::warn, partition_context::component,
+                  "reading and signing a large payload timed out, retrying; "
+                  "check the database's load and connection");
             if (auto* open = find(ticket))
               results_.withdraw(*open, context_.options.defer);
           });

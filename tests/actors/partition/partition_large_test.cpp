@@ -51,6 +51,8 @@ protected:
     settle();
     auto with = options();
     with.payloads = payloads_;
+    with.log = [log = log_](actors::level, std::string_view,
+                            const std::string& text) { *log += text; };
     partition_ = keep(actors::spawn_partition(
         system, with, {worker_, reader_, supervisor_, health_, leases_}));
     renew(1h);
@@ -92,6 +94,7 @@ protected:
     EXPECT_EQ(record_.settled[0].reason, why);
   }
 
+  std::shared_ptr<std::string> log_ = std::make_shared<std::string>();
   payload_reply reply_;
   fake_payload_actor payloads_ = keep(system.spawn(fake_payloads, &reply_));
 };
@@ -142,6 +145,7 @@ TEST_F(PartitionLarge, AStalledReadUsesNoAttempt) {
   admit({large(sample_row(1))});
   for (int second = 0; second < 40; ++second)
     pass(1s);
+  EXPECT_NE(log_->find("large payload timed out"), std::string::npos);
   finish_read(); // too late
   EXPECT_TRUE(jobs_.empty());
   finish_read();
