@@ -12,10 +12,7 @@ postgres_tool() {
   "${as[@]}" "$(pg_config --bindir)/$1" -D pg "${@:2}" >/dev/null
 }
 
-start_services() {
-  g++ -O2 -std=c++20 sink.cpp -o sink
-  ./sink "$PEERS_SINKPORT" &
-  PEERS_SINK_PID=$!
+start_postgres() {
   mkdir pg
   if [ "$(id -u)" = 0 ]; then chown postgres pg; fi
   postgres_tool initdb -U postgres -A trust -E UTF8 --locale=C
@@ -34,12 +31,23 @@ effective_io_concurrency = 200
 END
   postgres_tool pg_ctl -w -l pg/log start
   PEERS_PG_PID=$(head -n 1 pg/postmaster.pid)
+}
+
+stop_postgres() {
+  if [ -f pg/postmaster.pid ]; then postgres_tool pg_ctl -m immediate stop; fi
+}
+
+start_services() {
+  g++ -O2 -std=c++20 sink.cpp -o sink
+  ./sink "$PEERS_SINKPORT" &
+  PEERS_SINK_PID=$!
+  start_postgres
   kill -0 "$PEERS_SINK_PID" # It has exited if its port was taken.
 }
 
 stop_services() {
   if [ -n "$PEERS_SINK_PID" ]; then kill "$PEERS_SINK_PID" || true; fi
-  if [ -n "$PEERS_PG_PID" ]; then postgres_tool pg_ctl -m immediate stop; fi
+  if [ -n "$PEERS_PG_PID" ]; then stop_postgres; fi
 }
 
 with_redis() ( # APPENDFSYNC COMMAND...

@@ -1,0 +1,1 @@
+"""The `live` part of bench/compare; see docs/comparison.md."""

@@ -1,0 +1,131 @@
+"""One system on fresh services, and the trials that run against it."""
+import math
+import os
+import sys
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+
+from . import usage
+from .generator import Generator
+from .ledger import Ledger
+from .processes import Failure
+from .receiver import Receiver
+from .search import Trial
+from .services import start_postgres
+from .systems.base import System
+from .workload import TENANTS, payload_of
+
+TICK = 0.001
+LOG_DELAY = 0.5  # nginx logs a request after responding, through a buffer.
+DRAIN_SECONDS = 120
+
+
+class Stage:
+    def __init__(self, system: System, payload: int) -> None:
+        self.system, self.processes = system, system.processes
+        self.next_number = 0
+        self.trials: list[Trial] = []
+        self.say("starting")
+        self.receiver = Receiver(self.processes, system.signature_header,
+                                 system.sign)
+        start_postgres(self.processes)
+        system.install()
+        system.start()
+        system.prepare()
+        with ThreadPoolExecutor(8) as pool:
+            self.requests = list(pool.map(system.add_tenant, range(TENANTS), (
+                payload_of(tenant, payload) for tenant in range(TENANTS))))
+        self.warm_up()
+
+    def say(self, text: str) -> None:
+        print(f"{type(self.system).__name__}: {text}", file=sys.stderr)
+
+    def schedule(self, rate: float, seconds: float, limit: float = 1) -> Ledger:
+        ledger = Ledger(self.next_number, math.ceil(rate * seconds),
+                        time.time() + 0.05, rate, limit)
+        self.next_number += ledger.count
+        return ledger
+
+    def publish(self, ledger: Ledger, should_stop: Callable[[float], bool],
+                connections: int = 512) -> None:
+        with closing(Generator(self.system.port, self.requests, ledger,
+                               connections)) as generator:
+            next_check = 0.0
+            while generator.sent < ledger.count:
+                time.sleep(TICK)
+                generator.receive()
+                generator.send(now := time.time())
+                if now >= next_check:
+                    next_check = now + 0.1
+                    self.processes.check()
+                    self.receiver.read(ledger)
+                    if should_stop(now):
+                        break
+            deadline = time.time() + 30
+            while generator.in_flight and time.time() < deadline:
+                time.sleep(TICK)
+                generator.receive()
+
+    def drain(self, ledger: Ledger) -> None:
+        deadline = time.time() + DRAIN_SECONDS
+        while ledger.missing and time.time() < deadline:
+            time.sleep(0.1)
+            self.processes.check()
+            self.receiver.read(ledger)
+        self.receiver.verify_samples()
+
+    def wait_for_deferred_work(self) -> None:
+        roots = self.processes.components()
+        usage.wait_until_idle(
+            lambda: sum(usage.cpu_seconds(roots).values()), 10)
+
+    def warm_up(self) -> None:
+        ledger = self.schedule(TENANTS, 1)
+        self.publish(ledger, lambda now: now > ledger.start + DRAIN_SECONDS, 16)
+        self.drain(ledger)
+        if (arrived := len(ledger.arrivals())) < TENANTS:
+            raise Failure(f"{arrived} of {TENANTS} warm-up events arrived; "
+                          f"refusals by status: {dict(ledger.refusals)}")
+
+    def estimate(self) -> int:
+        """The delivery rate of a short closed-loop burst."""
+        ledger = self.schedule(100_000, 4)
+        self.publish(ledger, lambda now: now > ledger.start + 4, 128)
+        self.drain(ledger)
+        self.wait_for_deferred_work()
+        if not (arrivals := ledger.arrivals()):
+            raise Failure("no event of the closed-loop burst arrived")
+        most = len(arrivals) * 95 // 100
+        rate = math.ceil((most + 1) / (arrivals[most] - ledger.start))
+        self.say(f"about {rate}/s in a closed loop")
+        return rate
+
+    def trial(self, seconds: float, limit: float, rate: int) -> Trial:
+        roots = self.processes.components() | {os.getpid(): "generator"}
+        before, machine = usage.cpu_seconds(roots), usage.machine_seconds()
+        ledger = self.schedule(rate, seconds, limit)
+        self.publish(ledger, lambda now: ledger.cannot_pass(now - LOG_DELAY))
+        sending = time.time() - ledger.start
+        self.drain(ledger)
+        memory = usage.pss_mib(roots)
+        self.wait_for_deferred_work()
+        cpu = {name: after - before[name]
+               for name, after in usage.cpu_seconds(roots).items()}
+        other = usage.machine_seconds() - machine - sum(cpu.values())
+        other_cores = round(max(0, other) / (time.time() - ledger.start), 2)
+        events = max(1, len(ledger.arrivals()))
+        p50, p99 = ledger.percentiles(50, 99)
+        trial = Trial(
+            rate, seconds, limit, p50, p99,
+            {name: round(used * 1e6 / events) for name, used in cpu.items()},
+            memory, other_cores, ledger.missing, dict(ledger.refusals))
+        self.trials.append(trial)
+        verdict = (f"passed, p50 {p50:.3f} s, p99 {p99:.3f} s" if trial.passed
+                   else f"failed after {sending:.0f} s")
+        self.say(f"{rate}/s for {seconds} s {verdict}; "
+                 f"{ledger.refusals.total()} refused, {ledger.missing} missing;"
+                 f" {sum(trial.cpu_us.values())} µs per event in all; "
+                 f"other processes used {other_cores} cores")
+        return trial
