@@ -8,9 +8,9 @@ from typing import Any
 from .search import Trial, bracket, highest_held
 from .stage import LOG_DELAY, Stage
 
-# The second limit is for a system that meets the first at no rate tried.
-P99_LIMITS = (1, 5)
-PROBE_SECONDS = 8
+# The p99 limit and the length of a probe, in seconds. The second search is for
+# a system that meets the first limit at no rate tried.
+SEARCHES = ((1, 8), (5, 20))
 KILL_RATE = 100
 KILL_AFTER = 10
 RECOVERY_SECONDS = 240  # Twice the longest redelivery timeout, Convoy's.
@@ -24,9 +24,9 @@ def as_json(trial: Trial) -> dict[str, Any]:
 def measure_rate(stage: Stage, first: int | None, hold: int) -> dict[str, Any]:
     start = first or stage.estimate()
     best = None
-    for limit in P99_LIMITS:
+    for limit, probe_seconds in SEARCHES:
         stage.say(f"searching for the highest rate with p99 under {limit} s")
-        probe = partial(stage.trial, min(hold, PROBE_SECONDS * limit), limit)
+        probe = partial(stage.trial, min(hold, probe_seconds), limit)
         if rate := first or bracket(probe, start):
             if best := highest_held(partial(stage.trial, hold, limit), rate):
                 break

@@ -25,6 +25,11 @@ def find_file(name: str, package: str, *folders: str | Path) -> str:
     return found
 
 
+def kill_group(leader: int) -> None:
+    with suppress(ProcessLookupError):
+        os.killpg(leader, signal.SIGKILL)
+
+
 class Processes(ExitStack):
     """Kills them on exit. They inherit no settings from the environment."""
 
@@ -38,14 +43,20 @@ class Processes(ExitStack):
 
     def run(self, command: Command,
             settings: Mapping[str, str] | None = None) -> str:
-        done = subprocess.run(
+        process = subprocess.Popen(
             command, env={**self.environment, **(settings or {})}, text=True,
-            cwd=self.folder, stdin=subprocess.DEVNULL, capture_output=True,
-            timeout=300)
-        if done.returncode != 0:
+            cwd=self.folder, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE, start_new_session=True)
+        try:
+            output, errors = process.communicate(timeout=300)
+        except BaseException:
+            kill_group(process.pid)
+            process.communicate()  # Until its children have exited too.
+            raise
+        if process.returncode != 0:
             raise Failure(f"{' '.join(map(str, command))} failed:\n"
-                          + (done.stdout + done.stderr)[-2000:])
-        return done.stdout.strip()
+                          + (output + errors)[-2000:])
+        return output.strip()
 
     def start(self, name: str, command: Command,
               settings: Mapping[str, str] | None = None) -> None:
@@ -59,8 +70,7 @@ class Processes(ExitStack):
 
     def kill(self, name: str) -> None:
         if process := self.running.pop(name, None):
-            with suppress(ProcessLookupError):
-                os.killpg(process.pid, signal.SIGKILL)
+            kill_group(process.pid)
             process.wait()
 
     def check(self) -> None:

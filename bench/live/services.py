@@ -11,7 +11,8 @@ def start_postgres(processes: Processes) -> None:
         processes.run(["bash", "-ec", f'source "$0"; {function}',
                        ROOT / "bench/peers/services.sh"])
 
-    processes.callback(call, "stop_postgres")
+    # Stopping fails if initdb was interrupted.
+    processes.callback(call, "stop_postgres || true")
     call("start_postgres")
     pid_file = processes.folder / "pg/postmaster.pid"
     processes.daemons["PostgreSQL"] = int(pid_file.read_text().split()[0])

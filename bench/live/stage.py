@@ -13,7 +13,7 @@ from .ledger import Ledger
 from .processes import Failure
 from .receiver import Receiver
 from .search import Trial
-from .services import start_postgres
+from .services import sql, start_postgres
 from .systems.base import System
 from .workload import TENANTS, payload_of
 
@@ -38,6 +38,8 @@ class Stage:
             self.requests = list(pool.map(system.add_tenant, range(TENANTS), (
                 payload_of(tenant, payload) for tenant in range(TENANTS))))
         self.warm_up()
+        # Otherwise plans for empty tables last until autovacuum's first visit.
+        sql(self.processes, "analyze")
 
     def say(self, text: str) -> None:
         print(f"{type(self.system).__name__}: {text}", file=sys.stderr)
