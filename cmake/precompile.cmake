@@ -5,6 +5,15 @@
 # every file has to include what it needs all the same.
 option(POSTRIDER_PRECOMPILE "Compile the headers of libraries once" ON)
 
+# Clang's precompiled headers contain absolute paths, as does the redundant
+# -include that CMake adds, so ccache would share nothing between checkouts.
+# It hashes a .sum file instead, and still every header behind it.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang"
+    AND "CCACHE_DEPEND=1" IN_LIST CMAKE_CXX_COMPILER_LAUNCHER)
+  set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
+  list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_PCH_EXTSUM=1)
+endif()
+
 function(postrider_precompile target)
   cmake_parse_arguments(arg "" "LIKE" "HEADERS" ${ARGN})
   if(NOT POSTRIDER_PRECOMPILE)
@@ -26,5 +35,7 @@ function(postrider_precompile target)
       <stdexcept> <string> <string_view> <thread> <unordered_map>
       <unordered_set> <utility> <variant> <vector>
       ${arg_HEADERS})
+    file(CONFIGURE OUTPUT "CMakeFiles/${target}.dir/cmake_pch.hxx.pch.sum"
+      CONTENT "${target}\n")
   endif()
 endfunction()
