@@ -292,7 +292,7 @@ std::vector<key> keys_of(config& c) {
        "Time an outcome waits for its batch to fill.",
        duration_field{&c.delivery.settle_delay, 0ms, 1s}, live},
       {"delivery", "busy_settle_delay",
-       "Above 1,000 outcomes per second, the wait grows up to this. A crash\n"
+       "Under steady traffic, that wait grows up to this. A crash\n"
        "repeats the requests whose outcomes were waiting. 0s: never grows.",
        duration_field{&c.delivery.busy_settle_delay, 0ms, 1s}, live},
       {"delivery", "pack_successes",

@@ -26,6 +26,8 @@ outcome_box::settled outcome_box::in_short(const store::settlement& of) {
 std::optional<settler_actor> outcome_box::put(store::settlement one) {
   const std::lock_guard lock{mutex_};
   holds_up_reads_ |= ++by_endpoint_[one.endpoint] >= one.prefetch_mark;
+  only_successes_ &= one.state == delivery_state::succeeded && one.attempts == 0
+                     && one.then == store::settlement::step::none;
   waiting_.push_back(std::move(one));
   ++came_;
   if (!settler_ || waiting_.size() < enough_ || std::exchange(told_, true))
@@ -43,6 +45,7 @@ std::shared_ptr<const settlement_list> outcome_box::take(std::size_t most) {
   waiting_.erase(waiting_.begin(), end);
   by_endpoint_.clear();
   holds_up_reads_ = holds_up_reads_ && !waiting_.empty();
+  only_successes_ |= waiting_.empty();
   return taken_;
 }
 
@@ -161,6 +164,11 @@ void outcome_box::heard(std::size_t enough) {
 bool outcome_box::holds_up_reads() const {
   const std::lock_guard lock{mutex_};
   return holds_up_reads_;
+}
+
+bool outcome_box::has_only_successes() const {
+  const std::lock_guard lock{mutex_};
+  return only_successes_;
 }
 
 std::unordered_map<std::int64_t, int>

@@ -36,28 +36,47 @@ struct settler_state {
   void gather() {
     box().heard();
     gauge();
+    const auto wait = first_wait();
     if (box().waiting() >= options.most && !resting)
       write();
     else
-      arm(options.delay);
-    // A tick or a reply is coming, so only a full batch needs a message.
-    if (armed || running)
+      arm(wait);
+    // A tick or a reply is coming soon, so only a full batch needs a message.
+    if (running || (timer && wait == options.delay))
       box().heard(options.most);
+  }
+
+  /// Under light traffic each outcome would otherwise get its own commit.
+  nanoseconds first_wait() {
+    if (options.delay == 0ms || is_awaited() || !box().has_only_successes())
+      return options.delay;
+    return std::max<nanoseconds>(options.delay,
+                                 paced_until - self->clock().now());
+  }
+
+  bool is_awaited() {
+    return !flushes.empty() || options.watch->wanted()
+           || box().holds_up_reads();
   }
 
   void gauge() { options.counters->unsettled = box().came() - box().ended(); }
 
-  void arm(milliseconds after) {
-    if (armed || running || box().waiting() == 0)
+  void arm(nanoseconds after) {
+    const auto now = self->clock().now();
+    // Only a tick that is earlier by a millisecond replaces the pending one.
+    const bool is_set = timer && (resting || *timer < now + after + 1ms);
+    if (is_set || running || box().waiting() == 0)
       return;
-    armed = true;
+    timer = now + after;
     if (!since)
-      since = self->clock().now();
-    self->delayed_send(self, after, atom::tick_v);
+      since = now;
+    self->scheduled_send(self, *timer, atom::tick_v);
   }
 
   void tick() {
-    armed = false;
+    if (!timer || self->clock().now() < *timer)
+      return; // it was replaced
+    timer.reset();
     gauge();
     if (!std::exchange(resting, false) && may_wait_longer())
       return arm(std::max(options.delay, 1ms));
@@ -69,8 +88,7 @@ struct settler_state {
   /// A statement costs the database as much as about a hundred outcomes.
   bool may_wait_longer() {
     const auto waiting = box().waiting();
-    if (running || !since || waiting >= options.most || !flushes.empty()
-        || options.watch->wanted() || box().holds_up_reads())
+    if (running || !since || waiting >= options.most || is_awaited())
       return false;
     const auto limit = std::min(options.busy_delay, milliseconds{waiting});
     return self->clock().now() + options.delay - *since < limit;
@@ -82,6 +100,10 @@ struct settler_state {
     if (box().waiting() == 0)
       return;
     since.reset();
+    timer.reset();
+    const bool is_light = milliseconds{box().waiting()} < options.busy_delay
+                          && !box().holds_up_reads();
+    paced_until = self->clock().now() + (is_light ? options.busy_delay : 0ms);
     running = box().take(batch_limit);
     watch.ask(self, seconds{60}, store, atom::settle_v, *running)
         .then([this](const settle_report& done) { written(done); },
@@ -228,8 +250,9 @@ struct settler_state {
   std::size_t batch_limit = 500;
   std::optional<std::int64_t> probe; ///< the rejected delivery being retried
   std::optional<time_point> since;   ///< the next batch began to wait
+  std::optional<time_point> timer;   ///< when the pending tick is due
+  time_point paced_until{};          ///< successes alone wait until then
   bool probe_scheduled = false;
-  bool armed = false;
   bool resting = false; ///< after a failure, until the tick
 };
 

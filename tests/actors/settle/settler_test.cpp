@@ -172,6 +172,37 @@ TEST_F(BusySettler, WaitsLongerOnlyUnderLoad) {
   EXPECT_EQ(wait_at_rate(0), 3);
 }
 
+TEST_F(BusySettler, RecordsLightTrafficOncePerInterval) {
+  for (int i = 0; i < 200; ++i) {
+    finish(1);
+    pass(5ms);
+    ASSERT_LE(box_->waiting(), 8u);
+  }
+  EXPECT_EQ(script_.written.size(), 25u);
+  pass(100ms);
+  finish(1);
+  EXPECT_EQ(wait_at_rate(0), 3) << "after a quiet period";
+}
+
+TEST_F(BusySettler, CutsTheIntervalShortForWhatOthersDependOn) {
+  std::vector<store::settlement> urgent(4);
+  for (auto& one : urgent)
+    one.prefetch_mark = 20;
+  urgent[0].state = delivery_state::retrying;
+  urgent[1].then = store::settlement::step::advance;
+  urgent[2].attempts = 1;
+  urgent[3].prefetch_mark = 1;
+  finish(1);
+  pass(3ms);
+  for (const auto& one : urgent) {
+    finish(1);
+    pass(10ms);
+    ASSERT_EQ(box_->waiting(), 1u);
+    tell(box_->put(one).value(), atom::settle_v);
+    EXPECT_EQ(wait_at_rate(0), 3);
+  }
+}
+
 TEST_F(BusySettler, WritesAFullBatchWithoutWaitingForATick) {
   finish(999);
   EXPECT_TRUE(script_.written.empty());
