@@ -55,6 +55,9 @@ void reader_state::fresh(const fresh_ptr& what) {
   handed.add(what->made);
   handed.skip_to(ended_upto);
   recent.add(what->events);
+  // Any ids that are still missing belong to other publishers.
+  if (waiting && options.counters->ingests == 0)
+    window.look_again();
   gauge();
   go_on();
 }

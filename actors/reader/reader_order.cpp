@@ -267,7 +267,8 @@ void reader_state::gauge() {
 }
 
 void reader_state::sleep() {
-  auto until = now() + spread(poll, dice);
+  auto until =
+      now() + spread(waiting ? std::min(poll, busy_poll()) : poll, dice);
   // What is overdue waits for room or for the database, not for a moment.
   for (const auto at : {rows_at, shares_at, due_at, sweep_at, refresh_at,
                         clock_at, endings.due_at()})

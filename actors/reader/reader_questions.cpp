@@ -299,9 +299,8 @@ void reader_state::tell_gates() {
 // load, fewer and larger reads therefore save more than the wait costs.
 milliseconds reader_state::shortest_poll() const {
   constexpr std::size_t rows_per_millisecond = 8;
-  const auto longest = std::min(options.poll_min * 6, options.poll_max);
   const milliseconds paced{last_read / rows_per_millisecond};
-  return std::max(options.poll_min, std::min(paced, longest));
+  return std::max(options.poll_min, std::min(paced, busy_poll()));
 }
 
 void reader_state::ask_peek() {
@@ -314,10 +313,11 @@ void reader_state::ask_peek() {
             saw(got);
             look_again();
             // An id was drawn: its commit is near. What stays open for long
-            // is no reason to look more often.
+            // is no reason to look more often, nor is this node's own commit,
+            // whose rows arrive in memory.
             if (window.allocated() == before)
               last_read /= 2;
-            poll = window.allocated() > before || waiting
+            poll = window.allocated() > before && !waiting
                        ? shortest_poll()
                        : std::min(std::max(poll * 2, options.poll_min),
                                   options.poll_max);

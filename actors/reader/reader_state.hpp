@@ -95,6 +95,10 @@ struct reader_state {
   void tell_clock(const notice_list& due);
   void tell_gates();
   std::chrono::milliseconds shortest_poll() const;
+  /// The longest wait while there are rows to read.
+  std::chrono::milliseconds busy_poll() const {
+    return std::min(options.poll_min * 6, options.poll_max);
+  }
   void ask_peek();
   void ask_changes();
   void take_changes(const endpoint_changes& got);

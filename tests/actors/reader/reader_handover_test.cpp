@@ -120,8 +120,34 @@ TEST_F(ReaderHandover, IsNotWaitedForTwice) {
   const auto id = world_.add();
   tell(reader_, atom::wake_v);
   EXPECT_TRUE(zero_.seen.claimed.empty());
-  pass(5ms);
+  pass(15ms);
   EXPECT_EQ(zero_.seen.claimed, (id_list{id}));
+}
+
+TEST_F(ReaderHandover, HoldsUpOtherRowsOnlyUntilItArrives) {
+  counters_->ingests = 1;
+  const auto own = add();
+  const auto other = world_.add();
+  tell(reader_, atom::wake_v);
+  EXPECT_TRUE(zero_.seen.claimed.empty());
+  counters_->ingests = 0;
+  hand_over();
+  EXPECT_EQ(zero_.seen.claimed, (id_list{own, other}));
+}
+
+TEST_F(ReaderHandover, DoesNotSpeedUpPolling) {
+  for (int i = 0; i < 200; ++i) {
+    counters_->ingests = 1;
+    add();
+    pass(3ms);
+    counters_->ingests = 0;
+    hand_over();
+    ASSERT_EQ(std::ssize(zero_.seen.claimed), i + 1);
+    finish(zero_.seen.claimed.back());
+    pass(2ms);
+  }
+  EXPECT_LT(world_.asked["peek"], 100);
+  EXPECT_LT(world_.asked["read"], 10);
 }
 
 TEST_F(ReaderHandover, IsWaitedForWhereItFillsAGap) {
