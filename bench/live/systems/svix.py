@@ -13,6 +13,7 @@ class Svix(System):
         "SVIX_LISTEN_ADDRESS": "127.0.0.1:8071",
         "SVIX_JWT_SECRET": System.token,
         "SVIX_DB_DSN": services.POSTGRES_URL,
+        "SVIX_DB_POOL_MAX_SIZE": "20",
         "SVIX_REDIS_DSN": f"redis://127.0.0.1:{services.REDIS_PORT}",
         "SVIX_QUEUE_TYPE": "redis",
         "SVIX_CACHE_TYPE": "memory",
