@@ -62,14 +62,14 @@ struct settler_state {
   void gauge() { options.counters->unsettled = box().came() - box().ended(); }
 
   void arm(nanoseconds after) {
-    const auto now = self->clock().now();
-    // Only a tick that is earlier by a millisecond replaces the pending one.
-    const bool is_set = timer && (resting || *timer < now + after + 1ms);
-    if (is_set || running || box().waiting() == 0)
+    if (running || box().waiting() == 0)
       return;
-    timer = now + after;
+    // Only a tick that is earlier by a millisecond replaces the pending one.
+    if (timer && (resting || *timer < self->clock().now() + after + 1ms))
+      return;
+    timer = self->clock().now() + after;
     if (!since)
-      since = now;
+      since = self->clock().now();
     self->scheduled_send(self, *timer, atom::tick_v);
   }
 
