@@ -3,6 +3,8 @@ create or replace function postrider.check_event(
   ordering_key text, content_type text, correlation_id text, producer text,
   schema_version text, traceparent text) returns void
 language plpgsql immutable as $$
+declare
+  checked boolean; -- an assignment is cheaper than `perform`
 begin
   if tenant is null then
     perform refuse(label || 'tenant', 'is null', 'pass the tenant ID');
@@ -48,5 +50,5 @@ begin
   if schema_version is not null then
     perform check_name(label || 'schema_version', schema_version);
   end if;
-  perform check_payload(label, payload, content_type);
+  checked := check_payload(label, payload, content_type) is not null;
 end $$;

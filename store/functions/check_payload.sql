@@ -3,6 +3,7 @@ create or replace function postrider.check_payload(
 language plpgsql immutable as $$
 declare
   field text := label || 'payload';
+  parsed json;
 begin
   if payload is null then
     perform refuse(field, 'is null',
@@ -13,7 +14,7 @@ begin
   elsif content_type = 'application/json'
         or content_type ~* '^application/([a-z0-9.+-]+\+)?json *(;|$)' then
     begin
-      perform convert_from(payload, 'UTF8')::json;
+      parsed := convert_from(payload, 'UTF8')::json;
     exception
       when invalid_text_representation or character_not_in_repertoire
            or untranslatable_character then

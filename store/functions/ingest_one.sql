@@ -1,4 +1,8 @@
 -- The type may be followed by its original name, as for `patterns_of`.
+--
+-- PostgreSQL initializes the whole plan of a statement on every call, but an
+-- expression only once it is reached. So the statements here are small, and
+-- whatever is rare is behind an `if`.
 create or replace function postrider.ingest_one(
   tenant text, type text, kind text, payload bytea, key text,
   fingerprint bytea, content_type text, headers jsonb, ordering_key text,
@@ -8,142 +12,142 @@ create or replace function postrider.ingest_one(
 language plpgsql
 set search_path = postrider, pg_temp
 set plan_cache_mode = force_generic_plan
-set enable_hashjoin = off
-set enable_mergejoin = off
 set enable_seqscan = off
 set enable_memoize = off
 set jit = off as $$
 #variable_conflict use_variable
 declare
-  before xid8 := pg_current_xact_id(); -- as below, ahead of delivery ids
-  moment timestamptz := clock_timestamp();
-  day text := to_char(moment at time zone 'UTC', 'YYYYMMDD');
-  id uuid := (lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
-                   12, '0')
-              || '7' || substr(gen_random_uuid()::text, 16))::uuid;
+  before xid8 := pg_current_xact_id(); -- as in `ingest`, ahead of delivery ids
+  moment timestamp := clock_timestamp() at time zone 'UTC';
+  id uuid := lpad(to_hex(floor(date_part('epoch', moment) * 1000)::bigint), 12, '0')
+             || '7' || substr(gen_random_uuid()::text, 16);
+  names text := type;
+  route record;
+  routes int := 0;
+  -- By route. One that its filter rejects has no intake.
   endpoints bigint[];
   partitions smallint[];
   by_event boolean[];
-  ages interval[];
+  deadlines timestamptz[];
   intakes text[];
+  ids bigint[];
+  streams bigint[];
+  -- The endpoints that have a filter.
+  filtered bigint[];
   predicates jsonpath[];
-  filtered boolean;
   skipped bigint;
   first bigint;
   last bigint;
   known bytea;
-  won boolean := false;
-  names text := type;
 begin
   type := split_part(names, ' ', 1);
-  if to_regclass('event_' || day) is null then
-    perform make_partition('event', day::date);
-  end if;
-  kind := coalesce(kind, 'event');
-  content_type := coalesce(content_type, 'application/json');
-  if key is not null and fingerprint is null then
-    fingerprint := fingerprint(type, kind, content_type, ordering_key,
-                               headers, payload);
+  if to_regclass(to_char(moment, '"event_"YYYYMMDD')) is null then
+    perform make_partition('event', moment::date);
   end if;
 
   -- Once for all that follows, so that a command has the one receiver that it
   -- was counted to have.
-  select array_agg(r.endpoint), array_agg(r.partition), array_agg(r.by_event),
-         array_agg(r.max_age), array_agg(r.intake), array_agg(r.predicate),
-         count(r.predicate) > 0
-  into endpoints, partitions, by_event, ages, intakes, predicates, filtered
-  from (select * from routes_of(tenant, names) order by endpoint) as r;
-  deliveries := coalesce(cardinality(endpoints), 0);
-  if filtered then
-    foreach skipped in array filtered_out(endpoints, predicates, type, headers,
+  for route in select * from routes_of(tenant, names) order by endpoint loop
+    routes := routes + 1;
+    endpoints[routes] := route.endpoint;
+    partitions[routes] := route.partition;
+    by_event[routes] := route.by_event;
+    deadlines[routes] := now() + route.max_age;
+    intakes[routes] := route.intake;
+    if route.predicate is not null then
+      filtered := array_append(filtered, route.endpoint);
+      predicates := array_append(predicates, route.predicate);
+    end if;
+  end loop;
+  deliveries := routes;
+  if not found then
+    if not exists (select from tenant as t where t.id = tenant) then
+      status := 'unknown_tenant';
+    end if;
+  elsif filtered is not null then
+    foreach skipped in array filtered_out(filtered, predicates, type, headers,
                                           payload, kind) loop
-      -- Without an intake, neither insert below takes it.
       intakes[array_position(endpoints, skipped)] := null;
       deliveries := deliveries - 1;
     end loop;
   end if;
-  if deliveries = 0
-     and not exists (select from tenant as t where t.id = tenant) then
-    status := 'unknown_tenant';
-  elsif kind = 'command' and deliveries <> 1 then
-    status := 'not_one_receiver';
-  elsif key is not null then
-    insert into event_key (tenant, key, event, fingerprint)
-    values (tenant, key, id, fingerprint) on conflict do nothing;
-    won := found;
-  else
-    won := true;
+  if kind = 'command' and deliveries <> 1 then
+    status := coalesce(status, 'not_one_receiver');
   end if;
 
-  if not won then
-    select k.event, k.fingerprint into event, known
-    from event_key as k where k.tenant = tenant and k.key = key;
-    if event is not null then
-      status := case when known = fingerprint
-                     then 'duplicate' else 'key_conflict' end;
-      /*citus: perform await_event(event); */
-      select e.deliveries into deliveries from event as e where e.id = event;
-      deliveries := coalesce(deliveries, 0);
-    elsif status is null then
-      status := run_again(); -- the key was purged meanwhile
+  if key is not null then
+    if fingerprint is null then
+      fingerprint := fingerprint(type, kind, content_type, ordering_key,
+                                 headers, payload);
     end if;
+    if status is null then
+      insert into event_key (tenant, key, event, fingerprint)
+      values (tenant, key, id, fingerprint) on conflict do nothing;
+    end if;
+    -- A key that is in use decides before any other refusal.
+    if status is not null or not found then
+      select k.event, k.fingerprint into event, known
+      from event_key as k where k.tenant = tenant and k.key = key;
+      if found then
+        status := case when known = fingerprint
+                       then 'duplicate' else 'key_conflict' end;
+        /*citus: perform await_event(event); */
+        select e.deliveries into deliveries from event as e where e.id = event;
+        deliveries := coalesce(deliveries, 0);
+      elsif status is null then
+        status := run_again(); -- the key was purged meanwhile
+      end if;
+    end if;
+  end if;
+  if status is not null then
     return;
   end if;
 
   if deliveries > 0 then
-    with queued as (
-      insert into delivery (endpoint, stream, deadline, event, size, partition,
-                            state, due_at)
-      select r.endpoint,
-             case when r.by_event and ordering_key is not null
-                  then hashtextextended(ordering_key, 0)
-                  when r.by_event is null
-                  then stream_of((select e.ordering_key from endpoint as e
-                                  where e.id = r.endpoint),
-                                 ordering_key, headers, payload)
-                  else 0 end,
-             now() + r.max_age, id, octet_length(payload), r.partition,
-             r.intake,
-             case when r.intake = 'held' then 'infinity'::timestamptz end
-      from unnest(endpoints, partitions, by_event, ages, intakes)
-        as r(endpoint, partition, by_event, max_age, intake)
-      where r.intake <> 'cancelled'
-      -- Citus cannot start the savepoints of `stream_of` while it sends rows.
-      /*citus: order by 1, 2 */
-      returning delivery.id, delivery.endpoint, delivery.partition,
-                delivery.stream, delivery.state, delivery.deadline)
-    select min(q.id), max(q.id),
-           case when tell and count(*) <= 1024
-                then array_agg(array[1, q.id,
-                                     case q.state when 'queued' then q.endpoint
-                                          else 0 end,
-                                     q.partition, q.stream,
-                                     millis_left(q.deadline)]) end
-    into first, last, made from queued as q;
+    /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest`
+    for r in 1 .. routes loop
+      continue when intakes[r] is null;
+      last := nextval('delivery_id');
+      first := coalesce(first, last);
+      ids[r] := last;
+      if by_event[r] then
+        streams[r] := hashtextextended(ordering_key, 0);
+      elsif by_event[r] is null then
+        streams[r] := stream_of((select e.ordering_key from endpoint as e
+                                 where e.id = endpoints[r]),
+                                ordering_key, headers, payload);
+      end if;
+      if tell and deliveries <= 1024 then
+        made := made || array[[1, last,
+                               case intakes[r] when 'queued' then endpoints[r]
+                                    else 0 end,
+                               partitions[r], coalesce(streams[r], 0),
+                               millis_left(deadlines[r])]];
+      end if;
+    end loop;
+    insert into delivery (id, endpoint, stream, deadline, event, size,
+                          partition, state, due_at)
+    select ids[r], endpoints[r], coalesce(streams[r], 0), deadlines[r], id,
+           octet_length(payload), partitions[r], intakes[r],
+           case when intakes[r] = 'held' then 'infinity'::timestamptz end
+    from generate_series(1, routes) as r where intakes[r] <> 'cancelled';
     if 'cancelled' = any (intakes) then
       if to_regclass(partition_name('attempt', utc_day())) is null then
         perform make_partition('attempt', utc_day());
       end if;
-      with refused as (
-        insert into attempt (delivery, endpoint, event, duration_ms, partition,
-                             number, sent, final, outcome, reason, started_at)
-        select nextval('delivery_id'), r.endpoint, id, 0, r.partition, 0,
-               false, true, 'cancelled', cancel_reason(r.endpoint), now()
-        from unnest(endpoints, partitions, intakes)
-          as r(endpoint, partition, intake)
-        where r.intake = 'cancelled'
-        returning attempt.delivery)
-      select least(first, min(delivery)), greatest(last, max(delivery)),
-             case when tell
-                  then made || array_agg(array[1, delivery, 0, 0, 0, 0]) end
-      into first, last, made from refused;
+      insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                           number, sent, final, outcome, reason, started_at)
+      select ids[r], endpoints[r], id, 0, partitions[r], 0, false, true,
+             'cancelled', cancel_reason(endpoints[r]), now()
+      from unnest(array_positions(intakes, 'cancelled')) as r;
     end if;
   end if;
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
     first_delivery, last_delivery, deliveries, payload, original_type)
-  values (id, tenant, kind, type, key, content_type, headers, ordering_key,
+  values (id, tenant, coalesce(kind, 'event'), type, key,
+          coalesce(content_type, 'application/json'), headers, ordering_key,
           correlation_id, producer, schema_version, traceparent, occurred_at,
           first, last, deliveries, payload,
           nullif(split_part(names, ' ', 2), ''));

@@ -1,6 +1,7 @@
 -- This runs in the producer's session, so it pins the settings that affect how
 -- function bodies are parsed and how partition bounds are written. Arguments
 -- bring the collation of their columns; `collate` overrides it for a whole call.
+-- The usual calls are assignments, which unlike queries need no executor.
 create or replace function postrider.publish(
   tenant text, type text, payload bytea, key text default null,
   kind text default 'event', ordering_key text default null,
@@ -18,11 +19,12 @@ declare
   validate text;
   rules jsonb;
   stored jsonb;
-  status text;
+  checked boolean;
+  result record;
 begin
-  perform check_event('' collate "default", tenant, type, payload, key, kind,
-                      ordering_key, content_type, correlation_id, producer,
-                      schema_version, traceparent);
+  checked := check_event('' collate "default", tenant, type, payload, key, kind,
+                         ordering_key, content_type, correlation_id, producer,
+                         schema_version, traceparent) is not null;
   select t.validate, t.rules into validate, rules from event_type as t
   where t.name = type collate "C" and t.validate <> 'off';
   if validate is not null then
@@ -32,13 +34,14 @@ begin
   if headers is not null then
     stored := checked_headers('', headers);
   end if;
-  select * into status, event, deliveries
-  from ingest_one(tenant collate "default", type, kind, payload, key, null,
-                  content_type, stored, ordering_key, correlation_id, producer,
-                  schema_version, traceparent, occurred_at);
-  duplicate := status = 'duplicate';
-  if status not in ('accepted', 'duplicate') then
-    perform raise_refusal('', status, tenant, type, key, deliveries);
+  result := ingest_one(tenant collate "default", type, kind, payload, key, null,
+                       content_type, stored, ordering_key, correlation_id,
+                       producer, schema_version, traceparent, occurred_at);
+  event := result.event;
+  duplicate := result.status = 'duplicate';
+  deliveries := result.deliveries;
+  if result.status not in ('accepted', 'duplicate') then
+    perform raise_refusal('', result.status, tenant, type, key, deliveries);
   end if;
 end $$;
 
@@ -53,11 +56,14 @@ create or replace function postrider.publish(
 language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 #variable_conflict use_variable
+declare
+  result record := publish(tenant, type, convert_to(payload, 'UTF8'), key, kind,
+                           ordering_key, headers, content_type, correlation_id,
+                           producer, schema_version, traceparent, occurred_at);
 begin
-  select * into event, duplicate, deliveries
-  from publish(tenant, type, convert_to(payload, 'UTF8'), key, kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  event := result.event;
+  duplicate := result.duplicate;
+  deliveries := result.deliveries;
 end $$;
 
 -- The overloads below only convert types. PostgreSQL prefers exact matches, and

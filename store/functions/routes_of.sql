@@ -9,13 +9,15 @@ language sql stable rows 1 as $$
          e.max_age, coalesce(h.intake, 'queued'), e.filter_predicate
   -- Distinct, since an endpoint that matches by several patterns is one.
   from (select distinct s.endpoint
-        from unnest(postrider.patterns_of($2)) as asked(pattern)
+        from (select unnest(postrider.patterns_of($2))) as asked(pattern)
         cross join lateral (
           select s.endpoint from postrider.subscription as s
           where s.tenant = $1 and s.pattern = asked.pattern offset 0) as s
        ) as wanted
   cross join lateral (
-    select * from postrider.endpoint as e
+    select e.id, e.partition, e.ordering_key, e.max_age, e.filter_predicate,
+           e.deleted_at, e.draining_since
+    from postrider.endpoint as e
     where e.id = wanted.endpoint offset 0) as e
   left join lateral (
     select h.intake from postrider.endpoint_health as h
