@@ -79,6 +79,13 @@ await dashboardSuite(
       await press(page, "Edit");
       await unfold(page, "Limits");
       await fill(page, { "Requests per second and node": "50" });
+      // A condition that changes while the form is open is no conflict.
+      const withNewCondition = async (route) => {
+        const json = await stored("new");
+        json.condition.since = new Date().toISOString();
+        await route.fulfill({ json });
+      };
+      await page.route("**/v1/sources/new", withNewCondition, { times: 1 });
       await press(page, "Save changes");
       await sees(page, "50/s per node");
       assert.equal((await stored("new")).type_prefix, "github");

@@ -108,11 +108,11 @@ const providerFields = (values: Values, stored?: string): Field[] => [
   }),
 ];
 
-/** Sources have no ETag, so this compares the source itself. */
+/** Sources have no ETag, and their condition changes without an edit. */
 async function unchangedPath(source: WebhookSource): Promise<string> {
   const target = path`/v1/sources/${source.id}`;
-  const latest = await api("GET", target);
-  if (JSON.stringify(latest) === JSON.stringify(source)) return target;
+  const latest = await api<WebhookSource>("GET", target);
+  if (latest.updated_at === source.updated_at) return target;
   throw new ApiError("The source has changed.", 412, "precondition_failed");
 }
 

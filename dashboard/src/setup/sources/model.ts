@@ -16,6 +16,7 @@ export interface WebhookSource {
   previous_secret_expires_at?: string;
   managed: boolean;
   created_at: string;
+  updated_at: string;
 }
 
 export interface OutboxSource {
