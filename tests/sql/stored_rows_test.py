@@ -29,7 +29,7 @@ COLUMNS = """
       and table_name !~ '[0-9]$|^migration$' and is_generated = 'NEVER'
       and is_identity = 'NO'
       and column_name not in ('id', 'tenant', 'endpoint', 'deleted_at',
-                              'erased_at')"""
+                              'erased_at', 'draining_since')"""
 LISTS = ("tenants", "endpoints", "events", "deliveries", "attempts", "series",
          "dead-letters", "dead-letters/summary", "event-types", "operations",
          "api-keys", "audit-log", "nodes", "overview", "search?q=acme",
@@ -105,6 +105,21 @@ class StoredRows(unittest.TestCase):
 
     def test_unusual_values(self):
         self.check_values(2)
+
+    def test_draining_since(self):
+        postrider("migrate", "up", db=self.db)
+        # Its held delivery keeps the node from deleting it during the check.
+        [(paused,)] = sql(self.db, """
+            select min(endpoint) from postrider.endpoint_health
+            join postrider.delivery using (endpoint) where paused""")
+        sql(self.db, "update postrider.delivery set deadline = 'infinity'")
+        with node(self.db) as (api, _):
+            for value in VALUES["timestamptz"]:
+                sql(self.db, "update postrider.endpoint "
+                    "set draining_since = %s where id = %s", value, paused)
+                rows = api.call("GET", "/v1/endpoints")["data"]
+                self.assertEqual(
+                    sum(bool(row.get("draining_since")) for row in rows), 1)
 
     def test_upgrade_repairs_what_the_constraints_reject(self):
         changes = ["update postrider." + change for change in (
