@@ -108,18 +108,20 @@ class StoredRows(unittest.TestCase):
 
     def test_draining_since(self):
         postrider("migrate", "up", db=self.db)
-        # Its held delivery keeps the node from deleting it during the check.
-        [(paused,)] = sql(self.db, """
-            select min(endpoint) from postrider.endpoint_health
-            join postrider.delivery using (endpoint) where paused""")
-        sql(self.db, "update postrider.delivery set deadline = 'infinity'")
-        with node(self.db) as (api, _):
-            for value in VALUES["timestamptz"]:
-                sql(self.db, "update postrider.endpoint "
-                    "set draining_since = %s where id = %s", value, paused)
-                rows = api.call("GET", "/v1/endpoints")["data"]
-                self.assertEqual(
-                    sum(bool(row.get("draining_since")) for row in rows), 1)
+        # A distant retry keeps the node from deleting it during the check.
+        (endpoint,), *_ = sql(self.db, """
+            update postrider.delivery
+            set state = 'retrying', due_at = now() + '1 day',
+                deadline = 'infinity'
+            where endpoint = (select min(endpoint)
+                              from postrider.endpoint_health where paused)
+            returning endpoint""")
+        for value in VALUES["timestamptz"]:
+            self.assertTrue(sql(self.db, """
+                update postrider.endpoint set draining_since = %s
+                where id = %s and deleted_at is null
+                returning id""", value, endpoint))
+            self.check_node()
 
     def test_upgrade_repairs_what_the_constraints_reject(self):
         changes = ["update postrider." + change for change in (
