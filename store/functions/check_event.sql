@@ -34,21 +34,24 @@ begin
     perform refuse(label || 'content_type', 'not a media type',
                    'use a type such as application/json or text/plain');
   end if;
-  if traceparent !~ '^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$' then
-    perform refuse(label || 'traceparent', 'not a W3C traceparent',
-                   'use 00-<32 hexadecimal>-<16 hexadecimal>-<2 hexadecimal>');
-  end if;
-  if ordering_key is not null then
-    perform check_name(label || 'ordering_key', ordering_key);
-  end if;
-  if correlation_id is not null then
-    perform check_name(label || 'correlation_id', correlation_id);
-  end if;
-  if producer is not null then
-    perform check_name(label || 'producer', producer);
-  end if;
-  if schema_version is not null then
-    perform check_name(label || 'schema_version', schema_version);
+  if coalesce(traceparent, ordering_key, correlation_id, producer,
+              schema_version) is not null then
+    if traceparent !~ '^[0-9a-f]{2}-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$' then
+      perform refuse(label || 'traceparent', 'not a W3C traceparent',
+                     'use 00-<32 hexadecimal>-<16 hexadecimal>-<2 hexadecimal>');
+    end if;
+    if ordering_key is not null then
+      perform check_name(label || 'ordering_key', ordering_key);
+    end if;
+    if correlation_id is not null then
+      perform check_name(label || 'correlation_id', correlation_id);
+    end if;
+    if producer is not null then
+      perform check_name(label || 'producer', producer);
+    end if;
+    if schema_version is not null then
+      perform check_name(label || 'schema_version', schema_version);
+    end if;
   end if;
   checked := check_payload(label, payload, content_type) is not null;
 end $$;

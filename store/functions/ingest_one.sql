@@ -36,6 +36,7 @@ declare
   filtered bigint[];
   predicates jsonpath[];
   skipped bigint;
+  stream bigint;
   first bigint;
   last bigint;
   known bytea;
@@ -103,7 +104,22 @@ begin
     return;
   end if;
 
-  if deliveries > 0 then
+  if routes = 1 and intakes[1] <> 'cancelled' and by_event[1] is not null then
+    -- The usual single route needs neither a loop nor a scan.
+    stream := coalesce(case when route.by_event
+                            then hashtextextended(ordering_key, 0) end, 0);
+    insert into delivery as d (id, endpoint, stream, deadline, event, size,
+                               partition, state, due_at)
+    values (nextval('delivery_id'), route.endpoint, stream, deadlines[1], id,
+            octet_length(payload), route.partition, route.intake,
+            case when route.intake = 'held' then 'infinity'::timestamptz end)
+    returning d.id, d.id into first, last;
+    if tell then
+      made := array[[1, last,
+                     case route.intake when 'queued' then route.endpoint else 0 end,
+                     route.partition, stream, millis_left(deadlines[1])]];
+    end if;
+  elsif deliveries > 0 then
     /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest`
     for r in 1 .. routes loop
       continue when intakes[r] is null;
@@ -117,13 +133,6 @@ begin
                                  where e.id = endpoints[r]),
                                 ordering_key, headers, payload);
       end if;
-      if tell and deliveries <= 1024 then
-        made := made || array[[1, last,
-                               case intakes[r] when 'queued' then endpoints[r]
-                                    else 0 end,
-                               partitions[r], coalesce(streams[r], 0),
-                               millis_left(deadlines[r])]];
-      end if;
     end loop;
     insert into delivery (id, endpoint, stream, deadline, event, size,
                           partition, state, due_at)
@@ -131,6 +140,14 @@ begin
            octet_length(payload), partitions[r], intakes[r],
            case when intakes[r] = 'held' then 'infinity'::timestamptz end
     from generate_series(1, routes) as r where intakes[r] <> 'cancelled';
+    if tell and deliveries <= 1024 then
+      made := array(
+        select array[1, ids[r],
+                     case intakes[r] when 'queued' then endpoints[r] else 0 end,
+                     partitions[r], coalesce(streams[r], 0),
+                     millis_left(deadlines[r])]
+        from generate_series(1, routes) as r where ids[r] is not null);
+    end if;
     if 'cancelled' = any (intakes) then
       if to_regclass(partition_name('attempt', utc_day())) is null then
         perform make_partition('attempt', utc_day());

@@ -23,13 +23,13 @@ declare
 begin
   loop
     begin
-      select array_agg(status order by ordinal),
-             array_agg(event order by ordinal),
-             array_agg(deliveries order by ordinal), max(made)
+      select array_agg(status), array_agg(event), array_agg(deliveries), max(made)
       into statuses, ids, counts, told
-      from ingest(tenants[:n], types[:n], kinds, payloads, keys, fingerprints,
-                  content_types, headers, ordering_keys, correlation_ids,
-                  producers, schema_versions, traceparents, occurred_ats, tell);
+      from (select * from ingest(
+              tenants[:n], types[:n], kinds, payloads, keys, fingerprints,
+              content_types, headers, ordering_keys, correlation_ids, producers,
+              schema_versions, traceparents, occurred_ats, tell)
+            order by ordinal) as result;
       foreach o in array array_positions(statuses, 'key_conflict') loop
         if exists (select 1 from event as e
                    where e.id = ids[o]

@@ -3,18 +3,15 @@
 create or replace function postrider.patterns_of(type text) returns text[]
 language plpgsql immutable strict parallel safe as $$
 declare
-  patterns text[] := string_to_array(type || ' *', ' ');
-  name text;
-  parts text[];
-  size int;
+  patterns text[] := string_to_array(type, ' ');
+  segment text;
+  prefix text := '';
 begin
-  foreach name in array string_to_array(type, ' ') loop
-    parts := string_to_array(translate(name, '/:', '..'), '.');
-    size := 0;
-    for i in 1 .. cardinality(parts) - 1 loop
-      size := size + length(parts[i]) + 1;
-      patterns := patterns || (left(name, size) || '*');
-    end loop;
+  foreach segment in array string_to_array(
+      replace(replace(replace(type, '.', e'.\n'), '/', e'/\n'), ':', e':\n'),
+      e'\n') loop
+    patterns := array_append(patterns, prefix || '*');
+    prefix := split_part(prefix || segment, ' ', -1);
   end loop;
   return patterns;
 end $$;

@@ -3,7 +3,7 @@ create or replace function postrider.routes_of(tenant text, type text)
 returns table (endpoint bigint, partition smallint, by_event boolean,
                max_age interval, intake text, predicate jsonpath)
 language sql stable rows 1 as $$
-  select e.id, e.partition,
+  select wanted.endpoint, e.partition, -- already sorted, unlike `e.id`
          -- Null if the key is in a header or the payload.
          case e.ordering_key when 'event' then true when 'endpoint' then false end,
          e.max_age, coalesce(h.intake, 'queued'), e.filter_predicate
@@ -15,7 +15,7 @@ language sql stable rows 1 as $$
           where s.tenant = $1 and s.pattern = asked.pattern offset 0) as s
        ) as wanted
   cross join lateral (
-    select e.id, e.partition, e.ordering_key, e.max_age, e.filter_predicate,
+    select e.partition, e.ordering_key, e.max_age, e.filter_predicate,
            e.deleted_at, e.draining_since
     from postrider.endpoint as e
     where e.id = wanted.endpoint offset 0) as e

@@ -1,4 +1,5 @@
 """A batch stores and returns what its events would, ingested one by one."""
+import itertools
 import json
 import random
 import unittest
@@ -90,6 +91,37 @@ class IngestBatch(unittest.TestCase):
             statuses.update(status for status, _, _ in results)
         self.assertEqual(statuses, {"accepted", "duplicate", "key_conflict",
                                     "unknown_tenant", "not_one_receiver"})
+        self.expect_same_rows()
+
+    def test_a_lone_endpoint_in_every_state(self):
+        # Without the ids, which Citus draws differently, and the time left.
+        told = "select status, deliveries, made[:][3:5] from postrider."
+        for number, settings in enumerate(itertools.product(
+                ["endpoint", "event", "json:/n"], [None, "$.n == 1", "$.n == 2"],
+                ["healthy", "degraded", "disabled"], [None, "k"])):
+            *settings, state, ordering_key = settings
+            for db in self.batched, self.single:
+                sql(db, """
+                    update postrider.endpoint
+                    set ordering_key = %s, filter_predicate = %s
+                    where tenant = 'one';
+                    insert into postrider.subscription
+                    select tenant, 'lone', id from postrider.endpoint
+                    where tenant = 'one' on conflict do nothing;
+                    delete from postrider.endpoint_health;
+                    insert into postrider.endpoint_health
+                      (endpoint, partition, state)
+                    select id, partition, %s from postrider.endpoint""",
+                    *settings, state)
+            event = ["one", "lone", None, b'{"n": 1}', f"key{number}", None, None,
+                     None, ordering_key, f"{number:04}", None, None, None, None]
+            self.assertEqual(
+                sql(self.single, f"{told}ingest_one({ONE}, true)", *event),
+                sql(self.batched, f"{told}ingest({MANY}, true)",
+                    *([value] for value in event)))
+        self.expect_same_rows()
+
+    def expect_same_rows(self):
         for query in STORED:
             rows = sql(self.batched, query)
             self.assertTrue(rows, query)
