@@ -160,7 +160,8 @@ private:
     return !options_.ingest || options_.ingest->admit(tenant).granted;
   }
 
-  ingest_answer submit(std::vector<new_event> events) {
+  ingest_answer submit(std::vector<new_event> events,
+                       const sources::during_commit& meanwhile) {
     auto promise = std::make_shared<std::promise<ingest_answer>>();
     auto answer = promise->get_future();
     {
@@ -172,6 +173,8 @@ private:
         promise->set_value(std::move(result));
       });
     }
+    if (meanwhile)
+      meanwhile();
     // The pipeline always responds, after `ingest.timeout` if it must.
     return answer.get();
   }

@@ -39,12 +39,13 @@ void follow_results(std::vector<store::published_row> rows,
 ingest_port followed_ingest(ingest_port ingest,
                             store::write_back_reader& reader) {
   ingest.submit = [submit = std::move(ingest.submit),
-                   &reader](std::vector<new_event> events) {
+                   &reader](std::vector<new_event> events,
+                            const during_commit& meanwhile) {
     std::vector<store::published_row> rows;
     rows.reserve(events.size());
     for (const auto& event : events)
       rows.push_back({row_id_of(event.key), event.tenant, event.key, {}});
-    auto answer = submit(std::move(events));
+    auto answer = submit(std::move(events), meanwhile);
     if (answer.what == ingest_status::stored)
       follow_results(std::move(rows), answer.results, reader);
     return answer;

@@ -48,8 +48,8 @@ void apply_results(std::span<const ingest_result> results,
 
 batch_outcome publish_rows(std::span<const store::outbox_row> rows,
                            const source_settings& source,
-                           const event_rules& rules,
-                           const ingest_port& ingest) {
+                           const event_rules& rules, const ingest_port& ingest,
+                           const during_commit& meanwhile) {
   batch_outcome out;
   std::vector<new_event> events;
   std::vector<submitted_row> submitted;
@@ -76,7 +76,7 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
   }
   if (events.empty())
     return out;
-  const auto answer = ingest.submit(std::move(events));
+  const auto answer = ingest.submit(std::move(events), meanwhile);
   const auto first = submitted.front().index;
   switch (answer.what) {
   case ingest_status::stored:

@@ -11,10 +11,14 @@
 
 namespace postrider::sources {
 
+/// Runs on the caller's thread while a commit is in progress. May be empty.
+using during_commit = std::function<void()>;
+
 /// The node's ingest pipeline, as blocking calls.
 struct ingest_port {
   std::function<bool(const std::string& tenant)> admit;
-  std::function<ingest_answer(std::vector<new_event>)> submit;
+  std::function<ingest_answer(std::vector<new_event>, const during_commit&)>
+      submit;
 };
 
 struct row_outcome {
@@ -32,9 +36,11 @@ struct batch_outcome {
   std::string error = {};
 };
 
-/// Publishes rows in their order, in one commit.
+/// Publishes rows in their order, in one commit, or none if no row can be
+/// published.
 batch_outcome publish_rows(std::span<const store::outbox_row> rows,
                            const source_settings& source,
-                           const event_rules& rules, const ingest_port& ingest);
+                           const event_rules& rules, const ingest_port& ingest,
+                           const during_commit& meanwhile = {});
 
 } // namespace postrider::sources

@@ -17,6 +17,7 @@ using store::failure_request;
 
 constexpr std::size_t requests_per_step = 50;
 constexpr std::size_t lookups_per_call = 10;
+constexpr std::chrono::milliseconds overlap_per_step = 1s;
 constexpr std::chrono::milliseconds throttled_pause = 100ms;
 constexpr std::chrono::milliseconds blocked_pause = 500ms;
 
@@ -101,13 +102,13 @@ relay_progress relay::relay_batch() {
   if (rows.empty() && rereads_failures())
     while (!failed_ids_.empty())
       forget(std::string{failed_ids_.back()});
+  auto outcome = is_parallel() ? publish_partitions(rows, options_.source,
+                                                    options_.rules, ingest_)
+                               : publish_overlapped(rows);
   const bool is_full =
       rows.size() >= limits_.rows || payload_bytes(rows) >= limits_.bytes;
-  auto outcome =
-      is_parallel()
-          ? publish_partitions(rows, options_.source, options_.rules, ingest_)
-          : publish_rows(rows, options_.source, options_.rules, ingest_);
   const auto done = acknowledge(rows, outcome.rows);
+  had_backlog_ = done == rows.size() && is_backlog(done);
   // Reading much more than can be published would only load the source.
   limits_.rows = std::clamp<std::size_t>(
       done < rows.size() ? 2 * done : 8 * limits_.rows, 1, options_.max_batch);
@@ -149,6 +150,39 @@ std::vector<store::outbox_row> relay::read_batch() {
   if (current && !rows.empty() && rows[0].id == current->id)
     rows[0] = *std::move(current);
   return rows;
+}
+
+/// Publishes `rows` and, in a backlog, further batches. During each commit it
+/// acknowledges the previous batch and reads the next. The last batch is left
+/// in `rows`, unacknowledged; no other has a failure.
+batch_outcome relay::publish_overlapped(std::vector<store::outbox_row>& rows) {
+  const auto deadline = std::chrono::steady_clock::now() + overlap_per_step;
+  bool reads_ahead = had_backlog_;
+  std::vector<store::outbox_row> previous;
+  std::vector<row_outcome> previous_outcomes;
+  std::vector<store::outbox_row> next;
+  const auto acknowledge_previous = [&] {
+    acknowledge(std::exchange(previous, {}),
+                std::exchange(previous_outcomes, {}));
+  };
+  const during_commit meanwhile = [&] {
+    acknowledge_previous();
+    if (reads_ahead && is_backlog(rows.size()))
+      next = reader_.read_ahead(rows.size(), limits_, skipped());
+  };
+  while (true) {
+    auto outcome =
+        publish_rows(rows, options_.source, options_.rules, ingest_, meanwhile);
+    acknowledge_previous(); // if there was no commit
+    if (next.empty() || outcome.rows.size() < rows.size()
+        || std::ranges::any_of(outcome.rows, [](const row_outcome& row) {
+             return !row.failure.empty();
+           }))
+      return outcome;
+    previous = std::exchange(rows, std::exchange(next, {}));
+    previous_outcomes = std::move(outcome.rows);
+    reads_ahead = std::chrono::steady_clock::now() < deadline;
+  }
 }
 
 /// Records the failures first. Returns how many rows were acknowledged.
@@ -304,6 +338,11 @@ bool relay::rereads_failures() const {
 bool relay::is_blocked_by_message() const {
   return is_queue(options_.source.kind) && options_.source.strict
          && !failed_ids_.empty();
+}
+
+/// Whether more rows probably follow a batch of this size.
+bool relay::is_backlog(std::size_t rows) const {
+  return rows >= std::min<std::size_t>(100, options_.max_batch);
 }
 
 bool relay::is_parallel() const {

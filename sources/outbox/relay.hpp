@@ -49,7 +49,8 @@ public:
   relay(relay_options options, store::outbox_reader& reader,
         store::failure_log& log, ingest_port ingest, row_counts& counts);
 
-  /// Relays one batch, then retries or discards up to 50 failed rows.
+  /// Relays one batch, or a backlog for about a second. Then it retries or
+  /// discards up to 50 failed rows.
   relay_progress step();
   /// Reads the failed rows again, with operators' requests.
   void load_failures();
@@ -61,6 +62,7 @@ private:
   relay_progress relay_batch();
   relay_progress retry_blocking_message();
   std::vector<store::outbox_row> read_batch();
+  batch_outcome publish_overlapped(std::vector<store::outbox_row>& rows);
   std::size_t acknowledge(std::span<const store::outbox_row> rows,
                           std::span<const row_outcome> outcomes);
   void warn_of_duplicates(std::span<const std::string> ids) const;
@@ -74,6 +76,7 @@ private:
   std::span<const std::string> skipped() const;
   bool rereads_failures() const;
   bool is_stream() const;
+  bool is_backlog(std::size_t rows) const;
   bool is_parallel() const;
   bool is_blocked_by_message() const;
 
@@ -90,6 +93,9 @@ private:
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>>
       blocked_since_;
   std::size_t next_lookup_ = 0; ///< in `failed_ids_`
+  /// In the last step. False at first, so that an error in the rows ahead
+  /// cannot keep a batch from being acknowledged after a reconnect.
+  bool had_backlog_ = false;
 };
 
 } // namespace postrider::sources

@@ -54,7 +54,8 @@ TEST(QueuePartitions, EachRecordIsStoredOnceAndInOrderUnderBackpressure) {
     std::ranges::stable_sort(rows, {}, partition_of);
     decltype(sent) stored;
     std::mutex mutex;
-    const auto submit = [&](const std::vector<new_event>& events) {
+    const auto submit = [&](const std::vector<new_event>& events,
+                            const during_commit&) {
       const std::lock_guard lock{mutex};
       const auto room = random() % 1500;
       ingest_answer answer;

@@ -35,7 +35,7 @@ public:
   model(unsigned seed, bool strict, bool replication)
       : random_{seed}, strict_{strict}, replication_{replication} {
     for (auto& row : rows_)
-      if (one_in(4))
+      if (one_in((seed & 4) != 0 ? 20 : 4))
         row.inserted_with = row.current = static_cast<flaw>(1 + random_() % 3);
   }
 
@@ -49,6 +49,7 @@ public:
         advance();
       } catch (const store::error&) {
         relay_.reset();
+        committing_ = false;
       }
       ASSERT_LE(records_.size(), failure_limit);
     }
@@ -72,9 +73,20 @@ public:
     return out;
   }
 
+  std::vector<outbox_row>
+  read_ahead(std::size_t skip, const store::outbox_limits& limits,
+             std::span<const std::string> failed) override {
+    auto out = read({.rows = skip + limits.rows}, failed);
+    out.erase(out.begin(), out.begin() + static_cast<long>(skip));
+    return out;
+  }
+
+  int overlapped_marks() const { return overlapped_marks_; }
+
   void acknowledge(std::span<const std::string> published,
                    std::span<const std::string> failed) override {
     may_crash();
+    overlapped_marks_ += committing_ ? 1 : 0;
     for (const auto& id : published) {
       EXPECT_TRUE(row(id).stored || row(id).given_up) << "row " << id;
       row(id).acknowledged = true;
@@ -139,7 +151,7 @@ private:
 
   void advance() {
     if (!relay_) {
-      relay_options options{{}, {}, 8, failure_limit};
+      relay_options options{{}, {}, one_in(2) ? 8u : 3u, failure_limit};
       options.source.name = "s";
       options.source.tenant = "t";
       options.source.strict = strict_;
@@ -186,7 +198,21 @@ private:
       one.current = flaw::none;
   }
 
-  ingest_answer submit(const std::vector<new_event>& events) {
+  /// The commit may end before or after the relay's other work, which can
+  /// crash.
+  ingest_answer submit(const std::vector<new_event>& events,
+                       const during_commit& meanwhile) {
+    std::optional<ingest_answer> answer;
+    if (one_in(2))
+      answer = commit(events);
+    committing_ = true;
+    if (meanwhile)
+      meanwhile();
+    committing_ = false;
+    return answer ? *answer : commit(events);
+  }
+
+  ingest_answer commit(const std::vector<new_event>& events) {
     using status = ingest_result::status;
     const auto has = [&](const new_event& event, const char* type) {
       return faults_ && event.type == type;
@@ -251,6 +277,8 @@ private:
   bool strict_;
   bool replication_;
   bool faults_ = true;
+  bool committing_ = false;
+  int overlapped_marks_ = 0;
   std::vector<model_row> rows_{row_count};
   std::map<std::string, stored_record> records_;
   row_counts counts_;
@@ -258,10 +286,14 @@ private:
 };
 
 TEST(RelayProperty, LosesNoRowAndKeepsTheOrder) {
-  for (unsigned seed = 0; seed < 200 && !HasFailure(); ++seed) {
+  int overlapped_marks = 0;
+  for (unsigned seed = 0; seed < 400 && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
-    model{seed, (seed & 1) != 0, (seed & 2) != 0}.run();
+    model outbox{seed, (seed & 1) != 0, (seed & 2) != 0};
+    outbox.run();
+    overlapped_marks += outbox.overlapped_marks();
   }
+  EXPECT_GT(overlapped_marks, 100);
 }
 
 } // namespace

@@ -68,8 +68,15 @@ public:
   /// `failed`. Waits at most 100 ms for rows.
   virtual std::vector<outbox_row> read(const outbox_limits& limits,
                                        std::span<const std::string> failed) = 0;
-  /// Concerns the rows of the last `read`, or of `find`. `published` are marked
-  /// or deleted; `failed` are recorded by the caller and stay in the table. The
+  /// Like `read`, after the first `skip` rows that are not acknowledged, which
+  /// the caller has. It may return none although more are waiting.
+  virtual std::vector<outbox_row>
+  read_ahead(std::size_t /*skip*/, const outbox_limits&,
+             std::span<const std::string> /*failed*/) {
+    return {};
+  }
+  /// Concerns rows that were read, or that of `find`. `published` are marked or
+  /// deleted; `failed` are recorded by the caller and stay in the table. The
   /// slot advances past the rows of both lists, which together are a prefix.
   virtual void acknowledge(std::span<const std::string> published,
                            std::span<const std::string> failed) = 0;

@@ -35,16 +35,22 @@ public:
 
   std::vector<outbox_row> read(const outbox_limits& limits,
                                std::span<const std::string> failed) override {
-    if (auto warning = purge_ ? purge_->step() : std::nullopt)
-      warnings_.push_back(*std::move(warning));
+    purge();
     const id_set excluded{failed.begin(), failed.end()};
-    auto rows = read_queued(limits, excluded);
+    auto rows = read_queued(0, limits, excluded);
     if (rows.empty()) {
       scan(excluded);
-      rows = read_queued(limits, excluded);
+      rows = read_queued(0, limits, excluded);
     }
-    handed_out_ = std::max(handed_out_, rows.size());
     return rows;
+  }
+
+  /// Never scans, since that would find the skipped rows again.
+  std::vector<outbox_row>
+  read_ahead(std::size_t skip, const outbox_limits& limits,
+             std::span<const std::string> failed) override {
+    purge();
+    return read_queued(skip, limits, {failed.begin(), failed.end()});
   }
 
   void acknowledge(std::span<const std::string> published,
@@ -55,12 +61,12 @@ public:
     const auto end =
         queue_.begin()
         + static_cast<std::ptrdiff_t>(std::min(handed_out_, queue_.size()));
-    queue_.erase(std::remove_if(queue_.begin(), end,
-                                [&](const queued_row& row) {
-                                  return done.contains(row.id);
-                                }),
-                 end);
-    handed_out_ = 0;
+    const auto kept_end =
+        std::remove_if(queue_.begin(), end, [&](const queued_row& row) {
+          return done.contains(row.id);
+        });
+    handed_out_ = static_cast<std::size_t>(kept_end - queue_.begin());
+    queue_.erase(kept_end, end);
   }
 
   std::optional<outbox_row> find(const std::string& id,
@@ -87,6 +93,11 @@ private:
     std::string error; ///< why the id cannot be looked up
   };
 
+  void purge() {
+    if (auto warning = purge_ ? purge_->step() : std::nullopt)
+      warnings_.push_back(*std::move(warning));
+  }
+
   void scan(const id_set& excluded) {
     queue_.clear();
     scanned_at_ = std::chrono::system_clock::now();
@@ -99,16 +110,19 @@ private:
     });
   }
 
-  /// Reads the first queued rows. They stay queued; rows that are no longer
-  /// pending are dropped. Stops before a locked row, or waits if it is first.
-  std::vector<outbox_row> read_queued(outbox_limits room,
+  /// Reads the queued rows after `skip`. They stay queued; rows that are no
+  /// longer pending are dropped. Stops before a locked row, or waits if it is
+  /// first in the queue.
+  std::vector<outbox_row> read_queued(std::size_t skip, outbox_limits room,
                                       const id_set& excluded) {
     std::vector<outbox_row> rows;
     std::vector<queued_row> kept;
+    for (; kept.size() < skip && !queue_.empty(); queue_.pop_front())
+      kept.push_back(std::move(queue_.front()));
     while (!queue_.empty() && rows.size() < room.rows
            && (rows.empty() || room.bytes > 0)) {
       auto fetched = fetch_front(room.rows - rows.size(), room);
-      if (fetched.empty() && !rows.empty())
+      if (fetched.empty() && !kept.empty())
         break;
       if (fetched.empty())
         table_.wait_until_unlocked(queue_.front().id);
@@ -121,6 +135,7 @@ private:
         queue_.pop_front();
       }
     }
+    handed_out_ = std::max(handed_out_, kept.size());
     queue_.insert(queue_.begin(), std::move_iterator{kept.begin()},
                   std::move_iterator{kept.end()});
     return rows;

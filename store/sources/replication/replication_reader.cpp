@@ -21,6 +21,8 @@ using std::chrono::steady_clock;
 using std::chrono::system_clock;
 
 constexpr std::chrono::milliseconds replication_read_wait{100};
+// The socket holds less than a batch, so the server needs time to send more.
+constexpr std::chrono::milliseconds read_ahead_wait{20};
 constexpr std::chrono::seconds slot_creation_wait{3};
 constexpr std::chrono::seconds setup_check_interval{2};
 constexpr std::chrono::seconds idle_advance_interval{1};
@@ -80,14 +82,15 @@ public:
                                std::span<const std::string>) override {
     limits_ = limits;
     fill(limits, replication_read_wait);
-    std::vector<outbox_row> rows;
-    std::size_t bytes = 0;
-    for (const auto& entry : buffer_) {
-      if (is_full(rows.size(), bytes, limits))
-        break;
-      bytes += row_bytes(rows.emplace_back(entry.row));
-    }
-    return rows;
+    return buffered_rows(0, limits);
+  }
+
+  std::vector<outbox_row> read_ahead(std::size_t skip,
+                                     const outbox_limits& limits,
+                                     std::span<const std::string>) override {
+    const auto wanted = skip + limits.rows;
+    fill({wanted, 2 * limits.bytes, limits.payload}, read_ahead_wait, wanted);
+    return buffered_rows(skip, limits);
   }
 
   void acknowledge(std::span<const std::string> published,
@@ -177,6 +180,16 @@ private:
     return rows >= limits.rows || (rows > 0 && bytes >= limits.bytes);
   }
 
+  std::vector<outbox_row> buffered_rows(std::size_t skip,
+                                        const outbox_limits& limits) const {
+    std::vector<outbox_row> rows;
+    std::size_t bytes = 0;
+    for (auto i = skip;
+         i < buffer_.size() && !is_full(rows.size(), bytes, limits); ++i)
+      bytes += row_bytes(rows.emplace_back(buffer_[i].row));
+    return rows;
+  }
+
   bool is_creating_slot() const { return copy_ && !copy_->has_snapshot(); }
 
   /// The server can take long to find the first row, in a table or in its WAL.
@@ -206,14 +219,15 @@ private:
     return true;
   }
 
-  /// Buffers the rows that have arrived, waiting only for the first.
-  void fill(const outbox_limits& limits, std::chrono::milliseconds wait) {
+  /// Buffers the rows that have arrived, waiting only until it has `wanted`.
+  void fill(const outbox_limits& limits, std::chrono::milliseconds wait,
+            std::size_t wanted = 1) {
     check_setup();
     const auto began = steady_clock::now();
     // Changes to other tables can keep arriving without adding a row.
     while (!is_full(buffer_.size(), buffered_bytes_, limits)
            && steady_clock::now() < began + replication_read_wait
-           && receive(limits, buffer_.empty() ? began + wait : began)) {
+           && receive(limits, buffer_.size() < wanted ? began + wait : began)) {
     }
     advance_slot();
   }
