@@ -71,7 +71,8 @@ class Backlog(SourceCase):
     def test_a_strict_stream_stops_at_a_failed_row(self):
         self.app = self.stack.enter_context(PostgresServer()).url
         sql(self.app, OUTBOX)
-        node = self.relay(strict=True, kind="postgresql-replication", mode="mark")
+        node = self.relay(strict=True, kind="postgresql-replication",
+                          mode="mark")
         self.eventually(lambda: sql(
             self.app, "select slot_name from pg_replication_slots"),
             [("postrider_shop",)])

@@ -97,7 +97,8 @@ class IngestBatch(unittest.TestCase):
         # Without the ids, which Citus draws differently, and the time left.
         told = "select status, deliveries, made[:][3:5] from postrider."
         for number, settings in enumerate(itertools.product(
-                ["endpoint", "event", "json:/n"], [None, "$.n == 1", "$.n == 2"],
+                ["endpoint", "event", "json:/n"],
+                [None, "$.n == 1", "$.n == 2"],
                 ["healthy", "degraded", "disabled"], [None, "k"])):
             *settings, state, ordering_key = settings
             for db in self.batched, self.single:
@@ -113,8 +114,8 @@ class IngestBatch(unittest.TestCase):
                       (endpoint, partition, state)
                     select id, partition, %s from postrider.endpoint""",
                     *settings, state)
-            event = ["one", "lone", None, b'{"n": 1}', f"key{number}", None, None,
-                     None, ordering_key, f"{number:04}", None, None, None, None]
+            event = ["one", "lone", None, b'{"n": 1}', f"key{number}", None,
+                     None, None, ordering_key, f"{number:04}", *[None] * 4]
             self.assertEqual(
                 sql(self.single, f"{told}ingest_one({ONE}, true)", *event),
                 sql(self.batched, f"{told}ingest({MANY}, true)",
