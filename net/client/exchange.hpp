@@ -40,7 +40,8 @@ using exchange_ptr = std::unique_ptr<exchange>;
 /// The server did not process the request, and the connection is unfit for it.
 inline constexpr int misdirected_request = 421;
 
-/// For the headers and body, once the status has decided the attempt.
+/// For the headers and body, once the status has decided the attempt. Over
+/// HTTP/1.1, a request with `whole_answer` waits until its timeout instead.
 inline constexpr std::chrono::seconds body_grace{1};
 
 /// Whether the request's `begin_before` has passed at that time.

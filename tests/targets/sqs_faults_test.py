@@ -5,6 +5,7 @@ import http.server
 import json
 import ssl
 import threading
+import time
 import unittest
 
 from broker_case import BrokerCase
@@ -57,6 +58,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.send_header("Content-Length", str(len(data)))
         self.send_header("Connection", "close")
         self.end_headers()
+        time.sleep(self.server.body_delay)
         self.wfile.write(data)
 
 
@@ -75,7 +77,7 @@ class SqsFaults(BrokerCase):
         server.socket.listen(64)
         server.socket = tls.wrap_socket(server.socket, server_side=True,
                                         do_handshake_on_connect=False)
-        server.requests, server.script = [], accept
+        server.requests, server.script, server.body_delay = [], accept, 0
         server.queue = f"{host}:{server.server_port}/123456789012/orders"
         threading.Thread(target=server.serve_forever, args=(0.02,)).start()
         self.addCleanup(server.shutdown)
@@ -97,6 +99,13 @@ class SqsFaults(BrokerCase):
         self.assertEqual(self.server.requests[0]["QueueUrl"],
                          f"https://{self.server.queue}")
         self.assertNotIn("MessageGroupId", self.batches()[0][0])
+
+    def test_a_response_body_may_come_well_after_its_headers(self):
+        self.server.body_delay = 2
+        self.endpoint()
+        self.send("a")
+        self.wait_for("succeeded", 1)
+        self.assertEqual(len(self.batches()), 1)
 
     def test_size_limits(self):
         self.endpoint()

@@ -129,7 +129,7 @@ bool connection::owes_body() const {
 }
 
 void connection::extend_grace() {
-  body_deadline_ = settings_->options.await_body
+  body_deadline_ = settings_->options.await_body || work_->request.whole_answer
                        ? work_->deadline
                        : std::min(work_->deadline, steady::now() + body_grace);
 }
