@@ -161,8 +161,12 @@ std::vector<std::string> worker_problems(session& link, const database& where) {
   return out;
 }
 
+bool has_extension(transaction& work) {
+  return !work.exec(citus_extension_sql).empty();
+}
+
 bool has_shards(transaction& work) {
-  return !work.exec(citus_extension_sql).empty()
+  return has_extension(work)
          && !work.exec("select from pg_dist_partition "
                        "where logicalrelid = to_regclass('postrider.delivery')")
                  .empty();
@@ -171,7 +175,7 @@ bool has_shards(transaction& work) {
 void refuse_worker(transaction& work) {
   if (!work.distributed())
     return;
-  if (work.exec(citus_extension_sql).empty())
+  if (!has_extension(work))
     throw error{error::kind::broken, restored_dump_message};
   if (!work.exec1("select citus_is_coordinator()")[0].as<bool>())
     throw error{error::kind::broken, worker_url_message};

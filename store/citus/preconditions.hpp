@@ -21,6 +21,8 @@ cluster_check check_cluster(session& link, const database& where, int shards);
 /// The first problem of each worker that has one, such as being unreachable.
 std::vector<std::string> worker_problems(session& link, const database& where);
 
+bool has_extension(transaction& work);
+
 /// False also for a restored dump of a distributed database, which has the
 /// functions for Citus but ordinary tables.
 bool has_shards(transaction& work);

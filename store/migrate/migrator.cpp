@@ -205,8 +205,11 @@ void apply_migration(ddl_runner& ddl, const migration& next, bool offline) {
   if (offline)
     bound = ddl_runner::limit::none;
   // A backfill holds only row locks, so it may scan for as long as it needs. On
-  // Citus, the time grows with the number of shards and workers.
-  else if (distributed || next.number < first_online_migration
+  // Citus, the time grows with the number of shards and workers, which get
+  // every function even before the tables are distributed.
+  else if (ddl.connection().run(
+               [](transaction& tx) { return citus::has_extension(tx); })
+           || next.number < first_online_migration
            || next.name.ends_with("_backfill"))
     bound = ddl_runner::limit::lock_waits;
   const auto index = as_index_build(next.sql);

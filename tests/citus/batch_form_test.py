@@ -1,7 +1,6 @@
 """Both forms of publish_batch, and upgrades, on a distributed database."""
 import sys
 import unittest
-import uuid
 from pathlib import Path
 
 from citus_cluster import CitusCluster
@@ -24,9 +23,7 @@ class BatchForm(unittest.TestCase):
         cls.cluster = cls.enterClassContext(CitusCluster(2, "fsync=off"))
 
     def distribute(self, version):
-        self.name = f"test_{uuid.uuid4().hex}"
-        for server in self.cluster.servers:
-            server.sql(f"create database {self.name}")
+        self.name = self.cluster.new_database()
         self.db = install_schema(self.cluster.coordinator.url_of(self.name),
                                  version)
         self.cluster.add_citus(self.name)

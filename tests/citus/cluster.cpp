@@ -20,6 +20,8 @@ std::string first_value(const std::string& url, const std::string& statement) {
 
 citus_cluster::citus_cluster() {
   const int port = start_server();
+  // Quicker than sending each migration's functions to the workers.
+  store::migrator{url()}.up({std::chrono::seconds{60}});
   sql(fmt::format("select citus_set_coordinator_host('127.0.0.1', {})", port));
   add_worker();
   add_worker();

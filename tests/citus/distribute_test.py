@@ -1,9 +1,7 @@
-"""`postrider migrate distribute` on new and populated databases."""
+"""`postrider migrate distribute`, and the cluster that it leaves."""
 import re
 import subprocess
-import sys
 import unittest
-import uuid
 from contextlib import closing
 from pathlib import Path
 
@@ -14,9 +12,6 @@ from harness import (BINARY, TIMEOUT, environment, node, poll, postrider,
                      receiver, sql)
 from postgres_server import PROGRAMS
 
-sys.path.append(str(Path(__file__).parents[1] / "compatibility"))
-import dump_test  # noqa: E402
-
 cluster = None
 
 
@@ -25,46 +20,9 @@ def setUpModule():
     cluster = unittest.enterModuleContext(CitusCluster(2, "fsync=off"))
 
 
-def new_database():
-    """The name of an empty database on each server, still without Citus."""
-    name = f"test_{uuid.uuid4().hex}"
-    for server in cluster.servers:
-        server.sql(f"create database {name}")
-    return name
-
-
-class ReleasedDatabase(dump_test.Dump):
-    """What the release stored is whole and usable on the workers."""
-
-    rewritten_column = "migration.least"
-
-    def check_migration_keeps_every_row(self):
-        least = "select number, least from postrider.migration"
-        before = dict(sql(self.db, least))
-        super().check_migration_keeps_every_row()
-        after = dict(sql(self.db, least))
-        # The one change keeps 0.1.0 from starting.
-        self.assertEqual(after, after | before | {80: 80})
-
-    def create_database(self):
-        self.name = new_database()
-        return cluster.coordinator.url_of(self.name)
-
-    def migrate(self):
-        cluster.add_citus(self.name)
-        postrider("migrate", "distribute", "--shards", "4", db=self.db)
-        self.assertEqual(sql(self.db, """
-            select count(distinct nodeport) from citus_shards
-            where table_name = 'postrider.delivery'::regclass"""), [(2,)])
-
-
-class ReleasedFeatures(ReleasedDatabase, dump_test.DumpWithFeatures):
-    pass
-
-
 class Distribute(unittest.TestCase):
     def setUp(self):
-        self.name = new_database()
+        self.name = cluster.new_database()
         cluster.add_citus(self.name)
         self.db = cluster.coordinator.url_of(self.name)
 
@@ -169,7 +127,7 @@ class Distribute(unittest.TestCase):
         self.check_delivers()
         dump = subprocess.check_output(
             [PROGRAMS / "pg_dump", "-Fc", "--schema=postrider", self.db])
-        without_citus = cluster.coordinator.url_of(new_database())
+        without_citus = cluster.coordinator.url_of(cluster.new_database())
         self.setUp()
         for db in (without_citus, self.db):
             subprocess.run(

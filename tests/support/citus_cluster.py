@@ -3,6 +3,8 @@
     with CitusCluster(workers=2) as cluster:
         cluster.coordinator.sql("select * from pg_dist_node")
 """
+import subprocess
+import uuid
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
@@ -34,6 +36,29 @@ class CitusCluster(ExitStack):
             self.add_citus("postgres")
             self.push(started.pop_all())
         return self
+
+    def new_database(self) -> str:
+        """Names an empty database on each server, still without Citus."""
+        name = f"test_{uuid.uuid4().hex}"
+        for server in self.servers:
+            server.sql(f"create database {name}")
+        return name
+
+    def create_template(self, binary: Path) -> None:
+        """Creates `distributed`, which `harness.database` copies."""
+        subprocess.run([binary, "migrate", "distribute", "--shards", "4"],
+                       env={"POSTRIDER_STORAGE__URL": self.coordinator.url},
+                       stdout=subprocess.DEVNULL, check=True)
+        for server in self.servers:
+            for statement in (
+                    "alter database postgres allow_connections false",
+                    "select pg_terminate_backend(pid) from pg_stat_activity "
+                    "where datname = 'postgres' "
+                    "and backend_type = 'client backend'",
+                    "create database distributed template postgres",
+                    "drop database postgres with (force)",
+                    "create database postgres"):
+                server.sql(statement, database="template1")
 
     def add_citus(self, database: str) -> None:
         """Makes a cluster of a database that every server has."""
