@@ -161,6 +161,20 @@ bool is_detaching(transaction& work, const std::string& parent) {
               .empty();
 }
 
+/// On Citus, a statement locks the parent and then every day. Locking a day
+/// first would deadlock with it, and Citus would cancel the producer.
+void lock_parent_on_citus(transaction& work, const std::string& parent) {
+  if (!work.distributed())
+    return;
+  // Or a drop would also lock `coordinator`, which producers write first.
+  work.exec0("set local citus.enable_local_reference_table_foreign_keys = off");
+  // The lock timeout does not reach the workers.
+  work.exec0(fmt::format(
+      "set local statement_timeout = 700; lock table only {}; "
+      "set local statement_timeout = {}",
+      parent, work.quote(work.exec1("show statement_timeout")[0].c_str())));
+}
+
 std::string table_of(const char* parent, day which) {
   auto date = date_text(which);
   std::erase(date, '-');
@@ -189,6 +203,7 @@ public:
       our_turn = true;
       if (!is_ours(work, table))
         return answer::gone;
+      lock_parent_on_citus(work, parent);
       if (is_attached(work, table) && needed(work))
         return answer::needed;
       POSTRIDER_FAILPOINT("retention.before_drop");
@@ -272,6 +287,7 @@ public:
     alone([&](transaction& work) {
       if (need_of(work, which, letters_from) != day_need::scheduled)
         return answer::needed;
+      lock_parent_on_citus(work, "postrider.event");
       // As for a drop, the commit is in the same message.
       work.exec(fmt::format("set local statement_timeout = 700; "
                             "select postrider.shrink_day({}, {}); "

@@ -187,6 +187,23 @@ TEST_F(Retention, MakesPuttingBackWaitAndThenFindNothing) {
   EXPECT_EQ(std::ranges::count(clean.look().events, past), 0);
 }
 
+TEST_F(Retention, DropsADayWhileAProducerKeepsPublishingBatches) {
+  publish(1);
+  end("succeeded");
+  const auto past = age(40);
+  const std::jthread producing{[&](const std::stop_token& stop) {
+    sql producer{url};
+    while (!stop.stop_requested())
+      ASSERT_NO_THROW(producer("select postrider.publish_many('{t,t}', "
+                               "'{a,a}', '{1,2}'::text[])"));
+  }};
+  EXPECT_TRUE(postrider::testing::eventually([&] {
+    return db.one("select count(*) > 4 from postrider.event") == "t";
+  }));
+  EXPECT_TRUE(postrider::testing::eventually(
+      [&] { return clean.drop_events(past, past) == answer::gone; }));
+}
+
 // B-25: whoever reads or has written for long is not waited for, and nobody is
 // made to wait behind it for longer than a moment.
 TEST_F(Retention, GivesWayToWhoeverUsesTheTable) {
