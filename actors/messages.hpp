@@ -245,6 +245,7 @@ using ingest_batch = std::vector<ingest_call_ptr>;
 struct fresh_batch {
   std::vector<fresh_delivery> made; ///< none when they are too many to tell
   std::vector<event_ptr> events;    ///< what is to be sent, if it is not large
+  bool distributed = false;         ///< the database is on Citus
 };
 using fresh_ptr = std::shared_ptr<const fresh_batch>;
 

@@ -84,6 +84,7 @@ struct ingest_store_state {
   void hand_over(store::ingested got, std::vector<new_event> events,
                  fresh_batch& to) {
     to.made = std::move(got.made);
+    to.distributed = got.distributed;
     // A replay begins after this commit, so one bound serves the whole batch.
     std::int64_t last_delivery = 0;
     for (const auto& one : to.made)

@@ -24,6 +24,8 @@ using ingester_ptr = metered_pointer<ingester_actor, ingester_state>;
 struct ingester_state {
   static constexpr const char* name = "ingester";
   using duration = time_point::duration;
+  /// On Citus a commit costs several statements for each shard.
+  static constexpr std::chrono::milliseconds citus_linger{250};
 
   explicit ingester_state(ingester_ptr owner) : self{owner} {}
 
@@ -67,6 +69,7 @@ struct ingester_state {
         [this, store, id, began, calls](const fresh_ptr& made) {
           watch.done(id);
           freed(store, calls);
+          distributed = made->distributed;
           if (!ingest_inbox::is_large(calls))
             remember(calls, self->clock().now() - began);
           committed(made);
@@ -82,19 +85,29 @@ struct ingester_state {
   duration lingers(std::size_t waiting) const {
     if (waiting >= enough())
       return duration{0};
-    return *since + (under_way > 0 ? options.linger : last_took / 2)
+    const duration beside_another = distributed ? citus_linger : options.linger;
+    return *since + (under_way > 0 ? beside_another : last_took / 2)
            - self->clock().now();
   }
 
   /// So many events wait for no others.
   std::size_t enough() const {
-    return under_way > 0 ? options.most
-                         : std::max<std::size_t>(1, last_events * 3 / 4);
+    if (under_way > 0)
+      return options.most;
+    return std::max<std::size_t>(1, distributed ? last_events * 15 / 16
+                                                : last_events * 3 / 4);
   }
 
   void remember(const ingest_batch& calls, duration took) {
     last_took = took;
     last_events = 0;
+    // Those that have waited are committed with the callers' next events.
+    // Otherwise two groups of callers would keep taking turns.
+    if (distributed) {
+      last_took = std::min<duration>(took, citus_linger);
+      last_events = options.inbox->events();
+      since.reset();
+    }
     for (const auto& call : calls)
       last_events += call->count();
     last_events = std::min(last_events, options.most);
@@ -116,7 +129,8 @@ struct ingester_state {
   }
 
   void committed(const fresh_ptr& made) {
-    options.counters->storage_up = true;
+    if (!distributed) // where a small commit does not need every server
+      options.counters->storage_up = true;
     if (const auto reader = options.inbox->reader())
       self->send(*reader, atom::fresh_v, made);
     options.ring();
@@ -125,7 +139,9 @@ struct ingester_state {
 
   /// Whether it was stored is unknown: the callers repeat with their keys.
   void failed(const ingest_batch& calls, const caf::error& fault) {
-    options.log(level::warn, name, "commit failed: " + text_of(fault));
+    // The prober logs a missing connection once.
+    if (!is_outage(fault) || options.counters->connections.status().ready)
+      options.log(level::warn, name, "commit failed: " + text_of(fault));
     for (const auto& call : calls)
       call->finish(ingest_status::unavailable, {});
     commit();
@@ -140,6 +156,7 @@ struct ingester_state {
   duration last_took{0};           ///< the same
   std::optional<time_point> since; ///< what waits was first seen
   std::optional<time_point> timer;
+  bool distributed = false;
 };
 
 ingester_actor::behavior_type ingester(ingester_ptr self,

@@ -15,6 +15,10 @@ alter function postrider.batch_routes
   set enable_seqscan = off
   set jit = off;
 
+-- Parsing a payload starts a subtransaction, which Citus repeats on every server
+-- that has joined the transaction. So none joins before the first write.
+alter function postrider.ingest set citus.select_opens_transaction_block = off;
+
 -- Waits for the transactions that Citus has prepared on this server.
 create or replace function postrider.await_commits() returns void
 language plpgsql as $$
@@ -94,50 +98,126 @@ begin
   return type;
 end $$;
 
-create or replace function postrider.leases_of(
-  node uuid, out partitions smallint[], out epochs bigint[])
-language plpgsql stable as $$
+-- Changes the last bits of a batch's event ids so that they hash to one shard,
+-- which one statement can then write or read. Finding an id takes a try for
+-- each shard, so of more than 16 shards a sixteenth is used.
+create or replace function postrider.ids_on_one_shard(ids uuid[]) returns uuid[]
+language plpgsql strict as $$
+declare
+  ranges int := (select least(count(*), 16) from pg_dist_shard
+                 where logicalrelid = 'postrider.event'::regclass);
+  width bigint := 4294967296 / ranges;
+  lowest bigint := floor(random() * ranges) * width - 2147483648;
+  hashes int8range := int8range(lowest, lowest + width);
+  head text;
+  id uuid;
 begin
-  select array_agg(p.id), array_agg(p.epoch) into partitions, epochs
-  from postrider.partition as p where p.owner = node;
+  for i in array_lower(ids, 1) .. array_upper(ids, 1) loop
+    continue when ids[i] is null;
+    head := left(ids[i]::text, -2);
+    for tail in 16 .. 255 loop
+      id := (head || to_hex(tail))::uuid;
+      exit when uuid_hash(id)::bigint <@ hashes;
+    end loop;
+    ids[i] := id;
+  end loop;
+  return ids;
 end $$;
 
--- Deletes the deliveries that pass the fence, and returns their places in the
--- arrays. One statement for all would send every row to every shard.
-create or replace function postrider.delete_settled(
+-- Inserts the idempotency keys that are unused, and returns their events. For
+-- `insert … select … on conflict`, Citus would open a connection to each shard.
+-- It writes a list of values shard by shard, which also rules out deadlocks.
+create or replace function postrider.claim_keys(
+  tenants text[], keys text[], events uuid[], fingerprints bytea[])
+returns setof uuid
+language plpgsql strict as $$
+begin
+  return query execute (
+    select 'insert into postrider.event_key (tenant, key, event, fingerprint) values '
+           || string_agg(format('(%L,%L,%L,%L)', t, k, e, f), ','
+                         order by t collate "C", k collate "C")
+           || ' on conflict do nothing returning event'
+    from unnest(tenants, keys, events, fingerprints) as given(t, k, e, f));
+end $$;
+
+-- What `settle_on_shards` needs from the coordinator: the node's leases, the
+-- time, and which of the `failing` endpoints are deleted or have an erasure.
+create or replace function postrider.settlement_facts(
+  node uuid, failing bigint[], out partitions smallint[], out epochs bigint[],
+  out moment timestamptz, out excluded bigint[])
+language plpgsql as $$
+begin
+  select array_agg(p.id), array_agg(p.epoch), now()
+  into partitions, epochs, moment
+  from postrider.partition as p where p.owner = node;
+  excluded := array(select e.id from postrider.endpoint as e
+                    where e.id = any(failing)
+                      and (e.deleted_at is not null or 0 > any(e.withdrawn)));
+end $$;
+
+-- Deletes the deliveries that have `ended`, by default all, and schedules the
+-- retry of the others. Returns the places of those that passed the fence. One
+-- statement for all would send every row to every shard.
+create or replace function postrider.settle_on_shards(
   node uuid, partitions smallint[], epochs bigint[], ids bigint[],
-  attempt_counts smallint[], endpoints bigint[], events uuid[])
-returns table (place int, endpoint bigint, event uuid)
+  attempt_counts smallint[], endpoints bigint[], events uuid[],
+  ended boolean[] default null, waits_ms bigint[] default null,
+  extensions_ms bigint[] default null)
+returns table (place int, endpoint bigint, event uuid, sequence bigint)
 language plpgsql
 set enable_hashjoin = on as $$
 declare
-  leases record;
+  failing bigint[] := array(select distinct g.id
+                            from unnest(endpoints, ended) as g(id, ends)
+                            where not g.ends);
+  facts record;
   shard record;
 begin
-  select l.* into leases from postrider.coordinator, postrider.leases_of(node) as l;
+  select f.* into facts
+  from postrider.coordinator, postrider.settlement_facts(node, failing) as f;
   for shard in
     with lease as materialized (
       select l.*, get_shard_id_for_distribution_column(
                     'postrider.delivery', l.partition) as shard_id
-      from unnest(leases.partitions, leases.epochs) as l(partition, epoch))
-    select array_agg(distinct g.partition) as homes,
+      from unnest(facts.partitions, facts.epochs) as l(partition, epoch))
+    select g.ends, array_agg(distinct g.partition) as homes,
            array_agg(g.partition) as partitions, array_agg(g.id) as ids,
            array_agg(g.attempts) as attempts, array_agg(g.n::int) as places,
-           array_agg(g.target) as targets, array_agg(g.subject) as subjects
-    from unnest(partitions, epochs, ids, attempt_counts, endpoints, events)
-           with ordinality as g(partition, epoch, id, attempts, target, subject, n)
+           array_agg(g.target) as targets, array_agg(g.subject) as subjects,
+           array_agg(facts.moment + g.wait * interval '1 ms') as due,
+           array_agg(facts.moment + (g.wait - nullif(g.extension, 0))
+                                    * interval '1 ms') as backoffs
+    from unnest(partitions, epochs, ids, attempt_counts, endpoints, events,
+                ended, waits_ms, extensions_ms) with ordinality
+           as g(partition, epoch, id, attempts, target, subject, ends, wait,
+                extension, n)
     join lease using (partition, epoch)
-    group by lease.shard_id order by lease.shard_id
+    where g.ends is not false or g.target <> all(facts.excluded)
+    group by lease.shard_id, g.ends order by lease.shard_id, g.ends
   loop
-    return query
-      delete from postrider.delivery as d
-      using unnest(shard.partitions, shard.ids, shard.attempts, shard.places,
-                   shard.targets, shard.subjects)
-              as g(partition, id, attempts, n, target, subject)
-      where d.partition = any(shard.homes) and d.partition = any(array[g.partition])
-        and d.id = g.id and d.attempts = g.attempts
-        and (d.endpoint = g.target and d.event = g.subject) is not false
-      returning g.n, d.endpoint, d.event;
+    if shard.ends is not false then
+      return query
+        delete from postrider.delivery as d
+        using unnest(shard.partitions, shard.ids, shard.attempts, shard.places,
+                     shard.targets, shard.subjects)
+                as g(partition, id, attempts, n, target, subject)
+        where d.partition = any(shard.homes) and d.partition = any(array[g.partition])
+          and d.id = g.id and d.attempts = g.attempts
+          and (d.endpoint = g.target and d.event = g.subject) is not false
+        returning g.n, d.endpoint, d.event, d.sequence;
+    else
+      return query
+        update postrider.delivery as d
+        set state = 'retrying', attempts = d.attempts + 1, due_at = g.due,
+            backoff_until = g.backoff, blocked_at = null, moved_to = null
+        from unnest(shard.partitions, shard.ids, shard.attempts, shard.places,
+                    shard.targets, shard.subjects, shard.due, shard.backoffs)
+               as g(partition, id, attempts, n, target, subject, due, backoff)
+        where d.partition = any(shard.homes) and d.partition = any(array[g.partition])
+          and d.id = g.id and d.attempts = g.attempts
+          and (d.endpoint = g.target and d.event = g.subject) is true
+        returning g.n, d.endpoint, d.event, d.sequence;
+    end if;
   end loop;
 end $$;
 
@@ -146,14 +226,13 @@ create or replace function postrider.delete_settled(
   node uuid, partitions smallint[], epochs bigint[], ids bigint[],
   attempt_counts smallint[])
 returns table (place int, endpoint bigint, event uuid)
-language plpgsql
-set enable_hashjoin = on as $$
+language plpgsql as $$
 begin
-  return query select * from postrider.delete_settled(
-    node, partitions, epochs, ids, attempt_counts, null, null);
+  return query select s.place, s.endpoint, s.event from postrider.settle_on_shards(
+    node, partitions, epochs, ids, attempt_counts, null, null) as s;
 end $$;
 
--- Likewise, asks each shard only for its own ids.
+-- Asks each shard only for its own ids.
 create or replace function postrider.events_by_id(
   ids uuid[], lowest uuid, highest uuid) returns setof postrider.event
 language plpgsql as $$
@@ -248,8 +327,8 @@ begin
     from pg_proc as p join pg_language as l on l.oid = p.prolang
     where p.pronamespace = 'postrider'::regnamespace
       and (p.prosrc ~ '\m(from|join|into|update)\s+(postrider\.)?(delivery|attempt|success|event|event_key|coordinator)\M'
-           -- Citus cannot plan a query into which this one has been inlined.
-           or p.proname = 'strict_members')
+           -- Citus cannot plan a query into which these have been inlined.
+           or p.proname in ('strict_members', 'filter_cost_of'))
   loop
     if f.lanname = 'sql' then
       execute format(

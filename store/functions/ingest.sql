@@ -150,15 +150,25 @@ begin
         total := total + 1;
         event_of[total] := i;
         route_of[total] := r;
+        if key_sources[r] = 'event' then
+          streams[total] := hashtextextended(ordering_keys[i], 0);
+        elsif key_sources[r] is not null then
+          streams[total] := stream_of(key_sources[r], ordering_keys[i],
+                                      headers[i], payloads[i]);
+        end if;
       end if;
     end loop;
   end loop;
+
+  /*citus: ids := ids_on_one_shard(ids); */
 
   if num_nonnulls(variadic keys) > 0 then
     with keyed as (
       -- In one order for everybody: two batches with the same keys wait for
       -- each other but never in a circle.
-      insert into event_key (tenant, key, event, fingerprint)
+      /*plain*/ insert into event_key (tenant, key, event, fingerprint) /*end*/
+      /*citus: select claim_keys(array_agg(t), array_agg(k), array_agg(e),
+                                 array_agg(f)) as event from ( */
       select distinct on (1, 2) tenants[o] collate "C", keys[o] collate "C",
              ids[o],
              coalesce(fingerprints[o],
@@ -167,8 +177,8 @@ begin
       from generate_series(1, n) as o
       where keys[o] is not null and ids[o] is not null
       order by 1, 2, o
-      on conflict do nothing
-      returning event)
+      /*plain*/ on conflict do nothing returning event /*end*/
+      /*citus: ) as claimed(t, k, e, f) */)
     select array_agg(o) into losers
     from generate_series(1, n) as o
     where keys[o] is not null
@@ -191,12 +201,6 @@ begin
                        /*citus: drawn[d] */;
     first_deliveries[i] := coalesce(first_deliveries[i], delivery_ids[d]);
     last_deliveries[i] := delivery_ids[d];
-    if key_sources[route_of[d]] = 'event' then
-      streams[d] := hashtextextended(ordering_keys[i], 0);
-    elsif key_sources[route_of[d]] is not null then
-      streams[d] := stream_of(key_sources[route_of[d]], ordering_keys[i],
-                              headers[i], payloads[i]);
-    end if;
   end loop;
 
   if 'cancelled' = any (intakes) then

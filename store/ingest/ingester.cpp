@@ -145,6 +145,7 @@ public:
           fmt::format("postrider.ingest returned results for {} of {} events",
                       rows.size(), batch.size())};
     ingested all;
+    all.distributed = distributed;
     auto& out = all.results;
     out.resize(batch.size());
     for (int row = 0; row < rows.size(); ++row) {

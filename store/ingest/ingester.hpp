@@ -17,6 +17,7 @@ struct ingested {
   std::vector<ingest_result> results; ///< one for each event
   /// What there is to deliver of it, unless that is more than 1024 in all.
   std::vector<fresh_delivery> made;
+  bool distributed = false; ///< the database is on Citus
 };
 
 /// Accepts events through `postrider.ingest`, the function behind

@@ -187,6 +187,10 @@ new_rows reader::impl::rows_seen(const pg::rows& found,
   expect_the_same();
   auto out = at ? at->ids : new_rows{};
   out.rows = all_of(found);
+  // Their writers had ended when the position was read.
+  if (at)
+    for (auto& row : out.rows)
+      row.endpoints_version = out.endpoints_version;
   for (int row = 0; row < found.size(); ++row) {
     if (!found.null(row, id_column))
       continue;

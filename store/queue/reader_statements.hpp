@@ -15,8 +15,8 @@
 // used, and the fence of the settlement decides then. A test explains their
 // plans.
 
-// Citus workers have no `endpoint` table, so there every read asks for a
-// refresh.
+// Citus workers have no `endpoint` table, so there a row asks for a refresh
+// unless `rows_seen` knows better.
 #define POSTRIDER_DELIVERY_COLUMNS                                             \
   "d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts, "             \
   "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried, "      \

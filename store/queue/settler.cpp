@@ -25,6 +25,15 @@ bool plain_success(const settlement& one) {
          && one.then == settlement::step::none && !one.moved_from;
 }
 
+/// A failed attempt that only counts and moves the due time. The fourth failure
+/// is an operational event, and a 401 or 403 is noted in the delivery.
+bool plain_retry(const settlement& one) {
+  return one.state == delivery_state::retrying && one.sent
+         && one.attempts != failures_before_recovery - 1 && one.status != 401
+         && one.status != 403 && !one.outside_schedule
+         && one.then == settlement::step::none && !one.moved_from;
+}
+
 bool packable(const settlement& one) {
   return plain_success(one) && one.attempts == 0;
 }
@@ -92,7 +101,7 @@ public:
     if (batch.size() < large_batch && distributed_)
       paused_until_ = clock::now()
                       + std::min<clock::duration>(3 * (clock::now() - began),
-                                                  longest_pause);
+                                                  longest_pause(batch.size()));
     committed_.clear();
     for (std::size_t i = 0; i < batch.size() && !unreported_.empty(); ++i)
       if (unreported_.erase({batch[i].delivery, batch[i].attempts}) > 0)
@@ -103,7 +112,10 @@ public:
 private:
   using clock = std::chrono::steady_clock;
   static constexpr std::size_t large_batch = 1'500;
-  static constexpr std::chrono::milliseconds longest_pause{150};
+  static std::chrono::milliseconds longest_pause(std::size_t outcomes) {
+    return std::chrono::milliseconds{
+        std::clamp<std::size_t>(outcomes, 150, 500)};
+  }
 
   using writer = settled (impl::*)(std::span<const settlement>);
   using delivery_attempt = std::pair<std::int64_t, int>;
@@ -148,7 +160,7 @@ private:
     if (batch.empty())
       return {};
     if (!std::ranges::all_of(batch, plain_success))
-      return write(statements::settle, parameters(batch, true), batch);
+      return link_.distributed() ? write_on_citus(batch) : write_any(batch);
     if (!addressable(batch))
       return write_by_key(batch);
     auto out = write_by_address(statements::settle_by_address, batch);
@@ -156,6 +168,25 @@ private:
     write_part(batch, out, &impl::write_by_key,
                [&](std::size_t i) { return !out.hit[i]; });
     return out;
+  }
+
+  settled write_any(std::span<const settlement> batch) {
+    return write(statements::settle, parameters(batch, true), batch);
+  }
+
+  /// The coordinator gets only what a worker cannot record.
+  settled write_on_citus(std::span<const settlement> batch) {
+    settled out{std::vector<bool>(batch.size(), false)};
+    write_part(batch, out, &impl::write_on_worker, [&](std::size_t i) {
+      return plain_success(batch[i]) || plain_retry(batch[i]);
+    });
+    write_part(batch, out, &impl::write_any,
+               [&](std::size_t i) { return !out.hit[i]; });
+    return out;
+  }
+
+  settled write_on_worker(std::span<const settlement> batch) {
+    return write(statements::settle_on_worker, parameters(batch, true), batch);
   }
 
   /// Citus cannot find a row by its address.

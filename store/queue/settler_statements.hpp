@@ -44,8 +44,8 @@ with ended as (
          ($7::int4[])[place] as n, ($8::int2[])[place] as status,
          ($9::int4[])[place] as duration_ms, ($10::int4[])[place] as ago_ms,
          ($11::int8[])[place] as version
-  from postrider.delete_settled($1::uuid, $3::int2[], $4::int8[], $5::int8[],
-                                $6::int2[], $12::int8[], $13::uuid[]) */
+  from postrider.settle_on_shards($1::uuid, $3::int2[], $4::int8[], $5::int8[],
+                                  $6::int2[], $12::int8[], $13::uuid[]) */
   /*plain*/
   delete from postrider.delivery d
   using (select unnest($3::int2[]) as partition, unnest($4::int8[]) as epoch,
@@ -115,6 +115,42 @@ inline const pg::statement pack_by_key{"pack_by_key",
 inline const pg::statement pack_by_address{"pack_by_address",
                                            succeeded_texts[3].c_str()};
 
+inline const std::string all_outcomes = R"(
+       unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
+              $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::int8[],
+              $13::uuid[], $14::text[], $15::text[], $16::text[], $17::bool[],
+              $18::bool[], $19::int8[], $20::text[], $21::text[], $22::bool[],
+              $23::int2[], $24::text[], $25::int4[], $26::int8[], $27::int8[],
+              $28::bool[])
+         as g(partition, epoch, delivery, attempts, n, status, duration_ms,
+              ago_ms, version, target, subject, outcome, reason, error, ended,
+              sent, wait_ms, response, name, hold, home, step, timeout_ms,
+              outage_ms, extension_ms, outside_schedule))";
+
+/// Only on Citus, where a worker runs it: successes and ordinary retries. It
+/// leaves the retries of an endpoint that is deleted or has an erasure to
+/// `settle`.
+inline const std::string settle_on_worker_sql = R"(/*citus:
+with hit as (
+  select n, delivery, target, subject, duration_ms, partition, attempts, status,
+         ended, outcome, reason, error, ago_ms, response, version, s.sequence
+  from postrider.settle_on_shards(
+         $1::uuid, $3::int2[], $4::int8[], $5::int8[], $6::int2[], $12::int8[],
+         $13::uuid[], $17::bool[], $19::int8[], $27::int8[]) as s
+  join )" + all_outcomes + R"( on g.n = s.place - 1
+), noted as (
+  insert into postrider.attempt (
+    delivery, endpoint, event, duration_ms, partition, number, status, sent,
+    final, outcome, reason, error, started_at, node, response,
+    endpoint_version, sequence)
+  select delivery, target, subject, duration_ms, partition, attempts, status,
+         true, ended, outcome, reason, error, now() - ago_ms * interval '1 ms',
+         $2::text, response, version, sequence
+  from hit)
+select array(select n::int8 from hit) */)";
+inline const pg::statement settle_on_worker{"settle_on_worker",
+                                            settle_on_worker_sql.c_str()};
+
 /// Any outcomes. What is neither sent nor ended is a deferral: it moves
 /// due_at and leaves no attempt. Who ends without another chance is told of.
 /// A row is held only if its endpoint takes nothing, as this snapshot has it:
@@ -130,7 +166,7 @@ inline const pg::statement pack_by_address{"pack_by_address",
 /// Strict streams advance in the same transaction, once all rows are written.
 /// Each gap timeout adds -1 to the result. The update uses only `given` and
 /// immutable functions, as Citus requires.
-inline constexpr pg::statement settle{"settle", R"(
+inline const std::string settle_sql = R"(
 with given as materialized (
   select g.*, case when not g.hold and g.step <> 'forward' then false
                    else coalesce((select h.intake <> 'queued'
@@ -154,16 +190,7 @@ with given as materialized (
            where e.id = g.target and -g.delivery = any(e.withdrawn) offset 0)
            as erased,
          now() as moment
-  from unnest($3::int2[], $4::int8[], $5::int8[], $6::int2[], $7::int4[],
-              $8::int2[], $9::int4[], $10::int4[], $11::int8[], $12::int8[],
-              $13::uuid[], $14::text[], $15::text[], $16::text[], $17::bool[],
-              $18::bool[], $19::int8[], $20::text[], $21::text[], $22::bool[],
-              $23::int2[], $24::text[], $25::int4[], $26::int8[], $27::int8[],
-              $28::bool[])
-         as g(partition, epoch, delivery, attempts, n, status, duration_ms,
-              ago_ms, version, target, subject, outcome, reason, error, ended,
-              sent, wait_ms, response, name, hold, home, step, timeout_ms,
-              outage_ms, extension_ms, outside_schedule)
+  from )" + all_outcomes + R"(
   where ((g.partition, g.epoch) in (select p.id, p.epoch
                                     from postrider.partition p
                                     where p.owner = $1::uuid)) is true
@@ -246,6 +273,7 @@ select array(
   union all
   select -1 from streams
   where postrider.advance_stream(endpoint, stream, ended, outage_end,
-                                 timeout)))"};
+                                 timeout)))";
+inline const pg::statement settle{"settle", settle_sql.c_str()};
 
 } // namespace postrider::store::statements

@@ -14,14 +14,15 @@ def binary_of(release):
     return str(HERE.parents[1] / f"build/tools/postrider-{release.version}")
 
 
-def run_for_releases(case):
+def run_for_releases(case, since=""):
     """Runs a TestCase with its `release` set to the latest, and exits.
 
-    With POSTRIDER_LONG it builds every release, and runs the case for each.
+    With POSTRIDER_LONG it builds every release from `since` on, and runs the
+    case for each.
     """
     releases = [LATEST]
     if os.environ.get("POSTRIDER_LONG"):
-        releases = list(RELEASES.values())
+        releases = [one for one in RELEASES.values() if one.version >= since]
         for release in releases:
             if status := subprocess.call([HERE / "build-release",
                                           release.version]):

@@ -187,8 +187,8 @@ class Case(unittest.TestCase):
 
     def await_drain(self, server):
         self.assertTrue(poll(lambda: not server.sql("""
-            select from postrider.delivery
-            union all select from postrider.scheduled_delivery""")))
+            select 1 from postrider.delivery
+            union all select 1 from postrider.scheduled_delivery""")))
 
     def check_record(self, server, must_survive):
         """Compares each tenant's requests with the drained database."""

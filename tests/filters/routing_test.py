@@ -38,6 +38,15 @@ class RoutingTest(FilterCase):
             "3": ["all", "dots"], "4": ["all", "line", "or"]})
         self.assertEqual(first["deliveries"], 3)
 
+    def test_a_batch_with_long_payloads_is_filtered(self):
+        self.endpoint("de", GERMAN)
+        self.endpoint("all", None)
+        self.api.call("POST", "/v1/events/batch", [
+            {"tenant": self.tenant, "type": "order.paid", "id": country,
+             "payload": {"country": country, "text": "x" * 20_000}}
+            for country in ("DE", "FR")])
+        self.assertEqual(self.routed(), {"DE": ["all", "de"], "FR": ["all"]})
+
     def test_no_payload_fails_the_transaction(self):
         self.endpoint("de", GERMAN)
         self.endpoint("none", {"payload": {"country": [{"exists": False}]}})

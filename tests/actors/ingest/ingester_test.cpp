@@ -15,6 +15,7 @@ using verdict = ingest_status;
 struct store_script {
   std::vector<std::size_t> commits; ///< how many calls each had
   bool away = false;
+  bool distributed = false;
 };
 
 /// Holds each commit until `free`, then answers its calls with as many results
@@ -49,7 +50,8 @@ fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
         for (const auto& call : batch)
           call->finish(verdict::stored,
                        std::vector<ingest_result>(call->count()));
-        promise.deliver(std::make_shared<const actors::fresh_batch>());
+        promise.deliver(std::make_shared<const actors::fresh_batch>(
+            actors::fresh_batch{{}, {}, script->distributed}));
       },
   };
 }
@@ -151,6 +153,20 @@ TEST_F(Ingester, WaitsForMostOfACrowdLikeTheLastForHalfACommitsTime) {
   EXPECT_EQ(script_.commits, (std::vector<std::size_t>{4, 3}));
   pass(1ms);
   EXPECT_EQ(script_.commits, (std::vector<std::size_t>{4, 3, 1}));
+}
+
+TEST_F(Ingester, OnCitusMergesTwoGroupsOfCallersThatTakeTurns) {
+  script_.distributed = true;
+  for (int group = 0; group < 2; ++group) {
+    call(4);
+    settle();
+    pass(20ms);
+  }
+  commit();
+  EXPECT_EQ(script_.commits, (std::vector<std::size_t>{1}));
+  call(4);
+  settle();
+  EXPECT_EQ(script_.commits, (std::vector<std::size_t>{1, 2}));
 }
 
 TEST_F(Ingester, IsToldAgainOfACrowdThatGrows) {

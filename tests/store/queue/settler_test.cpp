@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <gtest/gtest.h>
+#include <random>
 
 using namespace postrider;
 using namespace std::chrono_literals;
@@ -75,6 +76,41 @@ TEST_F(Settler, KeepsWhatIsToBeRetriedWithItsDueTime) {
             "1");
   EXPECT_EQ(noted("number, sent, final, outcome, status, response"),
             "0 t f failed 503 busy");
+}
+
+// On Citus, a worker records some of these and the coordinator the others.
+TEST_F(Settler, RecordsEachFailureOfAMixedBatchAlike) {
+  publish(60);
+  db("update postrider.delivery set attempts = id % 5, sequence = id");
+  std::minstd_rand dice{47};
+  auto batch = settlements();
+  std::string expected;
+  for (auto& one : batch) {
+    if (dice() % 4 == 0)
+      continue;
+    one.state = delivery_state::retrying;
+    one.status = std::array{401, 403, 429, 500, 503}.at(dice() % 5);
+    one.wait = std::chrono::hours{2 + dice() % 9};
+    one.extension = std::chrono::hours{dice() % 2};
+    one.outside_schedule = dice() % 5 == 0;
+    one.response = "it's \\ busy";
+    expected += fmt::format("{} {} {} {} {} {} {} {};", one.delivery,
+                            one.attempts + 1, *one.status, one.wait / 1h,
+                            one.extension / 1h, int{one.status <= 403},
+                            -int{one.outside_schedule}, one.response);
+  }
+  EXPECT_EQ(settle(batch), hits(batch.size(), true));
+  EXPECT_EQ(db.one(R"(
+    select string_agg(concat_ws(' ', a.sequence, attempts, status,
+             round(extract(epoch from due_at - now()) / 3600),
+             coalesce(extract(hour from due_at - backoff_until), 0),
+             auth_retried::int, coalesce(max_attempts, 0), response) || ';',
+             '' order by id)
+    from postrider.delivery d
+    join postrider.attempt a on a.partition = d.partition and a.delivery = d.id)"),
+            expected);
+  EXPECT_EQ(settle(batch), hits(batch.size(), false));
+  EXPECT_EQ(count("attempt"), "60");
 }
 
 // H-01: to end as cancelled, and not in a day.

@@ -1,0 +1,105 @@
+"""What keeps a batch cheap on Citus, on the cluster of tests/run --citus."""
+import random
+import unittest
+from collections import deque
+from concurrent.futures import ThreadPoolExecutor
+
+import psycopg2
+
+from harness import CITUS_WORKERS, migrated_database, node, poll, receiver, sql
+
+TENANTS = [f"t{number}" for number in range(40)]
+PUBLISH = """select event::text from postrider.publish_many(
+               %s::text[], %s::text[], %s::text[], keys => %s::text[])
+             order by ordinal"""
+
+
+def publish(cursor, keyed):
+    """Returns the event of each pair of tenant and key."""
+    tenants, keys = map(list, zip(*keyed))
+    cursor.execute(PUBLISH,
+                   [tenants, ["a"] * len(keys), ["{}"] * len(keys), keys])
+    return [event for event, in cursor]
+
+
+class Batches(unittest.TestCase):
+    def setUp(self):
+        self.db = self.enterContext(migrated_database())
+        sql(self.db, "insert into postrider.tenant select unnest(%s)", TENANTS)
+
+    def cursor(self, url=""):
+        connection = psycopg2.connect(url or self.db)
+        self.addCleanup(connection.close)
+        connection.autocommit = True
+        return connection.cursor()
+
+    def test_each_batch_has_rising_ids_on_one_shard_and_all_are_used(self):
+        cursor, used = self.cursor(), set()
+        for _ in range(70):
+            events = publish(cursor, [("t0", None)] * 10)
+            self.assertEqual(events, sorted(set(events)))
+            cursor.execute("""
+                select distinct get_shard_id_for_distribution_column(
+                  'postrider.event', unnest(%s::uuid[]))""", [events])
+            self.assertEqual(cursor.rowcount, 1)
+            used.update(cursor)
+        self.assertEqual(len(used), 4)
+
+    def test_keys_take_one_connection_to_each_worker(self):
+        cursor = self.cursor()
+        cursor.execute("begin")
+        publish(cursor, [(tenant, "k") for tenant in TENANTS])
+        cursor.execute("select citus_backend_gpid()")
+        self.assertEqual(sql(self.db, """
+            select result from run_command_on_workers(format(
+              'select count(*) from pg_stat_activity
+               where application_name = ''citus_internal gpid=%%s''', %s))""",
+                             *cursor.fetchone()), [("1",)] * 2)
+
+    def test_concurrent_batches_with_the_same_awkward_keys_agree(self):
+        def produce(seed):
+            cursor, events = self.cursor(), {}
+            for key in "it's", "a\\", "%s%L", "');--", "/*plain*/", "NULL":
+                keyed = [(tenant, key) for tenant in TENANTS]
+                random.Random(seed).shuffle(keyed)
+                events.update(zip(keyed, publish(cursor, keyed)))
+            return events
+
+        with ThreadPoolExecutor(3) as threads:
+            results = list(threads.map(produce, range(3)))
+        stored = {(tenant, key): event for tenant, key, event in sql(
+            self.db, "select tenant, key, event from postrider.event_key")}
+        self.assertEqual(results, [stored] * 3)
+
+    def test_parsing_payloads_takes_no_round_trips(self):
+        api, _ = self.enterContext(node(self.db, "node.role=api"))
+        api.call("POST", "/v1/endpoints", {
+            "tenant": "t0", "types": ["a"], "url": "http://127.0.0.1:8009/",
+            "ordering_key": "json:/k", "filter": {"payload": {"k": [1]}}})
+        (name,), = sql(self.db, "select current_database()")
+        cursor = self.cursor(f"{CITUS_WORKERS[0]}&dbname={name}")
+        commands = cursor.connection.notices = deque()
+        cursor.execute("begin; set citus.log_remote_commands = on")
+        cursor.execute(
+            "select deliveries from postrider.ingest(%s, %s, null, %s, %s"
+            + ", null" * 9 + ")",
+            [["t0"] * 3, ["a"] * 3, [b'{"k":1}'] * 3, list("xyz")])
+        self.assertEqual(cursor.fetchall(), [(1,)] * 3)
+        self.assertIn("batch_routes", "".join(commands))
+        self.assertEqual([one for one in commands if "SAVEPOINT" in one], [])
+
+    def test_an_ordinary_failure_is_recorded_by_a_worker(self):
+        # The coordinator's statement cannot run without it.
+        sql(self.db, "drop function postrider.block_held")
+        origin, _ = self.enterContext(receiver({"/": 503}))
+        api, _ = self.enterContext(node(self.db))
+        api.call("POST", "/v1/endpoints", {
+            "tenant": "t0", "types": ["a"], "url": origin + "/", "retry": "1h"})
+        publish(self.cursor(), [("t0", None)])
+        recorded = "select outcome, status, final from postrider.attempt"
+        self.assertEqual(poll(lambda: sql(self.db, recorded)),
+                         [("failed", 503, False)])
+
+
+if __name__ == "__main__":
+    unittest.main()
