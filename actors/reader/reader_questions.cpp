@@ -47,7 +47,8 @@ void reader_state::go_on() {
 void reader_state::answered() {
   busy = false;
   watch.done();
-  if (!options.counters->storage_up.exchange(true))
+  // On Citus, endpoints can be read while the queue cannot.
+  if (!anew && !options.counters->storage_up.exchange(true))
     options.log(level::info, name, "database available");
 }
 
@@ -62,6 +63,7 @@ void reader_state::ask_start() {
       anew ? partitions : partition_list{gained.begin(), gained.end()})
       .then(
           [this, asked = gained, whole = anew](std::int64_t from) {
+            anew = false;
             answered();
             for (const auto one : asked)
               gained.erase(one);
@@ -72,7 +74,6 @@ void reader_state::ask_start() {
             } else {
               window.restart(from);
             }
-            anew = false;
             go_on();
           },
           or_later());

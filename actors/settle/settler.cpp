@@ -162,8 +162,10 @@ struct settler_state {
     // One outcome that can't be written must not hold the others: halve.
     if (is_hopeless(fault))
       batch_limit = std::max<std::size_t>(1, batch->size() / 2);
-    options.log(level::warn, name,
-                "cannot record outcomes, retrying: " + text_of(fault));
+    // The prober logs a missing connection once.
+    if (!is_outage(fault) || options.counters->connections.status().ready)
+      options.log(level::warn, name,
+                  "cannot record outcomes, retrying: " + text_of(fault));
     box().put_back();
     // However many come meanwhile, a pause is a pause.
     resting = true;

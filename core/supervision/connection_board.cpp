@@ -70,14 +70,17 @@ connection_board::probe_due(time_point now) const {
   for (const auto& [who, one] : entries_)
     if (now >= next_probe_ && names.size() < max_probe_logins)
       names.push_back(one.user.name);
+  if (names.empty() && !worker_outage_.empty() && now >= next_probe_)
+    names.emplace_back("prober");
   return names;
 }
 
 void connection_board::probed(time_point began,
-                              const std::optional<std::string>& refusal,
+                              const std::optional<login_refusal>& refusal,
                               time_point now) {
   const std::lock_guard lock{mutex_};
-  // One that fails although logins work, as with a Citus worker, stays.
+  worker_outage_ = refusal && refusal->by_worker ? refusal->cause : "";
+  // One that fails although logins work stays.
   std::erase_if(entries_, [&](const auto& item) {
     const auto& one = item.second;
     return !refusal && (one.refused || now - one.last_failure >= settle_time);
@@ -85,7 +88,7 @@ void connection_board::probed(time_point began,
   for (auto& [who, one] : entries_)
     if (refusal && one.created <= began) {
       one.refused = true;
-      one.cause = *refusal;
+      one.cause = refusal->cause;
     }
   // Keeps a request for a probe that was made during this one.
   if (next_probe_ <= began)
@@ -145,6 +148,12 @@ connection_status connection_board::status() const {
       cause = one.cause;
     }
   out.yields_sources = peers_.can_replace && names.contains("ingest");
+  // Which users need the worker, and their errors, vary with each statement.
+  if (!worker_outage_.empty()) {
+    out.ready = false;
+    out.cause = worker_outage_;
+    return out;
+  }
   for (const auto name : names)
     out.cause.append(out.cause.empty() ? "no database connection for " : ", ")
         .append(name);

@@ -33,6 +33,12 @@ struct peer_health {
   bool can_replace = false; ///< has this node's role and all its connections
 };
 
+/// Why a probe failed.
+struct login_refusal {
+  std::string cause;
+  bool by_worker = false; ///< of Citus, whose coordinator is available
+};
+
 struct connection_status {
   /// Names the missing connections and why; empty if there are none.
   std::string cause;
@@ -73,7 +79,7 @@ public:
 
   /// The users to log in for, all at once; empty if no probe is due.
   std::vector<std::string_view> probe_due(time_point now) const;
-  void probed(time_point began, const std::optional<std::string>& refusal,
+  void probed(time_point began, const std::optional<login_refusal>& refusal,
               time_point now);
 
   /// Partitions are yielded after `patience` of successful heartbeats with a
@@ -104,6 +110,7 @@ private:
 
   mutable std::mutex mutex_;
   std::map<key, entry> entries_;
+  std::string worker_outage_; ///< the last probe's cause, if `by_worker`
   time_point next_probe_;
   milliseconds probe_pause_ = shortest_probe_pause;
   peer_health peers_;

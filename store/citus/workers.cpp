@@ -20,7 +20,7 @@ constexpr std::size_t max_workers_in_turn = 4;
 
 constexpr pg::statement list_workers{"list_workers", R"(
 select nodename, nodeport from pg_dist_node
-where groupid <> 0 and isactive and noderole = 'primary')"};
+where groupid <> 0 and isactive and noderole = 'primary' order by 1, 2)"};
 
 // Counts the process's failed connections to workers. After one, all others are
 // opened again: they, and those that Citus keeps for them, may lead to a server
@@ -52,6 +52,24 @@ database worker_database(const database& coordinator, const std::string& host,
     out.url += fmt::format("{}={} ", keyword, conninfo_value(value));
   out.known = std::make_shared<known_server>();
   out.history = nullptr; // only the coordinator records it
+  return out;
+}
+
+std::string unavailable_workers(const database& where) {
+  const std::string name = "postrider prober";
+  pg::connection coordinator{where, {.application_name = name}};
+  std::string out;
+  const auto listed = coordinator.run(list_workers, {});
+  for (int row = 0; row < listed.size(); ++row) {
+    const std::string host{listed.bytes(row, 0)};
+    const auto port = listed.int4(row, 1);
+    try {
+      open_link(worker_database(where, host, port), name);
+    } catch (const error& refusal) {
+      out += fmt::format("{}Citus worker {}:{} is unavailable: {}",
+                         out.empty() ? "" : "; ", host, port, refusal.what());
+    }
+  }
   return out;
 }
 

@@ -15,6 +15,10 @@ namespace postrider::store::citus {
 database worker_database(const database& coordinator, const std::string& host,
                          int port);
 
+/// Names the workers that do not accept a login, and why; empty if all do.
+/// Throws if the coordinator does not.
+std::string unavailable_workers(const database& where);
+
 /// Connections to the workers that the coordinator lists. Any worker can run a
 /// statement on distributed tables, so taking them in turn spreads the work
 /// that would otherwise fall to the coordinator. Throws `error`; not

@@ -23,9 +23,7 @@ class Standby(PostgresServer):
         self.primary = primary
 
     def install(self):
-        with (self.primary.folder / "data/pg_hba.conf").open("a") as rules:
-            rules.write("host replication postgres 127.0.0.1/32 trust\n")
-        self.primary.configure("wal_keep_size", "64MB")  # also reloads those
+        self.primary.configure("wal_keep_size", "64MB")
         self.run([str(self.programs / "pg_basebackup"), "--pgdata=data",
                   "--no-sync", "--checkpoint=fast", "--create-slot",
                   "--slot=standby", f"--dbname={self.primary.url}"])

@@ -62,6 +62,7 @@ class PostgresServer(PrivateServer):
                   "--username=postgres", "--encoding=UTF8", "--locale=C"])
         (self.folder / "data/pg_hba.conf").write_text(
             "host all postgres 127.0.0.1/32 trust\n"
+            "host replication postgres 127.0.0.1/32 trust\n"
             "host all all 127.0.0.1/32 scram-sha-256\n")
 
     def command(self) -> list[str]:

@@ -21,7 +21,7 @@ protected:
   }
   void refuse(const connection_user& user) {
     fail(user);
-    board_.probed(now_, "too many clients", now_);
+    board_.probed(now_, login_refusal{"too many clients"}, now_);
   }
   void admit() { board_.probed(now_, std::nullopt, now_); }
   /// A second later; returns whether the node yields its partitions.
@@ -53,6 +53,20 @@ TEST_F(ConnectionBoard, ADroppedConnectionIsMissingOnlyIfALoginIsRefused) {
   EXPECT_TRUE(board_.probe_due(now_ + 1h).empty());
 }
 
+TEST_F(ConnectionBoard, AnUnavailableWorkerIsTheCauseUntilAProbeReachesIt) {
+  fail(ingest);
+  board_.probed(now_, login_refusal{"worker db1", true}, now_);
+  fail(ingest);
+  EXPECT_EQ(board_.status().cause, "worker db1");
+  board_.succeeded(&ingest, now_);
+  EXPECT_EQ(board_.status().cause, "worker db1");
+  EXPECT_FALSE(board_.status().ready);
+  EXPECT_FALSE(board_.probe_due(now_ + 2s).empty());
+  admit();
+  EXPECT_TRUE(board_.status().ready);
+  EXPECT_EQ(board_.status().cause, "");
+}
+
 TEST_F(ConnectionBoard, OneThatKeepsFailingIsMissingThoughLoginsWork) {
   for (int second = 0; second <= 3; ++second, now_ += 1s) {
     EXPECT_TRUE(board_.status().ready);
@@ -82,7 +96,7 @@ TEST_F(ConnectionBoard, LoginsAndProbesBackOff) {
     }
     if (!board_.probe_due(now_).empty()) {
       ++probes;
-      board_.probed(now_, "refused", now_);
+      board_.probed(now_, login_refusal{"refused"}, now_);
     }
   }
   EXPECT_NEAR(logins, 70, 5);
