@@ -209,4 +209,5 @@ def generate(seed):
                                 for _ in range(rng.randint(0, 5))]),
         "tenants": {f"t{number}": tenant(rng, f"t{number}", number == 0,
                                          large_streams.get(number, {}))
-                    for number in range(TENANTS)}}
+                    for number in range(TENANTS)},
+        "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}

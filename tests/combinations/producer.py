@@ -9,6 +9,7 @@ from contextlib import closing
 from datetime import datetime, timezone
 
 import psycopg2
+from aged_events import backdate, make_day
 from facts import subscribes
 from observations import Event
 from settings import SOURCES, TYPES
@@ -21,12 +22,6 @@ select event::text from postrider.publish_batch(
   content_types => %(content_type)s::text[], headers => %(headers)s::jsonb[],
   deliver_ats => %(deliver_at)s::timestamptz[],
   expires_ats => %(expires_at)s::timestamptz[]) order by ordinal"""
-# An event's age is in its id, so no public interface can publish an old one.
-BACKDATE = """
-select postrider.make_partition(
-  'event', (to_timestamp(%(at)s) at time zone 'UTC')::date);
-update postrider.event set id = %(new)s where id = %(old)s;
-update postrider.delivery set event = %(new)s where event = %(old)s"""
 
 
 def timestamp(at):
@@ -175,10 +170,9 @@ class Producer:
         """Publishes events that only their deliveries keep from retention."""
         events = self.new_events({"count": count})
         at = time.time() - days * 86400
+        make_day(self.connection.cursor(), at)
         for event, old in zip(events, self.insert(self.connection, events)):
-            new = f"{int(at * 1000):012x}{uuid.UUID(old).hex[12:]}"
-            self.connection.cursor().execute(
-                BACKDATE, {"at": at, "old": old, "new": new})
+            new = backdate(self.connection.cursor(), old, at)
             event.id, event.is_old = public_id(new), True
         self.connection.commit()
         self.accept(events)

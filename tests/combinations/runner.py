@@ -15,6 +15,7 @@ from outboxes import TABLES, Outboxes
 from problem_rules import RULES as PROBLEM_RULES
 from problem_watch import ProblemWatch, await_reports, \
     keep_faults_until_reported
+from rebalance import rebalancing
 from recovery import recover
 from source_queue import SourceQueue
 from source_rules import rows_show_outcomes
@@ -143,7 +144,8 @@ def run(script, broker_port, folder):
               for name, part in script["tenants"].items()}
     with migrated_database() as db, http_receiver(requests) as receiver, \
             closing(BrokerReceiver(broker_port, requests)) as broker, \
-            database() as app_db, closing(Outboxes(app_db)) as outboxes, \
+            database("template0") as app_db, \
+            closing(Outboxes(app_db)) as outboxes, \
             closing(SourceQueue(broker_port)) as queue, \
             closing(SqsReceiver(grants, receiver.modes, requests,
                                 folder)) as sqs, \
@@ -153,7 +155,8 @@ def run(script, broker_port, folder):
         tenants = set_up(script, cluster, receiver, broker, sqs, outboxes,
                          queue)
         with closing(ProblemWatch(cluster, tenants)):
-            play_all(script, cluster, tenants)
+            with rebalancing(db, script.get("rebalance_at")):
+                play_all(script, cluster, tenants)
             for tenant in tenants:
                 read_history(tenant)
                 read_sources(tenant)

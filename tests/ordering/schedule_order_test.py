@@ -73,10 +73,12 @@ class ScheduleOrder(ScheduleCase):
             if number in due:
                 self.assertEqual([n for n in order[place:] if n in live
                                   and live[n] < due[number]], [], number)
-        self.assertEqual(sql(self.db, """
-            select count(*) from postrider.any_attempt as a
-            join postrider.event as e on e.id = a.event
-            where a.at < e.deliver_at"""), [(0,)])
+        began = dict(sql(self.db, """
+            select event, min(at) from postrider.any_attempt group by 1"""))
+        for event, deliver_at in sql(self.db, """
+                select id, deliver_at from postrider.event
+                where deliver_at is not null"""):
+            self.assertGreaterEqual(began[event], deliver_at)
 
     def test_it_joins_behind_a_backlog(self):
         endpoint = self.endpoint()

@@ -1,8 +1,13 @@
 """Scheduled events under retention, in lag figures, and with no node."""
 import json
 import subprocess
+import time
 import unittest
+from contextlib import closing
 
+import psycopg2
+
+from aged_events import backdate, make_day
 from harness import BINARY, MASTER_KEY, environment, postrider, sql
 from schedule_case import ScheduleCase
 
@@ -10,14 +15,12 @@ from schedule_case import ScheduleCase
 class ScheduleUpkeep(ScheduleCase):
     def make_old(self):
         """Moves every event 100 days back, to a day of its own."""
-        sql(self.db, """
-            select postrider.make_partition('event', postrider.utc_day() - 100);
-            create function pg_temp.aged(id uuid) returns uuid
-            return (left(postrider.uuid_at(now() - interval '2400 h')::text, 13)
-                    || substr(id::text, 14))::uuid;
-            update postrider.event set id = pg_temp.aged(id);
-            update postrider.scheduled_delivery set event = pg_temp.aged(event)
-            """)
+        at = time.time() - 100 * 86400
+        events = sql(self.db, "select id::text from postrider.event")
+        with closing(psycopg2.connect(self.db)) as connection, connection:
+            make_day(connection.cursor(), at)
+            for event, in events:
+                backdate(connection.cursor(), event, at)
 
     def payloads(self):
         return [bytes(payload) for payload, in sql(
