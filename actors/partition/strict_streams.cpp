@@ -10,7 +10,9 @@ bool strict_streams::block_if_behind(const work& what) {
   const auto& row = what.row;
   const auto scope = what.to->scope();
   recent_.forget(scope, row);
+  recent_.forget(row.endpoint, row);
   if (!recent_.has_open_before(scope, row)
+      && !recent_.has_open_before(row.endpoint, row)
       && (row.after == 0 || recent_.predecessor_ended(scope, row)
           || queues_.has_predecessor(row, what.to->group)))
     return false;
@@ -26,12 +28,19 @@ void strict_streams::note_ended(const work& what) {
 void strict_streams::note_open(const work& what) {
   if (!applies_to(what))
     return;
-  recent_.note(what.to->scope(), what.row, false, outcomes_.position());
+  remember_open(what);
   for (const auto& row : queues_.take_followers(what.row, what.to->group)) {
     auto& follower = deliveries_.at(row.id);
     block(follower.what);
     deliveries_.release(follower);
   }
+}
+
+/// Also under the endpoint's own id, which outlasts a change of its group.
+void strict_streams::remember_open(const work& what) {
+  recent_.note(what.row.endpoint, what.row, false, outcomes_.position());
+  if (what.to->group != 0)
+    recent_.note(what.to->group, what.row, false, outcomes_.position());
 }
 
 void strict_streams::expire(time_point read_at) {
@@ -55,7 +64,7 @@ void strict_streams::block(const work& what) {
     outcomes_.unsent(what, *end);
   } else {
     outcomes_.deferred(what, row.trial ? step::block_held : step::block);
-    recent_.note(what.to->scope(), row, false, outcomes_.position());
+    remember_open(what);
     context_.meters().deferred_ordering.add();
   }
   // The search for the next probe must not find this delivery again.

@@ -44,6 +44,7 @@ private:
     return what.to && is_in_strict_stream(*what.to, what.row);
   }
   void block(const work& what);
+  void remember_open(const work& what);
 
   const partition_context& context_;
   lines& queues_;

@@ -91,6 +91,9 @@ std::vector<std::int64_t> lines::strict_members(std::int64_t endpoint,
                                                 std::int64_t group) const {
   const auto members = groups_.find(group);
   auto out = members == groups_.end() ? std::vector{endpoint} : members->second;
+  // It can have left the group while its request was in flight.
+  if (std::ranges::find(out, endpoint) == out.end())
+    out.push_back(endpoint);
   std::erase_if(out, [this](auto member) {
     const auto of = lanes_.find(member);
     return of == lanes_.end() || of->second.order != ordering::strict;

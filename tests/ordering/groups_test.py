@@ -3,6 +3,9 @@ import random
 import threading
 import time
 import unittest
+from contextlib import closing
+
+import psycopg2
 
 from harness import sql
 from ordering_case import OrderingCase
@@ -63,6 +66,44 @@ class Groups(OrderingCase):
                 self.assertLess(len(self.requests), 350)
                 for path in paths:
                     self.api.call("DELETE", path)
+
+    def fail_after_leaving(self, *events):
+        """Endpoint a leaves its strict group while it sends event 0.
+
+        Returns the function that lets this request fail.
+        """
+        fails = {"/a": threading.Event(), "/b": threading.Event()}
+        for event in fails.values():
+            self.addCleanup(event.set)
+        self.respond = lambda r: (
+            500 if r.number == 0 and fails[r.path].wait() else 204)
+        first, _ = self.members("ab", ordering="strict", ordering_key="event",
+                                retry="1h", gap_timeout_seconds=0)
+        # Its request keeps b active in the group.
+        self.publish([(0, "b", "x"), (0, "a", "k"), *events])
+        self.wait(lambda: len(self.requests) == 2)
+        self.api.call("PATCH", first, {"order_group": None})
+        self.send(9, key="y")
+        self.wait(lambda: 9 in self.numbers())
+        return fails["/a"].set
+
+    def check_still_blocks(self):
+        self.wait(lambda: self.blocked() or 1 in self.numbers())
+        self.assertEqual(self.numbers("k"), [0])
+
+    def test_a_failure_blocks_the_waiting_rows_of_a_member_that_has_left(self):
+        self.fail_after_leaving((1, "a", "k"))()
+        self.check_still_blocks()
+
+    def test_an_unrecorded_failure_blocks_a_member_that_has_left(self):
+        fail = self.fail_after_leaving()
+        with closing(psycopg2.connect(self.db)) as lock:
+            lock.cursor().execute("update postrider.delivery set size = size")
+            fail()
+            self.wait(lambda: "status 500" in self.api.log.read_text())
+            self.publish([(1, "a", "k"), (8, "a", "z")])
+            self.wait(lambda: 8 in self.numbers())
+        self.check_still_blocks()
 
     def test_a_strict_group_waits_for_a_failed_or_paused_member(self):
         self.respond = lambda r: 500 if (r.number, r.attempt) == (0, 0) else 204
