@@ -126,7 +126,6 @@ end $$;
 
 -- Inserts the idempotency keys that are unused, and returns their events. For
 -- `insert … select … on conflict`, Citus would open a connection to each shard.
--- It writes a list of values shard by shard, which also rules out deadlocks.
 create or replace function postrider.claim_keys(
   tenants text[], keys text[], events uuid[], fingerprints bytea[])
 returns setof uuid
