@@ -153,6 +153,9 @@ foreach(script IN LISTS scripts)
       ${scheduling_busy_script})
   endif()
 endforeach()
+# They start many nodes, and on Citus each connects to every server.
+set_tests_properties(cli.process lifecycle.operator lifecycle.recover
+  ordering.groups PROPERTIES TIMEOUT 600)
 # With --long it fails over twenty times.
 set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
 # Its seeds take a minute on idle cores, and four with --long.

@@ -60,10 +60,11 @@ class SequenceStart(TwoNodeCase):
 
     def test_a_gap_inside_one_event(self):
         endpoints = [self.endpoint(name) for name in "ab"]
-        sql(self.db, "alter sequence postrider.delivery_id increment %s",
-            10**11)
+        increment = ("set citus.enable_ddl_propagation = off; "
+                     "alter sequence postrider.delivery_id increment %s")
+        sql(self.db, increment, 10**11)
         event = self.publish(1, "?wait=50s").json()
-        sql(self.db, "alter sequence postrider.delivery_id increment 1")
+        sql(self.db, increment, 1)
         self.assertEqual(event["outcome"], "succeeded")
         for path in "deliveries", "attempts":
             for query in f"event={event['id']}", f"tenant={self.tenant}":

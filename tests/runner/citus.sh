@@ -27,8 +27,10 @@ start_citus_server() {
     --username postgres --auth trust --encoding UTF8 --locale C.UTF-8 \
     --no-sync >initdb.log)
   sed "s/PORT/$port/" tests/support/citus.conf >>"$citus_folder/$port/postgresql.conf"
-  (cd "$citus_folder" && "${as_postgres[@]}" "$postgres_bin/pg_ctl" -s -D "$port" \
-    -l "$port.log" -o "-k $citus_folder" start) || {
+  # shellcheck disable=SC2154 # set in postgres.sh
+  (cd "$citus_folder" && "${as_postgres[@]}" env "${server_environment[@]}" \
+    "$postgres_bin/pg_ctl" -s -D "$port" -l "$port.log" \
+    -o "-k $citus_folder -c shared_preload_libraries=citus,plpgsql" start) || {
     cat "$citus_folder/$port.log" >&2
     return 1
   }

@@ -20,6 +20,10 @@ cluster_folder() {
   echo "$folder"
 }
 
+# These, and preloading PL/pgSQL, make each connection cheaper to start.
+server_environment=(LD_BIND_NOW=1 MALLOC_TOP_PAD_=4000000
+  MALLOC_TRIM_THRESHOLD_=64000000 MALLOC_MMAP_THRESHOLD_=16000000)
+
 start_postgres() {
   local as_postgres=()
   cluster=$(cluster_folder)
@@ -27,11 +31,9 @@ start_postgres() {
   (cd "$cluster" && "${as_postgres[@]}" "$postgres_bin/initdb" --pgdata data \
     --username postgres --auth trust --encoding UTF8 --locale C.UTF-8 \
     --no-sync >initdb.log)
-  # In its own session, so that Ctrl-C ends the tests before the server. The
-  # variables and the preloaded library make each connection cheaper to start.
-  (cd "$cluster" && exec setsid "${as_postgres[@]}" env LD_BIND_NOW=1 \
-    MALLOC_TOP_PAD_=4000000 MALLOC_TRIM_THRESHOLD_=64000000 \
-    MALLOC_MMAP_THRESHOLD_=16000000 "$postgres_bin/postgres" \
+  # In its own session, so that Ctrl-C ends the tests before the server.
+  (cd "$cluster" && exec setsid "${as_postgres[@]}" env "${server_environment[@]}" \
+    "$postgres_bin/postgres" \
     -D data -k "$cluster" -c listen_addresses= -c shared_buffers=256MB \
     -c shared_preload_libraries=plpgsql \
     -c max_connections=$((200 * $(nproc)))) >"$cluster/server.log" 2>&1 &

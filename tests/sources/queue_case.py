@@ -56,16 +56,19 @@ class QueueCase(SourceCase):
 
     @contextmanager
     def while_committing(self, bodies):
-        """Sends messages, and holds up their commit. Yields its backend."""
+        """Sends messages, and holds up their commit.
+
+        Yields the server and the pid of the backend that waits.
+        """
+        servers = harness.servers_of(self.db)
         with closing(psycopg2.connect(self.db)) as connection:
             connection.cursor().execute(
                 "lock postrider.event_key in share mode")
             self.send(bodies)
-            yield poll(lambda: sql(
-                self.db, "select pid from pg_stat_activity where datname = "
+            yield poll(lambda: [(db, pid) for db in servers for pid, in sql(
+                db, "select pid from pg_stat_activity where datname = "
                 "current_database() and wait_event = 'relation' "
-                "and query ~ 'ingest'"
-            ))[0][0]
+                "and query ~ 'ingest'")])[0]
 
     def test_envelope_becomes_a_webhook(self):
         self.send(['{"to": "acme", "topic": "order.sent", "id": 7, '
@@ -129,9 +132,9 @@ class QueueCase(SourceCase):
                            "http.timeout=3s", "http.connect_timeout=2s")
         self.eventually(self.stored, numbered(0, 15))
         self.start(self.config(), name="b")
-        with self.while_committing(numbered(15, 40)) as backend:
+        with self.while_committing(numbered(15, 40)) as (server, backend):
             first.stop(signal.SIGKILL)
-            sql(self.db, "select pg_terminate_backend(%s, 10000)", backend)
+            sql(server, "select pg_terminate_backend(%s, 10000)", backend)
         self.eventually(self.stored, numbered(0, 40))
 
     def test_guard_applies_and_check_takes_nothing(self):

@@ -2,15 +2,13 @@
 import unittest
 
 import psycopg2
-from harness import CITUS_WORKERS, migrated_database, sql
+from harness import migrated_database, servers_of, sql
 
 
 class Features(unittest.TestCase):
     def setUp(self):
         self.db = self.enterContext(migrated_database())
-        name = sql(self.db, "select current_database()")[0][0]
-        self.servers = [self.db,
-                        *(f"{url}&dbname={name}" for url in CITUS_WORKERS)]
+        self.servers = servers_of(self.db)
 
     def only_node(self, migrations, role="all", silent="0"):
         sql(self.db, """

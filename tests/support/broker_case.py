@@ -67,7 +67,7 @@ class BrokerCase(unittest.TestCase):
         return sql(self.db, """
             select coalesce(nullif(a.error::text, ''), a.outcome::text),
                    coalesce(a.response, ''), a.final
-            from postrider.any_attempt a
+            from (table postrider.any_attempt offset 0) a
             join postrider.endpoint e on e.id = a.endpoint
             where e.tenant = %s order by a.at""", self.name)
 

@@ -77,6 +77,12 @@ def database(template: str = "") -> Iterator[str]:
             sql(server, f"drop database {name} with (force)")
 
 
+def servers_of(db: str) -> list[str]:
+    """The database's URL, and then its URL on each Citus worker."""
+    (name,), = sql(db, "select current_database()")
+    return [db, *(f"{worker}&dbname={name}" for worker in CITUS_WORKERS)]
+
+
 def migrated_template() -> str:
     """Names a database that BINARY has migrated, and that no node has served.
 
