@@ -292,6 +292,19 @@ begin
   end if;
 end $$;
 
+-- When the oldest writing transaction on any worker began, by this server's clock.
+-- The coordinator does not see a worker's batch until it draws its delivery ids.
+create or replace function postrider.oldest_write_on_workers() returns timestamptz
+language plpgsql as $$
+begin
+  return min(case when r.success then now() - r.result::float8 * interval '1 s'
+                  else '-infinity' end)
+  from run_command_on_workers($worker$
+    select coalesce(extract(epoch from now() - min(xact_start)), 0)
+    from pg_stat_activity
+    where datname = current_database() and backend_xid is not null$worker$) as r;
+end $$;
+
 -- The statistics of `delivery` and two of its indexes, summed over the shards.
 create or replace function postrider.queue_estimates(
   out open bigint, out due bigint, out held bigint)

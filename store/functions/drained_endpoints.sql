@@ -16,7 +16,9 @@ declare
       and (e.draining_since < now() - interval '1 h'
            or age(e.draining_xid) > (
              select coalesce(max(age(a.backend_xid)), -1)
-             from pg_stat_activity as a where a.datname = current_database()))
+             from pg_stat_activity as a where a.datname = current_database())
+           /*citus: and e.draining_since + interval '1 s'
+                        < (select oldest_write_on_workers()) */)
     order by random() limit most);
 begin
   -- Deliveries move from the schedule to the queue, so it is read first.

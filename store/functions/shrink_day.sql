@@ -9,8 +9,9 @@ declare
   saved event[];
 begin
   execute format('lock table %I', child);
-  saved := array(select e::event
-                 from (select * from event where id = any(kept) offset 0) as e);
+  -- An assignment would make `saved` a parameter, whose type Citus cannot send.
+  select array_agg(e::event) into saved
+  from (select * from event where id = any(kept) offset 0) as e;
   execute format('truncate %I', child);
   insert into event select * from unnest(saved);
 end $$;

@@ -1,17 +1,20 @@
-"""What keeps a batch cheap on Citus, on the cluster of tests/run --citus."""
+"""Batches on Citus, on the cluster of tests/run --citus."""
 import random
+import time
 import unittest
 from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 
 import psycopg2
 
-from harness import CITUS_WORKERS, migrated_database, node, poll, receiver, sql
+from harness import migrated_database, node, poll, receiver, servers_of, sql
 
 TENANTS = [f"t{number}" for number in range(40)]
 PUBLISH = """select event::text from postrider.publish_many(
                %s::text[], %s::text[], %s::text[], keys => %s::text[])
              order by ordinal"""
+INGEST = ("select deliveries from postrider.ingest(%s, %s, null, %s, %s"
+          + ", null" * 9 + ")")
 
 
 def publish(cursor, keyed):
@@ -25,6 +28,7 @@ def publish(cursor, keyed):
 class Batches(unittest.TestCase):
     def setUp(self):
         self.db = self.enterContext(migrated_database())
+        self.worker = servers_of(self.db)[1]
         sql(self.db, "insert into postrider.tenant select unnest(%s)", TENANTS)
 
     def cursor(self, url=""):
@@ -76,17 +80,37 @@ class Batches(unittest.TestCase):
         api.call("POST", "/v1/endpoints", {
             "tenant": "t0", "types": ["a"], "url": "http://127.0.0.1:8009/",
             "ordering_key": "json:/k", "filter": {"payload": {"k": [1]}}})
-        (name,), = sql(self.db, "select current_database()")
-        cursor = self.cursor(f"{CITUS_WORKERS[0]}&dbname={name}")
+        cursor = self.cursor(self.worker)
         commands = cursor.connection.notices = deque()
         cursor.execute("begin; set citus.log_remote_commands = on")
         cursor.execute(
-            "select deliveries from postrider.ingest(%s, %s, null, %s, %s"
-            + ", null" * 9 + ")",
-            [["t0"] * 3, ["a"] * 3, [b'{"k":1}'] * 3, list("xyz")])
+            INGEST, [["t0"] * 3, ["a"] * 3, [b'{"k":1}'] * 3, list("xyz")])
         self.assertEqual(cursor.fetchall(), [(1,)] * 3)
         self.assertIn("batch_routes", "".join(commands))
         self.assertEqual([one for one in commands if "SAVEPOINT" in one], [])
+
+    def test_deletion_once_drained_waits_for_a_batch_on_a_worker(self):
+        origin, requests = self.enterContext(receiver({}))
+        api, _ = self.enterContext(node(self.db))
+        path = "/v1/endpoints/" + api.call("POST", "/v1/endpoints", {
+            "tenant": "t0", "types": ["a"], "url": origin + "/"})["id"]
+        # Stops the batch after it has chosen its endpoints.
+        blocker = self.cursor()
+        blocker.execute("begin; lock postrider.event_key in share mode")
+        with ThreadPoolExecutor() as threads:
+            batch = threads.submit(sql, self.worker, INGEST,
+                                   ["t0"], ["a"], [b"1"], ["k"])
+            try:
+                self.assertTrue(poll(lambda: sql(self.worker, """
+                    select from pg_stat_activity where wait_event = 'relation'
+                      and datname = current_database()""")))
+                api.call("POST", path + "/delete-when-drained")
+                time.sleep(4)  # a node finds the endpoint without deliveries
+            finally:
+                blocker.execute("rollback")
+        self.assertEqual(batch.result(), [(1,)])
+        self.assertTrue(poll(lambda: api.request("GET", path).status == 404))
+        self.assertEqual([one.body for one in requests], [b"1"])
 
     def test_an_ordinary_failure_is_recorded_by_a_worker(self):
         # The coordinator's statement cannot run without it.
