@@ -123,6 +123,7 @@ time_point reader_state::next_read_at(time_point asked,
 }
 
 bool reader_state::ask_rows() {
+  constexpr std::int64_t wide_gap = 10'000;
   if (now() < rows_at)
     return false;
   auto range = window.next();
@@ -134,7 +135,9 @@ bool reader_state::ask_rows() {
       .then(
           [this, range = *range, asked = now()](const store::new_rows& got) {
             answered();
-            rows_at = next_read_at(asked, got.rows.size());
+            // Nothing gathers in a gap of ids, so it is crossed without pauses.
+            if (!got.rows.empty() || got.allocated - range.upto < wide_gap)
+              rows_at = next_read_at(asked, got.rows.size());
             may_wait = true;
             saw(got);
             if (!got.rows.empty())

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int most_looks = 3;
 // So many unread ids are most likely the gap of a raised sequence.
-constexpr std::int64_t longest_walk = 1 << 24;
+constexpr std::int64_t longest_walk = 1 << 20;
 
 /// Less than half of what there was room for.
 bool is_little(std::size_t rows, const read_range& of) {

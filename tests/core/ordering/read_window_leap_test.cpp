@@ -85,6 +85,19 @@ TEST_F(ReadWindowLeap, IsNotNeededWhereNobodyIsLeftOut) {
   EXPECT_FALSE(next_leap());
 }
 
+TEST(ReadWindowGap, OfAnySizeIsCrossedInAFewReads) {
+  for (std::int64_t gap = 1; gap < 10'000'000'000'000; gap *= 3) {
+    read_window window{read_limits{}};
+    window.restart(0);
+    window.saw({1, {}}, gap);
+    for (int reads = 0; const auto range = window.next(); ++reads) {
+      ASSERT_LT(reads, 25) << gap;
+      window.take(*range, {});
+    }
+    EXPECT_EQ(window.cursor(), gap);
+  }
+}
+
 TEST_F(ReadWindowLeap, IsNotNeededWhereMuchIsFound) {
   fall_behind();
   window.take(*next_leap(), std::vector{row(2'000, 2)});
