@@ -1,5 +1,6 @@
-"""A worker fails under load, and its synchronous standby replaces it."""
+"""Synchronous standbys replace a worker and the coordinator under load."""
 import json
+import signal
 import sys
 import time
 import unittest
@@ -10,7 +11,7 @@ from harness import poll, postrider
 from postgres_server import PostgresServer
 
 sys.path.append(str(Path(__file__).parents[1] / "failover"))
-from tenant_traffic import Case, misbehave  # noqa: E402
+from tenant_traffic import Case, await_history, misbehave  # noqa: E402
 
 TENANTS = [f"t{number}" for number in range(6)]
 
@@ -25,6 +26,13 @@ class Standby(PostgresServer):
                   "--write-recovery-conf", "--checkpoint=fast", "--no-sync",
                   f"--dbname={self.primary.url}"])
 
+    def take_over_address(self):
+        self.sql("select pg_promote()")
+        self.process.send_signal(signal.SIGINT)
+        self.process.wait()
+        self.port = self.primary.port
+        self.start()
+
 
 def warnings(admin):
     entries = [json.loads(line) for line in admin.log.read_text().splitlines()
@@ -32,14 +40,16 @@ def warnings(admin):
     return [one["msg"] for one in entries if one["level"] in ("warn", "error")]
 
 
-class WorkerFailover(Case):
-    def test_the_worker_is_named_and_its_standby_loses_nothing(self):
+class Failover(Case):
+    def test_the_worker_is_named_and_the_standbys_lose_nothing(self):
         cluster = self.enterContext(CitusCluster(2))
         coordinator, worker = cluster.coordinator, cluster.workers[1]
         db = coordinator.url
-        standby = self.enterContext(Standby(worker))
-        worker.configure("synchronous_standby_names", "*")
         postrider("migrate", "distribute", "--shards", "4", db=db)
+        standby = self.enterContext(Standby(worker))
+        next_coordinator = self.enterContext(Standby(coordinator))
+        for server in worker, coordinator:
+            server.configure("synchronous_standby_names", "*")
         apis, admins = zip(*(self.enterContext(self.node(db, f"node.name={n}"))
                              for n in "ab"))
         self.receiver.respond = misbehave
@@ -57,6 +67,12 @@ class WorkerFailover(Case):
                 "select citus_update_node(nodeid, nodename, %s, force => true) "
                 "from pg_dist_node where nodeport = %s",
                 standby.port, worker.port)
+            self.await_more(40)
+
+            assert poll(lambda: standby.sql("select from pg_prepared_xacts"))
+            coordinator.kill()
+            next_coordinator.take_over_address()
+            self.assertEqual(await_history(db, "failover")["outcome"], "intact")
             self.await_more(40)
 
         self.await_drain(coordinator)
