@@ -69,7 +69,14 @@ select format('drop the foreign key %I of %s, which references %s', conname,
               conrelid::regclass, confrelid::regclass)
 from pg_constraint
 where contype = 'f' and conparentid = 0
-  and confrelid::regclass::text ~ '^postrider\.(delivery|event|event_key)$')";
+  and confrelid::regclass::text ~ '^postrider\.(delivery|event|event_key)$'
+union all
+select format('Citus has not registered the role %1$I: as the superuser who '
+              'created the extension, run grant %1$I to current_user', rolname)
+from pg_roles r
+where rolname = current_user and not rolsuper
+  and not exists (select from pg_dist_object
+                  where classid = 'pg_authid'::regclass and objid = r.oid))";
 
 // Citus reads shards with the rights of the session, not of a view's owner.
 constexpr const char* view_readers_sql = R"(

@@ -186,17 +186,36 @@ class Distribute(unittest.TestCase):
             for _ in range(4):
                 api.call("POST", "/v1/events/batch", batch)
 
-    def test_an_owner_who_is_no_superuser(self):
-        role = self.name
-        sql(self.db, f"create role {role} login createrole password 'test'")
-        for server in cluster.servers:
-            server.sql(f"alter database {self.name} owner to {role}")
-            server.sql(
-                "insert into pg_dist_authinfo values (0, %s, 'password=test')",
-                role, database=self.name)
-        self.db = cluster.coordinator.url_of(self.name, f"{role}:test")
+    def check_documented_set_up(self, is_migrated):
+        """On servers that have none of the roles yet."""
+        own = self.enterContext(CitusCluster(2, "fsync=off"))
+        manual = (Path(__file__).parents[2] / "docs/citus.md").read_text()
+        each, register = re.findall("```sql(.*?)```", manual, re.S)[:2]
+        owner, extension = each.split("\\connect app")
+        register, grant = re.split("(?=grant )", register)
+        for number, server in enumerate(own.servers):
+            for statement in owner.strip().splitlines():
+                server.sql(statement, database="template1")
+            register = register.replace(f"'db{number}', 5432",
+                                        f"'127.0.0.1', {server.port}")
+        self.db = own.coordinator.url_of("app", "postrider:SECRET")
+        if is_migrated:
+            postrider("migrate", "up", db=self.db)
+        for server in own.servers:
+            server.sql(extension, database="app")
+        for statement in register.strip().splitlines():
+            own.coordinator.sql(statement, database="app")
+        self.assertIn(grant.partition(";")[0],
+                      self.refusal("distribute", "--dry-run"))
+        own.coordinator.sql(grant, database="app")
         self.distribute()
         self.check_delivers()
+
+    def test_the_documented_set_up_of_a_new_database(self):
+        self.check_documented_set_up(is_migrated=False)
+
+    def test_the_documented_set_up_of_an_existing_server(self):
+        self.check_documented_set_up(is_migrated=True)
 
     def test_publish_is_part_of_the_producers_transaction(self):
         self.distribute()
