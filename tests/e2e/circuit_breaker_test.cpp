@@ -21,9 +21,11 @@ protected:
     id_ = here_.endpoint(shop_.url(), "*", fields);
   }
   void publish(int count, const std::string& type = "a.b") {
-    here_.sql(fmt::format("select count(postrider.publish('acme', '{}', "
-                          "i::text)) from generate_series(1, {}) as i",
-                          type, count));
+    here_.sql(
+        fmt::format("select postrider.publish_many(array_agg(text 'acme'), "
+                    "array_agg(text '{}'), array_agg(i::text)) "
+                    "from generate_series(1, {}) as i",
+                    type, count));
   }
   nlohmann::json health() {
     return nlohmann::json::parse(

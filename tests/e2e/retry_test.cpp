@@ -338,8 +338,9 @@ TEST(Retry, DeletingAnEndpointCancelsTheRestOnRecord) {
   here.start();
   here.tenant();
   const auto id = here.endpoint(shop.url(), "*", R"("retry":"5m 5m")");
-  for (int i = 0; i < 50; ++i)
-    here.send("a.b", fmt::format("{}", i));
+  // In one commit, so that none is delivered while the others are published.
+  here.sql("select postrider.publish('acme', 'a.b', i::text) "
+           "from generate_series(0, 49) i");
   ASSERT_TRUE(shop.wait_for(2));
   ASSERT_EQ(here.call("DELETE", "/v1/endpoints/" + id).status, 204);
   ASSERT_TRUE(here.settled());

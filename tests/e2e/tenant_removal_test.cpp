@@ -45,8 +45,10 @@ TEST(TenantRemoval, EndsABacklogThatIsRunning) {
                                     leaving.url(fmt::format("/{}", i))))
                   .status,
               201);
-  here.sql(fmt::format("select count(postrider.publish('gone', 'a.b', "
-                       "i::text)) from generate_series(1, {}) i",
+  // A slow transaction would delay the tests in this server's other databases.
+  here.sql(fmt::format("select postrider.publish_many(array_agg(text 'gone'), "
+                       "array_agg(text 'a.b'), array_agg(i::text)) from "
+                       "generate_series(1, {}) i",
                        rows / 4));
   ASSERT_TRUE(eventually([&] { return arrived > 50; }));
 

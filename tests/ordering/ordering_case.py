@@ -89,11 +89,16 @@ class OrderingCase(unittest.TestCase):
 
     def publish(self, events, connection=None):
         """Publishes (number, type, key) in one transaction."""
-        statement = """
-            select postrider.publish('acme', type,
-                json_build_object('n', n, 'key', key), ordering_key => key)
-            from unnest(%s::int[], %s::text[], %s::text[]) as e(n, type, key)"""
         columns = [list(column) for column in zip(*events)]
+        call = "publish('acme', type, payload, ordering_key => key)"
+        # A slow transaction delays strict streams in the other databases too.
+        if len(columns[0]) > 200:
+            call = """publish_many(array_agg(text 'acme'), array_agg(type),
+                array_agg(payload), ordering_keys => array_agg(key))"""
+        statement = f"""
+            select postrider.{call}
+            from unnest(%s::int[], %s::text[], %s::text[]) as e(n, type, key),
+                 json_build_object('n', n, 'key', key) as payload"""
         if connection:
             connection.cursor().execute(statement, columns)
         else:

@@ -38,8 +38,9 @@ class DrainToTest(unittest.TestCase):
 
     def publish(self, first, last, streams=1, tenant="acme", kind="order.paid"):
         sql(self.db, """
-            select postrider.publish(%s, %s, i::text,
-                                     ordering_key => (i %% %s)::text)
+            select postrider.publish_many(
+              array_agg(%s::text), array_agg(%s::text), array_agg(i::text),
+              ordering_keys => array_agg((i %% %s)::text))
             from generate_series(%s, %s) i""",
             tenant, kind, streams, first, last)
 
