@@ -52,13 +52,14 @@ from place)";
 
 } // namespace
 
-bool names_deliveries(replay_choice which) {
-  return which == replay_choice::failed || which == replay_choice::cancelled
-         || which == replay_choice::succeeded;
+bool scans_deliveries(const replay_filter& of) {
+  return of.bulk || of.which == replay_choice::failed
+         || of.which == replay_choice::cancelled
+         || of.which == replay_choice::succeeded;
 }
 
 replay_query::replay_query(const replay_order& order, int looks, int takes)
-    : walks_deliveries_{order.of.bulk || names_deliveries(order.of.which)} {
+    : walks_deliveries_{scans_deliveries(order.of)} {
   if (walks_deliveries_)
     by_delivery(order, looks, takes);
   else

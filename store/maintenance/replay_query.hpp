@@ -47,7 +47,7 @@ private:
   std::vector<std::string> values_;
 };
 
-/// Whether `which` names deliveries that were made, not what events call for.
-bool names_deliveries(replay_choice which);
+/// Whether the replay scans the deliveries that were made, instead of events.
+bool scans_deliveries(const replay_filter& of);
 
 } // namespace postrider::store

@@ -129,11 +129,19 @@ int takes(double rate) {
                     most_at_once);
 }
 
+/// How many deliveries a step scans to find `wanted`. On Citus each costs round
+/// trips to the workers, even those that the step leaves to the next one.
+int deliveries_per_step(transaction& work, int wanted) {
+  return work.distributed() ? std::clamp(wanted, 20, 500) : looks;
+}
+
 progress make_again(transaction& work, const pqxx::row& of) {
   work.exec(replay_step_lock);
-  const auto did =
-      replay_query{read_order(of), looks, takes(of["rate"].as<double>())}.make(
-          work);
+  const auto order = read_order(of);
+  const auto most = takes(of["rate"].as<double>());
+  const auto scanned =
+      scans_deliveries(order.of) ? deliveries_per_step(work, most) : looks;
+  const auto did = replay_query{order, scanned, most}.make(work);
   const auto made = did["made"].as<std::int64_t>();
   return {made, did["taken"].as<std::int64_t>() - made,
           text_of(did["after_event"]), did["after_delivery"].as<std::int64_t>(),
@@ -166,9 +174,11 @@ progress recover_chunk(transaction& work, const pqxx::row& of) {
   const auto upto = of["upto_delivery"].as<std::int64_t>();
   const missed_query missed{
       endpoint, {optional_time_of(of["since"]), optional_time_of(of["until"])}};
-  const auto chunk = missed.next(
-      work, of["after_delivery"].as<std::int64_t>(), upto, moment,
-      std::min(takes(of["rate"].as<double>()), dead_letter_chunk::most));
+  const auto most =
+      std::min(takes(of["rate"].as<double>()), dead_letter_chunk::most);
+  const auto chunk =
+      missed.next(work, of["after_delivery"].as<std::int64_t>(), upto, moment,
+                  most, deliveries_per_step(work, most));
   progress out;
   out.made = requeue_missed(work, endpoint, chunk.ids, moment);
   out.skipped = std::ssize(chunk.ids) - out.made;

@@ -10,7 +10,6 @@ namespace {
 
 // On Citus each row costs round trips to the workers.
 constexpr int missed_count_rows_on_citus = 500;
-constexpr int missed_chunk_rows = 4'000;
 
 // Every statement has the endpoint as $1, and the period as $2 and $3. The two
 // scans name these columns; `kind` is null for a row that cannot be missed.
@@ -31,7 +30,7 @@ constexpr const char* missed_queue_columns = R"(
 // deliveries only one is chosen: an open one before one that has ended, and
 // else the latest. A retry in a strict stream is chosen before its replays,
 // which it blocks. `offset 0` keeps the lookups in the order of the ids, so
-// that a limit ends them.
+// that a limit ends them, except on Citus.
 constexpr const char* missed_definition = R"(
 select m.delivery, m.kind
 from (select * from (table ended union all table pending) u
@@ -171,7 +170,7 @@ missed_query::tally missed_query::count(transaction& work, int most) const {
 
 missed_query::chunk missed_query::next(transaction& work, std::int64_t after,
                                        std::int64_t upto, std::int64_t moment,
-                                       int most) const {
+                                       int most, int scanned) const {
   const auto rows =
       run(work, fmt::format(fmt::runtime(missed_chunk_sql),
                             fmt::arg("attempt", missed_attempt_columns),
@@ -179,7 +178,7 @@ missed_query::chunk missed_query::next(transaction& work, std::int64_t after,
                             fmt::arg("definition", missed_definition),
                             fmt::arg("after", after), fmt::arg("upto", upto),
                             fmt::arg("moment", moment), fmt::arg("most", most),
-                            fmt::arg("rows", missed_chunk_rows)));
+                            fmt::arg("rows", scanned)));
   chunk out;
   out.last = rows[0]["delivery"].as<std::int64_t>();
   for (const auto& row : rows)

@@ -32,11 +32,11 @@ public:
     std::vector<std::int64_t> ids; ///< ascending
     std::int64_t last = 0;         ///< the next chunk begins after this id
   };
-  /// The first `most` with an id in (`after`, `upto`], or fewer if 4,000 rows
-  /// do not have so many. Deliveries that ended after `moment`, in microseconds
-  /// since 1970, are left out.
+  /// The first `most` with an id in (`after`, `upto`], or fewer if `scanned`
+  /// rows do not have so many. Deliveries that ended after `moment`, in
+  /// microseconds since 1970, are left out.
   chunk next(transaction& work, std::int64_t after, std::int64_t upto,
-             std::int64_t moment, int most) const;
+             std::int64_t moment, int most, int scanned) const;
 
 private:
   pqxx::result run(transaction& work, const std::string& sql) const;

@@ -208,12 +208,17 @@ TEST_F(Replay, KeepsToItsRateAndCanBeCancelled) {
   end(40, "failed");
   const auto made = store::start_replay(calm, {}, 10);
   ASSERT_TRUE(made);
+  const auto before = db.one("select quote_literal(now())");
   EXPECT_EQ(steps.work()->made, 5);
+  EXPECT_EQ(count("operation where next_at - interval '500 ms' between "
+                  + before + " and now()"),
+            "1");
+  db("update postrider.operation set next_at = now() + interval '1 h'");
   EXPECT_FALSE(steps.work()) << "not before its time";
   const auto wait = steps.next();
   ASSERT_TRUE(wait);
-  EXPECT_GT(wait->count(), 100);
-  EXPECT_LE(wait->count(), 500);
+  EXPECT_GT(wait->count(), 3'000'000);
+  EXPECT_LE(wait->count(), 3'600'001);
   using answer = store::cancel_operation_answer;
   EXPECT_EQ(store::cancel_operation(calm, made->id), answer::cancelled);
   EXPECT_EQ(store::cancel_operation(calm, made->id), answer::cancelled);
@@ -291,8 +296,13 @@ TEST_F(Replay, BringsBackInTheBackgroundWhatIsTooMuchForOneCall) {
      "size, partition) select delivery, endpoint, 0, now(), event, 2, "
      "partition "
      "from postrider.attempt where delivery = 5001");
+  const auto before = db.one("select quote_literal(now())");
   ASSERT_TRUE(steps.work());
-  EXPECT_GT(steps.next()->count(), 0) << "it keeps to a rate";
+  EXPECT_EQ(count("operation where done > 5000 and due_at "
+                  "- (done - 5000) / rate * interval '1 s' >= "
+                  + before),
+            "1")
+      << "it keeps to a rate";
   EXPECT_EQ(db.one("select next_at from postrider.operation"), "infinity");
   finish();
   const auto done = *store::find_operation(calm, begun->id);
