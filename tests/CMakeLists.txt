@@ -153,9 +153,10 @@ foreach(script IN LISTS scripts)
       ${scheduling_busy_script})
   endif()
 endforeach()
-# They start many nodes, and on Citus each connects to every server.
+# On Citus, their many nodes and queries each reach every server.
 set_tests_properties(cli.process lifecycle.operator lifecycle.recover
-  ordering.groups PROPERTIES TIMEOUT 600)
+  api.packed_history notifications.incidents ordering.groups sources.write_back
+  PROPERTIES TIMEOUT 600)
 # With --long it fails over twenty times.
 set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
 # Its seeds take a minute on idle cores, and four with --long.

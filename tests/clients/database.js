@@ -48,7 +48,13 @@ export function migratedDatabase(folder) {
     },
     drop() {
       everywhere(`alter database ${name} allow_connections false`);
-      everywhere(`drop database ${name} with (force)`);
+      const drop = `drop database if exists ${name} with (force)`;
+      try {
+        everywhere(drop);
+      } catch {
+        // Citus's daemon cannot exit while it waits for the drop's lock.
+        everywhere(drop);
+      }
     },
   };
 }

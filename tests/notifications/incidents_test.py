@@ -30,9 +30,10 @@ class Incidents(MailCase):
         self.assertEqual(first.subject, 'Webhook endpoint "orders" is failing')
         self.assertIn("HTTP 503", first.body())
 
-        # Six days and 23.5 hours of the default week pass, and then the rest.
-        self.wait_for(lambda: self.sql(
+        # Without a held delivery to probe with, it would never be suspended.
+        self.wait_for(lambda: self.publish(api, "acme", "orders") or self.sql(
             "select from postrider.endpoint_health where retire_at > now()"))
+        # Six days and 23.5 hours of the default week pass, and then the rest.
         self.set_health("orders", """
             suspended_since = now() - interval '167.5 hours',
             retire_at = now() + interval '0.5 hours'""")

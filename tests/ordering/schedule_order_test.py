@@ -73,6 +73,7 @@ class ScheduleOrder(ScheduleCase):
             if number in due:
                 self.assertEqual([n for n in order[place:] if n in live
                                   and live[n] < due[number]], [], number)
+        self.wait_empty()
         began = dict(sql(self.db, """
             select event, min(at) from postrider.any_attempt group by 1"""))
         for event, deliver_at in sql(self.db, """

@@ -69,12 +69,13 @@ listed_for_citus() {
   sed -n "s/^[$1] //p" tests/runner/citus_tests.txt | xargs | sed 's/[.]/[.]/g; s/ /|/g'
 }
 
-# One test per core: a program takes three job slots, and a script two.
+# With half the usual job slots, since each test keeps three servers busy.
 run_tests_on_citus() {
-  local filter=${filter:-"^($(listed_for_citus +))"} excluded
+  local filter=${filter:-"^($(listed_for_citus +))"} excluded label
   excluded="^($(listed_for_citus -))"
-  run_tests release "(pg|e2e|faults)" $((3 * $(nproc))) -E "$excluded"
-  run_tests release script $((2 * $(nproc))) -E "$excluded"
+  for label in script "(e2e|faults)" pg; do
+    run_tests release "$label" $((3 * $(nproc))) -E "$excluded"
+  done
 }
 
 stop_citus() {

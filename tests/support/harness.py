@@ -22,7 +22,7 @@ from email.message import Message
 from pathlib import Path
 from typing import Any
 
-import psycopg2
+import psycopg2.errors
 
 BINARY = os.environ["POSTRIDER_BINARY"]
 CLUSTER = os.environ["POSTRIDER_TEST_PG"]
@@ -74,7 +74,12 @@ def database(template: str = "") -> Iterator[str]:
         for server in [CLUSTER, *CITUS_WORKERS]:
             # Otherwise another server of a Citus cluster can connect again.
             sql(server, f"alter database {name} allow_connections false")
-            sql(server, f"drop database {name} with (force)")
+            drop = f"drop database {name} with (force)"
+            try:
+                sql(server, drop)
+            except psycopg2.errors.ObjectInUse:
+                # Citus's daemon cannot exit while it waits for the drop's lock.
+                sql(server, drop)
 
 
 def servers_of(db: str) -> list[str]:
