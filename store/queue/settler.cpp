@@ -159,8 +159,10 @@ private:
   settled write_rows(std::span<const settlement> batch) {
     if (batch.empty())
       return {};
+    if (link_.distributed())
+      return write_on_citus(batch);
     if (!std::ranges::all_of(batch, plain_success))
-      return link_.distributed() ? write_on_citus(batch) : write_any(batch);
+      return write_any(batch);
     if (!addressable(batch))
       return write_by_key(batch);
     auto out = write_by_address(statements::settle_by_address, batch);
@@ -174,7 +176,8 @@ private:
     return write(statements::settle, parameters(batch, true), batch);
   }
 
-  /// The coordinator gets only what a worker cannot record.
+  /// The coordinator gets what a worker cannot record or has missed. A worker
+  /// that waited for a shard to move to it cannot see the copied rows.
   settled write_on_citus(std::span<const settlement> batch) {
     settled out{std::vector<bool>(batch.size(), false)};
     write_part(batch, out, &impl::write_on_worker, [&](std::size_t i) {
@@ -186,6 +189,8 @@ private:
   }
 
   settled write_on_worker(std::span<const settlement> batch) {
+    if (std::ranges::all_of(batch, plain_success))
+      return write_by_key(batch);
     return write(statements::settle_on_worker, parameters(batch, true), batch);
   }
 
