@@ -107,6 +107,13 @@ class SqsFaults(BrokerCase):
         self.wait_for("succeeded", 1)
         self.assertEqual(len(self.batches()), 1)
 
+    def test_a_body_that_comes_too_late_is_a_timeout(self):
+        self.server.body_delay = 5
+        self.endpoint(timeout_seconds=2)
+        self.send("a")
+        self.wait_for("timeout_response")
+        self.assertNotIn("malformed_response", self.errors())
+
     def test_size_limits(self):
         self.endpoint()
         self.send_together(["x" * 100_000] * 6)

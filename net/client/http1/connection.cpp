@@ -187,6 +187,8 @@ void connection::give_up(attempt_error error) {
   const auto self = shared_from_this();
   attempt_result result;
   reader_->move_into(result);
+  if (work_->request.whole_answer)
+    result.status.reset(); // it means nothing without the body
   result.error = error;
   result.connection_reused = reused_;
   reader_.reset();
@@ -205,7 +207,8 @@ void connection::tick(steady::time_point now) {
   // A slow reader makes room long before the socket is reported as writable.
   if (now >= body_deadline_ && owes_body() && !yielded_)
     push();
-  if (now >= std::min(work_->deadline, body_deadline_) && !reader_->in_body()
+  const bool is_decided = reader_->in_body() && !work_->request.whole_answer;
+  if (now >= std::min(work_->deadline, body_deadline_) && !is_decided
       && !reader_->finished())
     give_up(written() ? attempt_error::timeout_response
                       : attempt_error::write_timeout);
