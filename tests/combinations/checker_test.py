@@ -425,6 +425,17 @@ class OrderRules(HistoryCase):
         self.send(4, self.publish(2))
         self.expect("overlap")
 
+    def test_a_request_that_timed_out_is_not_in_flight(self):
+        slow = self.publish(1)
+        self.arrive(3, slow).answered = 5
+        slow.attempts.append(Attempt(3.5, "failed", None, reason="exhausted",
+                                     error="timeout_response"))
+        slow.attempt_count = 1
+        self.send(4, self.publish(2))
+        self.call(6, "reset", slow.id, detail="failed")
+        self.send(7, slow)
+        self.expect()
+
     def test_strict_waits_until_the_gap_timeout(self):
         first, second = self.publish(1), self.publish(2)
         self.send(3, first, 500)

@@ -98,7 +98,8 @@ def disorders(facts, a, b):
             yield "order", b.first, a.first.arrived
     elif a.first_was_answered and overtakes(b.first, a.first):
         yield "order", b.first, a.first.arrived
-    elif (a.requests == a.confirmed and not a.first.was_queued
+    elif (a.first_was_answered and a.requests == a.confirmed
+          and not a.first.was_queued
           and a.first.arrived < b.first.arrived < a.first.answered):
         yield "overlap", b.first, a.first.answered
     elif a.confirmed and b.first.arrived < a.confirmed[-1].arrived:
