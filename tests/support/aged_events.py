@@ -9,9 +9,13 @@ select e::text from postrider.event as e where id = %(old)s"""
 
 
 def make_day(cursor: Any, at: float) -> None:
-    """On Citus, this must precede the transaction's other statements."""
+    """On Citus, this must precede the transaction's other statements.
+
+    The day must be new: retention may drop an existing one at any moment.
+    """
     cursor.execute("select postrider.make_partition('event', "
                    "(to_timestamp(%s) at time zone 'UTC')::date)", [at])
+    assert cursor.fetchone()[0], "the day exists already"
 
 
 def backdate(cursor: Any, event: str, at: float) -> str:
