@@ -37,7 +37,7 @@ class RabbitMQSource(queue_case.QueueCase):
                 channel.basic_publish(
                     self.name, "order.routed", body, pika.BasicProperties(
                         delivery_mode=2, headers=headers,
-                        **own | (properties or {})))
+                        **own | (properties or {})), mandatory=True)
 
     def counts(self):
         with self.broker.channel() as channel:

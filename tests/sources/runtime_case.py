@@ -147,4 +147,7 @@ class SourceCase(unittest.TestCase):
 
     def eventually(self, read: Any, expected: Any) -> None:
         poll(lambda: read() == expected)
-        self.assertEqual(read(), expected)
+        self.assertEqual(read(), expected, "".join(
+            f"\n{log.name} ends with:\n"
+            + log.read_text(errors="replace")[-2000:]
+            for log in self.folder.glob("*.log")))
