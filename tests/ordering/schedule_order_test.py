@@ -24,6 +24,13 @@ class ScheduleOrder(ScheduleCase):
             select postrider.publish('acme', %s, json_build_object('n', %s),
                                      deliver_at => %s)""", name, number, due)
 
+    def bring_forward(self, by):
+        sql(self.db, """
+            update postrider.event
+            set deliver_at = timezone('UTC', timezone('UTC', deliver_at) - %s);
+            update postrider.scheduled_delivery set due_at = due_at - %s""",
+            by, by)
+
     def test_random_due_times_among_live_events(self):
         dice = random.Random(SEED)
         self.stack.enter_context(node(self.db, "node.name=second"))
@@ -47,11 +54,7 @@ class ScheduleOrder(ScheduleCase):
                       {"order_group": "g"})
         start = self.after(1)
         due = {n: at - (later - start) for n, at in due.items()}
-        sql(self.db, """
-            update postrider.event
-            set deliver_at = timezone('UTC', timezone('UTC', deliver_at) - %s);
-            update postrider.scheduled_delivery set due_at = due_at - %s""",
-            *[later - start] * 2)
+        self.bring_forward(later - start)
         live = {}
         while self.after(0) < start + timedelta(seconds=2.5):
             number = len(due) + len(live)
@@ -95,10 +98,12 @@ class ScheduleOrder(ScheduleCase):
 
     def test_a_cancellation_that_races_the_release_has_one_outcome(self):
         self.endpoint(ordering="none")
-        start = self.after(2)
+        later = self.after(3600)
         for n in range(60):
-            self.publish_due(n, "a", start + timedelta(milliseconds=5 * n))
+            self.publish_due(n, "a", later + timedelta(milliseconds=5 * n))
         waiting = self.listed("limit=250")[::-1]
+        start = self.after(2)
+        self.bring_forward(later - start)
         time.sleep(max((start - self.after(0)).total_seconds(), 0))
 
         def cancel(delivery):
@@ -107,7 +112,8 @@ class ScheduleOrder(ScheduleCase):
 
         with ThreadPoolExecutor(4) as threads:
             statuses = list(threads.map(cancel, waiting))
-        self.wait(lambda: not self.listed("state=scheduled"))
+        self.wait(lambda: sum(d["state"] in ("succeeded", "cancelled")
+                              for d in self.listed("limit=250")) == 60)
         self.wait_empty()
         self.assertLessEqual(set(statuses), {200, 202, 409})
         sent = {request.id for request in self.requests}
