@@ -61,6 +61,33 @@ begin
   end if;
 end $$;
 
+-- Citus runs `insert … select` as COPY, and does not count that as a write if
+-- the transaction has read the shard. The worker would then be left out of the
+-- two-phase commit. Call this first; it deletes nothing.
+create or replace function postrider.declare_writes(
+  partitions smallint[], new_events uuid[] default '{}') returns void
+language plpgsql as $$
+declare
+  home smallint;
+  unused uuid;
+begin
+  for home in
+    select distinct on (get_shard_id_for_distribution_column('postrider.delivery', p)) p
+    from unnest(partitions) as p where p is not null
+  loop
+    delete from postrider.delivery where partition = home and id = 0;
+  end loop;
+  for unused in
+    select distinct on (get_shard_id_for_distribution_column('postrider.event', e)) e
+    from unnest(new_events) as e where e is not null
+  loop
+    delete from postrider.event where id = unused and deliveries < 0;
+  end loop;
+end $$;
+
+create or replace function postrider.has_used_shards() returns boolean
+language sql as 'select (get_current_transaction_id()).transaction_number <> 0';
+
 -- The transaction's id, and then `n` delivery ids, drawn in that order. A worker
 -- has a sequence of its own, with another range.
 create or replace function postrider.next_delivery_ids(n int) returns bigint[]

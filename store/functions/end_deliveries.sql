@@ -27,6 +27,8 @@ begin
     return '{}';
   end if;
 
+  /*citus: perform declare_writes(array(
+    select s.partition from scheduled_delivery as s where s.id = any(ids))); */
   -- Waits for a release that has taken one, which then wins.
   with gone as (
     delete from scheduled_delivery as s

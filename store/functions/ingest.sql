@@ -68,6 +68,7 @@ declare
   losers int[];
   told bigint[];
   /*citus: drawn bigint[];
+  may_have_read boolean := has_used_shards();
   sizes int[] := array(select octet_length(unnest(payloads))); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the
@@ -193,7 +194,10 @@ begin
 
   -- Ids drawn before a wait for this lock would commit far behind the cursor.
   /*plain*/ lock table delivery in row exclusive mode; /*end*/
-  /*citus: drawn := draw_delivery_ids(total); */
+  /*citus: if may_have_read then
+    perform declare_writes(partitions, ids);
+  end if;
+  drawn := draw_delivery_ids(total); */
   for d in 1 .. total loop
     i := event_of[d];
     continue when ids[i] is null;
