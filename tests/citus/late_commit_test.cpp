@@ -1,3 +1,4 @@
+#include "store/catalog/deliveries/deliveries.hpp"
 #include "store/error.hpp"
 #include "store/queue/reader.hpp"
 #include "tests/citus/cluster.hpp"
@@ -99,6 +100,37 @@ TEST_F(CitusLateCommit, AReadWaitsForTheWorker) {
   EXPECT_THROW(reader.sweep(7, 0, 100), store::error);
   release();
   EXPECT_EQ(reader.read(partitions, 0, 100, {}, 100).rows.size(), 3U);
+}
+
+// The schedule is on the coordinator, so the row is briefly in no table.
+TEST_F(CitusLateCommit, ADeliveryThatLeavesTheScheduleIsNotReportedMissing) {
+  store::catalog db{cluster.url()};
+  for (const bool cancelled : {false, true}) {
+    cluster.sql("select postrider.publish('t', 'a', '1', "
+                "deliver_at => now() + interval '1 h');"
+                "update postrider.scheduled_delivery set due_at = now()");
+    const auto id = store::list_deliveries(db, {}, {}).rows.at(0).name();
+    auto& proxy = proxy_of("7");
+    proxy.hold_next();
+    producer = std::async(std::launch::async, [this, id, cancelled] {
+      if (store::catalog other{cluster.url()}; cancelled)
+        EXPECT_EQ(store::cancel_delivery(other, id),
+                  store::withdrawal_answer::done);
+      else
+        cluster.sql("select postrider.release_scheduled(1)");
+    });
+    ASSERT_TRUE(eventually([&] { return proxy.holding(); }));
+    EXPECT_THROW(store::find_delivery(db, id), store::error);
+    EXPECT_THROW(store::cancel_delivery(db, id), store::error);
+    EXPECT_THROW(store::retry_delivery(db, id), store::error);
+    auto found = std::async(std::launch::async,
+                            [&] { return store::find_delivery(db, id); });
+    found.wait_for(200ms);
+    release();
+    const auto row = found.get();
+    EXPECT_EQ(row ? std::optional{row->state} : std::nullopt,
+              cancelled ? delivery_state::cancelled : delivery_state::queued);
+  }
 }
 
 // A worker can begin a transaction, which then commits there first.

@@ -69,8 +69,8 @@ void describe_replays(catalog& db, std::span<delivery_row> rows) {
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
   const auto rows = db.state().link.run([&](transaction& work) {
     const auto found = delivery_query{id}.run(work);
-    const auto key = found.empty() ? current_ref(work, id) : id;
-    return key == id ? found : delivery_query{key}.run(work);
+    return found.empty() ? delivery_query{current_ref(work, id)}.run(work)
+                         : found;
   });
   if (rows.empty())
     return std::nullopt;

@@ -135,8 +135,7 @@ withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
         && answer != withdrawal_answer::wrong_state)
       return answer;
     // It may have been scheduled, and released a moment ago or earlier.
-    const auto key = current_ref(work, id);
-    return key == id ? answer : cancel_row(work, db.state().by, id, key);
+    return cancel_row(work, db.state().by, id, current_ref(work, id));
   });
 }
 

@@ -16,15 +16,29 @@ constexpr const char* scheduled_row_sql = R"(
 select event from postrider.scheduled_delivery
 where id = $1::int8 and partition = $2::int4)";
 
-} // namespace
+// One shard is named, so the function runs on that shard's worker.
+constexpr const char* await_row_sql = R"(
+select case when d.n = 0 then postrider.await_commits() end
+from (select count(*) as n from postrider.delivery
+      where id = $1::int8 and partition = $2::int2) as d)";
 
-delivery_ref current_ref(transaction& work, const delivery_ref& id) {
+delivery_ref released_ref(transaction& work, const delivery_ref& id) {
   for (const auto& row :
        work.exec_params(released_row_sql, id.id, int{id.partition}))
     if (salt_of(id_of(row["event"])) == id.salt)
       return {row["delivery"].as<std::int64_t>(),
               static_cast<std::uint16_t>(row["partition"].as<int>()), id.salt};
   return id;
+}
+
+} // namespace
+
+delivery_ref current_ref(transaction& work, const delivery_ref& id) {
+  const auto key = released_ref(work, id);
+  // A row leaves the coordinator's schedule before its worker has committed.
+  if (work.distributed())
+    work.exec_params(await_row_sql, key.id, int{key.partition});
+  return key;
 }
 
 std::string scheduled_as_of(std::string_view alias, std::string_view id) {
