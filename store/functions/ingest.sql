@@ -68,7 +68,9 @@ declare
   losers int[];
   told bigint[];
   /*citus: drawn bigint[];
-  may_have_read boolean := has_used_shards();
+  -- A producer's read outside a transaction block leaves no trace. On a worker
+  -- the caller is a node, which has at most tried this batch before.
+  may_have_read boolean := citus_is_coordinator() or has_used_shards();
   sizes int[] := array(select octet_length(unnest(payloads))); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the

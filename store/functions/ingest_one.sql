@@ -40,7 +40,6 @@ declare
   first bigint;
   last bigint;
   known bytea;
-  /*citus: may_have_read boolean := has_used_shards(); */
 begin
   type := split_part(names, ' ', 1);
   if to_regclass(to_char(moment, '"event_"YYYYMMDD')) is null then
@@ -122,9 +121,7 @@ begin
     end if;
   elsif deliveries > 0 then
     /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest`
-    /*citus: if may_have_read then
-      perform declare_writes(partitions);
-    end if; */
+    /*citus: perform declare_writes(partitions); */
     for r in 1 .. routes loop
       continue when intakes[r] is null;
       last := nextval('delivery_id');
