@@ -49,19 +49,36 @@ void rejection_log::flush_if_due() {
 
 void rejection_log::flush(store::catalog& db) {
   const std::lock_guard writing{write_mutex_};
+  std::unique_lock lock{mutex_};
+  const auto rejected = std::exchange(pending_, {});
+  const std::vector accepted(accepted_.begin(), accepted_.end());
+  accepted_.clear();
+  lock.unlock();
+
   std::vector<store::webhook_rejection> rows;
-  std::vector<std::string> accepted;
-  {
-    const std::lock_guard lock{mutex_};
-    for (auto& entry : std::exchange(pending_, {}))
-      rows.push_back(std::move(entry.second));
-    accepted.assign(accepted_.begin(), accepted_.end());
-    accepted_.clear();
-  }
+  rows.reserve(rejected.size());
+  for (const auto& entry : rejected)
+    rows.push_back(entry.second);
+  std::set<std::string> busy;
   if (!rows.empty())
-    store::record_webhook_rejections(db, rows);
+    busy = store::record_webhook_rejections(db, rows);
+
+  lock.lock();
+  for (const auto& [key, row] : rejected) {
+    if (!busy.contains(row.source))
+      continue;
+    if (const auto newer = pending_.find(key); newer != pending_.end())
+      newer->second.count += row.count;
+    else if (pending_.size() < max_pending)
+      pending_.emplace(key, row);
+  }
+  lock.unlock();
+
   if (!accepted.empty())
-    store::record_webhook_acceptances(db, accepted);
+    busy.merge(store::record_webhook_acceptances(db, accepted));
+  for (const auto& source : accepted)
+    if (busy.contains(source))
+      add_accepted(source);
 }
 
 } // namespace postrider::webhook

@@ -35,7 +35,8 @@ public:
   /// Starts a write if one is due. Call it several times a second.
   void flush_if_due();
   /// Afterwards every earlier rejection can be read: it waits for a write in
-  /// flight. Throws `store::error`.
+  /// flight. Only those of a source that is being changed are left for the next
+  /// write. Throws `store::error`.
   void flush(store::catalog& db);
 
 private:

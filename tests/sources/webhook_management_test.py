@@ -5,9 +5,11 @@ import re
 import ssl
 import time
 import unittest
+from contextlib import closing
 from urllib.request import Request, urlopen
 
 import harness
+import psycopg2
 from harness import poll, sql
 from runtime_case import table
 from webhook_case import SECRET, WebhookCase, github, post
@@ -78,6 +80,27 @@ class Management(WebhookCase):
             select 1 from pg_stat_activity
             where wait_event = 'PgSleep' and datname = current_database()""")))
         self.assertEqual(self.rejections("gh"), {"bad_signature": 1})
+
+    def test_requests_count_while_their_source_is_being_changed(self):
+        self.node = self.start("")
+        for name in "gh", "fixed", "other":
+            self.put(name)
+        self.status_with("fixed", "wrong")
+        self.assertEqual(self.rejections("fixed"), {"bad_signature": 1})
+        with closing(psycopg2.connect(self.db)) as change, change:
+            change.cursor().execute(
+                "update postrider.webhook_source set updated_at = now() "
+                "where id <> 'other'")
+            self.assertEqual(self.status_with("fixed"), 200)
+            for count in 1, 2:
+                for name in "gh", "other":
+                    self.status_with(name, "wrong")
+                self.assertEqual(self.rejections("other"),
+                                 {"bad_signature": count})
+        self.assertEqual(
+            (self.rejections("gh"),
+             sql(self.db, "select source from postrider.webhook_acceptance")),
+            ({"bad_signature": 2}, [("fixed",)]))
 
     def test_the_separate_listener_uses_the_certificate_of_the_api(self):
         node = self.start(

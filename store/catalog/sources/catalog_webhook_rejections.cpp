@@ -6,40 +6,54 @@ namespace postrider::store {
 
 namespace {
 
-// A source that is being deleted is locked, and skipped.
+// Both statements skip locked sources, and return them. Waiting could deadlock
+// with a transaction that changes several sources.
 constexpr const char* record_rejections_sql = R"(
-with given as (
-  select r.*
-  from json_to_recordset($1::json) as r(
+with sent as (
+  select * from json_to_recordset($1::json) as r(
     source text, tenant text, reason text, count int8, at int8, address text,
     request_id text)
-  join postrider.webhook_source as s
+), free as materialized (
+  select id, tenant, secrets from postrider.webhook_source
+  where id = any(array(select source from sent))
+  for share skip locked
+), given as (
+  select r.* from sent as r
+  join free as s
     on s.id = r.source and s.tenant = r.tenant and s.secrets is not null
-  for share of s skip locked
 ), trimmed as (
   delete from postrider.webhook_rejection
   where number in (
     select old.number from given, lateral (
       select number from postrider.webhook_rejection
       where source = given.source and reason = given.reason
-      order by number desc offset 19) as old))
-insert into postrider.webhook_rejection
-  (source, reason, count, at, address, request_id)
-select source, reason, count, to_timestamp(at / 1000.0), address, request_id
-from given order by at)";
+      order by number desc offset 19) as old)
+), written as (
+  insert into postrider.webhook_rejection
+    (source, reason, count, at, address, request_id)
+  select source, reason, count, to_timestamp(at / 1000.0), address, request_id
+  from given order by at)
+select id from postrider.webhook_source
+where id = any(array(select source from sent))
+except select id from free)";
 
 constexpr const char* record_acceptances_sql = R"(
-insert into postrider.webhook_acceptance (source, at)
-select s.id, greatest(now(), rejected.at)
-from postrider.webhook_source as s
-cross join lateral (select max(at) as at from postrider.webhook_rejection
-                    where source = s.id) as rejected
-where s.id = any($1::text[])
-  and rejected.at > coalesce((select at from postrider.webhook_acceptance
-                              where source = s.id), '-infinity')
-order by s.id
-for share of s skip locked
-on conflict (source) do update set at = excluded.at)";
+with wanted as (
+  select s.id, greatest(now(), rejected.at) as at
+  from postrider.webhook_source as s
+  cross join lateral (select max(at) as at from postrider.webhook_rejection
+                      where source = s.id) as rejected
+  where s.id = any($1::text[])
+    and rejected.at > coalesce((select at from postrider.webhook_acceptance
+                                where source = s.id), '-infinity')
+), written as (
+  insert into postrider.webhook_acceptance (source, at)
+  select id, wanted.at from wanted join postrider.webhook_source as s using (id)
+  order by id
+  for share of s skip locked
+  on conflict (source) do update set at = excluded.at
+  returning source)
+select id from wanted except select source from written)";
 
 constexpr const char* list_rejections_sql = R"(
 select number, reason, count, postrider.epoch_ms(at) as at, address, request_id
@@ -47,10 +61,18 @@ from postrider.webhook_rejection
 where source = $1 and ($2::int8 = 0 or number < $2::int8)
 order by number desc limit $3)";
 
+std::set<std::string> skipped_sources(const pqxx::result& rows) {
+  std::set<std::string> out;
+  for (const auto& row : rows)
+    out.insert(text_of(row[0]));
+  return out;
+}
+
 } // namespace
 
-void record_webhook_rejections(catalog& db,
-                               std::span<const webhook_rejection> rows) {
+std::set<std::string>
+record_webhook_rejections(catalog& db,
+                          std::span<const webhook_rejection> rows) {
   api::json_writer out;
   out.begin_array();
   for (const auto& row : rows) {
@@ -64,15 +86,17 @@ void record_webhook_rejections(catalog& db,
     out.key("request_id").string(row.request_id);
     out.end_object();
   }
-  db.state().link.run([json = out.end_array().take()](transaction& work) {
-    work.exec_params0(record_rejections_sql, json);
-  });
+  return db.state().link.run(
+      [json = out.end_array().take()](transaction& work) {
+        return skipped_sources(work.exec_params(record_rejections_sql, json));
+      });
 }
 
-void record_webhook_acceptances(catalog& db,
-                                std::span<const std::string> sources) {
-  db.state().link.run([&](transaction& work) {
-    work.exec_params0(record_acceptances_sql, text_array(sources));
+std::set<std::string>
+record_webhook_acceptances(catalog& db, std::span<const std::string> sources) {
+  return db.state().link.run([&](transaction& work) {
+    return skipped_sources(
+        work.exec_params(record_acceptances_sql, text_array(sources)));
   });
 }
 

@@ -4,6 +4,7 @@
 #include "store/catalog/history.hpp"
 
 #include <cstdint>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -24,13 +25,15 @@ struct webhook_rejection {
 };
 
 /// Keeps the last 20 rows for each source and reason. Skips the rows of sources
-/// that their tenant no longer has.
-void record_webhook_rejections(catalog& db,
-                               std::span<const webhook_rejection> rows);
+/// that their tenant no longer has. Returns the sources that are being changed:
+/// nothing is written for them, and the caller tries again later.
+std::set<std::string>
+record_webhook_rejections(catalog& db, std::span<const webhook_rejection> rows);
 
 /// Notes that these sources accepted a request, if one was rejected before.
-void record_webhook_acceptances(catalog& db,
-                                std::span<const std::string> sources);
+/// Returns those that are being changed, as above.
+std::set<std::string>
+record_webhook_acceptances(catalog& db, std::span<const std::string> sources);
 
 /// Up to `limit` rows whose number is below `before` (0: any), newest first.
 std::vector<webhook_rejection>
