@@ -13,14 +13,15 @@ constexpr const char* lock_missed_sql = R"(
 select pg_advisory_xact_lock(7305452, (id & 2147483647)::int4)
 from unnest($1::int8[]) as id)";
 
-const std::string requeue_ended_sql =
-    put_back(R"(
+// Leaves them in backoff. The next statement, which is quick on Citus too,
+// gives all their due times from one clock reading.
+const std::string requeue_ended_sql = put_back(R"(
 where a.delivery = any($1::int8[]) and a.final and a.outcome <> 'succeeded'
   and a.at <= timestamptz 'epoch' + $2::int8 * interval '1 us'
   and not exists (select from postrider.delivery o
                   where o.partition = a.partition and o.id = a.delivery))"
-                 + last_end("a"),
-             true, due_in_order("$1::int8[]", "a.delivery"));
+                                                   + last_end("a"),
+                                               true, "now() + interval '1 h'");
 
 // A locked row has an outcome being recorded. Not waiting avoids deadlocks.
 const std::string end_backoff_sql = R"(
@@ -45,9 +46,8 @@ std::int64_t requeue_missed(transaction& work, std::int64_t endpoint,
     return 0;
   const auto listed = number_array(ids);
   work.exec_params(lock_missed_sql, listed);
-  const auto ended = work.exec_params(requeue_ended_sql, listed, moment);
-  const auto waiting = work.exec_params(end_backoff_sql, listed, endpoint);
-  return static_cast<std::int64_t>(ended.size()) + waiting.affected_rows();
+  work.exec_params(requeue_ended_sql, listed, moment);
+  return work.exec_params(end_backoff_sql, listed, endpoint).affected_rows();
 }
 
 } // namespace postrider::store

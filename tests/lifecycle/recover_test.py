@@ -3,10 +3,13 @@ import json
 import os
 import random
 import subprocess
+import threading
 import unittest
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
+import psycopg2
 from harness import CITUS_WORKERS, API_KEY, BINARY, environment, node, sql
 from lifecycle_case import LifecycleCase, in_seconds
 
@@ -283,6 +286,50 @@ class Recover(RecoverCase):
         # Whoever names the delivery still gets what earlier releases did.
         self.api.call("POST", failure + "/retry")
         self.wait_state(failure, "succeeded")
+
+
+class SlowTransaction(RecoverCase):
+    """Readers do not look far back, so a wait must not age the due time."""
+    settings = ("health.degraded_after=1000",)
+
+    def due_after_waiting(self, path, body):
+        """Makes the request wait for a lock. Returns, for each open delivery,
+        whether it fell due after that."""
+        (last,), = sql(self.db, "select max(delivery) from postrider.attempt")
+        with ThreadPoolExecutor() as pool:
+            with closing(psycopg2.connect(self.db)) as other:
+                other.cursor().execute(
+                    "select pg_advisory_lock(7305452, %s)", [last])
+                called = pool.submit(self.api.call, "POST", path, body)
+                self.wait(lambda: sql(
+                    self.db, "select from pg_stat_activity "
+                    "where %s = any(pg_blocking_pids(pid))",
+                    other.info.backend_pid))
+                (released,), = sql(self.db, "select now()")
+            called.result()
+        self.wait(lambda: self.requests)
+        return sql(self.db, "select due_at > %s from postrider.delivery",
+                   released)
+
+    def test_a_retry_falls_due_when_it_is_written(self):
+        endpoint = self.endpoint(retry="2h")
+        for status, path, body in (
+                (400, endpoint + "/recover", {}),
+                (503, endpoint + "/recover", {}),
+                (400, "/v1/dead-letters/retry", {"expect_count": 1}),
+                (400, "{}/retry", {}), (503, "{}/retry", {})):
+            delivery = self.api.only_delivery(*self.send(status, [0]))
+            self.requests.clear()
+            checked = threading.Event()
+            self.addCleanup(checked.set)
+            self.respond = lambda _, checked=checked: checked.wait() and 204
+            with self.subTest(status=status, path=path):
+                self.assertEqual(
+                    self.due_after_waiting(path.format(delivery), body),
+                    [(True,)])
+            checked.set()
+            del self.respond
+            self.idle()
 
 
 class OpenCircuit(RecoverCase):

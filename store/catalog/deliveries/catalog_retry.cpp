@@ -22,8 +22,9 @@ where partition = $1::int2 and id = $2::int8 for update)";
 
 // Only sooner: what is due already may be in flight.
 constexpr const char* hasten_sql = R"(
-update postrider.delivery set due_at = now()
-where partition = $1::int2 and id = $2::int8 and due_at > now())";
+update postrider.delivery set due_at = statement_timestamp()
+where partition = $1::int2 and id = $2::int8
+  and due_at > statement_timestamp())";
 
 const std::string how_ended_sql = R"(
 select event, endpoint, outcome,

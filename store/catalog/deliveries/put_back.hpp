@@ -7,9 +7,11 @@ namespace postrider::store {
 
 /// A due time just before now that follows the position of `id` in the array
 /// `ids`. Retries are read by due time, so equal times would lose their order.
+/// It counts from the statement, not the transaction: a row that commits over
+/// 10 s after its due time is found only by the reader's slow sweep.
 inline std::string due_in_order(const std::string& ids, const std::string& id) {
-  return "now() - (cardinality(" + ids + ") - array_position(" + ids + ", " + id
-         + ")) * interval '1 us'";
+  return "statement_timestamp() - (cardinality(" + ids + ") - array_position("
+         + ids + ", " + id + ")) * interval '1 us'";
 }
 
 /// The statement that puts ended deliveries back: `which` is its `where` and
@@ -26,7 +28,7 @@ inline std::string due_in_order(const std::string& ids, const std::string& id) {
 ///
 /// With `reset` they get their whole schedule instead (core/retry/reset.hpp).
 inline std::string put_back(std::string_view which, bool reset = false,
-                            const std::string& due = "now()") {
+                            const std::string& due = "statement_timestamp()") {
   const std::string limit =
       reset ? "-greatest(a.number + 1, 1)" : "greatest(a.number + 1, 1) + 3";
   const std::string highest = reset ? "32667" : "32764";
