@@ -24,14 +24,20 @@ where a.delivery = any($1::int8[]) and a.final and a.outcome <> 'succeeded'
                                                true, "now() + interval '1 h'");
 
 // A locked row has an outcome being recorded. Not waiting avoids deadlocks.
+// On Citus, each shard would read its own clock in `chosen`.
 const std::string end_backoff_sql = R"(
-with waiting as materialized (
-  select d.partition, d.id, )" + due_in_order("$1::int8[]", "d.id")
-                                    + R"( as due_at, now() as moment
+with chosen as materialized (
+  select d.partition, d.id
   from postrider.delivery d
   where d.endpoint = $2::int8 and d.id + 0 = any($1::int8[])
-    and d.state = 'retrying' and d.blocked_at is null and d.due_at > now()
-  /*plain*/ for no key update skip locked /*end*/)
+    and d.state = 'retrying' and d.blocked_at is null
+    and d.due_at > statement_timestamp()
+  /*plain*/ for no key update skip locked /*end*/
+), waiting as materialized (
+  select partition, id, )" + due_in_order("$1::int8[]", "id")
+                                    + R"( as due_at,
+         statement_timestamp() as moment
+  from chosen)
 update postrider.delivery d set due_at = w.due_at
 from waiting w
 where d.partition = any(array[w.partition]) and d.id = w.id

@@ -169,6 +169,24 @@ class Recover(RecoverCase):
         self.wait(lambda: len(self.accepted) == 7)
         self.assertEqual(self.accepted, list(range(7)))
 
+    def test_due_times_follow_ids_across_former_partitions(self):
+        endpoint = self.endpoint()
+        self.send(400, range(12))
+        rows = sql(self.db, "select to_jsonb(a) from postrider.attempt a")
+        sql(self.db, "delete from postrider.attempt")
+        sql(self.db, "insert into postrider.attempt select * from "
+            "jsonb_populate_recordset(null::postrider.attempt, %s)",
+            json.dumps([row | {"partition": row["delivery"] % 4}
+                        for row, in rows]))
+        checked = threading.Event()
+        self.addCleanup(checked.set)
+        self.respond = lambda _: checked.wait() and 204
+        self.api.call("POST", endpoint + "/recover", {})
+        query = "select id from postrider.delivery order by due_at"
+        self.wait(lambda: len(sql(self.db, query)) == 12)
+        ids = sql(self.db, query)
+        self.assertEqual(ids, sorted(ids))
+
     def test_disabling_leaves_the_rest_missed(self):
         endpoint = self.endpoint()
         self.send(400, range(4))
@@ -292,6 +310,11 @@ class SlowTransaction(RecoverCase):
     """Readers do not look far back, so a wait must not age the due time."""
     settings = ("health.degraded_after=1000",)
 
+    def wait_until_blocked_by(self, connection):
+        self.wait(lambda: sql(self.db, "select from pg_stat_activity "
+                              "where %s = any(pg_blocking_pids(pid))",
+                              connection.info.backend_pid))
+
     def due_after_waiting(self, path, body):
         """Makes the request wait for a lock. Returns, for each open delivery,
         whether it fell due after that."""
@@ -301,10 +324,7 @@ class SlowTransaction(RecoverCase):
                 other.cursor().execute(
                     "select pg_advisory_lock(7305452, %s)", [last])
                 called = pool.submit(self.api.call, "POST", path, body)
-                self.wait(lambda: sql(
-                    self.db, "select from pg_stat_activity "
-                    "where %s = any(pg_blocking_pids(pid))",
-                    other.info.backend_pid))
+                self.wait_until_blocked_by(other)
                 (released,), = sql(self.db, "select now()")
             called.result()
         self.wait(lambda: self.requests)
@@ -330,6 +350,22 @@ class SlowTransaction(RecoverCase):
             checked.set()
             del self.respond
             self.idle()
+
+    def test_a_step_leaves_what_fell_due_while_it_waited(self):
+        endpoint = self.endpoint(retry="2h")
+        delivery = self.api.only_delivery(*self.send(503, [0]))
+        checked = threading.Event()
+        self.addCleanup(checked.set)
+        self.respond = lambda _: checked.wait() and 204
+        with closing(psycopg2.connect(self.db)) as other:
+            other.cursor().execute("select pg_advisory_lock(7305452070)")
+            started = self.api.call("POST", endpoint + "/recover", {})
+            self.wait_until_blocked_by(other)
+            self.api.call("POST", delivery + "/retry")
+        operation = f"/v1/operations/{started['id']}"
+        self.wait_state(operation, "done")
+        ended = self.get(operation)
+        self.assertEqual((ended["done"], ended["skipped"]), (0, 0))
 
 
 class OpenCircuit(RecoverCase):

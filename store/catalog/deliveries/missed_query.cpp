@@ -24,7 +24,7 @@ constexpr const char* missed_queue_columns = R"(
   d.id as delivery, d.partition, d.event, d.attempts as number, d.due_at as at,
   d.overtaken is null as blocks,
   case when d.state = 'retrying' and d.attempts > 0 and d.blocked_at is null
-        and d.due_at > now() then 'backoff' end as kind)";
+        and d.due_at > statement_timestamp() then 'backoff' end as kind)";
 
 // The definition, over the scans `ended` and `pending`. Of an event's several
 // deliveries only one is chosen: an open one before one that has ended, and
