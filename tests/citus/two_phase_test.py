@@ -27,6 +27,8 @@ WRITES = (
     AS_PRODUCER + "perform postrider.publish('t', 'a', '1')",
     AS_PRODUCER + "perform postrider.publish_many('{t}', '{a}', '{1}')",
     AS_PRODUCER + "perform postrider.publish_many('{t}', '{unrouted}', '{1}')",
+    AS_PRODUCER + "perform postrider.publish_batch("
+                  "'{t}', '{a}', array['1'::bytea])",
     """perform postrider.end_deliveries(array[partition], array[id],
                                         '{withdrawn}')
        from (table postrider.scheduled_delivery limit 1) as first""")
