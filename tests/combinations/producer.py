@@ -169,8 +169,7 @@ class Producer:
     def publish_old(self, days, count):
         """Publishes events that only their deliveries keep from retention."""
         events = self.new_events({"count": count})
-        at = time.time() - days * 86400
-        make_day(self.connection.cursor(), at)
+        at = make_day(self.connection.cursor(), time.time() - days * 86400)
         for event, old in zip(events, self.insert(self.connection, events)):
             new = backdate(self.connection.cursor(), old, at)
             event.id, event.is_old = public_id(new), True

@@ -131,11 +131,9 @@ def set_up(script, cluster, *peers):
         for endpoint, fields in part["endpoints"].items():
             tenant.create(endpoint, fields)
         tenants.append(tenant)
-    days = 0
     for tenant, part in zip(tenants, script["tenants"].values()):
         if old := part.get("old_events"):
-            days = max(days + 1, old["days"])  # `make_day` needs a new day
-            tenant.producer.publish_old(days, old["count"])
+            tenant.producer.publish_old(old["days"], old["count"])
     return tenants
 
 

@@ -15,10 +15,9 @@ from schedule_case import ScheduleCase
 class ScheduleUpkeep(ScheduleCase):
     def make_old(self):
         """Moves every event 100 days back, to a day of its own."""
-        at = time.time() - 100 * 86400
         events = sql(self.db, "select id::text from postrider.event")
         with closing(psycopg2.connect(self.db)) as connection, connection:
-            make_day(connection.cursor(), at)
+            at = make_day(connection.cursor(), time.time() - 100 * 86400)
             for event, in events:
                 backdate(connection.cursor(), event, at)
 

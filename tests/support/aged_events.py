@@ -8,14 +8,18 @@ update postrider.scheduled_delivery set event = %(new)s where event = %(old)s;
 select e::text from postrider.event as e where id = %(old)s"""
 
 
-def make_day(cursor: Any, at: float) -> None:
-    """On Citus, this must precede the transaction's other statements.
+def make_day(cursor: Any, at: float) -> float:
+    """Creates the latest missing partition up to `at`; returns a time in it.
 
-    The day must be new: retention may drop an existing one at any moment.
+    Retention may drop an existing one at any moment. On Citus, this must
+    precede the transaction's other statements.
     """
-    cursor.execute("select postrider.make_partition('event', "
-                   "(to_timestamp(%s) at time zone 'UTC')::date)", [at])
-    assert cursor.fetchone()[0], "the day exists already"
+    while True:
+        cursor.execute("select postrider.make_partition('event', "
+                       "(to_timestamp(%s) at time zone 'UTC')::date)", [at])
+        if cursor.fetchone()[0]:
+            return at
+        at -= 86400
 
 
 def backdate(cursor: Any, event: str, at: float) -> str:
