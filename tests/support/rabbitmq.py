@@ -4,7 +4,7 @@ import signal
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +21,7 @@ class RabbitMQ:
     def __init__(self, folder: Path, settings: str, programs: Path = PROGRAMS,
                  name: str = "test", epmd_port: int = 0) -> None:
         """The nodes of a cluster have different names and the same port."""
+        assert programs.is_dir(), f"RabbitMQ is not installed in {programs}"
         self.folder, self.programs = folder, programs
         self.port, self.tls_port, distribution = free_ports(3)
         self.epmd_port = epmd_port or free_port()
@@ -107,10 +108,9 @@ log.console = true
 def rabbitmq(settings: str = "") -> Iterator[RabbitMQ]:
     with tempfile.TemporaryDirectory() as folder:
         server = RabbitMQ(Path(folder), settings)
-        with subprocess.Popen(["epmd"], env=server.environment) as epmd:
-            try:
-                server.start()
-                yield server
-            finally:
-                server.kill()
-                epmd.kill()
+        with (subprocess.Popen(["epmd"], env=server.environment) as epmd,
+              ExitStack() as cleanup):
+            cleanup.callback(epmd.kill)
+            cleanup.callback(server.kill)
+            server.start()
+            yield server
