@@ -43,6 +43,15 @@ class SqsSource(queue_case.QueueCase):
     def is_empty(self):
         return self.counts() == [0, 0]
 
+    def test_abandoned_batch_keeps_its_order(self):
+        bodies = queue_case.numbered(0, 15)
+        self.send(bodies)
+        taken = self.aws("ReceiveMessage", QueueUrl=self.url,
+                         MaxNumberOfMessages=3, VisibilityTimeout=2)
+        self.assertEqual(len(taken["Messages"]), 3)
+        self.start(self.config())
+        self.eventually(self.stored, bodies)
+
     def test_waiting_messages_stay_hidden(self):
         ids = self.send(["1", "{", "2"])
         node = self.start(self.config(strict=True))

@@ -16,6 +16,7 @@ from ports import free_port
 
 TOOLS = Path(__file__).resolve().parents[2] / "build/tools/moto/bin"
 MOTO = shutil.which("moto_server", path=TOOLS) or shutil.which("moto_server")
+PATCH = Path(__file__).resolve().with_name("moto_patch")
 AUTH = {"type": "aws", "access_key_id": "test", "secret_access_key": "secret"}
 
 
@@ -51,7 +52,8 @@ def sqs_server() -> Iterator[SqsServer]:
     server = SqsServer()
     with subprocess.Popen(
             [require_moto(), "-H", "127.0.0.1", "-p", str(server.port)],
-            env=os.environ | {"AWS_EC2_METADATA_DISABLED": "true"},
+            env=os.environ | {"AWS_EC2_METADATA_DISABLED": "true",
+                              "PYTHONPATH": str(PATCH)},
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         try:
             assert poll(server.is_listening), "moto did not start"
