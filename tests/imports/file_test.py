@@ -394,6 +394,7 @@ class FileImport(ImportCase):
                     for name in "ab"
                 )
             )
+        self.start_worker()
         self.api.call(
             "POST",
             "/v1/events",

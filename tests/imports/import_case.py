@@ -22,7 +22,14 @@ class ImportCase(unittest.TestCase):
 
     def setUp(self):
         self.db = self.enterContext(harness.migrated_database())
-        self.api, _ = self.enterContext(harness.node(self.db, *self.settings))
+        # A worker would change the version of a deleted or disabled endpoint
+        # at any time, also between two calls of `stored`.
+        self.api, _ = self.enterContext(
+            harness.node(self.db, "node.role=api", *self.settings)
+        )
+
+    def start_worker(self):
+        self.enterContext(harness.node(self.db, "node.name=worker"))
 
     def start(self, *words, api=None, **variables):
         port = (api or self.api).port

@@ -225,6 +225,7 @@ class SvixImport(ImportCase):
         self.assertEqual(
             [one["health"]["paused"] for one in made], [True] * 4 + [False]
         )
+        self.start_worker()
         self.api.call(
             "POST", f"/api/v1/app/{APP}/msg", {"eventType": "a", "payload": {}}
         )
