@@ -1,0 +1,8 @@
+"""The tests that every client library passes. See README.md."""
+from http_cases import HttpCases
+from receiver_cases import ReceiverCases
+from sql_cases import SqlCases
+
+
+class Suite(SqlCases, HttpCases, ReceiverCases):
+    pass
