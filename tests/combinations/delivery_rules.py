@@ -118,7 +118,7 @@ def traits_of(settings):
 
 def follows(request, settings):
     limit = settings["batch"]["max_events"] if settings["batch"] else 1
-    # endpoints.md, "HTTP/2": an origin can fall back to HTTP/1.1.
+    # http2.md: an origin can fall back to HTTP/1.1.
     return (traits_of(settings).items() <= request.traits.items()
             and request.traits["http2"] <= settings["http2"]
             and len(request.items) <= limit)

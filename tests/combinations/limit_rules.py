@@ -27,7 +27,7 @@ def retries_follow_the_schedule(facts):
         if len(sent) > max(retry_option(settings, "attempts", 2)
                            for settings in versions):
             yield violation("extra-attempt", f"{len(sent)} attempts", delivery)
-        # endpoints.md, "Fixed probe schedule": a probe ignores the backoff.
+        # circuit-breaker.md, "Fixed probe schedule": probes ignore backoff.
         if any(settings["health_policy"] != "default" for settings in versions):
             continue
         requests = facts.requests[delivery.id]

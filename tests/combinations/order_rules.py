@@ -104,7 +104,7 @@ def disorders(facts, a, b):
         yield "overlap", b.first, a.first.answered
     elif a.confirmed and b.first.arrived < a.confirmed[-1].arrived:
         for request in b.requests:
-            # endpoints.md, "Strict ordering": a crash repeats the last ones.
+            # ordering.md, "Strict ordering": a crash repeats the last ones.
             if (overtakes(request, a.confirmed[-1])
                     and not request.item(a.delivery)
                     and not facts.near_crash(request)):
@@ -126,12 +126,12 @@ def is_promised(facts, rule, a, b, request, until):
     def values(name):
         return {settings[name] for settings in versions}
 
-    # endpoints.md, "Strict ordering": after a change, new events may pass.
+    # ordering.md, "Strict ordering": after a change, new events may pass.
     if values("ordering") not in ({"fifo"}, {"strict"}):
         return False
     if not published_before(a, b) and values("commit_order") != {True}:
         return False
-    # endpoints.md, "Order groups": joining or leaving starts another series.
+    # ordering.md, "Order groups": joining or leaving starts another series.
     if len(values("order_group")) > 1 and (
             a.endpoint != b.endpoint or rule == "stream-sequence"):
         return False
@@ -141,7 +141,7 @@ def is_promised(facts, rule, a, b, request, until):
     if values("ordering") == {"fifo"}:
         return rule != "strict-order" and not may_be_skipped(
             facts, a.endpoint, b.event.began, request.arrived)
-    # endpoints.md, "Strict ordering": the gap timeout bounds the wait.
+    # ordering.md, "Strict ordering": the gap timeout bounds the wait.
     gap = min(value or math.inf for value in values("gap_timeout_seconds"))
     return request.arrived < since + gap
 
@@ -211,7 +211,7 @@ def numbers_are_dense(facts):
                 if owners.setdefault(number, delivery) is not delivery:
                     yield violation("number-reused", f"both have {number}",
                                     delivery, owners[number])
-        # endpoints.md, "Strict ordering": a gap is a failed or cancelled one.
+        # ordering.md, "Strict ordering": a gap is a failed or cancelled one.
         unseen = sum(not facts.requests[one.id] for one in deliveries)
         gaps = sorted(set(range(1, max(owners, default=0))) - set(owners))
         if len(gaps) > unseen:

@@ -68,7 +68,7 @@ SET_BY_RUNNER = {"tenant", "uid", "secret"}
 READ_ONLY = {"condition",
              "id", "health", "managed", "version", "created_at", "updated_at",
              "draining_since", "warnings"}
-# The members of a group should agree on these (endpoints.md, "Order groups").
+# The members of a group should agree on these (ordering.md, "Order groups").
 GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]
 
 # Nodes store, read and sign a payload over 1 MiB apart from the others.

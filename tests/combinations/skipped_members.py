@@ -1,4 +1,4 @@
-"""When a fifo group may pass a member (endpoints.md, "Order groups")."""
+"""When a fifo group may pass a member (ordering.md, "Order groups")."""
 import math
 from itertools import pairwise
 
@@ -23,7 +23,7 @@ def joining(facts, endpoint):
 
 
 def harmless_statuses(facts, endpoint):
-    """endpoints.md, "Circuit breaker": those that cannot open the circuit."""
+    """circuit-breaker.md: those that cannot open the circuit."""
     retries_rejections = any(
         (settings["retry_statuses"] or "").startswith(("4xx", "400-"))
         for settings in facts.settings(endpoint))

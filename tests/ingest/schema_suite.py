@@ -1,6 +1,6 @@
 """Runs a checkout of JSON-Schema-Test-Suite over HTTP and SQL.
 
-Usage: schema_suite.py FOLDER. docs/schemas.md gives the environment.
+Usage: schema_suite.py FOLDER. CONTRIBUTING.md gives the environment.
 """
 import json
 import sys
