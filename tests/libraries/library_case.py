@@ -64,12 +64,12 @@ class LibraryCase(unittest.TestCase):
 
     def new_tenant(self):
         self.tenant = unique()
-        self.api.call("POST", "/v1/tenants", {"id": self.tenant, "name": "T"})
+        self.api.call("PUT", f"/v1/tenants/{self.tenant}", {"name": "T"})
 
     def endpoint(self, **settings):
         return self.api.call("POST", "/v1/endpoints", {
             "tenant": self.tenant, "url": f"{self.origin}/{unique()}",
-            **settings})
+            "types": ["order.*"], **settings})
 
     def event(self, **fields):
         return {"tenant": self.tenant, "type": "order.paid", "payload": 1,
@@ -96,6 +96,12 @@ class LibraryCase(unittest.TestCase):
         with proxy(*actions) as (url, requests):
             return self.send(what or self.event(), url,
                              **{"max_wait": 0.01} | options), requests
+
+    def run_script(self, *command):
+        """Appends the node's URL, a token and the tenant to the command."""
+        subprocess.run(
+            [*command, f"http://127.0.0.1:{self.api.port}", TOKEN, self.tenant],
+            cwd=self.folder, env=self.variables, check=True, timeout=TIMEOUT)
 
     def stored(self):
         """The payloads of the tenant's events, sorted."""

@@ -25,6 +25,7 @@ SERIALIZED = [
      "application/json"),
     (b'"],[\\\\"', "application/vnd.shop+json; charset=utf-8"),
     (rb"\x7b7d", "text/plain"), (' "é"\n'.encode(), "text/plain"),
+    (b'"a"', "Text/JSON"),
     (b"", "text/plain"), (bytes(range(256)), "application/octet-stream")]
 
 # Each payload, and the bytes that must arrive.

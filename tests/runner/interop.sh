@@ -83,6 +83,8 @@ install_interop_packages() {
   mkdir -p "$interop_folder"
   build_interop_go
   install_interop_python python requirements.txt
+  install_interop_python library-python library_python.txt
+  install_interop_python sqlalchemy1 library_python_sqlalchemy1.txt
   [ "${mode-}" = --interop ] || return 0
   install_interop_python schemathesis schemathesis.txt
   install_interop_server postgresql postgresql=18

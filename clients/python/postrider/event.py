@@ -56,8 +56,7 @@ class Published:
 
 
 def is_json(content_type: str) -> bool:
-    return bool(re.match(r"(?i)(application/|[^;]*\+)json *(;|$)",
-                         content_type))
+    return bool(re.match(r"(?i)[^;]*[/+]json *(;|$)", content_type))
 
 
 def text_of(field: str, value: object) -> str:

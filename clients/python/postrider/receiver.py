@@ -67,7 +67,7 @@ def _item(text: bytes) -> Delivery:
     parts = _split(text, b"{}")
     fields = dict(zip(map(_string, parts[::2]), parts[1::2], strict=True))
     # A CloudEvent's `id` is the producer's.
-    delivery_id = _string(fields.get("webhookid") or fields.get("id", b'""'))
+    delivery_id = _string(fields.get("webhookid", fields.get("id", b'""')))
     if not delivery_id:
         raise ValueError("an item has no id")
     return Delivery(delivery_id, text, _payload(fields))

@@ -1,0 +1,41 @@
+"""What the driver protocol cannot express.
+
+Arguments: a node's URL, a token and a tenant.
+"""
+import pickle
+import sys
+import unittest
+from dataclasses import replace
+from datetime import datetime
+from enum import Enum
+
+import psycopg
+from postrider import ApiError, Client, Event, InputError, Raw, publish
+
+url, token, tenant = sys.argv[1:]
+check = unittest.TestCase()
+client = Client(url, token)
+event = Event(tenant, Enum("Type", {"PAID": "paid"}, type=str).PAID, 1, key=0)
+check.assertRaises(InputError, Client, url, None)
+check.assertRaises(InputError, Client, None, token)
+check.assertRaises(InputError, client.publish, vars(event))
+
+cycle = []
+cycle.append(cycle)
+with psycopg.connect() as connection:
+    for fields in (
+            *({"payload": payload} for payload in (
+                b"{}", {1}, cycle, "\ud800", [Raw("1")], Raw({}), Raw(1))),
+            {"type": None}, {"key": 1.0}, {"ordering_key": "\ud800"},
+            {"deliver_at": datetime(2030, 1, 1)}):
+        with check.assertRaises(InputError, msg=repr(fields)):
+            publish(connection, replace(event, **fields))
+    publish(connection, event)
+    assert publish(connection, replace(event, type="paid", key="0")).duplicate
+client.publish(Event(tenant, "paid", Raw('[ "é" ]')))
+
+# Task queues pickle exceptions.
+with check.assertRaises(ApiError) as caught:
+    client.publish(replace(event, type=" "))
+copy = pickle.loads(pickle.dumps(caught.exception))
+check.assertEqual((copy.status, copy.keys), (422, ["0"]))
