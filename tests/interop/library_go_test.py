@@ -1,0 +1,74 @@
+"""clients/go, copied outside the checkout and used through `replace`.
+
+Its linters run here, since `go vet` needs the module's dependencies.
+"""
+import os
+import shutil
+import subprocess
+import sys
+import unittest
+
+from svix_sdk import ROOT, TOOLS, skip
+
+sys.path.append(str(ROOT / "tests/libraries"))
+import conformance  # noqa: E402
+
+VARIABLES = os.environ | {
+    "PATH": f"{TOOLS}/go/bin:{os.environ['PATH']}", "CGO_ENABLED": "0",
+    "GOTOOLCHAIN": "local", "GOPROXY": "off",
+    "GOFLAGS": "-trimpath"}  # lets the build cache serve any folder
+MISUSE = """package misuse
+import ("database/sql"; "github.com/jackc/pgx/v5"; "postrider")
+import "github.com/jackc/pgx/v5/pgxpool"
+var _ = postrider.SQL(new(sql.DB))
+var _ = postrider.Pgx(new(pgx.Conn))
+var _ = postrider.Pgx(new(pgxpool.Pool))
+var _ = postrider.Pgx(new(pgxpool.Tx))
+"""
+
+
+def run(folder, command, check=True):
+    done = subprocess.run(command.split(), cwd=folder, env=VARIABLES, text=True,
+                          capture_output=True, timeout=400)
+    assert done.returncode == 0 or not check, done.stdout + done.stderr
+    return done
+
+
+class Go(conformance.Suite):
+    adapters = ["sql postgres", "sql pgx", "pgx cache_statement", "pgx exec",
+                "pgx simple_protocol"]
+    non_transactions = ["nil sql", "nil pgx"]
+    unrepresentable = [
+        "boolean tenant", "boolean key", "float key", "NaN ordering key",
+        "list ordering key", "boolean header", "text endpoints", "text time",
+        "parsed body"]
+
+    @classmethod
+    def install(cls, folder):
+        cls.library = shutil.copytree(ROOT / "clients/go", folder / "library")
+        cls.app = shutil.copytree(ROOT / "tests/libraries/go_driver",
+                                  folder / "app")
+        run(cls.app, "go mod edit -replace postrider=../library")
+        run(cls.app, "go build")
+        return [cls.app / "driver"]
+
+    def test_go_linters(self):
+        for module in self.library, self.app:
+            self.assertEqual(run(module, "gofmt -d .").stdout, "")
+            run(module, "go vet")
+
+    def test_go_unit_tests(self):
+        self.assertIn("--- PASS",
+                      run(self.library, "go test -v -timeout 60s").stdout)
+
+    def test_go_compiles_only_with_a_transaction(self):
+        (self.folder / "misuse.go").write_text(MISUSE)
+        errors = run(self.app, "go build ../misuse.go", check=False).stderr
+        self.assertEqual([line for line in range(8) if f"go:{line}:" in errors],
+                         [4, 5, 6], errors)
+
+
+if __name__ == "__main__":
+    if not (TOOLS / "library-go").exists():
+        skip("needs Go 1.21 or newer, or micromamba, and tests/run --interop")
+    unittest.main()

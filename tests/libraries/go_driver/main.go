@@ -1,0 +1,158 @@
+// The Go library's driver for the conformance suite. See ../README.md.
+package main
+
+import (
+	"context"
+	"database/sql"
+	"encoding/base64"
+	"encoding/json"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
+	_ "github.com/jackc/pgx/v5/stdlib"
+	_ "github.com/lib/pq"
+
+	"postrider"
+)
+
+var ctx = context.Background()
+
+// request is also a step.
+type request struct {
+	Op, Adapter, URL, Token, Name, ID string
+
+	Steps   []request
+	Commit  bool
+	Options map[string]float64
+	Tenant  any
+	Event   object
+	Events  []object
+	Secrets []string
+	Headers map[string]string
+	Body    []byte
+}
+
+func runSteps(tx postrider.Tx, exec func(string), steps []request) []any {
+	results := make([]any, len(steps))
+	for i, step := range steps {
+		switch step.Op {
+		case "publish":
+			results[i] = outcome(postrider.Publish(ctx, tx, eventOf(step.Event)))
+		case "ensure_tenant":
+			results[i] = outcome(postrider.EnsureTenant(ctx, tx, textOf(step.Tenant), step.Name))
+		case "claim":
+			results[i] = outcome(postrider.Claim(ctx, tx, step.ID))
+		case "savepoint":
+			exec("savepoint step")
+			results[i] = runSteps(tx, exec, step.Steps)
+			if !step.Commit {
+				exec("rollback to step")
+			}
+			exec("release step")
+		}
+	}
+	return results
+}
+
+func inSQL(driver string, r request) []any {
+	db := must(sql.Open(driver, "sslmode=disable"))
+	defer db.Close()
+	tx := must(db.Begin())
+	defer tx.Rollback()
+	results := runSteps(postrider.SQL(tx), func(query string) { must(tx.Exec(query)) }, r.Steps)
+	if r.Commit {
+		return orError(results, tx.Commit())
+	}
+	return results
+}
+
+func inPgx(mode string, r request) []any {
+	pool := must(pgxpool.New(ctx, "default_query_exec_mode="+mode))
+	defer pool.Close()
+	tx := must(pool.Begin(ctx))
+	defer tx.Rollback(ctx)
+	results := runSteps(postrider.Pgx(tx), func(query string) { must(tx.Exec(ctx, query)) }, r.Steps)
+	if r.Commit {
+		return orError(results, tx.Commit(ctx))
+	}
+	return results
+}
+
+// orError appends the error of a failed commit, so that the steps' own errors still show.
+func orError(results []any, err error) []any {
+	if err != nil {
+		return append(results, outcome(nil, err))
+	}
+	return results
+}
+
+func publish(r request) (any, error) {
+	client, err := postrider.NewClient(r.URL, r.Token, postrider.Options{
+		Attempts: int(r.Options["attempts"]),
+		Timeout:  time.Duration(r.Options["timeout"] * float64(time.Second)),
+		MaxWait:  time.Duration(r.Options["max_wait"] * float64(time.Second)),
+	})
+	if err != nil {
+		return nil, err
+	}
+	if r.Op == "publish" {
+		return client.Publish(ctx, eventOf(r.Event))
+	}
+	var events []postrider.Event
+	for _, fields := range r.Events {
+		events = append(events, eventOf(fields))
+	}
+	items, err := client.PublishBatch(ctx, events)
+	results := []any{}
+	for _, item := range items {
+		results = append(results, outcome(item.Published, item.Err))
+	}
+	return results, err
+}
+
+func verify(r request) (any, error) {
+	headers := http.Header{}
+	for name, value := range r.Headers {
+		headers.Set(name, value)
+	}
+	deliveries, err := postrider.Verify(r.Secrets, headers, r.Body)
+	results, encode := []object{}, base64.StdEncoding.EncodeToString
+	for _, item := range deliveries {
+		results = append(results, object{"id": item.ID, "body": encode(item.Body), "payload": encode(item.Payload)})
+	}
+	return results, err
+}
+
+func respond(r request) any {
+	switch r.Op {
+	case "transaction":
+		if driver, ok := strings.CutPrefix(r.Adapter, "sql "); ok {
+			return inSQL(driver, r)
+		}
+		return inPgx(strings.TrimPrefix(r.Adapter, "pgx "), r)
+	case "outside":
+		if r.Adapter == "nil sql" {
+			return runSteps(postrider.SQL(nil), nil, r.Steps)
+		}
+		return runSteps(postrider.Pgx(pgx.Tx(nil)), nil, r.Steps)
+	case "publish", "publish_batch":
+		return outcome(publish(r))
+	case "verify":
+		return outcome(verify(r))
+	case "received_table":
+		return postrider.ReceivedTable
+	}
+	panic("unknown op " + r.Op)
+}
+
+func main() {
+	for input := json.NewDecoder(os.Stdin); input.More(); {
+		var r request
+		check(input.Decode(&r))
+		check(json.NewEncoder(os.Stdout).Encode(respond(r)))
+	}
+}
