@@ -1,0 +1,16 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Postrider;
+
+/** In a batch, `body` is the item and `payload` the event's payload in it. Otherwise both are the request body. */
+final class Delivery
+{
+    public function __construct(
+        public readonly string $id,
+        public readonly string $body,
+        public readonly string $payload,
+    ) {
+    }
+}

@@ -1,0 +1,10 @@
+<?php
+
+declare(strict_types=1);
+
+namespace Postrider;
+
+/** The library's errors. Those of PDO and Doctrine pass through unchanged. */
+abstract class PostriderError extends \RuntimeException
+{
+}

@@ -1,0 +1,143 @@
+<?php
+
+// The PHP library's driver for the conformance suite. See README.md.
+// Like many applications, it does not declare strict_types.
+// phpcs:disable PSR1.Files.SideEffects
+
+use Doctrine\DBAL\Connection;
+use Doctrine\DBAL\DriverManager;
+
+require './vendor/autoload.php';
+
+/** Replaces the protocol's `$` objects. Other objects become arrays, unless they are empty. */
+function native(mixed $value): mixed
+{
+    if (is_scalar($value) || !(array) $value) {
+        return $value;
+    }
+    return match ($value->{'$'} ?? null) {
+        'raw' => new Postrider\Raw(base64_decode($value->value), $value->content_type),
+        'int' => (int) $value->value,
+        'float' => ['NaN' => NAN, 'Infinity' => INF][$value->value] ?? (float) $value->value,
+        'time' => new DateTime($value->value),
+        'uuid' => new PhpToken(T_STRING, $value->value), // Stringable, as UUID classes are
+        null => array_map(native(...), (array) $value),
+    };
+}
+
+function namedArguments(object $fields): array
+{
+    $arguments = [];
+    foreach ($fields as $name => $value) {
+        $arguments[lcfirst(str_replace('_', '', ucwords($name, '_')))] = native($value);
+    }
+    return $arguments;
+}
+
+function event(object $fields): Postrider\Event
+{
+    return new Postrider\Event(...namedArguments($fields));
+}
+
+function client(object $request): Postrider\Client
+{
+    return new Postrider\Client($request->url, $request->token, ...namedArguments($request->options));
+}
+
+function describe(object $result): object|array
+{
+    return !$result instanceof Throwable ? $result : [
+        'error' => $result instanceof Postrider\PostriderError ? explode('\\', $result::class)[1] : 'other',
+        'message' => $result->getMessage(),
+        'keys' => $result->keys ?? null,
+        'status' => $result->status ?? null,
+        'code' => $result->errorCode ?? null,
+        'retry_after' => $result->retryAfter ?? null,
+    ];
+}
+
+function outcome(callable $action): mixed
+{
+    try {
+        return $action();
+    } catch (Throwable $error) {
+        return describe($error);
+    }
+}
+
+function connect(string $adapter): PDO|Connection
+{
+    if (str_starts_with($adapter, 'doctrine ')) {
+        require_once 'Doctrine/DBAL/autoload.php';
+        return DriverManager::getConnection([
+            'driver' => explode(' ', $adapter)[1],
+            'dbname' => getenv('PGDATABASE'),
+            'user' => getenv('PGUSER'),
+        ]);
+    }
+    return new PDO('pgsql:', options: match ($adapter) {
+        'pdo' => [PDO::ATTR_EMULATE_PREPARES => false],
+        'pdo emulated' => [PDO::ATTR_EMULATE_PREPARES => true],
+        'pdo legacy' => [
+            PDO::ATTR_ERRMODE => PDO::ERRMODE_SILENT,
+            PDO::ATTR_STRINGIFY_FETCHES => true,
+            PDO::ATTR_CASE => PDO::CASE_UPPER,
+            PDO::ATTR_DEFAULT_FETCH_MODE => PDO::FETCH_OBJ,
+        ],
+    });
+}
+
+function steps(PDO|Connection $tx, array $steps): array
+{
+    return array_map(fn ($step) => outcome(fn () => match ($step->op) {
+        'publish' => Postrider\publish($tx, event($step->event)),
+        'ensure_tenant' => Postrider\ensureTenant($tx, native($step->tenant), $step->name),
+        'claim' => Postrider\claim($tx, $step->id),
+        'savepoint' => savepoint($tx, $step),
+    }), $steps);
+}
+
+function savepoint(PDO|Connection $tx, object $step): array
+{
+    $execute = $tx instanceof PDO ? $tx->exec(...) : $tx->executeStatement(...);
+    $execute('savepoint step');
+    $results = steps($tx, $step->steps);
+    $execute($step->commit ? 'release step' : 'rollback to step');
+    return $results;
+}
+
+function transaction(PDO|Connection $tx, object $request): array
+{
+    $tx->beginTransaction();
+    $results = steps($tx, $request->steps);
+    $request->commit ? $tx->commit() : $tx->rollBack();
+    return $results;
+}
+
+function verify(object $request): array
+{
+    $body = base64_decode($request->body);
+    return array_map(fn ($delivery) => [
+        'id' => $delivery->id,
+        'body' => base64_encode($delivery->body),
+        'payload' => base64_encode($delivery->payload),
+    ], Postrider\verify($request->secrets, (array) $request->headers, $request->parsed ? json_decode($body) : $body));
+}
+
+error_reporting(E_ALL);
+set_error_handler(fn ($level, $message) => error_reporting() & $level ? throw new ErrorException($message) : true);
+while (($line = fgets(STDIN)) !== false) {
+    $request = json_decode($line, flags: JSON_THROW_ON_ERROR);
+    echo json_encode(outcome(fn () => match ($request->op) {
+        'transaction' => transaction(connect($request->adapter), $request),
+        'outside' => steps(connect($request->adapter), $request->steps),
+        'publish' => client($request)->publish(event($request->event)),
+        'publish_batch' => array_map(
+            describe(...),
+            client($request)->publishBatch(array_map(event(...), $request->events)),
+        ),
+        'verify' => verify($request),
+        'received_table' => Postrider\RECEIVED_TABLE,
+    }), JSON_THROW_ON_ERROR), "\n";
+    gc_collect_cycles(); // closes Doctrine's connections
+}

@@ -1,0 +1,93 @@
+"""clients/php, archived by Composer and installed outside the checkout."""
+import json
+import os
+import shutil
+import subprocess
+import unittest
+
+import conformance
+from faulty_proxy import respond
+from library_case import ROOT
+from receiver_cases import SECRET, delivery, signed
+from samples import raw, typed
+
+
+class Php(conformance.Suite):
+    adapters = ["pdo", "pdo emulated", "pdo legacy", "doctrine pdo_pgsql",
+                "doctrine pgsql"]
+    non_transactions = adapters
+
+    @classmethod
+    def install(cls, folder):
+        def composer(cwd, *arguments):
+            subprocess.run(
+                ["composer", "--quiet", "--no-interaction", *arguments],
+                cwd=cwd, check=True, timeout=120, env=os.environ | {
+                    "COMPOSER_HOME": str(folder / "home"),
+                    "COMPOSER_DISABLE_NETWORK": "1"})
+
+        composer(ROOT / "clients/php", "archive", "--dir", folder)
+        shutil.unpack_archive(*folder.glob("*.tar"), folder / "package")
+        (folder / "composer.json").write_text(json.dumps({
+            "require": {"postrider/postrider": "*"},
+            "repositories": [{"type": "path", "url": "package"},
+                             {"packagist": False}]}))
+        composer(folder, "install")
+        shutil.copy(ROOT / "tests/libraries/php_driver.php", folder)
+        return ["php", "-d", "date.timezone=Asia/Tokyo", "php_driver.php"]
+
+    def php(self, code):
+        return subprocess.check_output(
+            ["php", "-d", "zend.exception_ignore_args=0", "-r",
+             f"namespace Postrider; require 'vendor/autoload.php'; {code}"],
+            cwd=self.folder, env=self.variables, text=True, timeout=60)
+
+    def test_php_keeps_what_its_json_functions_would_change(self):
+        self.send([self.event(payload=typed("float", 1), headers=[]),
+                   self.event(payload=raw(rb'{"\u0000":"\ud800"}'))])
+        self.assertEqual(self.stored(), [b"1.0", rb'{"\u0000":"\ud800"}'])
+
+    def test_php_takes_enums_and_arrays_with_gaps(self):
+        self.endpoint(uid="hook")
+        self.assertEqual(self.php(rf"""
+            enum Type: string {{ case Paid = 'order.paid'; }}
+            $tx = new \PDO('pgsql:');
+            $tx->beginTransaction();
+            echo publish($tx, new Event('{self.tenant}', Type::Paid, 1,
+                endpointIds: [3 => 'hook'], headers: []))->deliveries;"""), "1")
+
+    def test_php_does_not_coerce(self):
+        for call, cause in (
+                ("new Raw(false, 'text/plain')", "not bool"),
+                ("new Event('a', 'b', 1, key: PHP_INT_MAX + 1)", "not float"),
+                (r"""new Event('a', 'b', 1, orderingKey: "\xff")""", "UTF-8"),
+                ("new Event('a', 'b', 1, headers: ['X-A: b'])", "name =>"),
+                (r"claim(new \PDO('pgsql:'), true)", "not bool"),
+                ("verify(false, [], '')", "secret")):
+            self.assertIn(cause, self.php(
+                "try { %s; } catch (InputError $e) { echo $e->getMessage(); }"
+                % call))
+
+    def test_php_dumps_and_traces_hide_secrets(self):
+        for call in ("new Client('http://127.0.0.1', 'hunter2')",
+                     "new Client('http://me:hunter2@127.0.0.1', 'hunter2')",
+                     "verify('hunter2', ['Authorization' => 'hunter2'], '')",
+                     "verify(['whsec_hunter2!'], [], '')"):
+            dump = self.php("try { var_dump(%s); } catch (PostriderError $e) "
+                            "{ var_dump($e); }" % call)
+            self.assertIn("object(Postrider", dump)
+            self.assertNotIn("hunter2", dump)
+
+    def test_php_takes_psr7_headers(self):
+        headers = {name: [value] for name, value in signed(b"1").items()}
+        self.assertEqual(self.verify(headers, b"1", SECRET),
+                         [delivery("dlv_1", b"1")])
+
+    def test_php_limits_the_response(self):
+        result, _ = self.send_through([respond(200, b" " * (2**24 + 1))],
+                                      attempts=1)
+        self.assertIn("too large", result["message"])
+
+
+if __name__ == "__main__":
+    unittest.main()
