@@ -24,7 +24,8 @@ final class Event
      *
      * @param Id|null $tenant null only over HTTP, with a tenant's API key
      * @param string|BackedEnum $type
-     * @param mixed $payload JSON-encoded, even a string, unless it is Raw. For `{}`, pass `(object) []`
+     * @param mixed $payload JSON-encoded, even a string, unless it is Raw. For `{}`, pass `(object) []`.
+     *                       JSON may nest up to 2,047 levels
      * @param Id|null $key
      * @param 'event'|'command'|null $kind
      * @param array<array-key, Id>|null $endpointIds
