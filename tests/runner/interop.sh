@@ -42,11 +42,24 @@ build_interop_go() (
     hash -r
   fi
   has_go || return 0
+  # Fills the module and build caches for library_go_test.py, which builds offline.
+  CGO_ENABLED=0 GOTOOLCHAIN=local go build -C tests/libraries/go_driver -trimpath \
+    -buildvcs=false -o "$interop_folder/library-go"
   CGO_ENABLED=0 GOTOOLCHAIN=local go test -C tests/interop -c -vet=off \
     -o "$interop_folder/svix-go.test" github.com/svix/svix-webhooks/go
   [ "${mode-}" != --interop ] || CGO_ENABLED=0 GOTOOLCHAIN=local \
     go build -C tests/interop -o "$interop_folder/go-receiver" ./receivers
 )
+
+# PHP's type checker. It compiles for minutes even unoptimized, so checkouts share it.
+build_interop_mago() {
+  local root=${XDG_CACHE_HOME:-$HOME/.cache}/postrider-mago
+  [[ $(cargo --version 2>/dev/null) =~ \ 1\.([0-9]+) ]] &&
+    [ "${BASH_REMATCH[1]}" -ge 95 ] || return 0
+  CARGO_PROFILE_DEV_DEBUG=false CARGO_INCREMENTAL=0 nice cargo install --quiet \
+    --locked --debug --version 1.29.0 --root "$root" mago
+  ln -sf "$root/bin/mago" "$interop_folder/mago"
+}
 
 # install_interop_server FOLDER PACKAGE
 install_interop_server() {
@@ -82,6 +95,7 @@ extract_interop_web_servers() (
 install_interop_packages() {
   mkdir -p "$interop_folder"
   build_interop_go
+  build_interop_mago
   install_interop_python python requirements.txt
   install_interop_python library-python library_python.txt
   install_interop_python sqlalchemy1 library_python_sqlalchemy1.txt
