@@ -125,6 +125,11 @@ class HttpCases(LibraryCase):
             self.expect(result, error="ApiError", status=status)
             self.assertEqual(len(requests), 1)
 
+    def test_http_refuses_an_untrusted_certificate(self):
+        result = self.send(self.event(), self.origin, attempts=1)
+        self.expect(result, error="TransportError")
+        self.assertIn("certificate", result["message"])
+
     def test_http_does_not_retry_a_rejection(self):
         self.send(self.event(key="k"))
         result, requests = self.send_through([forward(self.api)],
