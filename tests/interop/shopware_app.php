@@ -1,4 +1,5 @@
 <?php
+
 // Passes the request on standard input to Shopware's PHP SDK, and prints what
 // an app would see. Arguments: the SDK's checkout and the shop's secret.
 declare(strict_types=1);
@@ -22,6 +23,8 @@ $request->getBody()->rewind();
 (new ReflectionClass(RequestVerifier::class))->newInstanceWithoutConstructor()
     ->authenticatePostRequest($request, $secret);
 $webhook = (new ContextResolver())->assembleWebhook(
-    $request, new MockShop('s1', 'https://shop.example', $secret));
+    $request,
+    new MockShop('s1', 'https://shop.example', $secret)
+);
 echo json_encode([$webhook->eventName, $webhook->payload,
     $webhook->source->appVersion, $webhook->timestamp->getTimestamp()]);

@@ -1,4 +1,5 @@
 <?php
+
 // Fills Symfony Messenger's Doctrine table at the URL given, from Tokyo.
 
 declare(strict_types=1);
