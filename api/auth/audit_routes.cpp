@@ -68,9 +68,9 @@ const shape entry_shown{
      {"actor", a_text,
       "An API key id, a portal link id, `configuration` for the API key set in "
       "the "
-      "configuration, `config_file`, `node` or `command_line`.",
+      "configuration, `config_file`, `node`, `command_line` or `sql`.",
       always},
-     {"name", a_text, "Name of the API key."},
+     {"name", a_text, "Name of the API key, or the database user for `sql`."},
      {"address", a_text, ""},
      {"request", a_text, "The request's `X-Request-Id`."},
      {"action", a_text, "The action, such as `endpoint.changed`.", always},

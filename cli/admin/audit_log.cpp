@@ -17,7 +17,8 @@ void add_audit_log(CLI::App& root, action& chosen) {
        {"ADDRESS", "address"},
        {"REQUEST", "request"}},
       {{"actor", "ID",
-        "Filter by actor: key_…, configuration, config_file or command_line"},
+        "Filter by actor: key_…, configuration, config_file, command_line or "
+        "sql"},
        {"action", "ACTION", "Filter by action, such as endpoint.changed"},
        {"object", "ID", "Filter by the ID of the changed object"},
        tenant_list_filter,

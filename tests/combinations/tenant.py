@@ -1,7 +1,7 @@
 """Performs one tenant's steps, one at a time, and records each call."""
 import time
 
-from harness import TLS_CERT, TLS_KEY
+from harness import TLS_CERT, TLS_KEY, sql
 from observations import Call, Observations, Version
 from producer import Producer
 from rabbitmq import AUTH
@@ -24,7 +24,10 @@ class Tenant:
         self.ids = {}
         self.fields = {}  # as in the script; without deleted endpoints
         self.revisions = {}
-        cluster.request(0, "PUT", f"/v1/tenants/{name}", {})
+        if sum(name.encode()) % 2:
+            sql(cluster.db, "select postrider.ensure_tenant(%s)", name)
+        else:
+            cluster.request(0, "PUT", f"/v1/tenants/{name}", {})
 
     def call(self, step, method, path, body=None, subject="", detail=""):
         call, response = self.cluster.request(step.get("node", 0), method,
