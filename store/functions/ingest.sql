@@ -289,6 +289,9 @@ begin
                                             content_types[o],
                                             ordering_keys[o], headers[o],
                                             payloads[o]))
+                  or same_content(winner.fingerprint, fingerprints[o], types[o],
+                                  kinds[o], content_types[o], ordering_keys[o],
+                                  headers[o], payloads[o])
                 then 'duplicate' else 'key_conflict' end,
            coalesce(winner.event, ids[o]),
            coalesce(first.deliveries, counts[o]), case o when 1 then told end

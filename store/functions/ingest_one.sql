@@ -91,6 +91,9 @@ begin
       from event_key as k where k.tenant = tenant and k.key = key;
       if found then
         status := case when known = fingerprint
+                         or same_content(known, fingerprint, type, kind,
+                                         content_type, ordering_key, headers,
+                                         payload)
                        then 'duplicate' else 'key_conflict' end;
         /*citus: perform await_event(event); */
         select e.deliveries into deliveries from event as e where e.id = event;
