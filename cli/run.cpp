@@ -42,47 +42,24 @@ int postrider::app::run_command_line(int argc, char** argv) {
   root.footer(exit_code_help);
   root.set_version_flag("--version", std::string{version()});
   action chosen;
-  add_serve(root, chosen);
-  add_process(root, chosen);
-  add_dev(root, chosen);
-  add_migrate(root, chosen);
-  add_send(root, chosen);
-  add_listen(root, chosen);
-  add_bench(root, chosen);
-  add_config(root, chosen);
-  add_check_config(root, chosen);
-  add_endpoints(root, chosen);
-  add_import(root, chosen);
-  add_event_types(root, chosen);
-  add_events(root, chosen);
-  add_deliveries(root, chosen);
-  add_attempts(root, chosen);
-  add_dead_letters(root, chosen);
-  add_replay(root, chosen);
-  add_operations(root, chosen);
-  add_stats(root, chosen);
-  add_overview(root, chosen);
-  add_problems(root, chosen);
-  add_search(root, chosen);
-  add_tenants(root, chosen);
-  add_keys(root, chosen);
-  add_portal(root, chosen);
-  add_session(root, chosen);
-  add_secrets(root, chosen);
-  add_history(root, chosen);
-  add_sequence(root, chosen);
-  add_audit_log(root, chosen);
-  add_sources(root, chosen);
-  add_nodes(root, chosen);
-  add_drain(root, chosen);
-  add_tail(root, chosen);
-  add_doctor(root, chosen);
-  add_health(root, chosen);
-  add_sign(root, chosen);
-  add_verify(root, chosen);
-  add_completion(root, chosen);
-  add_man(root, chosen);
-  add_version(root, chosen);
+  const auto group = [&](const char* title, auto... add) {
+    (add(root, chosen), ...);
+    for (auto* command : root.get_subcommands({}))
+      if (command->get_group() == root.get_group())
+        command->group(title);
+  };
+  group("Run a node", add_serve, add_dev, add_process);
+  group("Configure", add_config, add_check_config);
+  group("Set up tenants and endpoints", add_tenants, add_endpoints,
+        add_event_types, add_sources, add_portal, add_import, add_sequence);
+  group("Publish and receive", add_send, add_listen, add_sign, add_verify);
+  group("Inspect", add_overview, add_problems, add_search, add_events,
+        add_deliveries, add_attempts, add_tail, add_stats);
+  group("Recover", add_dead_letters, add_replay, add_operations);
+  group("Control access", add_keys, add_session, add_secrets, add_audit_log);
+  group("Operate", add_health, add_doctor, add_nodes, add_migrate, add_drain,
+        add_history, add_bench);
+  group("About this program", add_version, add_completion, add_man);
   try {
     warn_of_ineffective_options(
         parse_arguments(root, with_default_verb({argv + 1, argv + argc})));

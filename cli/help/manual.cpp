@@ -167,7 +167,7 @@ The configuration of the systemd service. Other commands read it only if
 \fB\-\-config\fR or \fBPOSTRIDER_CONFIG\fR names it.
 .TP
 .I /usr/share/doc/postrider/
-The manual; start with installation.md.
+The manual; start with README.md.
 )";
 
 } // namespace
