@@ -64,10 +64,11 @@ std::vector<std::pair<std::string, std::string>> check(const config& whole) {
   if (delivery.lease <= whole.http.timeout)
     faults.emplace_back(
         "delivery.lease",
-        fmt::format("{} is not longer than http.timeout ({}): a dead node's "
-                    "requests could still be in flight when another takes over",
-                    render_duration(delivery.lease),
-                    render_duration(whole.http.timeout)));
+        fmt::format(
+            "{} is not longer than http.timeout ({}): a node that "
+            "cannot renew its leases would abort requests before their timeout",
+            render_duration(delivery.lease),
+            render_duration(whole.http.timeout)));
   if (delivery.stalled_after > 0ms && delivery.stalled_after < 1s)
     faults.emplace_back(
         "delivery.stalled_after",

@@ -219,8 +219,8 @@ std::vector<key> keys_of(config& c) {
                     "/etc/postrider/database-url"}},
       {"storage", "secret_key",
        "Master key (32 bytes, base64) that encrypts endpoint secrets at rest.\n"
-       "Generate one: openssl rand -base64 32\n"
-       "Keys on further lines are used only for decryption.",
+       "Keys on further lines are used only for decryption.\n"
+       "Generate one: openssl rand -base64 32",
        secret_field{&c.storage.secret_key, read_secret_key, true,
                     "/etc/postrider/secret.key"},
        live},
@@ -256,7 +256,8 @@ std::vector<key> keys_of(config& c) {
 
       {"delivery", "lease",
        "How long a node keeps its partitions without a heartbeat. Must exceed\n"
-       "http.timeout, so that a dead node's requests end before a takeover.",
+       "http.timeout. A node that cannot renew it aborts its requests at 90%\n"
+       "of this time.",
        duration_field{&c.delivery.lease, 1s, 10min}},
       {"delivery", "heartbeat",
        "Lease renewal interval; at most a third of the lease.",
@@ -274,7 +275,8 @@ std::vector<key> keys_of(config& c) {
        size_field{&c.delivery.window_bytes, 1 << 20, std::size_t{64} << 30},
        live},
       {"delivery", "per_endpoint",
-       "Maximum prefetched deliveries per endpoint; lower as the buffer fills.",
+       "Prefetched deliveries per endpoint; lower as the buffer fills.\n"
+       "Endpoints with batches and brokers can get more.",
        count_field{&c.delivery.per_endpoint, 1, 100'000}, live},
       {"delivery", "poll_min",
        "Poll interval while there is work; up to six times as long under load.",
@@ -297,7 +299,7 @@ std::vector<key> keys_of(config& c) {
        duration_field{&c.delivery.busy_settle_delay, 0ms, 1s}, live},
       {"delivery", "pack_successes",
        "Under load, store an endpoint's successful first attempts many to a\n"
-       "row. Release 0.1.0 cannot read them; see docs/upgrading.md.",
+       "row. See docs/upgrading.md before a rollback.",
        choice_field{&c.delivery.pack_successes, {"on", "off"}}},
       {"delivery", "retry_after_max",
        "Upper limit on a receiver's Retry-After delay.",

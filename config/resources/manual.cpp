@@ -84,10 +84,6 @@ replaced or pruned, so restarting with an older file changes nothing. To roll ba
 - restore the older file on a node that ran the newer one, and reload or restart
   it. The node must have the same `node.name` and file path as before.
 
-Named health policies and some endpoint fields are rejected while a node of an
-older version is running. A starting node then becomes ready without applying
-anything, and applies the file once the older nodes have stopped.
-
 )md";
 }
 

@@ -9,7 +9,7 @@
 
 namespace postrider {
 
-/// The circuit breaker rules of an adaptive policy (docs/endpoints.md).
+/// The circuit breaker rules of an adaptive policy (docs/circuit-breaker.md).
 ///
 /// Consecutive failures open the circuit in memory. Probes then follow at a
 /// quarter of the outage's length, so the delay that the breaker adds is

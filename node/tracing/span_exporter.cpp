@@ -51,7 +51,7 @@ std::string export_error(const attempt_result& result) {
   if (result.status)
     return fmt::format("the collector returned {}", *result.status);
   if (result.error == attempt_error::cancelled)
-    return "the collector did not answer before shutdown";
+    return "the collector did not respond before shutdown";
   return fmt::format("{} ({})", to_string(result.error), result.detail);
 }
 

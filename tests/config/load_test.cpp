@@ -214,9 +214,10 @@ TEST_F(ConfigLoad, NamesTheVariableThatIsWrong) {
 TEST_F(ConfigLoad, RefusesValuesThatCantStandTogether) {
   const auto found = only("[delivery]\nlease = \"10s\"\nheartbeat = \"2s\"\n");
   EXPECT_TRUE(found.where.ends_with(":2:9")) << found.where;
-  EXPECT_EQ(found.what,
-            "delivery.lease: 10s is not longer than http.timeout (15s): a dead "
-            "node's requests could still be in flight when another takes over");
+  EXPECT_EQ(
+      found.what,
+      "delivery.lease: 10s is not longer than http.timeout (15s): a node "
+      "that cannot renew its leases would abort requests before their timeout");
   EXPECT_EQ(only("[delivery]\nheartbeat = \"7s\"\n").what,
             "delivery.heartbeat: 7s is more than a third of delivery.lease "
             "(20s): one missed heartbeat could expire the leases");
