@@ -12,6 +12,8 @@ install(DIRECTORY "${CMAKE_SOURCE_DIR}/docs/" "${CMAKE_SOURCE_DIR}/config/exampl
 install(FILES "${CMAKE_SOURCE_DIR}/deploy/debian/copyright"
   "${CMAKE_SOURCE_DIR}/dashboard/dist/licenses.txt"
   DESTINATION share/doc/postrider)
+install(FILES "${CMAKE_SOURCE_DIR}/bench/README.md"
+  DESTINATION share/doc/postrider/bench)
 install(FILES "${CMAKE_SOURCE_DIR}/deploy/nftables/postrider.nft"
   DESTINATION share/doc/postrider/examples)
 install(DIRECTORY "${CMAKE_SOURCE_DIR}/deploy/grafana"

@@ -121,7 +121,7 @@ function write(kind, runsFile, reportFile, peers, events, payload, name) {
     `PostgreSQL ${postgresql.server_version}, fsync ${postgresql.fsync}, synchronous_commit ${postgresql.synchronous_commit}, shared_buffers ${postgresql.shared_buffers}; the same for the peers.`,
     `Peers: ${Object.entries(versions).map(([peer, version]) => `${peer} ${version}`).join(', ')};`,
     'unsigned and unordered. Sender CPU of postrider includes its HTTP API.',
-    'Method and limitations: docs/benchmarks.md.',
+    'Method and limitations: bench/README.md.',
     '',
   ].join('\n');
   const settings = {

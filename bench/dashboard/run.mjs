@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The dashboard benchmark; docs/benchmarks.md describes the method.
+// The dashboard benchmark; bench/README.md describes the method.
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";

@@ -1,5 +1,5 @@
 // drive.mjs QUEUE deliver|https|latency EVENTS PAYLOAD_BYTES WORKERS
-// Measures one run and prints it as JSON. See docs/benchmarks.md for the method.
+// Measures one run and prints it as JSON. See bench/README.md for the method.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -10,7 +10,7 @@
 
 namespace postrider::app {
 
-/// The behaviours of `bench realistic`; docs/benchmarks.md describes each.
+/// The behaviours of `bench realistic`; bench/README.md describes each.
 enum class receiver_kind : std::uint8_t {
   healthy,
   blip,

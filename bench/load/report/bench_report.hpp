@@ -80,7 +80,7 @@ struct bench_report {
 
 /// For a terminal.
 std::string to_text(const bench_report& report);
-/// For `--report`; see docs/benchmarks.md.
+/// For `--report`; see bench/README.md.
 std::string to_json(const bench_report& report);
 
 /// The commit that the program was built from; `unknown` outside a clone.

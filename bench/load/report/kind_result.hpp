@@ -8,7 +8,7 @@
 namespace postrider::app {
 
 /// What `bench realistic` measured for the receivers of one kind.
-/// docs/benchmarks.md defines the figures.
+/// bench/README.md defines the figures.
 struct kind_result {
   std::string kind;
   std::uint64_t endpoints = 0;
