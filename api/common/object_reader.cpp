@@ -188,6 +188,15 @@ std::optional<std::string> object_reader::id(std::string_view name,
   return {};
 }
 
+std::string object_reader::tenant(std::string_view fallback) {
+  if (!fallback.empty() && !present("tenant"))
+    return std::string{fallback};
+  require("tenant");
+  auto given = id("tenant").value_or("");
+  check_id("tenant", given);
+  return given;
+}
+
 std::string object_reader::label(std::string_view name) {
   const auto* value = present(name);
   if (!value)

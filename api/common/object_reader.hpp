@@ -46,6 +46,8 @@ public:
   /// A `token`, or an integer as its decimal text.
   std::optional<std::string> id(std::string_view name,
                                 std::size_t longest = max_id_size);
+  /// The field `tenant`, which is required if `fallback` is empty.
+  std::string tenant(std::string_view fallback);
   /// A `free_text`, or an integer as its decimal text. Empty if absent.
   std::string label(std::string_view name);
   /// Any form of core/timestamp.hpp.

@@ -1,5 +1,7 @@
 #include "api/common/problem.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 namespace postrider::api {
@@ -85,10 +87,25 @@ std::string_view title_of(std::string_view code) {
   return found == std::end(titles) ? code : found->text;
 }
 
+std::vector<std::string_view> error_codes() {
+  std::vector<std::string_view> out;
+  for (const auto& one : titles)
+    out.push_back(one.code);
+  std::ranges::sort(out);
+  return out;
+}
+
+std::string first_error_suffix(std::string_view pointer,
+                               std::string_view detail) {
+  return fmt::format(": {}{}{}", pointer, pointer.empty() ? "" : " ", detail);
+}
+
 problem invalid_body(const faults& found) {
   auto detail = found.count() == 1
                     ? std::string{"1 validation error"}
                     : std::to_string(found.count()) + " validation errors";
+  if (const auto& all = found.listed(); !all.empty())
+    detail += first_error_suffix(all[0].pointer, all[0].detail);
   if (found.ambiguous())
     return {400, "malformed_json", detail, found.listed()};
   if (found.oversized())

@@ -35,6 +35,13 @@ problem malformed_json(const json_fault& fault);
 /// What a code means, in a few words.
 std::string_view title_of(std::string_view code);
 
+/// Every `code` that a problem can have, sorted.
+std::vector<std::string_view> error_codes();
+
+/// Ends a problem's `detail`, for clients that do not show `errors`.
+std::string first_error_suffix(std::string_view pointer,
+                               std::string_view detail);
+
 /// 503 with `Retry-After`.
 problem try_again(std::string_view code, std::string detail);
 

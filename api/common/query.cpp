@@ -82,7 +82,11 @@ std::optional<std::string> query_values::find(std::string_view name) const {
 }
 
 std::variant<query_values, problem> read_query(const call& of) {
-  return read_parameters(of, known_parameters(*of.chosen), {"include"});
+  std::vector<std::string> lists;
+  for (const auto& one : of.chosen->spec.query)
+    if (is_list(one.schema))
+      lists.push_back(one.name);
+  return read_parameters(of, known_parameters(*of.chosen), lists);
 }
 
 std::variant<query_values, problem>
@@ -113,9 +117,11 @@ read_parameters(const call& of, const std::vector<std::string>& names,
         result.pairs_, [&](const auto& one) { return one.first == *name; });
     if (earlier == result.pairs_.end())
       result.pairs_.emplace_back(std::move(*name), std::move(*value));
+    else if (earlier->second == *value)
+      continue;
     else if (std::ranges::count(lists, *name) > 0)
       earlier->second.append(",").append(*value);
-    else if (earlier->second != *value)
+    else
       return bad_query("the parameter `" + *name
                        + "` is specified more than once, but takes one value");
   }

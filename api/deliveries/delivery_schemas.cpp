@@ -47,8 +47,7 @@ std::vector<member> delivery_members() {
 }
 
 member included_details() {
-  return {"include",
-          one_of({"event", "attempts", "event,attempts", "attempts,event"}),
+  return {"include", list_of(one_of({"event", "attempts"})),
           "Embeds each delivery's event (without the payload), its last ten "
           "attempts, or both."};
 }

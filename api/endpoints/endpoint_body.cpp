@@ -76,15 +76,14 @@ void patch_headers(object_reader& body, const json_value& value,
 
 endpoint_draft read_endpoint(const json_value& value,
                              const address_guard& guard, faults& found,
-                             const named_policies& policies) {
+                             const named_policies& policies,
+                             std::string_view default_tenant) {
   endpoint_draft draft;
   if (!require_object(value, found))
     return draft;
   object_reader body{value, endpoint_body.names(), found};
-  body.require("tenant");
-  draft.tenant = body.id("tenant").value_or("");
+  draft.tenant = body.tenant(default_tenant);
   draft.uid = body.id("uid").value_or("");
-  body.check_id("tenant", draft.tenant);
   body.check_id("uid", draft.uid);
   const auto errors_before = found.count();
   draft.fields = read_given_fields(body, guard, found, policies);

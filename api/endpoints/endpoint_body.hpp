@@ -38,8 +38,8 @@ struct endpoint_patch {
 };
 
 endpoint_draft read_endpoint(const json_value& body, const address_guard& guard,
-                             faults& found,
-                             const named_policies& policies = {});
+                             faults& found, const named_policies& policies = {},
+                             std::string_view default_tenant = {});
 endpoint_patch read_endpoint_patch(const json_value& body,
                                    const address_guard& guard, faults& found,
                                    const named_policies& policies = {});

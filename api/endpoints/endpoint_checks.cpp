@@ -10,8 +10,10 @@
 namespace postrider::api {
 
 endpoint_draft read_new_endpoint(const json_value& body,
-                                 const api_options& options, faults& found) {
-  auto draft = read_endpoint(body, options.guard, found, options.policies);
+                                 const api_options& options, faults& found,
+                                 std::string_view default_tenant) {
+  auto draft = read_endpoint(body, options.guard, found, options.policies,
+                             default_tenant);
   refuse_prefix(draft.fields.headers.value_or(std::vector<header>{}),
                 options.header_prefix, "/headers", found);
   refuse_signature_under(options.header_prefix, draft.fields, found);

@@ -7,7 +7,8 @@ namespace postrider::api {
 
 /// `read_endpoint`, with every check that depends on this node's options.
 endpoint_draft read_new_endpoint(const json_value& body,
-                                 const api_options& options, faults& found);
+                                 const api_options& options, faults& found,
+                                 std::string_view default_tenant = {});
 
 /// Checks that the changed fields fit those that `row` keeps.
 void check_changed_endpoint(const endpoint_fields& change,

@@ -47,7 +47,7 @@ std::vector<member> endpoint_filter_parameters() {
           {"q", a_text,
            "Part of the URL, description or uid, in any case. One page "
            "searches up to 200,000 endpoints."},
-          {"ids", a_text, "Up to 100 endpoint ids, separated by commas."}};
+          {"ids", list_of(id_of_kind("ep")), "Up to 100 endpoint ids."}};
 }
 
 std::variant<store::endpoint_filter, problem>

@@ -53,8 +53,9 @@ void post_endpoint(call_ptr request) {
   if (auto* fault = std::get_if<json_fault>(&text))
     return answer(*request, malformed_json(*fault));
   faults found;
-  auto draft = read_new_endpoint(std::get<json_value>(text),
-                                 request->on->options, found);
+  auto draft =
+      read_new_endpoint(std::get<json_value>(text), request->on->options, found,
+                        request->who.tenant.value_or(""));
   if (!found.empty())
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, draft.tenant))

@@ -161,7 +161,7 @@ const shape endpoint_body{
     "A webhook or broker URL with its subscriptions and delivery settings.",
     with_fields(
         direction::request,
-        {{"tenant", an_own_id, "The tenant that owns the endpoint.", always},
+        {{"tenant", an_own_id, "Required unless the API key has a tenant."},
          {"uid", an_own_id, "Client-assigned id, unique within the tenant."}},
         {{"auth", auth_object,
           "Authentication to the receiver: basic, bearer or OAuth2 client "
@@ -234,7 +234,9 @@ const shape endpoint_shown{
         {{"auth", auth_object, "Secret values are masked.", always},
          {"client_certificate", certificate_object,
           "The private key is masked.", always},
-         {"health", object_of(health_members()),
+         // Generators would name it like the schema `EndpointHealth`.
+         {"health",
+          object_of(health_members()).insert(1, R"("title":"HealthSummary",)"),
           "The state of its circuit breaker.", always},
          {"condition", condition_schema(),
           "Whether it receives its events. The ETag does not cover it.",

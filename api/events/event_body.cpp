@@ -172,7 +172,7 @@ new_event read_sample(const json_value& value, std::size_t max_payload,
 }
 
 new_event read_event(const json_value& value, std::size_t max_payload,
-                     faults& found) {
+                     faults& found, std::string_view default_tenant) {
   new_event event;
   if (value.kind != json_kind::object) {
     found.add("", "wrong_type",
@@ -181,9 +181,7 @@ new_event read_event(const json_value& value, std::size_t max_payload,
     return event;
   }
   object_reader body{value, new_event_body.names(), found};
-  body.require("tenant");
-  event.tenant = body.id("tenant").value_or("");
-  body.check_id("tenant", event.tenant);
+  event.tenant = body.tenant(default_tenant);
   body.require("type");
   event.type = body.token("type").value_or("");
   if (!event.type.empty() && !is_event_type(event.type))
@@ -211,7 +209,7 @@ const shape new_event_body{
     "NewEvent",
     "An event to publish. Requires exactly one of `payload` and "
     "`payload_base64`.",
-    {{"tenant", an_own_id, "The tenant that owns the event.", always},
+    {{"tenant", an_own_id, "Required unless the API key has a tenant."},
      {"type",
       R"({"type":"string",)"
       R"("pattern":"^[A-Za-z0-9_/:-]+(\\.[A-Za-z0-9_/:-]+)*$",)"

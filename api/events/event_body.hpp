@@ -16,7 +16,7 @@ namespace postrider::api {
 /// `payload` member, or what `payload_base64` decodes to. `key` is the `id`
 /// member; the fingerprint is left to the caller.
 new_event read_event(const json_value& body, std::size_t max_payload,
-                     faults& found);
+                     faults& found, std::string_view default_tenant = {});
 
 /// Gives an event that names no `traceparent` that of its request, if it is
 /// one.
@@ -29,6 +29,7 @@ new_event read_sample(const json_value& body, std::size_t max_payload,
 
 /// SHA-256 of what makes two requests with one key the same request: type,
 /// kind, payload, content type, ordering key, headers and endpoints.
+/// The SQL function `same_content` repeats the format.
 std::string fingerprint_of(const new_event& event);
 
 } // namespace postrider::api

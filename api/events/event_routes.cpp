@@ -126,7 +126,7 @@ std::vector<route> event_routes() {
                       "Event type or pattern, such as `order.*`."},
                      {"since", a_time, "Accepted at or after this time."},
                      {"until", a_time, "Accepted before this time."},
-                     {"include", one_of({"outcome"}),
+                     {"include", list_of(one_of({"outcome"})),
                       "Adds each event's `outcome`."}},
            .answer = &event_shape(),
            .page = true}},

@@ -55,11 +55,14 @@ std::optional<problem> refusal_of(const ingest_result& result,
         "not_one_receiver",
         "this command matches no endpoint or more than one",
         {{"/type", "not_one_receiver", "must match exactly one endpoint"}}};
-  case status::schema_mismatch:
+  case status::schema_mismatch: {
+    const auto error = fault_of(*result.mismatch);
     return problem{422,
                    "schema_mismatch",
-                   "the event was not stored",
-                   {fault_of(*result.mismatch)}};
+                   "the event was not stored"
+                       + first_error_suffix(error.pointer, error.detail),
+                   {error}};
+  }
   case status::over_quota:
     return problem{
         429,

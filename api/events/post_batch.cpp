@@ -87,7 +87,8 @@ std::optional<problem> read_item(const item_text& text, std::size_t index,
   const auto& value = std::get<json_value>(text);
   const bool native = encoding == event_encoding::native;
   auto event =
-      native ? read_event(value, request.on->options.max_body, found)
+      native ? read_event(value, request.on->options.max_body, found,
+                          request.who.tenant.value_or(""))
              : read_structured_event(value, cloud_context_of(request), found);
   refuse_prefix(event.headers, request.on->options.header_prefix, "/headers",
                 found);

@@ -103,7 +103,8 @@ read_one_event(const call& request, event_encoding encoding, faults& found) {
     return malformed_json(*fault);
   const auto& value = std::get<json_value>(text);
   if (encoding == event_encoding::native) {
-    auto event = read_event(value, request.on->options.max_body, found);
+    auto event = read_event(value, request.on->options.max_body, found,
+                            request.who.tenant.value_or(""));
     // CloudEvents are often sent as application/json.
     if (found.empty() || !has_spec_version(value))
       return event;

@@ -1,5 +1,6 @@
 #include "api/openapi/components.hpp"
 
+#include "api/common/problem.hpp"
 #include "api/openapi/shape.hpp"
 
 namespace postrider::api {
@@ -23,7 +24,7 @@ std::vector<member> problem_members() {
   return {{"type", R"({"type":"string","format":"uri"})", "", always},
           {"title", a_text, "", always},
           {"status", whole_number(400, 599), "", always},
-          {"code", a_text, "Machine-readable error code.", always},
+          {"code", R"({"$ref":"#/components/schemas/ErrorCode"})", "", always},
           {"detail", a_text, "Human-readable explanation.", always},
           {"errors", list_of(one_fault()),
            "Validation errors in the request body, by field."}};
@@ -109,7 +110,20 @@ void write_parameters(json_writer& out) {
   out.end_object();
 }
 
+std::string describe_codes(const std::vector<std::string_view>& codes) {
+  std::string out;
+  for (const auto code : codes)
+    out.append(out.empty() ? "`" : "\n\n`")
+        .append(code)
+        .append("`: ")
+        .append(title_of(code));
+  return out;
+}
+
 void write_problems(json_writer& out) {
+  const auto codes = error_codes();
+  out.key("ErrorCode")
+      .raw(with_description(one_of(codes), describe_codes(codes)));
   auto whole = problem_members();
   // An item of a batch is no request of its own.
   out.key("ItemProblem").raw(object_of(whole));

@@ -3,6 +3,8 @@
 #include "core/json/json_writer.hpp"
 
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace postrider::api {
 
@@ -18,5 +20,8 @@ std::string one_fault();
 
 /// A structured CloudEvent, as a member of a request body's `content`.
 void write_cloud_event_body(json_writer& out);
+
+/// A Markdown paragraph for each error code, with its title.
+std::string describe_codes(const std::vector<std::string_view>& codes);
 
 } // namespace postrider::api

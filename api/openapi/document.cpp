@@ -173,7 +173,11 @@ private:
       out_.begin_object().key("schema").raw(
           said.page ? page_of(*said.answer, said.page_members)
                     : schema_of(*said.answer));
-      out_.end_object().end_object();
+      out_.end_object();
+      if (said.answer_type == "*/*") // which some generators skip
+        out_.key("application/octet-stream")
+            .raw(R"({"schema":{"type":"string","format":"binary"}})");
+      out_.end_object();
     }
     out_.end_object();
   }
@@ -195,19 +199,19 @@ private:
   void write_refusals() {
     out_.key("responses").begin_object();
     for (const auto& [name, codes] : refusals_) {
-      std::string about;
+      out_.key(name)
+          .begin_object()
+          .key("description")
+          .string(describe_codes(codes));
+      // Narrowing `code` in the schema would make generators write a type for
+      // each status of each operation.
+      out_.key("x-codes").begin_array();
       for (const auto code : codes)
-        about.append(about.empty() ? "`" : "\n\n`")
-            .append(code)
-            .append("`: ")
-            .append(title_of(code));
-      out_.key(name).begin_object().key("description").string(about);
+        out_.string(code);
+      out_.end_array();
       out_.key("content").begin_object().key("application/problem+json");
-      out_.begin_object().key("schema").begin_object().key("allOf");
-      out_.begin_array().raw(reference_to("schemas", "Problem"));
-      out_.begin_object().key("properties").begin_object().key("code");
-      out_.raw(one_of(codes)).end_object().end_object().end_array();
-      out_.end_object().end_object().end_object().end_object();
+      out_.begin_object().key("schema").raw(reference_to("schemas", "Problem"));
+      out_.end_object().end_object().end_object();
     }
     out_.end_object();
   }

@@ -8,6 +8,8 @@ namespace postrider::api {
 
 namespace {
 
+constexpr std::string_view list_start = R"({"type":"array","items":)";
+
 std::string json_string(std::string_view text) {
   json_writer out;
   out.string(text);
@@ -102,11 +104,17 @@ std::string one_of(const std::vector<std::string_view>& words) {
 }
 
 bool is_one_of(std::string_view schema) {
+  if (is_list(schema))
+    schema.remove_prefix(list_start.size());
   return schema.starts_with(R"({"type":"string","enum":)");
 }
 
+bool is_list(std::string_view schema) {
+  return schema.starts_with(list_start);
+}
+
 std::string list_of(std::string_view schema) {
-  return std::string{R"({"type":"array","items":)"}.append(schema).append("}");
+  return std::string{list_start}.append(schema).append("}");
 }
 
 std::string or_null(std::string_view schema) {

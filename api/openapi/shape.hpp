@@ -76,8 +76,9 @@ std::string id_of_kind(std::string_view prefix);
 std::string whole_number(std::int64_t lowest, std::int64_t highest);
 std::string number_from(double lowest, double highest);
 std::string one_of(const std::vector<std::string_view>& words);
-/// Whether `one_of` produced this schema.
+/// Whether `one_of` produced this schema, or that of its items.
 bool is_one_of(std::string_view schema);
+bool is_list(std::string_view schema);
 std::string list_of(std::string_view schema);
 std::string or_null(std::string_view schema);
 std::string object_of(const std::vector<member>& members);

@@ -89,14 +89,14 @@ void change_app(call& request, store::catalog& db, const app_draft& draft) {
     return answer(request, no_tenant());
   if (auto refused =
           draft.rate.contradiction(was->limits.rate, was->updated_at))
-    return answer_invalid(request, *std::move(refused));
+    return answer(request, *std::move(refused));
   auto fields = draft.fields;
   fields.rate = draft.rate.changed_from(was->limits.rate);
   if (fields.svix_uid == uid_of(*was)
       || (fields.svix_uid == was->id && !was->svix_uid))
     fields.svix_uid.reset();
   if (is_svix_id("app_", fields.svix_uid.value_or("")))
-    return answer_invalid(
+    return answer(
         request,
         invalid_field("/uid", "bad_id",
                       "must not have the form of an application's id"));
@@ -126,7 +126,7 @@ void update_app(call_ptr request) {
     const std::string id{of.parameter};
     if (use == body_use::replace && !store::find_tenant(db, id)) {
       if (draft->uid != id)
-        return answer_invalid(
+        return answer(
             of, invalid_field(
                     "/uid", "immutable",
                     "must match the path when the application is created"));

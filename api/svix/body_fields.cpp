@@ -24,12 +24,6 @@ bool is_empty(const json_value& value) {
 
 } // namespace
 
-void answer_invalid(call& to, problem what) {
-  if (!what.errors.empty())
-    what.detail += ": " + what.errors[0].pointer + " " + what.errors[0].detail;
-  answer(to, std::move(what));
-}
-
 bool sets_field(const object_reader& body, std::string_view name,
                 body_use use) {
   return use != body_use::change || body.find(name);

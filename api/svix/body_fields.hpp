@@ -14,10 +14,6 @@ namespace postrider::api::svix {
 /// default.
 enum class body_use : std::uint8_t { create, replace, change };
 
-/// Responds with `what`, naming its first invalid field in `detail`, which is
-/// where Svix clients look.
-void answer_invalid(call& to, problem what);
-
 /// Like `read_object`, but sends the error response and then returns nothing.
 template <class Read>
 auto read_body(call& request, const std::vector<std::string>& fields, Read read)
@@ -28,7 +24,7 @@ auto read_body(call& request, const std::vector<std::string>& fields, Read read)
   }
   auto body = read_object(request, fields, read);
   if (auto* refused = std::get_if<problem>(&body)) {
-    answer_invalid(request, std::move(*refused));
+    answer(request, std::move(*refused));
     return std::nullopt;
   }
   return std::get<0>(std::move(body));

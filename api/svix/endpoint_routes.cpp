@@ -85,11 +85,11 @@ auto store_new_endpoint(store::catalog& db, const std::string& app,
 
 void create(call& request, store::catalog& db, endpoint_draft draft) {
   if (draft.other_types)
-    return answer_invalid(request, contradictory_types());
+    return answer(request, contradictory_types());
   if (const auto found =
           complete_new_endpoint(draft, request.on->options.policies);
       !found.empty())
-    return answer_invalid(request, invalid_body(found));
+    return answer(request, invalid_body(found));
   if (auto refused = refuse_svix_draft(request, draft))
     return answer(request, *std::move(refused));
   auto made = store_new_endpoint(db, std::string{request.parameter}, draft);
@@ -108,7 +108,7 @@ void create_named(call& request, store::catalog& db, endpoint_draft draft) {
   if (!is_id(name) || (name.starts_with("ep_") && parse_endpoint_id(name)))
     return answer(request, no_endpoint());
   if (draft.fields.uid.value_or(name) != name)
-    return answer_invalid(
+    return answer(
         request,
         invalid_field("/uid", "not_together",
                       "must match the path when the endpoint is created"));
@@ -120,7 +120,7 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
             endpoint_draft draft) {
   // A program that knows only `filterTypes` sends `eventTypes` back unchanged.
   if (draft.other_types && *draft.other_types != was.types)
-    return answer_invalid(request, contradictory_types());
+    return answer(request, contradictory_types());
   if (const auto& uid = draft.fields.uid)
     if (const auto other = store::find_endpoint_by_uid(db, was.tenant, *uid);
         other && other->id != was.id)
@@ -130,7 +130,7 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
                             "another endpoint of this application has this uid",
                             {{"/uid", "uid_taken", "is already in use"}}});
   if (auto refused = draft.rate.contradiction(was.rate, was.updated_at))
-    return answer_invalid(request, *std::move(refused));
+    return answer(request, *std::move(refused));
   draft.fields.rate = draft.rate.changed_from(was.rate);
   std::optional<std::int64_t> expected;
   // Svix clients cannot see `auth`: to them, it was a part of the old URL.
@@ -142,16 +142,16 @@ void change(call& request, store::catalog& db, const store::endpoint_row& was,
   if (draft.channels && *draft.channels != channels_of(was.filter)) {
     draft.fields.filter = with_channels(was.filter, *draft.channels);
     if (!draft.fields.filter)
-      return answer_invalid(
-          request, invalid_field("/channels", "bad_filter",
-                                 "do not fit into the endpoint's filter"));
+      return answer(request,
+                    invalid_field("/channels", "bad_filter",
+                                  "do not fit into the endpoint's filter"));
     expected = was.version;
   }
   faults found;
   check_authorization(draft.fields, was, found);
   check_token_url(draft.fields, was, request.on->options.guard, found);
   if (!found.empty())
-    return answer_invalid(request, invalid_body(found));
+    return answer(request, invalid_body(found));
   if (auto refused = restrict_svix_change(request, draft, was))
     return answer(request, *std::move(refused));
   if (request.who.portal)

@@ -29,7 +29,7 @@ save_type(call& request, store::catalog& db, const std::string& name,
     const auto fields = apply_type_fields(
         fresh ? store::event_type_fields{} : was->fields, changes, found);
     if (!found.empty())
-      return answer_invalid(request, invalid_body(found));
+      return answer(request, invalid_body(found));
     auto saved =
         store::put_event_type(db, name, fields, was ? was->version : 0);
     if (!saved.row)
@@ -221,7 +221,7 @@ void import_types(call_ptr request) {
     faults found;
     const auto types = plan_import(db, wanted->document, found);
     if (!found.empty())
-      return answer_invalid(of, invalid_body(found));
+      return answer(of, invalid_body(found));
     if (wanted->dry_run)
       return answer_json(of, 200, import_result(types, true));
     for (const auto& [name, fields] : types)

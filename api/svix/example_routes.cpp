@@ -63,9 +63,8 @@ void send_example(call_ptr request) {
   with_endpoint(std::move(request), [=](call& of, auto& db, const auto& row) {
     const auto payload = example_payload(db, *wanted);
     if (!payload)
-      return answer_invalid(of,
-                            invalid_field("/exampleIndex", "out_of_range",
-                                          "is beyond the schema's examples"));
+      return answer(of, invalid_field("/exampleIndex", "out_of_range",
+                                      "is beyond the schema's examples"));
     auto event = std::make_shared<event_content>();
     event->id = store::fresh_id();
     event->type = wanted->type;

@@ -79,7 +79,7 @@ void update_headers(call_ptr request) {
       endpoint_fields fields;
       fields.headers = apply_header_change(row->headers, *wanted, use, found);
       if (!found.empty())
-        return answer_invalid(of, invalid_body(found));
+        return answer(of, invalid_body(found));
       if (!store::change_endpoint(db, row->id, fields, row->version))
         return answer(of, no_endpoint());
       of.on->engine.changed();

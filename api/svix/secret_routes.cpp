@@ -83,8 +83,7 @@ void rotate_secret(call_ptr request) {
     if (done.what == verdict::no_endpoint)
       return answer(of, no_endpoint());
     if (done.what == verdict::no_room_for_text)
-      return answer_invalid(of,
-                            invalid_field("/key", "bad_secret", done.refusal));
+      return answer(of, invalid_field("/key", "bad_secret", done.refusal));
     if (done.what != verdict::rotated)
       return answer(of, problem{409, "too_many_secrets",
                                 "the endpoint has too many active secrets: "

@@ -1,5 +1,6 @@
 #include "cli/client/problem_text.hpp"
 
+#include "api/common/problem.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/printable.hpp"
 #include "core/json/json_text.hpp"
@@ -64,7 +65,9 @@ std::string_view likely_cause(int status) {
   return "does --url point to the Postrider API?";
 }
 
-std::string pointers(std::string_view body) {
+/// The problem's detail and code, and a line for each of its errors.
+std::string explanation(std::string_view body) {
+  auto summary = json_member(body, "detail");
   std::string lines;
   const auto read = api::read_json(body);
   for (const auto& member : api::members_of(std::get<0>(read))) {
@@ -73,14 +76,18 @@ std::string pointers(std::string_view body) {
     for (const auto& one : api::elements_of(member.value)) {
       const auto pointer = json_member(one.text, "pointer");
       const auto code = json_member(one.text, "code");
+      const auto detail = json_member(one.text, "detail");
+      if (const auto repeated = api::first_error_suffix(pointer, detail);
+          summary.ends_with(repeated))
+        summary.resize(summary.size() - repeated.size());
       lines += "\n  ";
       // An invalid setting is in the node's file, which the detail names.
       if (!pointer.empty() || code != "invalid_setting")
         lines += (pointer.empty() ? "the body" : pointer) + ": ";
-      lines += fmt::format("{} ({})", json_member(one.text, "detail"), code);
+      lines += fmt::format("{} ({})", detail, code);
     }
   }
-  return lines;
+  return fmt::format("{} ({}){}", summary, json_member(body, "code"), lines);
 }
 
 } // namespace
@@ -113,9 +120,7 @@ failure failure_of(int status, std::string_view body) {
   const auto code = json_member(body, "code");
   if (code.empty() || json_member(body, "title").empty())
     return unexpected_response(status, body);
-  auto text = fmt::format("{}: {} ({})", json_member(body, "title"),
-                          json_member(body, "detail"), code);
-  text += pointers(body);
+  auto text = json_member(body, "title") + ": " + explanation(body);
   if (const auto id = json_member(body, "request_id");
       status >= 500 && !id.empty())
     text += fmt::format("\n  request {}", id);

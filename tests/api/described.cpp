@@ -104,14 +104,12 @@ bool by_server(const std::string& code) {
 
 std::string undescribed_problem(const json& document, const json& said,
                                 const json& body) {
-  const auto& parts = said.at("content")
-                          .at("application/problem+json")
-                          .at("schema")
-                          .at("allOf");
-  const auto codes = parts.at(1).at("properties").at("code").at("enum");
+  const auto& schema =
+      said.at("content").at("application/problem+json").at("schema");
+  const auto codes = said.at("x-codes");
   if (std::ranges::find(codes, body.at("code")) == codes.end())
     return "the code " + body.at("code").dump() + " is none of " + codes.dump();
-  return faults_of(compiled(document, parts.at(0)), body);
+  return faults_of(compiled(document, schema), body);
 }
 
 } // namespace

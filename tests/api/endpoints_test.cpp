@@ -159,7 +159,9 @@ TEST_F(api_endpoints, CountsEveryFaultAndListsSome) {
     members += ",\"unknown" + std::to_string(i) + "\":1";
   auto body = problem_of(post(members));
   EXPECT_EQ(body.at("errors").size(), 20u);
-  EXPECT_EQ(body.at("detail"), "1000 validation errors");
+  EXPECT_EQ(body.at("detail"),
+            "1000 validation errors: /unknown0 "
+                + body.at("errors")[0].at("detail").get<std::string>());
 }
 
 api::endpoint_patch patch_of(std::string_view text, api::faults& found) {

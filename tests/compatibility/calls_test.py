@@ -22,7 +22,7 @@ class Replay(unittest.TestCase):
                 for path, then, now in differences(
                         result, current.get(call, "<not called>")):
                     matching = {one for one in CORRECTIONS
-                                if one.covers(version, call, path)}
+                                if one.covers(version, call, path, then, now)}
                     unused -= matching
                     if not matching:
                         unexplained.append(

@@ -9,8 +9,12 @@ class Correction:
     text: str  # quotes that release's notes in docs/upgrading.md
     call: str  # a pattern for part of the call
     path: str  # a pattern for the whole path of the difference
+    appends: bool = False  # covers only a text that has gained an ending
 
-    def covers(self, release: str, call: str, path: str) -> bool:
+    def covers(self, release: str, call: str, path: str, then: object,
+               now: object) -> bool:
+        if self.appends and not str(now).startswith(str(then)):
+            return False
         return bool(release == self.release and re.search(self.call, call)
                     and re.fullmatch(self.path, path))
 
@@ -45,6 +49,8 @@ CORRECTIONS = (
                r'^requests: .*("1h30m"|"1s,2s"|: 1\.0}|iso-8859|limit=1&limit)|'
                r"^svix_fields: .*(payloadRetention|event_types=a(,|&event))|"
                "--description ''", f"{RESPONSE}|{OUTPUT}"),
+    Correction("0.2.0", "names the first invalid field",
+               "", r"/body/(results/\d+/problem/)?detail", appends=True),
     Correction("0.2.0", "The error for an unknown `provider` also lists",
                r'PUT /v1/sources/.*"provider": "x"', "/body/errors/0/detail"),
     Correction("0.2.0", "ignores a query that cannot widen it",

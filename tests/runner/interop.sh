@@ -97,6 +97,7 @@ install_interop_packages() {
   build_interop_go
   build_interop_mago
   install_interop_python python requirements.txt
+  install_interop_python generator generator.txt
   install_interop_python library-python library_python.txt
   install_interop_python sqlalchemy1 library_python_sqlalchemy1.txt
   [ "${mode-}" = --interop ] || return 0
