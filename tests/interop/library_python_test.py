@@ -41,7 +41,10 @@ class Python(conformance.Suite):
 
     def test_python_values(self):
         self.run_script(PYTHON, "python_values.py")
-        self.assertEqual(self.stored(), [b"1", '[ "é" ]'.encode()])
+        self.assertEqual(self.stored(), [
+            b"1", '[ "é" ]'.encode(),
+            b'["2030-01-02T00:00:00+00:00","2030-01-02","10.50",'
+            b'"00000000-0000-0000-0000-000000000001"]'])
 
     def test_the_wheel_is_marked_as_typed(self):
         self.assertTrue((self.folder / "postrider/py.typed").exists())

@@ -6,8 +6,10 @@ import pickle
 import sys
 import unittest
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime, timezone
+from decimal import Decimal
 from enum import Enum
+from uuid import UUID
 
 import psycopg
 from postrider import ApiError, Client, Event, InputError, Raw, publish
@@ -25,7 +27,8 @@ cycle.append(cycle)
 with psycopg.connect() as connection:
     for fields in (
             *({"payload": payload} for payload in (
-                b"{}", {1}, cycle, "\ud800", [Raw("1")], Raw({}), Raw(1))),
+                b"{}", {1}, cycle, "\ud800", [Raw("1")], Raw({}), Raw(1),
+                Decimal("NaN"))),
             {"type": None}, {"key": 1.0}, {"ordering_key": "\ud800"},
             {"deliver_at": datetime(2030, 1, 1)}):
         with check.assertRaises(InputError, msg=repr(fields)):
@@ -33,6 +36,9 @@ with psycopg.connect() as connection:
     publish(connection, event)
     assert publish(connection, replace(event, type="paid", key="0")).duplicate
 client.publish(Event(tenant, "paid", Raw('[ "é" ]')))
+client.publish(Event(tenant, "paid", [
+    datetime(2030, 1, 2, tzinfo=timezone.utc), date(2030, 1, 2),
+    Decimal("10.50"), UUID(int=1)]))
 
 # Task queues pickle exceptions.
 with check.assertRaises(ApiError) as caught:

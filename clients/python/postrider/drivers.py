@@ -43,8 +43,8 @@ def _require_psycopg(connection: Any) -> None:
 def _unsupported(tx: object) -> TransactionError:
     return TransactionError(
         f"cannot use {type(tx).__name__}: pass the connection or session of "
-        "an open transaction, not a pool or engine, and use the _async "
-        "functions exactly if it is asynchronous")
+        "an open transaction, not a cursor, pool or engine; an asynchronous "
+        "one needs the _async functions, which take no other")
 
 
 def _run_sqlalchemy(tx: Any, statement: Statement) -> Any:

@@ -4,7 +4,8 @@ import json
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass
-from datetime import datetime, timezone
+from datetime import date, datetime, timezone
+from decimal import Decimal
 from typing import Any, Literal, NoReturn
 from uuid import UUID
 
@@ -96,10 +97,21 @@ def _not_json(constant: str) -> NoReturn:
     raise ValueError(f"{constant} is not JSON")
 
 
+def _json_string(value: object) -> str:
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, Decimal) and not value.is_finite():
+        _not_json(str(value))
+    if isinstance(value, (Decimal, UUID)):
+        return str(value)
+    _not_json(type(value).__name__)
+
+
 def _payload(value: object) -> dict[str, str]:
     try:
         raw = value if isinstance(value, Raw) else Raw(json.dumps(
-            value, ensure_ascii=False, allow_nan=False, separators=(",", ":")))
+            value, ensure_ascii=False, allow_nan=False, separators=(",", ":"),
+            default=_json_string))
         content_type = text_of("content_type", raw.content_type)
         data = raw.data.encode() if isinstance(raw.data, str) else raw.data
         if raw is value and is_json(content_type):
