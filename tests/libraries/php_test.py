@@ -56,8 +56,30 @@ class Php(conformance.Suite):
             echo publish($tx, new Event('{self.tenant}', Type::Paid, 1,
                 endpointIds: [3 => 'hook'], headers: []))->deliveries;"""), "1")
 
+    def test_php_encodes_objects(self):
+        self.php(rf"""
+            enum State: string {{ case Paid = 'paid'; }}
+            class Line {{ private $cost = 1; public $count = 2; }}
+            class Order implements \JsonSerializable {{
+                function jsonSerialize(): mixed {{ return [new Line]; }}
+            }}
+            $tx = new \PDO('pgsql:');
+            $tx->beginTransaction();
+            publish($tx, new Event('{self.tenant}', 'a', [
+                (object) ['at' => new \DateTime('2030-01-02T09:00+09:00')],
+                new Order, State::Paid, (object) [],
+                new \ArrayObject(['a' => 1])]));
+            $tx->commit();""")
+        self.assertEqual(self.stored(), [
+            b'[{"at":"2030-01-02T00:00:00.000000Z"},[{"count":2}],'
+            b'"paid",{},{"a":1}]'])
+
     def test_php_does_not_coerce(self):
         for call, cause in (
+                ("new Event('a', 'b', new class { private $c; })", "no public"),
+                ("new Event('a', 'b', [(fn () => yield 1)()])", "Generator"),
+                ("new Event('a', 'b', [new Raw('1')])", "whole payload"),
+                ("$c = (object) []; new Event('a', 'b', $c->c = $c)", "cycle"),
                 ("new Raw(false, 'text/plain')", "not bool"),
                 ("new Event('a', 'b', 1, key: PHP_INT_MAX + 1)", "not float"),
                 (r"""new Event('a', 'b', 1, orderingKey: "\xff")""", "UTF-8"),

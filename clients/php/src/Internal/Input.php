@@ -76,7 +76,8 @@ final class Input
     {
         try {
             if (!$value instanceof Raw) {
-                return new Raw(json_encode($value, self::JSON_FLAGS | JSON_THROW_ON_ERROR, self::JSON_DEPTH));
+                $plain = self::plain($value, self::JSON_DEPTH);
+                return new Raw(json_encode($plain, self::JSON_FLAGS | JSON_THROW_ON_ERROR, self::JSON_DEPTH));
             }
             if (self::isJson($value->contentType)) {
                 // JSON's grammar allows an escaped, unpaired surrogate, but json_decode does not.
@@ -87,5 +88,21 @@ final class Input
         } catch (\JsonException $error) {
             throw new InputError("payload must be JSON, or Raw with another content type: {$error->getMessage()}");
         }
+    }
+
+    /** Converts or refuses the objects that json_encode would write as `{}` or as their internals. */
+    private static function plain(mixed $value, int $depth): mixed
+    {
+        return match (true) {
+            $depth < 0 => throw new \JsonException('it has a cycle, or is nested too deeply'),
+            is_array($value) => array_map(static fn (mixed $item): mixed => self::plain($item, $depth - 1), $value),
+            $value instanceof \JsonSerializable => self::plain($value->jsonSerialize(), $depth - 1),
+            !is_object($value), $value instanceof \UnitEnum => $value,
+            $value instanceof Raw => throw new \JsonException('Raw must be the whole payload'),
+            $value instanceof \DateTimeInterface => self::time('payload', $value),
+            $value instanceof \stdClass, $value instanceof \ArrayObject => (object) self::plain((array) $value, $depth),
+            get_object_vars($value) !== [] => (object) self::plain(get_object_vars($value), $depth),
+            default => throw new \JsonException(get_debug_type($value) . ' has no public properties'),
+        };
     }
 }
