@@ -100,7 +100,8 @@ final class Input
             !is_object($value), $value instanceof \UnitEnum => $value,
             $value instanceof Raw => throw new \JsonException('Raw must be the whole payload'),
             $value instanceof \DateTimeInterface => self::time('payload', $value),
-            $value instanceof \stdClass, $value instanceof \ArrayObject => (object) self::plain((array) $value, $depth),
+            $value instanceof \ArrayObject => (object) self::plain($value->getArrayCopy(), $depth),
+            $value instanceof \stdClass,
             get_object_vars($value) !== [] => (object) self::plain(get_object_vars($value), $depth),
             default => throw new \JsonException(get_debug_type($value) . ' has no public properties'),
         };
