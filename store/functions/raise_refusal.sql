@@ -8,7 +8,7 @@ begin
     raise 'postrider: %tenant: there is no tenant %', label,
           quote_literal(left(tenant, 128))
       using errcode = 'foreign_key_violation',
-            hint = 'create it first: PUT /v1/tenants/{id}';
+            hint = 'create it first: PUT /v1/tenants/{id}, or ensure_tenant';
   when 'key_conflict' then
     raise 'postrider: %key: % was used for another event', label,
           quote_literal(key)
