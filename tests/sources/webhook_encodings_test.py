@@ -72,12 +72,14 @@ class Encodings(WebhookCase):
     def publish_with_schema(self, *payloads):
         self.node.api.call("PUT", "/v1/event-types/large", {
             "schema": {"type": "string"}, "validate": "reject"})
-        return self.node.api.request("POST", "/v1/events/batch", [
+        results = self.node.api.call("POST", "/v1/events/batch", [
             {"tenant": "acme", "type": "large",
              "content_type": "application/json",
              "headers": {"Content-Encoding": "gzip"},
              "payload_base64": base64.b64encode(payload).decode()}
-            for payload in payloads]).body
+            for payload in payloads])["results"]
+        return str([one["problem"]["errors"] for one in results
+                    if "problem" in one]).encode()
 
     def test_a_batch_shares_one_limit_for_its_schema_checks(self):
         body = self.publish_with_schema(*[LARGE] * 5)
