@@ -12,7 +12,7 @@ from enum import Enum
 from uuid import UUID
 
 import psycopg
-from postrider import ApiError, Client, Event, InputError, Raw, publish
+from postrider import ApiError, Client, Event, InputError, Raw, publish, verify
 
 url, token, tenant = sys.argv[1:]
 check = unittest.TestCase()
@@ -21,6 +21,10 @@ event = Event(tenant, Enum("Type", {"PAID": "paid"}, type=str).PAID, 1, key=0)
 check.assertRaises(InputError, Client, url, None)
 check.assertRaises(InputError, Client, None, token)
 check.assertRaises(InputError, client.publish, vars(event))
+check.assertRaisesRegex(InputError, "events", client.publish_batch, event)
+for headers in None, "a: b", [("a", "b")], {b"a": b"b"}:
+    check.assertRaisesRegex(InputError, "headers", verify, "key", headers, b"")
+check.assertRaisesRegex(InputError, "secret", verify, 1, {}, b"")
 
 cycle = []
 cycle.append(cycle)

@@ -61,3 +61,5 @@ const headers = new Headers({
 });
 const [{ payload }] = verify(secret, headers, Uint8Array.of(49).buffer);
 assert.equal(payload.toString(), "1");
+for (const wrong of [undefined, null, "a: b", ["a", "b"], [1], payload])
+  assert.throws(() => verify(secret, wrong, payload), InputError);

@@ -58,6 +58,8 @@ class Client:
     def publish_batch(self,
                       events: Iterable[Event]) -> list[Published | ApiError]:
         """One result for each event, in order. Rejections are not retried."""
+        if not isinstance(events, Iterable):
+            raise InputError("events must be a list or another iterable")
         body = [_with_id(event) for event in events]
         keys = [fields["id"] for fields in body]
         if not body:

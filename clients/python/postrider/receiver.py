@@ -85,6 +85,13 @@ def _verifier(secret: object) -> Webhook:
     return Webhook(text)
 
 
+def _lowercased(headers: Headers) -> dict[str, str]:
+    try:
+        return {str.lower(name): value for name, value in headers.items()}
+    except (AttributeError, TypeError):
+        raise InputError("headers must be a mapping of strings") from None
+
+
 def verify(secrets: str | Sequence[str], headers: Headers,
            body: bytes) -> list[Delivery]:
     """The request's deliveries, in order, if any of the secrets signed it.
@@ -97,9 +104,10 @@ def verify(secrets: str | Sequence[str], headers: Headers,
     if not secrets:
         raise InputError("a secret is required")
     body = bytes(body)
-    fields = {name.lower(): value for name, value in headers.items()}
-    for verifier in [*map(_verifier,
-                          [secrets] if isinstance(secrets, str) else secrets)]:
+    fields = _lowercased(headers)
+    if isinstance(secrets, str) or not isinstance(secrets, Iterable):
+        secrets = [secrets]
+    for verifier in [*map(_verifier, secrets)]:
         try:
             verifier.verify(body, fields, json_parse=False)
             break

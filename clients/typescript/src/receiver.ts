@@ -89,7 +89,10 @@ function verifierOf(secret: unknown): Webhook {
 
 function lowercased(headers: RequestHeaders): Record<string, string> {
   const all =
-    Symbol.iterator in headers ? [...headers] : Object.entries(headers);
+    Object(headers) === headers &&
+    (Symbol.iterator in headers ? [...headers] : Object.entries(headers));
+  if (!all || !all.every((pair) => Array.isArray(pair)))
+    throw new InputError("headers must be an object, or name and value pairs");
   return Object.fromEntries(
     all.map(([name, value]) => [name.toLowerCase(), [value].flat().join(" ")]),
   );
