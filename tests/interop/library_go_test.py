@@ -53,7 +53,7 @@ class Go(conformance.Suite):
         return [cls.app / "driver"]
 
     def test_go_linters(self):
-        for module in self.library, self.app:
+        for module in self.library, self.app, ROOT / "tests/interop/receivers":
             self.assertEqual(run(module, "gofmt -d .").stdout, "")
             run(module, "go vet")
 
