@@ -223,6 +223,11 @@ class Names(unittest.TestCase):
                 ("PUT", "/v1/sources/hub", source | {"type_prefix": "a-b"})):
             self.assertEqual(self.api.request(*request).json().get("code"),
                              "upgrade_in_progress", request)
+        ensure = "select postrider.ensure_tenant(%s)"
+        self.assertEqual(sql(self.db, ensure, "plain-id-2"), [(True,)])
+        for tenant in "new.id", "n" * 129:
+            self.assertRaisesRegex(psycopg2.Error, "every node has been",
+                                   sql, self.db, ensure, tenant)
 
 
 if __name__ == "__main__":
