@@ -79,10 +79,10 @@ class EnsureTenant(unittest.TestCase):
             "name": "old", "scopes": ["read"], "tenant": "reused"})
         self.api.call("DELETE", "/v1/tenants/reused")
         move = ("update postrider.tenant_reuse "
-                "set cached_until = cached_until + %s::interval")
+                "set cached_until = now() + %s::interval")
         sql(self.db, move, "1 hour")
         self.assertRaises(errors.ObjectInUse, self.ensure, "reused")
-        sql(self.db, move, "-2 hours")
+        sql(self.db, move, "-1 hour")
         self.sign_up("reused").commit()
         [new] = self.events("reused")
         self.assertNotEqual(new["id"], old["id"])
