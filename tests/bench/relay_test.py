@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 
 from harness import BINARY, environment
+from processes import all_pids
 from rabbitmq import PROGRAMS
 
 SMALL = ("--streams 8 --events 400 --serial-events 120 --peer-events 60 "
@@ -22,7 +23,8 @@ MEMORY_PHASES = {"memory, polling": 300, "memory, replication": 300,
 
 def processes_in(folder):
     found = []
-    for link in Path("/proc").glob("[0-9]*/cwd"):
+    for pid in all_pids():
+        link = f"/proc/{pid}/cwd"
         try:
             found += [link] if os.readlink(link).startswith(folder) else []
         except OSError:

@@ -11,14 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from ports import free_port
-
-
-def has_exited(pid: int) -> bool:
-    try:
-        status = Path(f"/proc/{pid}/stat").read_text()
-    except OSError:
-        return True
-    return status.rpartition(") ")[2].startswith("Z")
+from processes import children_of, has_exited
 
 
 class PrivateServer:
@@ -86,11 +79,7 @@ class PrivateServer:
         pid = self.process.pid
         # Stopped, it cannot fork a child that the list would miss.
         os.kill(pid, signal.SIGSTOP)
-        pids = []
-        for stat in Path("/proc").glob("[0-9]*/stat"):
-            with suppress(OSError):
-                if stat.read_text().rpartition(") ")[2].split()[1] == str(pid):
-                    pids.append(int(stat.parent.name))
+        pids = children_of(pid)
         for target in [*pids, pid]:
             with suppress(ProcessLookupError):
                 os.kill(target, number)
