@@ -44,7 +44,7 @@ bool key_table::knows_section(const std::string& section) const {
                      [&](const key& one) { return one.section == section; });
 }
 
-std::optional<key_table::suggestion>
+std::vector<key_table::suggestion>
 key_table::suggest(const std::string& section, const std::string& name) const {
   const auto found = [this](const std::string& in, const std::string& what) {
     const auto known = find(in, what);
@@ -58,14 +58,15 @@ key_table::suggest(const std::string& section, const std::string& name) const {
       for (auto& each : names_of(one))
         here.push_back(std::move(each));
   if (const auto close = nearest(name, here))
-    return found(section, *close);
+    return {found(section, *close)};
   // The right name in the wrong section, or in one that was misspelt.
   if (const auto close = suggest_section(section); close && find(*close, name))
-    return found(*close, name);
+    return {found(*close, name)};
+  std::vector<suggestion> elsewhere;
   for (const auto& one : keys_)
-    if (find(one.section, name))
-      return found(one.section, name);
-  return std::nullopt;
+    if (std::ranges::count(names_of(one), name) > 0)
+      elsewhere.push_back(found(one.section, name));
+  return elsewhere;
 }
 
 std::optional<std::string>

@@ -33,8 +33,9 @@ public:
     std::string name;
     bool secret = false;
   };
-  std::optional<suggestion> suggest(const std::string& section,
-                                    const std::string& name) const;
+  /// More than one only if several other sections have a key of this name.
+  std::vector<suggestion> suggest(const std::string& section,
+                                  const std::string& name) const;
   std::optional<std::string> suggest_section(const std::string& section) const;
 
 private:

@@ -11,6 +11,18 @@ namespace {
 constexpr auto look_up =
     "unknown key (postrider config example lists all keys)";
 
+std::string dotted_name(std::string_view section, std::string_view name) {
+  return fmt::format("{}.{}", section, name);
+}
+
+std::string offer(const std::vector<key_table::suggestion>& keys, auto spell) {
+  std::vector<std::string> names;
+  names.reserve(keys.size());
+  for (const auto& one : keys)
+    names.push_back(spell(one.section, one.name));
+  return fmt::format(" (did you mean {}?)", fmt::join(names, " or "));
+}
+
 } // namespace
 
 unknown unknown_in_file(const key_table& keys, const std::string& section,
@@ -24,32 +36,32 @@ unknown unknown_in_file(const key_table& keys, const std::string& section,
   else
     what = fmt::format("unknown section [{}]", section);
   const auto meant = keys.suggest(section, name);
-  if (meant && meant->section == section)
-    what += fmt::format(" (did you mean {}?)", meant->name);
-  else if (meant)
-    what += fmt::format(" (did you mean {}.{}?)", meant->section, meant->name);
+  if (!meant.empty() && meant[0].section == section)
+    what += fmt::format(" (did you mean {}?)", meant[0].name);
+  else if (!meant.empty())
+    what += offer(meant, dotted_name);
   else if (const auto close = keys.suggest_section(section);
            close && *close != section)
     what += fmt::format(" (did you mean {}?)", *close);
-  return {std::move(what), !meant || meant->secret};
+  return {std::move(what),
+          meant.empty()
+              || std::ranges::any_of(meant, &key_table::suggestion::secret)};
 }
 
 unknown unknown_variable(const key_table& keys, const named_key& meant) {
   const auto close = keys.suggest(meant.section, meant.name);
-  if (!close)
+  if (close.empty())
     return {look_up};
-  return {fmt::format("unknown key (did you mean {}?)",
-                      environment_name(close->section, close->name))};
+  return {"unknown key" + offer(close, environment_name)};
 }
 
 unknown unknown_setting(const key_table& keys, const std::string& path) {
   const auto dot = std::min(path.find('.'), path.size());
   const auto close = keys.suggest(path.substr(0, dot),
                                   path.substr(std::min(dot + 1, path.size())));
-  if (!close)
+  if (close.empty())
     return {look_up};
-  return {fmt::format("unknown key (did you mean {}.{}?)", close->section,
-                      close->name)};
+  return {"unknown key" + offer(close, dotted_name)};
 }
 
 } // namespace postrider::config

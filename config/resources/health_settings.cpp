@@ -46,9 +46,10 @@ health_config read_health_settings(const resource& from,
     if (!known) {
       const auto meant = keys.suggest("health", name);
       errors.push_back(from.error(
-          pointer, meant && meant->section == "health"
-                       ? "is an unknown key (did you mean " + meant->name + "?)"
-                       : "is an unknown key (use those of [health])"));
+          pointer,
+          !meant.empty() && meant[0].section == "health"
+              ? "is an unknown key (did you mean " + meant[0].name + "?)"
+              : "is an unknown key (use those of [health])"));
     } else if (const auto wrong =
                    assign(known->which->where,
                           value_from_json(nlohmann::json::parse(json)))) {

@@ -60,6 +60,22 @@ TEST_F(ConfigLoad, RefusesUnknownSectionsAndKeysOutsideOfAny) {
             "(did you mean delivery.lease?)");
 }
 
+TEST_F(ConfigLoad, SuggestsEverySectionThatHasTheKey) {
+  const auto found = only("[database]\nurl = \"hunter2\"\n");
+  EXPECT_EQ(found.what, "unknown section [database] (did you mean portal.url "
+                        "or storage.url?)");
+  EXPECT_EQ(found.excerpt.find("hunter2"), std::string::npos);
+  EXPECT_EQ(only("[storge]\nurl = \"x\"\n").what,
+            "unknown section [storge] (did you mean storage.url?)");
+  variables = {{"POSTRIDER_DATABASE__URL", "x"}};
+  EXPECT_EQ(only("").what, "unknown key (did you mean POSTRIDER_PORTAL__URL or "
+                           "POSTRIDER_STORAGE__URL?)");
+  variables.clear();
+  settings = {"server.listen=x"};
+  EXPECT_EQ(only("").what, "unknown key (did you mean api.listen or "
+                           "admin.listen or incoming.listen?)");
+}
+
 TEST_F(ConfigLoad, AcceptsAnEmptySection) {
   EXPECT_EQ(good("[guard]\n").guard.allow.size(), 0U);
 }
