@@ -24,6 +24,8 @@ from typing import Any
 
 import psycopg2.errors
 
+from session_cache import SessionCache
+
 BINARY = os.environ["POSTRIDER_BINARY"]
 CLUSTER = os.environ["POSTRIDER_TEST_PG"]
 CITUS_WORKERS = os.environ.get("POSTRIDER_TEST_CITUS_WORKERS", "").split()
@@ -35,24 +37,49 @@ TLS_CERT = RELEASE / "test-only-tls.crt"
 TLS_KEY = RELEASE / "test-only-tls.key"
 TIMEOUT = 60
 
+sessions = SessionCache()
+sessions.keep(CLUSTER)
 
-def poll(condition: Callable[[], Any]) -> Any:
-    """Returns the first true result, or a false one after TIMEOUT seconds."""
-    began = time.monotonic()
+
+class PollTimeout(AssertionError):
+    pass
+
+
+def poll(condition: Callable[[], Any],
+         describe: Callable[[], object] = str) -> Any:
+    """Returns the condition's first true result.
+
+    After TIMEOUT seconds it raises PollTimeout, with what `describe` returns.
+    """
+    began = checked = time.monotonic()
     while not (result := condition()):
-        waited = time.monotonic() - began
-        if waited >= TIMEOUT:
-            break
-        # Backs off, since most conditions cost a connection or a query plan.
-        time.sleep(min(max(waited / 8, 0.05), 0.25))
+        now = time.monotonic()
+        if now - began >= TIMEOUT:
+            caller = traceback.extract_stack(limit=2)[0]
+            code = getattr(condition, "__code__", None)
+            place = (f"{code.co_filename}:{code.co_firstlineno}" if code
+                     else f"{caller.filename}:{caller.lineno}")
+            raise PollTimeout(f"the condition at {place} is still {result!r} "
+                              f"after {TIMEOUT} s\n{describe()}".rstrip())
+        # A long wait, or an expensive condition, is checked less often.
+        time.sleep(min(max(0.01, (now - began) / 5, (now - checked) * 3), 0.25))
+        checked = time.monotonic()
     return result
 
 
+def poll_equal(read: Callable[[], Any], expected: Any) -> None:
+    """Waits until `read` returns `expected`."""
+    poll(lambda: read() == expected,
+         lambda: f"expected {expected!r}\n but got {read()!r}")
+
+
 def sql(url: str, statement: str, *values: Any) -> list[Any]:
-    with closing(psycopg2.connect(url)) as connection:
-        connection.set_client_encoding("UTF8")
-        connection.autocommit = True
-        cursor = connection.cursor()
+    """Runs a statement as if in a new session, and returns its rows.
+
+    The connection is reused for CLUSTER and for the URLs from `database`.
+    Other servers get a new one, since tests stop, copy and proxy them.
+    """
+    with sessions.cursor(url) as cursor:
         cursor.execute(statement, values or None)
         return cursor.fetchall() if cursor.description is not None else []
 
@@ -66,11 +93,16 @@ def database(template: str = "") -> Iterator[str]:
     """Yields the URL of an empty database; on Citus, of a distributed one."""
     name = f"test_{uuid.uuid4().hex}"
     template = template or ("distributed" if CITUS_WORKERS else "template0")
+    # A template must have no connections.
+    sessions.forget(url_of(template))
     for server in [*CITUS_WORKERS, CLUSTER]:
-        sql(server, f"create database {name} template {template}")
+        sql(server,
+            f"create database {name} template {template} strategy file_copy")
+    sessions.keep(url_of(name))
     try:
         yield url_of(name)
     finally:
+        sessions.forget(url_of(name))
         for server in [CLUSTER, *CITUS_WORKERS]:
             # Otherwise another server of a Citus cluster can connect again.
             sql(server, f"alter database {name} allow_connections false")
@@ -185,7 +217,10 @@ class Client:
             rows[:] = self.call("GET", f"/v1/deliveries?event={event}")["data"]
             return len(rows) == 1
 
-        assert poll(has_one_row) if CITUS_WORKERS else has_one_row(), rows
+        if CITUS_WORKERS:
+            poll(has_one_row, lambda: rows)
+        else:
+            assert has_one_row(), rows
         return f"/v1/deliveries/{rows[0]['id']}"
 
 
@@ -221,11 +256,9 @@ def serving(command: list[Any],
                              log.read_text())
 
         try:
-            ports = poll(find_ports)
-            assert ports, "the node did not log its ports"
             api, admin = (Client(int(port), log, process)
-                          for port in ports.groups())
-            assert poll(lambda: admin.request("GET", "/readyz").status == 200)
+                          for port in poll(find_ports).groups())
+            poll(lambda: admin.request("GET", "/readyz").status == 200)
             yield api, admin
             if api.process:
                 process.terminate()
