@@ -2,7 +2,7 @@
 # Run ./create-secrets first; see docs/containers.md.
 
 x-postrider: &postrider
-  image: postrider:0.3.0
+  image: postrider:0.4.0
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
