@@ -12,6 +12,7 @@ struct identity {
   std::string id;
   std::string type;
   /// The type that earlier releases gave it, if they gave it another.
+  /// Subscriptions and filters match it as well.
   std::string former_type = {};
 };
 

@@ -1,5 +1,5 @@
 -- `$type` and `$headers` of a filter's predicate. Header names are lowercase,
--- and svix-channels is an array.
+-- and svix-channels is an array. `type` is as for `patterns_of`.
 create or replace function postrider.filter_variables(type text, headers jsonb)
 returns jsonb
 language plpgsql immutable as $$
@@ -16,6 +16,10 @@ begin
          lateral (select lower((h ->> 'name') collate "C") as name,
                          h ->> 'value' as value) as one
     where name is not null;
+  end if;
+  if strpos(type, ' ') > 0 then
+    return postrider.type_variables(type)
+           || jsonb_build_object('headers', coalesce(by_name, '{}'));
   end if;
   return jsonb_build_object('type', type, 'headers', coalesce(by_name, '{}'));
 end $$;

@@ -1,4 +1,5 @@
 -- The endpoints whose filters do not match an event. A null predicate matches.
+-- `type` is as for `patterns_of`.
 create or replace function postrider.filtered_out(
   endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
   payload bytea, kind text) returns bigint[]
@@ -12,8 +13,8 @@ declare
   i int := 0;
   rejected bigint[] := '{}';
 begin
-  -- Too few values to reach the limit of filter_matches.
-  if octet_length(payload) <= 12288 then
+  -- Only a large payload or a former type needs filter_matches.
+  if octet_length(payload) <= 12288 and not variables ? 'former_type' then
     foreach predicate in array predicates loop
       i := i + 1;
       if predicate is not null
@@ -32,7 +33,8 @@ begin
           offset 0) as stored;
     if matches is null then
       raise warning 'postrider: an event of type % has too many values for an '
-                    'endpoint''s filter, and is not delivered to it', type;
+                    'endpoint''s filter, and is not delivered to it',
+                    variables ->> 'type';
     end if;
     if matches is not true then
       rejected := array_append(rejected, endpoints[i]);

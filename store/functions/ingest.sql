@@ -133,8 +133,10 @@ begin
         filters := array_append(filters, predicates[r]);
       end loop;
       skipped := case when cardinality(asked) = 0 then '{}'
-                      else filtered_out(asked, filters, types[i], headers[i],
-                                        payloads[i], kinds[i]) end;
+                      else filtered_out(
+                             asked, filters,
+                             types[i] || coalesce(' ' || original_types[i], ''),
+                             headers[i], payloads[i], kinds[i]) end;
     end if;
     counts[i] := hi - lo + 1 - cardinality(skipped);
     if kinds[i] = 'command' and counts[i] <> 1 or chosen[i] = '{}' then

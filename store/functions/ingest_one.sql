@@ -66,7 +66,7 @@ begin
       status := 'unknown_tenant';
     end if;
   elsif filtered is not null then
-    foreach skipped in array filtered_out(filtered, predicates, type, headers,
+    foreach skipped in array filtered_out(filtered, predicates, names, headers,
                                           payload, kind) loop
       intakes[array_position(endpoints, skipped)] := null;
       deliveries := deliveries - 1;

@@ -247,8 +247,10 @@ with looked as materialized (
 ), matched as materialized (
   select id, kind, subscribers,
          case when filtered is null then array[]::int8[]
-              else (select postrider.filtered_out(filtered, predicates, k.type,
-                                                  k.headers, k.payload, k.kind)
+              else (select postrider.filtered_out(
+                             filtered, predicates,
+                             k.type || coalesce(' ' || k.original_type, ''),
+                             k.headers, k.payload, k.kind)
                     from postrider.event_by_id(c.id) k) end as skipped
   from called c where c.upto - c.n < {}
 ), chosen as materialized (

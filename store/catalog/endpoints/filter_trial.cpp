@@ -7,10 +7,11 @@ namespace postrider::store {
 namespace {
 
 constexpr const char* try_filter_sql = R"(
-select postrider.filter_matches($1::jsonpath, $2::jsonb,
-                                postrider.filter_payload(payload),
-                                postrider.filter_variables(type, headers)
-                                || jsonb_build_object('kind', kind))
+select postrider.filter_matches(
+         $1::jsonpath, $2::jsonb, postrider.filter_payload(payload),
+         postrider.filter_variables(type || coalesce(' ' || original_type, ''),
+                                    headers)
+         || jsonb_build_object('kind', kind))
 from postrider.event where id = $3::uuid and erased_at is null)";
 
 } // namespace

@@ -16,18 +16,19 @@ namespace postrider::store {
 namespace {
 
 // The last branches of a `case` that gives a `payload_verdict`. $1 is the text
-// pattern, and $2 and $3 are the filter. As in `filtered_out`, a small payload
-// cannot reach the limit of `filter_matches`.
+// pattern, and $2 and $3 are the filter. As in `filtered_out`, only a large
+// payload or a second name can need `filter_matches`.
 const std::string verdict_branches_sql = fmt::format(
     R"(
 when $1::text <> '' and not ({0}) then 0
 when $2::jsonpath is null then 1
-when octet_length(payload) <= 12288 then
+when octet_length(payload) <= 12288 and original_type is null then
   (jsonb_path_match(postrider.filter_payload(payload), $2, {1}, true) is true)::int
 else coalesce(postrider.filter_matches($2, $3::jsonb,
                                        postrider.filter_payload(payload), {1})::int, 2))",
     payload_has_text("payload", "$1"),
-    "case when $4::boolean then postrider.filter_variables(type, headers) "
+    "case when $4::boolean then postrider.filter_variables("
+    "type || coalesce(' ' || original_type, ''), headers) "
     "|| jsonb_build_object('kind', kind) else '{}' end");
 
 // The clock bounds the work of an expensive filter without losing any of it.
@@ -48,7 +49,8 @@ where verdict <> 0)",
 const std::string inflated_verdict_sql = fmt::format(
     R"(
 select case {} end
-from (select coalesce(decode($6::text, 'base64'), payload) as payload, type, kind, headers
+from (select coalesce(decode($6::text, 'base64'), payload) as payload,
+             type, original_type, kind, headers
       from postrider.event where id = $5::uuid and erased_at is null offset 0) v)",
     verdict_branches_sql);
 

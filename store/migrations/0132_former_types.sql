@@ -1,0 +1,622 @@
+-- A filter's `$type` for a type that is followed by its original name. Filters
+-- ignore a name whose punctuation a source has merely converted. Any other name
+-- is the type that an earlier release gave such events, and is `former_type`.
+create or replace function postrider.type_variables(names text) returns jsonb
+language plpgsql immutable strict as $$
+declare
+  type text := split_part(names, ' ', 1);
+  original text := split_part(names, ' ', 2);
+begin
+  if translate(type, '._-/:', '') = translate(original, '._-/:', '') then
+    return jsonb_build_object('type', type);
+  end if;
+  return jsonb_build_object('type', type, 'former_type', original);
+end $$;
+
+-- `$type` and `$headers` of a filter's predicate. Header names are lowercase,
+-- and svix-channels is an array. `type` is as for `patterns_of`.
+create or replace function postrider.filter_variables(type text, headers jsonb)
+returns jsonb
+language plpgsql immutable as $$
+declare
+  by_name jsonb;
+begin
+  if jsonb_typeof(headers) = 'array' then
+    select jsonb_object_agg(
+             name, case name when 'svix-channels'
+                        then to_jsonb(regexp_split_to_array(value, ' *, *'))
+                        else to_jsonb(value) end)
+    into by_name
+    from jsonb_array_elements(headers) as item(h),
+         lateral (select lower((h ->> 'name') collate "C") as name,
+                         h ->> 'value' as value) as one
+    where name is not null;
+  end if;
+  if strpos(type, ' ') > 0 then
+    return postrider.type_variables(type)
+           || jsonb_build_object('headers', coalesce(by_name, '{}'));
+  end if;
+  return jsonb_build_object('type', type, 'headers', coalesce(by_name, '{}'));
+end $$;
+
+-- Evaluates a compiled filter. Null if that would take over two million
+-- comparisons: PostgreSQL keeps memory for each one until the last is done.
+--
+-- If an event's type and its former type give different results, the filter
+-- names one of them, to include or to exclude it. That name decides, so the
+-- result is the opposite of that for a type which the filter does not name.
+create or replace function postrider.filter_matches(
+  predicate jsonpath, cost jsonb, body jsonb, variables jsonb) returns boolean
+language plpgsql immutable as $$
+declare
+  path text;
+  per_value jsonb;
+  total numeric := 0;
+  matches boolean;
+begin
+  for path, per_value in select * from jsonb_each(cost) loop
+    total := total + per_value::numeric * jsonb_array_length(
+      jsonb_path_query_array(body, (path || '.size()')::jsonpath, variables));
+    if total > 2000000 then
+      return null;
+    end if;
+  end loop;
+  matches := jsonb_path_match(body, predicate, variables, true) is true;
+  if not variables ? 'former_type' then
+    return matches;
+  end if;
+  variables := jsonb_set(variables, '{type}', variables -> 'former_type');
+  if matches = (jsonb_path_match(body, predicate, variables, true) is true) then
+    return matches;
+  end if;
+  variables := jsonb_set(variables, '{type}', '" "');
+  return jsonb_path_match(body, predicate, variables, true) is not true;
+exception when others then
+  return null;
+end $$;
+
+-- The endpoints whose filters do not match an event. A null predicate matches.
+-- `type` is as for `patterns_of`.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea, kind text) returns bigint[]
+language plpgsql stable as $$
+declare
+  body jsonb := postrider.filter_payload(payload);
+  variables jsonb := postrider.filter_variables(type, headers)
+                     || jsonb_build_object('kind', coalesce(kind, 'event'));
+  predicate jsonpath;
+  matches boolean;
+  i int := 0;
+  rejected bigint[] := '{}';
+begin
+  -- Only a large payload or a former type needs filter_matches.
+  if octet_length(payload) <= 12288 and not variables ? 'former_type' then
+    foreach predicate in array predicates loop
+      i := i + 1;
+      if predicate is not null
+         and jsonb_path_match(body, predicate, variables, true) is not true then
+        rejected := array_append(rejected, endpoints[i]);
+      end if;
+    end loop;
+    return rejected;
+  end if;
+  foreach predicate in array predicates loop
+    i := i + 1;
+    continue when predicate is null;
+    select postrider.filter_matches(predicate, cost, body, variables) into matches
+    from (select cost from /*citus: postrider.coordinator, */
+                           postrider.filter_cost_of(endpoints[i]) as cost
+          offset 0) as stored;
+    if matches is null then
+      raise warning 'postrider: an event of type % has too many values for an '
+                    'endpoint''s filter, and is not delivered to it',
+                    variables ->> 'type';
+    end if;
+    if matches is not true then
+      rejected := array_append(rejected, endpoints[i]);
+    end if;
+  end loop;
+  return rejected;
+end $$;
+
+-- For nodes of 0.2.0, while no filter can name the kind.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea) returns bigint[]
+language sql stable as $$
+  select postrider.filtered_out($1, $2, $3, $4, $5, null)
+$$;
+
+-- The type may be followed by its original name, as for `patterns_of`.
+--
+-- PostgreSQL initializes the whole plan of a statement on every call, but an
+-- expression only once it is reached. So the statements here are small, and
+-- whatever is rare is behind an `if`.
+create or replace function postrider.ingest_one(
+  tenant text, type text, kind text, payload bytea, key text,
+  fingerprint bytea, content_type text, headers jsonb, ordering_key text,
+  correlation_id text, producer text, schema_version text, traceparent text,
+  occurred_at timestamptz, tell boolean default false,
+  out status text, out event uuid, out deliveries int, out made bigint[])
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set enable_memoize = off
+set jit = off as $$
+#variable_conflict use_variable
+declare
+  before xid8 := pg_current_xact_id(); -- as in `ingest`, ahead of delivery ids
+  moment timestamp := clock_timestamp() at time zone 'UTC';
+  id uuid := lpad(to_hex(floor(date_part('epoch', moment) * 1000)::bigint), 12, '0')
+             || '7' || substr(gen_random_uuid()::text, 16);
+  names text := type;
+  route record;
+  routes int := 0;
+  -- By route. One that its filter rejects has no intake.
+  endpoints bigint[];
+  partitions smallint[];
+  by_event boolean[];
+  deadlines timestamptz[];
+  intakes text[];
+  ids bigint[];
+  streams bigint[];
+  -- The endpoints that have a filter.
+  filtered bigint[];
+  predicates jsonpath[];
+  skipped bigint;
+  stream bigint;
+  first bigint;
+  last bigint;
+  known bytea;
+begin
+  type := split_part(names, ' ', 1);
+  if to_regclass(to_char(moment, '"event_"YYYYMMDD')) is null then
+    perform make_partition('event', moment::date);
+  end if;
+
+  -- Once for all that follows, so that a command has the one receiver that it
+  -- was counted to have.
+  for route in select * from routes_of(tenant, names) order by endpoint loop
+    routes := routes + 1;
+    endpoints[routes] := route.endpoint;
+    partitions[routes] := route.partition;
+    by_event[routes] := route.by_event;
+    deadlines[routes] := now() + route.max_age;
+    intakes[routes] := route.intake;
+    if route.predicate is not null then
+      filtered := array_append(filtered, route.endpoint);
+      predicates := array_append(predicates, route.predicate);
+    end if;
+  end loop;
+  deliveries := routes;
+  if not found then
+    if not exists (select from tenant as t where t.id = tenant) then
+      status := 'unknown_tenant';
+    end if;
+  elsif filtered is not null then
+    foreach skipped in array filtered_out(filtered, predicates, names, headers,
+                                          payload, kind) loop
+      intakes[array_position(endpoints, skipped)] := null;
+      deliveries := deliveries - 1;
+    end loop;
+  end if;
+  if kind = 'command' and deliveries <> 1 then
+    status := coalesce(status, 'not_one_receiver');
+  end if;
+
+  if key is not null then
+    if fingerprint is null then
+      fingerprint := fingerprint(type, kind, content_type, ordering_key,
+                                 headers, payload);
+    end if;
+    if status is null then
+      insert into event_key (tenant, key, event, fingerprint)
+      values (tenant, key, id, fingerprint) on conflict do nothing;
+    end if;
+    -- A key that is in use decides before any other refusal.
+    if status is not null or not found then
+      select k.event, k.fingerprint into event, known
+      from event_key as k where k.tenant = tenant and k.key = key;
+      if found then
+        status := case when known = fingerprint
+                         or same_content(known, fingerprint, type, kind,
+                                         content_type, ordering_key, headers,
+                                         payload)
+                       then 'duplicate' else 'key_conflict' end;
+        /*citus: perform await_event(event); */
+        select e.deliveries into deliveries from event as e where e.id = event;
+        deliveries := coalesce(deliveries, 0);
+      elsif status is null then
+        status := run_again(); -- the key was purged meanwhile
+      end if;
+    end if;
+  end if;
+  if status is not null then
+    return;
+  end if;
+
+  if routes = 1 and intakes[1] <> 'cancelled' and by_event[1] is not null then
+    -- The usual single route needs neither a loop nor a scan.
+    stream := coalesce(case when route.by_event
+                            then hashtextextended(ordering_key, 0) end, 0);
+    insert into delivery as d (id, endpoint, stream, deadline, event, size,
+                               partition, state, due_at)
+    values (nextval('delivery_id'), route.endpoint, stream, deadlines[1], id,
+            octet_length(payload), route.partition, route.intake,
+            case when route.intake = 'held' then 'infinity'::timestamptz end)
+    returning d.id, d.id into first, last;
+    if tell then
+      made := array[[1, last,
+                     case route.intake when 'queued' then route.endpoint else 0 end,
+                     route.partition, stream, millis_left(deadlines[1])]];
+    end if;
+  elsif deliveries > 0 then
+    /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest`
+    /*citus: perform declare_writes(partitions); */
+    for r in 1 .. routes loop
+      continue when intakes[r] is null;
+      last := nextval('delivery_id');
+      first := coalesce(first, last);
+      ids[r] := last;
+      if by_event[r] then
+        streams[r] := hashtextextended(ordering_key, 0);
+      elsif by_event[r] is null then
+        streams[r] := stream_of((select e.ordering_key from endpoint as e
+                                 where e.id = endpoints[r]),
+                                ordering_key, headers, payload);
+      end if;
+    end loop;
+    insert into delivery (id, endpoint, stream, deadline, event, size,
+                          partition, state, due_at)
+    select ids[r], endpoints[r], coalesce(streams[r], 0), deadlines[r], id,
+           octet_length(payload), partitions[r], intakes[r],
+           case when intakes[r] = 'held' then 'infinity'::timestamptz end
+    from generate_series(1, routes) as r where intakes[r] <> 'cancelled';
+    if tell and deliveries <= 1024 then
+      made := array(
+        select array[1, ids[r],
+                     case intakes[r] when 'queued' then endpoints[r] else 0 end,
+                     partitions[r], coalesce(streams[r], 0),
+                     millis_left(deadlines[r])]
+        from generate_series(1, routes) as r where ids[r] is not null);
+    end if;
+    if 'cancelled' = any (intakes) then
+      if to_regclass(partition_name('attempt', utc_day())) is null then
+        perform make_partition('attempt', utc_day());
+      end if;
+      insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                           number, sent, final, outcome, reason, started_at)
+      select ids[r], endpoints[r], id, 0, partitions[r], 0, false, true,
+             'cancelled', cancel_reason(endpoints[r]), now()
+      from unnest(array_positions(intakes, 'cancelled')) as r;
+    end if;
+  end if;
+  insert into event (
+    id, tenant, kind, type, key, content_type, headers, ordering_key,
+    correlation_id, producer, schema_version, traceparent, occurred_at,
+    first_delivery, last_delivery, deliveries, payload, original_type)
+  values (id, tenant, coalesce(kind, 'event'), type, key,
+          coalesce(content_type, 'application/json'), headers, ordering_key,
+          correlation_id, producer, schema_version, traceparent, occurred_at,
+          first, last, deliveries, payload,
+          nullif(split_part(names, ' ', 2), ''));
+  /*citus: perform finish_publishing(); */
+  status := 'accepted';
+  event := id;
+end $$;
+
+-- A type may be followed by its original name and endpoints; see `event_routes`.
+create or replace function postrider.ingest(
+  tenants text[], types text[], kinds text[], payloads bytea[], keys text[],
+  fingerprints bytea[], content_types text[], headers jsonb[],
+  ordering_keys text[], correlation_ids text[], producers text[],
+  schema_versions text[], traceparents text[], occurred_ats timestamptz[],
+  tell boolean default false)
+returns table (ordinal int, status text, event uuid, deliveries int,
+               made bigint[])
+language plpgsql rows 500
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_hashjoin = off
+set enable_mergejoin = off
+set enable_memoize = off
+set enable_seqscan = off
+set jit = off as $$
+#variable_conflict use_column
+declare
+  -- The reader takes a delivery for late only if its transaction was running,
+  -- with an id, when a higher delivery id was seen: so the transaction's id
+  -- comes first, then the deliveries' ids.
+  before xid8 := pg_current_xact_id();
+  n int := coalesce(cardinality(types), 0);
+  moment timestamptz := clock_timestamp();
+  day text := to_char(moment at time zone 'UTC', 'YYYYMMDD');
+  today text := to_char(now() at time zone 'UTC', 'YYYYMMDD');
+  millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
+                      12, '0');
+  seed bytea := uuid_send(gen_random_uuid());
+  -- By event. Its leader is the first event with the same tenant and type.
+  leaders int[];
+  first_routes int[];
+  last_routes int[];
+  original_types text[];
+  chosen text[];
+  verdicts text[];
+  ids uuid[];
+  counts int[];
+  first_deliveries bigint[];
+  last_deliveries bigint[];
+  -- By route: the subscribers of each leader in turn.
+  routes record;
+  owners int[];
+  endpoints bigint[];
+  partitions smallint[];
+  key_sources text[];
+  deadlines timestamptz[];
+  intakes text[];
+  cancel_reasons text[];
+  predicates jsonpath[];
+  -- By delivery, in the order of sending.
+  event_of int[];
+  route_of int[];
+  delivery_ids bigint[];
+  streams bigint[];
+  total int := 0;
+
+  next_route int := 1;
+  next_skipped int;
+  lo int;
+  hi int;
+  i int;
+  filtered boolean;
+  asked bigint[];
+  filters jsonpath[];
+  skipped bigint[] := '{}';
+  losers int[];
+  told bigint[];
+  /*citus: drawn bigint[];
+  -- A producer's read outside a transaction block leaves no trace. On a worker
+  -- the caller is a node, which has at most tried this batch before.
+  may_have_read boolean := citus_is_coordinator() or has_used_shards();
+  sizes int[] := array(select octet_length(unnest(payloads))); */
+begin
+  -- A statement pays for starting every node of its plan on every call. So the
+  -- work is split into small statements, and those not needed are skipped.
+  if to_regclass('event_' || day) is null then
+    perform make_partition('event', day::date);
+  end if;
+  if to_regclass('attempt_' || today) is null then
+    perform make_partition('attempt', today::date);
+  end if;
+
+  select array_agg(leader order by o) into leaders
+  from (select o, min(o) over (partition by tenants[o] collate "C",
+                                            types[o] collate "C") as leader
+        from generate_series(1, n) as o) as item;
+
+  /*plain*/ routes := batch_routes(tenants, types, leaders); /*end*/
+  /*citus: select r.* into routes
+  from coordinator, batch_routes(tenants, types, leaders) as r; */
+  owners := routes.owners;
+  endpoints := routes.endpoints;
+  partitions := routes.partitions;
+  key_sources := routes.key_sources;
+  deadlines := routes.deadlines;
+  intakes := routes.intakes;
+  cancel_reasons := routes.cancel_reasons;
+  predicates := routes.predicates;
+  filtered := routes.filtered;
+
+  if strpos(array_to_string(types, '') collate "C", ' ') > 0 then
+    for i in 1 .. n loop
+      original_types[i] := nullif(split_part(types[i], ' ', 2), '');
+      chosen[i] := nullif(split_part(types[i], '@', 2), '');
+      types[i] := split_part(types[i], ' ', 1);
+    end loop;
+  end if;
+
+  for i in 1 .. n loop
+    if leaders[i] = i then
+      first_routes[i] := next_route;
+      while owners[next_route] = i loop
+        next_route := next_route + 1;
+      end loop;
+      last_routes[i] := next_route - 1;
+    end if;
+    lo := first_routes[leaders[i]];
+    hi := last_routes[leaders[i]];
+    if lo = hi and endpoints[lo] is null then
+      verdicts[i] := 'unknown_tenant';
+      counts[i] := 0;
+      continue;
+    end if;
+    if filtered then
+      -- Not slices: taking one copies the whole array.
+      asked := '{}';
+      filters := '{}';
+      for r in lo .. hi loop
+        continue when predicates[r] is null;
+        asked := array_append(asked, endpoints[r]);
+        filters := array_append(filters, predicates[r]);
+      end loop;
+      skipped := case when cardinality(asked) = 0 then '{}'
+                      else filtered_out(
+                             asked, filters,
+                             types[i] || coalesce(' ' || original_types[i], ''),
+                             headers[i], payloads[i], kinds[i]) end;
+    end if;
+    counts[i] := hi - lo + 1 - cardinality(skipped);
+    if kinds[i] = 'command' and counts[i] <> 1 or chosen[i] = '{}' then
+      verdicts[i] := 'not_one_receiver';
+      continue;
+    end if;
+    verdicts[i] := 'accepted';
+    ids[i] := (millis || '7' || substr(to_hex(4096 + (i & 4095)), 2) || '8'
+               || substr(encode(sha256(seed || int4send(i)), 'hex'), 1, 15)
+              )::uuid;
+    next_skipped := 1; -- `skipped` is in the order of the routes
+    for r in lo .. hi loop
+      if endpoints[r] = skipped[next_skipped] then
+        next_skipped := next_skipped + 1;
+      else
+        total := total + 1;
+        event_of[total] := i;
+        route_of[total] := r;
+        if key_sources[r] = 'event' then
+          streams[total] := hashtextextended(ordering_keys[i], 0);
+        elsif key_sources[r] is not null then
+          streams[total] := stream_of(key_sources[r], ordering_keys[i],
+                                      headers[i], payloads[i]);
+        end if;
+      end if;
+    end loop;
+  end loop;
+
+  /*citus: ids := ids_on_one_shard(ids); */
+
+  if num_nonnulls(variadic keys) > 0 then
+    with keyed as (
+      -- In one order for everybody: two batches with the same keys wait for
+      -- each other but never in a circle.
+      /*plain*/ insert into event_key (tenant, key, event, fingerprint) /*end*/
+      /*citus: select claim_keys(array_agg(t), array_agg(k), array_agg(e),
+                                 array_agg(f)) as event from ( */
+      select distinct on (1, 2) tenants[o] collate "C", keys[o] collate "C",
+             ids[o],
+             coalesce(fingerprints[o],
+                      fingerprint(types[o], kinds[o], content_types[o],
+                                  ordering_keys[o], headers[o], payloads[o]))
+      from generate_series(1, n) as o
+      where keys[o] is not null and ids[o] is not null
+      order by 1, 2, o
+      /*plain*/ on conflict do nothing returning event /*end*/
+      /*citus: ) as claimed(t, k, e, f) */)
+    select array_agg(o) into losers
+    from generate_series(1, n) as o
+    where keys[o] is not null
+      and (ids[o] is null or ids[o] not in (select event from keyed));
+    foreach i in array coalesce(losers, '{}') loop
+      if ids[i] is not null then
+        verdicts[i] := 'repeat';
+        ids[i] := null;
+      end if;
+    end loop;
+  end if;
+
+  -- Ids drawn before a wait for this lock would commit far behind the cursor.
+  /*plain*/ lock table delivery in row exclusive mode; /*end*/
+  /*citus: if may_have_read then
+    perform declare_writes(partitions, ids);
+  end if;
+  drawn := draw_delivery_ids(total); */
+  for d in 1 .. total loop
+    i := event_of[d];
+    continue when ids[i] is null;
+    delivery_ids[d] := /*plain*/ nextval('delivery_id') /*end*/
+                       /*citus: drawn[d] */;
+    first_deliveries[i] := coalesce(first_deliveries[i], delivery_ids[d]);
+    last_deliveries[i] := delivery_ids[d];
+  end loop;
+
+  if 'cancelled' = any (intakes) then
+    insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                         number, sent, final, outcome, reason, started_at)
+    select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
+           partitions[route_of[d]], 0, false, true, 'cancelled',
+           cancel_reasons[route_of[d]], now()
+    from generate_series(1, total) as d
+    where delivery_ids[d] is not null and intakes[route_of[d]] = 'cancelled';
+  end if;
+
+  insert into delivery (id, endpoint, stream, deadline, event, size, partition,
+                        state, due_at)
+  select delivery_ids[d], endpoints[route_of[d]], coalesce(streams[d], 0),
+         deadlines[route_of[d]], ids[event_of[d]],
+         /*plain*/ octet_length(payloads[event_of[d]]) /*end*/
+         /*citus: sizes[event_of[d]] */, partitions[route_of[d]],
+         intakes[route_of[d]],
+         case intakes[route_of[d]] when 'held' then 'infinity'::timestamptz end
+  from generate_series(1, total) as d
+  where delivery_ids[d] is not null and intakes[route_of[d]] <> 'cancelled';
+
+  insert into event (
+    id, tenant, kind, type, key, content_type, headers, ordering_key,
+    correlation_id, producer, schema_version, traceparent, occurred_at,
+    first_delivery, last_delivery, deliveries, payload, original_type,
+    chosen_endpoints)
+  select ids[o], tenant, coalesce(kind, 'event'), type, key,
+         coalesce(content_type, 'application/json'), headers[o], ordering_key,
+         correlation_id, producer, schema_version, traceparent, occurred_ats[o],
+         first_deliveries[o], last_deliveries[o], counts[o], payload,
+         original_types[o], chosen[o]
+  /*plain*/
+  from (select o, tenants[o], kinds[o], types[o], keys[o], content_types[o],
+               ordering_keys[o], correlation_ids[o], producers[o],
+               schema_versions[o], traceparents[o], payloads[o]
+        from generate_series(1, n) as o) /*end*/
+  -- On Citus, a subscript of these arrays would walk them from the start.
+  /*citus:
+  from (select generate_series(1, n), unnest(tenants), unnest(kinds),
+               unnest(types), unnest(keys), unnest(content_types),
+               unnest(ordering_keys), unnest(correlation_ids), unnest(producers),
+               unnest(schema_versions), unnest(traceparents), unnest(payloads)) */
+    as given(o, tenant, kind, type, key, content_type, ordering_key,
+             correlation_id, producer, schema_version, traceparent, payload)
+  where ids[o] is not null;
+  /*citus: perform finish_publishing(); */
+
+  if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
+    select array_agg(array[event_of[d], delivery_ids[d],
+                           case intakes[route_of[d]]
+                             when 'queued' then endpoints[route_of[d]]
+                             else 0 end,
+                           partitions[route_of[d]], coalesce(streams[d], 0),
+                           millis_left(deadlines[route_of[d]])])
+    into told
+    from generate_series(1, total) as d where delivery_ids[d] is not null;
+  end if;
+
+  if losers is null then
+    return query
+      select o, verdicts[o], ids[o], counts[o], case o when 1 then told end
+      from generate_series(1, n) as o;
+    return;
+  end if;
+
+  -- A new statement sees the winners of the keys, of this batch and of others
+  -- that have committed meanwhile. A key decides before anything else: a
+  -- command is not refused for a receiver that has gone since it was accepted.
+  return query
+    select o,
+           case when winner.event is null and verdicts[o] = 'repeat'
+                -- The key was purged between the two statements.
+                then run_again()
+                when winner.event is null then verdicts[o]
+                when winner.fingerprint
+                     = coalesce(fingerprints[o],
+                                fingerprint(types[o], kinds[o],
+                                            content_types[o],
+                                            ordering_keys[o], headers[o],
+                                            payloads[o]))
+                  or same_content(winner.fingerprint, fingerprints[o], types[o],
+                                  kinds[o], content_types[o], ordering_keys[o],
+                                  headers[o], payloads[o])
+                then 'duplicate' else 'key_conflict' end,
+           coalesce(winner.event, ids[o]),
+           coalesce(first.deliveries, counts[o]), case o when 1 then told end
+    from generate_series(1, n) as o
+    left join lateral (
+      select k.* from event_by_key(tenants[o], keys[o]) as k
+      where ids[o] is null
+        -- Of two in this batch the earlier one was there first.
+        and coalesce(array_position(ids, k.event), 0) < o
+      offset 0) as winner on true
+    left join lateral (
+      select e.deliveries
+      from event_summary(/*citus: await_event */ (winner.event)) as e
+      where winner.event is not null offset 0) as first on true;
+end $$;
+
+revoke execute on all functions in schema postrider from public;
