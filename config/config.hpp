@@ -150,6 +150,9 @@ struct log_config {
   std::string level = "info"; ///< debug | info | warn | error
 };
 
+/// Applies while `incoming.max_body` is 0, unless `api.max_body` is larger.
+inline constexpr std::size_t default_incoming_max_body = std::size_t{25} << 20;
+
 /// Everything that `serve` needs, checked.
 struct config {
   node_config node;

@@ -92,7 +92,7 @@ postrider.toml:6:1: error: unknown key http.timout (did you mean timeout?)
 |---|---|
 | `--effective` | also print every value and where it was set |
 | `--connect` | also test the database (schema, privileges, unsafe settings, and whether `storage.secret_key` decrypts the stored secrets), the CA file, the listen addresses and the login to the mail server |
-| `--strict` | exit code 8 when there is a warning |
+| `--strict` | exit code 8 when there is a warning, except one about [changed behaviour](upgrading.md#warnings-about-changed-behaviour) |
 
 It exits with 3 on any error. `postrider config schema` prints the
 JSON Schema of the file for editors and pipelines.

@@ -18,6 +18,8 @@ struct fault {
   std::string key = {};
   /// Doubtful: it may stand, unless one is strict.
   bool warning = false;
+  /// A warning that `--strict` ignores, since a release accepted the setting.
+  bool advisory = false;
 };
 
 /// A fault as it is printed: `where: error: what`, then the excerpt.

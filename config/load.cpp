@@ -96,6 +96,8 @@ public:
         out_.faults.push_back(out_.about(path, what));
       for (auto& [path, what] : doubts(out_.whole))
         warn(path, what);
+      for (auto& one : upgrade_warnings(out_))
+        out_.warnings.push_back(std::move(one));
     }
     limit_faults(out_.faults);
     limit_faults(out_.warnings);

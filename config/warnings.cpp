@@ -70,4 +70,21 @@ std::vector<std::pair<std::string, std::string>> doubts(const config& whole) {
   return out;
 }
 
+std::vector<fault> upgrade_warnings(const reading& read) {
+  const auto limit = read.whole.api.max_body;
+  if (!read.origins.contains("api.max_body")
+      || read.origins.contains("incoming.max_body")
+      || limit >= default_incoming_max_body)
+    return {};
+  auto out = read.about(
+      "api.max_body",
+      fmt::format("no longer limits webhook sources, which accept up to {}: "
+                  "set incoming.max_body to {} to limit them too, or to 0B to "
+                  "keep their providers' limits",
+                  render_size(default_incoming_max_body), render_size(limit)));
+  out.warning = true;
+  out.advisory = true;
+  return {out};
+}
+
 } // namespace postrider::config

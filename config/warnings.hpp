@@ -1,6 +1,6 @@
 #pragma once
 
-#include "config/config.hpp"
+#include "config/load.hpp"
 
 #include <string>
 #include <utility>
@@ -11,5 +11,8 @@ namespace postrider::config {
 /// What may stand but is probably not meant: the key, and what follows from
 /// it.
 std::vector<std::pair<std::string, std::string>> doubts(const config& whole);
+
+/// Advisory warnings about settings whose meaning a release has changed.
+std::vector<fault> upgrade_warnings(const reading& read);
 
 } // namespace postrider::config

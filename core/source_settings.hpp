@@ -128,6 +128,9 @@ struct source_settings {
   row_mapping mapping;
   /// Of times without one: a name or `+HH:MM`. Empty for UTC.
   std::string timezone;
+  /// Whether 0.2.0 had its preset, and so preferred `occurred_at` to a serial
+  /// column.
+  bool predates_serial_order = false;
 
   bool operator==(const source_settings&) const = default;
 };

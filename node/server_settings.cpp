@@ -37,9 +37,10 @@ net::http_server_options listener_options(const config::api_config& from,
 }
 
 std::size_t max_incoming_body(const config::config& from) {
-  const auto wanted = from.incoming_max_body != 0
-                          ? from.incoming_max_body
-                          : std::max(from.api.max_body, std::size_t{25} << 20);
+  const auto wanted =
+      from.incoming_max_body != 0
+          ? from.incoming_max_body
+          : std::max(from.api.max_body, config::default_incoming_max_body);
   const auto buffer = from.api.max_buffered_bytes;
   return buffer != 0 ? std::min(wanted, buffer / 4) : wanted;
 }

@@ -34,7 +34,7 @@ struct check_options {
   bool strict = false;
 };
 
-/// A line for each thing that is tried; the worst of them.
+/// Prints each finding, and returns the worst grade that is not advisory.
 grade try_connections(const config::reading& read) {
   auto findings = check_connections(read.whole);
   for (auto& one : check_sources(read))
@@ -45,7 +45,8 @@ grade try_connections(const config::reading& read) {
                        : one.how == grade::doubtful ? "warning"
                                                     : "error";
     fmt::print("{:<7}  {:<12}  {}\n", word, one.name, one.detail);
-    worst = std::max(worst, one.how);
+    if (!one.advisory)
+      worst = std::max(worst, one.how);
   }
   return worst;
 }
@@ -78,7 +79,9 @@ int check(const check_options& options) {
   const auto tried = options.connect ? try_connections(read) : grade::good;
   if (tried == grade::bad)
     return exit_config;
-  if (options.strict && (tried != grade::good || !read.warnings.empty()))
+  if (options.strict
+      && (tried != grade::good
+          || !std::ranges::all_of(read.warnings, &config::fault::advisory)))
     return exit_not_met;
   if (read.warnings.empty() && !options.connect)
     fmt::print(stderr, "the configuration is valid\n");

@@ -28,15 +28,15 @@ bool is_unknown_tenant(const std::string& tenant, const config::reading& read) {
   }
 }
 
-std::vector<std::string> connection_problems(const source_settings& source,
-                                             const config::config& settings) {
+store::outbox_check check_source(const source_settings& source,
+                                 const config::config& settings) {
   if (!is_queue(source.kind))
     return store::check_outbox(source);
   try {
     sources::open_queue(source, live_options(settings).http);
     return {};
   } catch (const std::runtime_error& error) {
-    return {error.what()};
+    return {.problems = {error.what()}};
   }
 }
 
@@ -47,7 +47,7 @@ std::vector<store::finding> check_sources(const config::reading& read) {
   std::vector<store::finding> out;
   for (const auto& source : read.whole.sources) {
     const auto name = "source " + source.name;
-    auto problems = connection_problems(source, read.whole);
+    auto [problems, upgrade_warning] = check_source(source, read.whole);
     if (is_unknown_tenant(source.tenant, read))
       problems.push_back("tenant " + source.tenant
                          + " does not exist (declare it with [[tenant]], or "
@@ -58,6 +58,11 @@ std::vector<store::finding> check_sources(const config::reading& read) {
                          + " is usable"});
     for (auto& problem : problems)
       out.push_back({name, source_grade::bad, std::move(problem)});
+    if (!upgrade_warning.empty())
+      out.push_back({.name = name,
+                     .how = source_grade::doubtful,
+                     .detail = std::move(upgrade_warning),
+                     .advisory = true});
   }
   return out;
 }

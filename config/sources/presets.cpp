@@ -13,6 +13,7 @@ source_preset debezium_preset() {
   // This layout has no such column. Asking for it to be added is safer than
   // deleting rows by default.
   out.columns.published_at = "published_at";
+  out.predates_serial_order = true;
   return out;
 }
 
@@ -24,6 +25,7 @@ source_preset relay_preset() {
   out.columns.occurred_at = "occurred_at";
   out.columns.published_at = "published_at";
   out.columns.attempts = "attempts";
+  out.predates_serial_order = true;
   return out;
 }
 
@@ -38,6 +40,7 @@ source_preset messages_preset() {
   out.columns.skip_if = "dead_lettered_at";
   out.columns.failed_at = "dead_lettered_at";
   out.columns.attempts = "retry_count";
+  out.predates_serial_order = true;
   return out;
 }
 

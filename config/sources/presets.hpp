@@ -23,6 +23,7 @@ struct source_preset {
   source_settings::completion polling_mode = source_settings::completion::mark;
   /// Tells apart the consumers that share the table, so `where` must have it.
   std::string consumer_column;
+  bool predates_serial_order = false; ///< see `source_settings`
 };
 
 source_preset preset_named(std::string_view name, source_kind kind);

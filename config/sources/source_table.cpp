@@ -86,6 +86,7 @@ public:
     out_.columns = preset.columns;
     out_.status = preset.status;
     out_.mapping = preset.mapping;
+    out_.predates_serial_order = preset.predates_serial_order;
     read_table(preset);
     read_mode(preset);
     // The default layout has this column only if it was added for marking.

@@ -25,6 +25,7 @@ struct finding {
   std::string name;
   grade how = grade::good;
   std::string detail;
+  bool advisory = false; ///< a warning that does not affect the exit code
 };
 
 /// Whether a node could work on this database: reachable, the schema that of

@@ -85,7 +85,7 @@ json drain(store::outbox_reader& reader, std::size_t count) {
 json call(std::unique_ptr<store::outbox_reader>& reader, const json& request) {
   const std::string name = request.at("call");
   if (name == "check")
-    return store::check_outbox(settings_of(request));
+    return store::check_outbox(settings_of(request)).problems;
   if (name == "open") {
     reader = store::open_outbox(settings_of(request));
     reader->start(nullptr);

@@ -3,6 +3,7 @@
 #include "store/error.hpp"
 #include "store/sources/mysql/mysql_database.hpp"
 #include "store/sources/outbox/postgresql_database.hpp"
+#include "store/sources/outbox/row_order.hpp"
 #include "store/sources/outbox/table_reader.hpp"
 #include "store/sources/replication/replication_reader.hpp"
 #include "store/sources/replication/replication_setup.hpp"
@@ -19,6 +20,7 @@ struct inspected_outbox {
   std::shared_ptr<outbox_database> database;
   std::optional<outbox_table> table; ///< present if its columns are right
   std::vector<std::string> problems;
+  std::string upgrade_warning;
 };
 
 inspected_outbox inspect_outbox(const source_settings& source) {
@@ -31,6 +33,8 @@ inspected_outbox inspect_outbox(const source_settings& source) {
   if (out.problems.empty())
     out.problems =
         out.table.emplace(out.database, source, layout).statement_problems();
+  if (out.table)
+    out.upgrade_warning = changed_order_warning(source, layout);
   const auto add = [&](const std::vector<std::string>& more) {
     out.problems.insert(out.problems.end(), more.begin(), more.end());
   };
@@ -66,11 +70,12 @@ std::unique_ptr<outbox_reader> open_outbox(const source_settings& source) {
   return make_table_reader(usable_table(found), source);
 }
 
-std::vector<std::string> check_outbox(const source_settings& source) {
+outbox_check check_outbox(const source_settings& source) {
   try {
-    return inspect_outbox(source).problems;
+    auto found = inspect_outbox(source);
+    return {std::move(found.problems), std::move(found.upgrade_warning)};
   } catch (const error& failure) {
-    return {failure.what()};
+    return {.problems = {failure.what()}};
   }
 }
 

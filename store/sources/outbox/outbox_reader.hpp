@@ -95,8 +95,15 @@ public:
 /// Connects and checks the table. Throws `store::error`.
 std::unique_ptr<outbox_reader> open_outbox(const source_settings& source);
 
-/// One line for each problem with the connection, table, columns, grants or
-/// server settings, naming it and its fix. Changes nothing and does not throw.
-std::vector<std::string> check_outbox(const source_settings& source);
+struct outbox_check {
+  /// One line for each problem with the connection, table, columns, grants or
+  /// server settings, naming it and its fix.
+  std::vector<std::string> problems;
+  /// Empty unless an earlier release read the table differently.
+  std::string upgrade_warning = {};
+};
+
+/// Changes nothing and does not throw.
+outbox_check check_outbox(const source_settings& source);
 
 } // namespace postrider::store

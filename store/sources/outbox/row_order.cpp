@@ -68,4 +68,19 @@ row_order row_order_of(const source_settings& source,
           is_known ? "" : unknown_order_warning(source, layout)};
 }
 
+std::string changed_order_warning(const source_settings& source,
+                                  const table_layout& layout) {
+  const auto& names = source.columns;
+  const auto* serial = serial_column(layout, *layout.find(names.id));
+  if (!source.predates_serial_order || !names.order.empty()
+      || source.kind == source_kind::postgresql_replication || serial == nullptr
+      || layout.find(names.occurred_at) == nullptr)
+    return {};
+  return fmt::format(
+      "table {0} is read by its serial column {1}, but before 0.3.0 by {2} and "
+      "{3}; set columns.order = [\"{2}\", \"{3}\"] for the old order, or "
+      "[\"{1}\"] to keep this one",
+      layout.table, serial->name, names.occurred_at, names.id);
+}
+
 } // namespace postrider::store

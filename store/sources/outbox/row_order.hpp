@@ -14,4 +14,9 @@ struct row_order {
 row_order row_order_of(const source_settings& source,
                        const table_layout& layout);
 
+/// Empty unless the source polls by a serial column, where 0.2.0 went by time.
+/// `layout` must have no `column_problems`.
+std::string changed_order_warning(const source_settings& source,
+                                  const table_layout& layout);
+
 } // namespace postrider::store
