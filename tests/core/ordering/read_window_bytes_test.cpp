@@ -32,6 +32,7 @@ protected:
 
 TEST_F(ReadWindowBytes, OneTenantLeavesRoomForLargePayloadsOfAnother) {
   fill_share_of(1);
+  EXPECT_FALSE(offer(1, mib));
   EXPECT_TRUE(offer(2, mib));
   EXPECT_TRUE(offer(1, 1'000));
 }
@@ -39,6 +40,8 @@ TEST_F(ReadWindowBytes, OneTenantLeavesRoomForLargePayloadsOfAnother) {
 TEST_F(ReadWindowBytes, ManyTenantsLeaveRoomForSmallerPayloads) {
   for (std::uint64_t tenant = 1; tenant < 20; ++tenant)
     fill_share_of(tenant);
+  EXPECT_LE(window_.bytes(), read_limits{}.bytes);
+  EXPECT_FALSE(offer(20, mib));
   EXPECT_TRUE(offer(20, mib / 4));
 }
 
