@@ -199,41 +199,50 @@ struct postgres_server::state {
     }
   }
 
-  std::string make_database(const std::string& from) {
+  // `run` is connected to `base`.
+  std::string make_database(pqxx::nontransaction& run,
+                            const std::string& from) {
     static std::atomic<int> count{0};
     const auto name = fmt::format("test_{}_{}", ::getpid(), ++count);
-    auto servers = citus_workers;
-    servers.push_back(base);
-    for (const auto& server : servers) {
-      pqxx::connection link{server};
-      pqxx::nontransaction run{link};
-      run.exec("create database " + name + " template " + from);
+    // Copying files takes half the CPU time, but forces checkpoints, which are
+    // slow on the disk of a private server.
+    const auto create =
+        fmt::format("create database {} template {} strategy {}", name, from,
+                    folder.empty() ? "file_copy" : "wal_log");
+    for (const auto& worker : citus_workers) {
+      pqxx::connection link{worker};
+      pqxx::nontransaction{link}.exec(create);
     }
+    run.exec(create);
     const std::lock_guard hold{lock};
     databases.push_back(name);
     return with_database(base, name);
   }
 
   // Made once per server, by whichever process comes first.
-  std::string migrated_template() {
+  std::string migrated_template(pqxx::nontransaction& run) const {
     if (!citus_workers.empty())
       return "distributed";
     auto name = template_name();
-    pqxx::connection link{base};
-    pqxx::nontransaction run{link};
-    run.exec("select pg_advisory_lock(1)"); // ends with the connection
+    run.exec("select pg_advisory_lock(1)");
+    ensure_template(run, name);
+    run.exec("select pg_advisory_unlock(1)");
+    return name;
+  }
+
+  void ensure_template(pqxx::nontransaction& run,
+                       const std::string& name) const {
     const auto known = run.exec_params("select datistemplate from pg_database "
                                        "where datname = $1",
                                        name);
     if (!known.empty() && known[0][0].as<bool>())
-      return name;
+      return;
     if (!known.empty()) // its maker died
       run.exec("drop database " + name + " with (force)");
     run.exec("create database " + name + " template template0");
     store::migrator{with_database(base, name)}.up();
     run.exec("alter database " + name + " is_template true");
     run.exec("alter database " + name + " allow_connections false");
-    return name;
   }
 };
 
@@ -287,11 +296,15 @@ std::string postgres_server::url(const std::string& database) const {
 }
 
 std::string postgres_server::fresh_database() {
-  return state_->make_database("template0");
+  pqxx::connection link{state_->base};
+  pqxx::nontransaction run{link};
+  return state_->make_database(run, "template0");
 }
 
 std::string postgres_server::migrated_database() {
-  return state_->make_database(state_->migrated_template());
+  pqxx::connection link{state_->base};
+  pqxx::nontransaction run{link};
+  return state_->make_database(run, state_->migrated_template(run));
 }
 
 void postgres_server::stop_immediate() {
