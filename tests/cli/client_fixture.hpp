@@ -18,7 +18,8 @@ namespace postrider::testing {
 /// tenant of its own.
 class client_test : public ::testing::Test {
 protected:
-  static void SetUpTestSuite() {
+  // Not in SetUpTestSuite, whose failure would only skip the tests.
+  static void start_node() {
     here_ = std::make_unique<platform>();
     here_->start();
     folder_ = std::make_unique<temporary_folder>();
@@ -30,6 +31,8 @@ protected:
   }
 
   void SetUp() override {
+    if (!folder_)
+      start_node();
     static int number = 0;
     tenant_ = fmt::format("t{}", ++number);
     EXPECT_EQ(run({"tenants", "create", tenant_}).status, app::exit_done);

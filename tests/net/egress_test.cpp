@@ -43,15 +43,15 @@ const addresses forbidden{"127.0.0.1",
 
 class Egress : public ::testing::Test {
 protected:
-  static void SetUpTestSuite() {
-    if (testing::network_space::refusal().empty())
-      world_ = std::make_unique<trap_network>();
-  }
   static void TearDownTestSuite() { world_.reset(); }
 
   void SetUp() override {
-    if (!world_)
-      GTEST_SKIP() << testing::network_space::refusal();
+    // Not in SetUpTestSuite, whose failure would only skip the tests.
+    if (!world_) {
+      if (const auto why = testing::network_space::refusal(); !why.empty())
+        GTEST_SKIP() << why;
+      world_ = std::make_unique<trap_network>();
+    }
     world_->in_trap(
         [&] { trap_ = listening({}, always(answer(200, "leak"))); });
     caught_ = world_->caught();

@@ -21,9 +21,6 @@ using testing::postgres_server;
 /// A server that hangs: connections stay open and nothing is answered.
 class Hang : public ::testing::Test {
 protected:
-  static void SetUpTestSuite() { server.emplace(); }
-  static void TearDownTestSuite() { server.reset(); }
-
   /// How long a call took that failed; nothing when it did not.
   static std::optional<std::chrono::milliseconds>
   failure(const std::function<void()>& call) {
@@ -52,7 +49,7 @@ protected:
     return out;
   }
 
-  static inline std::optional<postgres_server> server;
+  std::optional<postgres_server> server{std::in_place};
 };
 
 // B-03, LEASE-14: each call has a deadline of its own, and what hung goes on

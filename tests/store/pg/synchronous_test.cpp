@@ -21,26 +21,13 @@ using testing::postgres_server;
 /// A primary whose commits have to reach a standby, which has gone.
 class Synchronous : public ::testing::Test {
 protected:
-  static void SetUpTestSuite() {
-    server.emplace();
-    standby = server->standby("second");
+  Synchronous() {
     standby->stop();
-  }
-  static void TearDownTestSuite() {
-    standby.reset();
-    server.reset();
-  }
-  Synchronous() : url{server->migrated_database()} {
-    testing::sql db{url};
     testing::add_tenant(db, "t");
     configure("second");
   }
-  ~Synchronous() override {
-    standby->stop();
-    configure("");
-  }
 
-  static void configure(const std::string& names) {
+  void configure(const std::string& names) {
     pqxx::connection link{server->url("postgres")};
     pqxx::nontransaction run{link};
     run.exec("alter system set synchronous_standby_names = '" + names + "'");
@@ -76,19 +63,16 @@ protected:
     }
   }
 
-  std::string ask(const std::string& sql) const {
-    pqxx::connection link{url};
-    pqxx::nontransaction run{link};
-    return run.exec1(sql)[0].as<std::string>();
-  }
-  int waiting() const {
+  std::string ask(const std::string& sql) { return db.one(sql); }
+  int waiting() {
     return std::stoi(ask("select count(*) from pg_stat_activity where "
                          "wait_event = 'SyncRep'"));
   }
 
-  static inline std::optional<postgres_server> server;
-  static inline std::unique_ptr<postgres_server> standby;
-  std::string url;
+  std::optional<postgres_server> server{std::in_place};
+  std::unique_ptr<postgres_server> standby = server->standby("second");
+  std::string url = server->migrated_database();
+  testing::sql db{url};
 };
 
 // B-08: the wait has an end on our side, and leaves no backend waiting; a
