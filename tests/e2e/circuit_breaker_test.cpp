@@ -31,7 +31,7 @@ protected:
     return nlohmann::json::parse(
         here_.call("GET", "/v1/endpoints/" + id_ + "/health").body);
   }
-  bool shows(const char* field, const nlohmann::json& value) {
+  [[nodiscard]] bool shows(const char* field, const nlohmann::json& value) {
     return eventually([&] { return (last_ = health())[field] == value; }, 30s);
   }
   std::string statuses() {

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
 #include <csignal>
 #include <map>
 #include <set>
@@ -50,7 +51,17 @@ std::map<std::string, std::vector<sighting>> by_delivery(const receiver& at) {
 // node takes over, and what repeats is what was in flight, under its own id.
 TEST(Crash, KillingANodeInMidFlightLosesNothingAndAnotherTakesOver) {
   constexpr int events = 400;
-  receiver shop{[](const arrival&) { return slowly(30ms); }};
+  // The receiver may still be reading requests of the killed node, so tell the
+  // nodes apart by user agent rather than by arrival time.
+  const auto from_successor = [](const arrival& got) {
+    return got.find("User-Agent") == "successor";
+  };
+  std::atomic<bool> taken_over{false};
+  receiver shop{[&](const arrival& got) {
+    if (from_successor(got))
+      taken_over = true;
+    return slowly(30ms);
+  }};
   platform here;
   auto& first = here.start(quick_lease());
   here.tenant();
@@ -66,16 +77,10 @@ TEST(Crash, KillingANodeInMidFlightLosesNothingAndAnotherTakesOver) {
   const auto killed = std::chrono::steady_clock::now();
   const auto recorded = std::stoul(
       here.sql("select count(*) from postrider.any_attempt where final"));
-  // The receiver may still be reading requests of the killed node, so tell the
-  // nodes apart by user agent rather than by arrival time.
   auto settings = quick_lease();
   settings["HTTP__USER_AGENT"] = "successor";
-  const auto from_successor = [](const arrival& got) {
-    return got.find("User-Agent") == "successor";
-  };
   here.start(settings, false);
-  ASSERT_TRUE(eventually(
-      [&] { return std::ranges::any_of(shop.arrivals(), from_successor); }));
+  ASSERT_TRUE(eventually([&] { return taken_over.load(); }));
   // Lease time and three seconds.
   EXPECT_LT(std::chrono::steady_clock::now() - killed, 6s);
   ASSERT_TRUE(here.settled());

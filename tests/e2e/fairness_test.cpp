@@ -169,7 +169,12 @@ TEST(Fairness, ManyRetriesDueAtOnceAllCome) {
   constexpr int endpoints = 20;
   constexpr int each = 100;
   std::atomic<bool> sick{true};
-  receiver shop{[&](const arrival&) { return answer(sick ? 503 : 204); }};
+  std::atomic<bool> new_arrived{false};
+  receiver shop{[&](const arrival& got) {
+    if (got.target == "/new")
+      new_arrived = true;
+    return answer(sick ? 503 : 204);
+  }};
   platform here;
   here.start({{"DELIVERY__WINDOW", "100"},
               {"DELIVERY__PER_ENDPOINT", "4"},
@@ -194,11 +199,7 @@ TEST(Fairness, ManyRetriesDueAtOnceAllCome) {
   const auto sent = std::chrono::steady_clock::now();
   here.endpoint(shop.url("/new"), "new.*");
   here.send("new.one", "0");
-  ASSERT_TRUE(eventually([&] {
-    const auto seen = shop.arrivals();
-    return std::any_of(seen.begin(), seen.end(),
-                       [](const auto& one) { return one.target == "/new"; });
-  }));
+  ASSERT_TRUE(eventually([&] { return new_arrived.load(); }));
   EXPECT_LT(std::chrono::steady_clock::now() - sent, 2s);
   ASSERT_TRUE(here.settled(60s));
   EXPECT_EQ(shop.arrivals().size(),
@@ -265,7 +266,10 @@ TEST(Fairness, ATenantThatAsksMuchDelaysNobody) {
     flood.back()->send(text(asking, "GET /v1/series", ""));
   }
   ASSERT_TRUE(eventually([&] {
-    return here.sql("select count(*) from pg_locks where not granted") == "1";
+    return here.sql("select count(*) from pg_locks join pg_stat_activity "
+                    "using (pid) where not granted "
+                    "and datname = current_database()")
+           == "1";
   }));
   // Longer than keys are known without a question.
   const auto end = std::chrono::steady_clock::now() + 5s;

@@ -3,6 +3,7 @@
 #include "tests/e2e/platform.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/gate.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -40,7 +41,7 @@ protected:
     return here_.call("GET", "/v1/endpoints/" + id + "/health").body;
   }
 
-  bool state_is(const std::string& wanted) {
+  [[nodiscard]] bool state_is(const std::string& wanted) {
     return eventually([&] {
       return here_.sql("select coalesce(max(state), 'healthy') "
                        "from postrider.endpoint_health")
@@ -88,15 +89,19 @@ script hang(std::chrono::milliseconds wait) {
 // LIFE-03, H-02: nothing begins after the call has returned, what is in flight
 // ends and is on record, and the rest is cancelled on record, to the last one.
 TEST_F(HealthCases, ADisabledEndpointGetsNothingAndNothingIsLostSilently) {
+  gate disabled;
   std::atomic<bool> slow{true};
-  receiver shop{
-      [&](const arrival&) { return slow ? answering_after(1s) : answer(204); }};
+  receiver shop{[&](const arrival&) {
+    disabled.wait();
+    return slow ? answering_after(1s) : answer(204);
+  }};
   here_.start();
   here_.tenant();
   const auto id = here_.endpoint(shop.url());
   publish("a.b", 1, 50);
   ASSERT_TRUE(shop.wait_for(1)); // one in flight
   operate(id, "disable");
+  disabled.open();
   ASSERT_TRUE(eventually([&] { return count("delivery") == "0"; }));
   publish("a.b", 51, 70);
   EXPECT_EQ(shop.arrivals().size(), 1U);
@@ -153,7 +158,7 @@ TEST_F(HealthCases, AnEnabledEndpointStartsWithACleanRecord) {
   status = 204;
   publish("a.b", 7, 25);
   ASSERT_TRUE(eventually([&] {
-    return count("any_attempt where outcome = 'succeeded'") >= "19";
+    return std::stoi(count("any_attempt where outcome = 'succeeded'")) >= 19;
   })) << count("any_attempt where outcome = 'succeeded'");
   EXPECT_TRUE(state_is("healthy"));
 }

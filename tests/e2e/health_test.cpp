@@ -35,7 +35,8 @@ protected:
         + endpoint + "%' limit 1), 'healthy')");
   }
 
-  bool becomes(const std::string& wanted, std::chrono::seconds limit = 20s) {
+  [[nodiscard]] bool becomes(const std::string& wanted,
+                             std::chrono::seconds limit = 20s) {
     return eventually([&] { return state() == wanted; }, limit);
   }
 

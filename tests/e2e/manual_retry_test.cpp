@@ -6,6 +6,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <atomic>
 #include <thread>
 
@@ -114,6 +115,7 @@ TEST(ManualRetry, TwiceAtOnceWhileARetryWaitsIsOneArrival) {
   std::thread two{[&] { status[1] = retry(here, id).status; }};
   one.join();
   two.join();
+  std::ranges::sort(status); // either may come first
   EXPECT_EQ(status[0], 202);
   EXPECT_TRUE(status[1] == 202 || status[1] == 409) << status[1];
   ASSERT_TRUE(here.settled());

@@ -2,6 +2,7 @@
 #include "tests/e2e/platform.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/metrics_page.hpp"
+#include "tests/support/proxy_process.hpp"
 #include "tests/support/shell.hpp"
 
 #include <fmt/core.h>
@@ -38,16 +39,19 @@ std::set<std::string> words(const std::string& text, const char* pattern) {
 /// A node after a short life of all kinds of events, and its page.
 class Metrics : public ::testing::Test {
 protected:
-  static void SetUpTestSuite() {
+  // Not in SetUpTestSuite, whose failure would only skip the tests.
+  void SetUp() override {
+    if (here_ != nullptr)
+      return;
     here_ = new platform;
     live();
     // Outcomes are counted when they are written, gauges when sampled.
-    eventually([] {
+    ASSERT_TRUE(eventually([] {
       page_ = here_->call(*here_->nodes()[0], "READY", "/metrics").body;
       all_ = read_metrics(page_);
       return sum_of(all_, "postrider_attempts_total") == number(attempts)
              && sum_of(all_, "postrider_partition_ahead_seconds") > 0;
-    });
+    })) << page_;
   }
 
   static void TearDownTestSuite() {
@@ -87,11 +91,7 @@ private:
     here_->endpoint(good.url(), "good.*");
     here_->endpoint(late.url(), "late", R"("retry":"20ms 20ms 20ms")");
     here_->endpoint(bad.url(), "bad.*");
-    std::string closed;
-    {
-      receiver gone{[](const arrival&) { return script{}; }};
-      closed = gone.url();
-    }
+    const auto closed = unused_url();
     here_->endpoint(closed, "good.a", R"("retry":"20ms 20ms")");
     // Refused when it is dialled: when it was written it was another.
     here_->endpoint(good.url("/lan"), "lan");
@@ -111,7 +111,7 @@ private:
     here_->call("POST", "/v1/events", "{");
     here_->call("GET", "/v1/deliveries/dlv_00000000000000000000000000");
     here_->call("GET", "/nothing/here");
-    here_->settled();
+    EXPECT_TRUE(here_->settled());
   }
 };
 

@@ -10,8 +10,9 @@
 
 #include <filesystem>
 #include <fstream>
-#include <regex>
+#include <sstream>
 #include <stdexcept>
+#include <string_view>
 #include <vector>
 
 namespace postrider::testing {
@@ -27,6 +28,14 @@ std::string temporary_file() {
     throw std::runtime_error{"no temporary file for a node's log"};
   close(made);
   return pattern;
+}
+
+/// The number that follows `label` in a log; 0 if there is none.
+std::uint16_t port_after(std::string_view label, const std::string& log) {
+  const auto at = log.find(label);
+  if (at == std::string::npos)
+    return 0;
+  return static_cast<std::uint16_t>(std::stoi(log.substr(at + label.size())));
 }
 
 } // namespace
@@ -71,7 +80,7 @@ node_process::node_process(std::map<std::string, std::string> settings,
 node_process::~node_process() {
   if (wait(std::chrono::milliseconds{0}) < 0) {
     signal(SIGKILL);
-    wait();
+    waitpid(pid_, nullptr, 0);
   }
   std::filesystem::remove(log_);
 }
@@ -84,12 +93,11 @@ void node_process::signal(int number) {
 int node_process::wait(std::chrono::milliseconds limit) {
   if (ended_)
     return status_;
-  eventually(
+  ended_ = eventually(
       [&] {
         int raw = 0;
         if (waitpid(pid_, &raw, WNOHANG) != pid_)
           return false;
-        ended_ = true;
         status_ = WIFEXITED(raw) ? WEXITSTATUS(raw) : 128 + WTERMSIG(raw);
         return true;
       },
@@ -97,24 +105,26 @@ int node_process::wait(std::chrono::milliseconds limit) {
   return status_;
 }
 
+int node_process::wait() {
+  const int status = wait(std::chrono::seconds{40});
+  if (status < 0)
+    throw std::runtime_error{"the node did not exit: " + log()};
+  return status;
+}
+
 std::string node_process::log() const {
-  std::ifstream in{log_};
-  return {std::istreambuf_iterator<char>{in}, {}};
+  std::ostringstream text;
+  text << std::ifstream{log_}.rdbuf();
+  return text.str();
 }
 
 void node_process::read_ports() {
-  const std::regex line{
-      "(api on port ([0-9]+)|no api), admin on port ([0-9]+)"};
   const bool said = eventually(
       [&] {
         const auto text = log();
-        std::smatch found;
-        if (!std::regex_search(text, found, line))
-          return wait(std::chrono::milliseconds{0}) >= 0;
-        if (found[2].matched)
-          api_port_ = static_cast<std::uint16_t>(std::stoi(found[2]));
-        admin_port_ = static_cast<std::uint16_t>(std::stoi(found[3]));
-        return true;
+        api_port_ = port_after("api on port ", text);
+        admin_port_ = port_after("admin on port ", text);
+        return admin_port_ != 0 || wait(std::chrono::milliseconds{0}) >= 0;
       },
       std::chrono::seconds{30});
   if (!said || admin_port_ == 0)

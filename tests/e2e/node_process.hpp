@@ -35,7 +35,9 @@ public:
   void signal(int number);
   /// Its exit code, or 128 and the signal; -1 when it still runs at the end
   /// of the limit.
-  int wait(std::chrono::milliseconds limit = std::chrono::seconds{40});
+  [[nodiscard]] int wait(std::chrono::milliseconds limit);
+  /// The same for a node that must exit: throws if it runs for another 40 s.
+  int wait();
   /// What it has written to its log so far.
   std::string log() const;
 

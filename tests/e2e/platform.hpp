@@ -59,7 +59,8 @@ public:
   /// One value by SQL, as text.
   std::string sql(const std::string& statement) const;
   /// Waits until no delivery is open.
-  bool settled(std::chrono::milliseconds limit = std::chrono::seconds{60});
+  [[nodiscard]] bool
+  settled(std::chrono::milliseconds limit = std::chrono::seconds{60});
 
   const std::string& url() const { return url_; }
   const std::string& key() const { return key_; }

@@ -1,6 +1,7 @@
 #include "tests/e2e/platform.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/gate.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -22,26 +23,34 @@ script answer_after(std::chrono::milliseconds wait) {
 
 // PG-11, G4; S1.28, S1.47, S3.43: what is held while bytes travel is the lease.
 TEST(Promises, NoTransactionIsOpenWhileARequestIsUnderWay) {
-  receiver shop{[](const arrival&) { return answer_after(3s); }};
+  gate checked;
+  receiver shop{[&](const arrival&) {
+    checked.wait();
+    return answer(204);
+  }};
   platform here;
   here.start();
   here.tenant();
   here.endpoint(shop.url());
   here.send("a.b", "{}");
   ASSERT_TRUE(shop.wait_for(1));
-  // The node asks its own short questions all the time: none of them lasts.
-  EXPECT_EQ(here.sql("select count(*) from pg_stat_activity where datname = "
-                     "current_database() and pid <> pg_backend_pid() and "
-                     "state like 'idle in transaction%' and application_name "
-                     "not in ('postrider tallies', 'postrider notifications')"),
-            "0");
-  EXPECT_EQ(here.sql("select count(*) from pg_stat_activity where datname = "
-                     "current_database() and pid <> pg_backend_pid() and "
-                     "xact_start < now() - interval '1 s'"),
-            "0");
+  // The node runs short transactions all the time. None of them lasts until
+  // the response, which is held back.
+  const auto arrived = here.sql("select clock_timestamp()");
+  for (const auto& open : {std::string{"state like 'idle in transaction%'"},
+                           "xact_start < '" + arrived + "'"}) {
+    const auto none = [&] {
+      return here.sql("select count(*) from pg_stat_activity where "
+                      "datname = current_database() and "
+                      + open)
+             == "0";
+    };
+    EXPECT_TRUE(eventually(none, 8s)) << open;
+  }
   // Anybody may have the row.
   EXPECT_EQ(here.sql("select id from postrider.delivery for update nowait"),
             "1");
+  checked.open();
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(shop.arrivals().size(), 1u);
 }

@@ -104,7 +104,7 @@ TEST_F(Reload, WhileDeliveriesFlowLosesNothingAndKeepsTheOrder) {
                       100 + i * 50, 10 + i, 1 + i, i));
     const auto answer = here_.call(node, "POST", "/v1/config/reload");
     EXPECT_EQ(answer.status, 200) << answer.body;
-    const auto seen = shop.arrivals().size();
+    const auto seen = shop.count();
     EXPECT_TRUE(shop.wait_for(seen + 20));
   }
   done = true;

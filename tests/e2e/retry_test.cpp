@@ -1,6 +1,8 @@
 #include "tests/e2e/platform.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/gate.hpp"
+#include "tests/support/proxy_process.hpp"
 
 #include <fmt/chrono.h>
 #include <fmt/core.h>
@@ -123,9 +125,7 @@ TEST(Retry, WhatMayPassIsRetriedUntilTheLadderIsExhausted) {
   for (const auto status : retried)
     here.endpoint(shop.url(fmt::format("/{}", status)), "*",
                   R"("retry":"30ms 30ms")");
-  auto gone = std::make_unique<receiver>(by_path);
-  here.endpoint(gone->url("/refused"), "*", R"("retry":"30ms 30ms")");
-  gone.reset();
+  here.endpoint(unused_url("/refused"), "*", R"("retry":"30ms 30ms")");
   here.send("a.b", "{}");
   ASSERT_TRUE(here.settled());
   const auto seen = arrivals_by_path(shop);
@@ -272,7 +272,11 @@ TEST(Retry, ABlockedAddressIsFinalAndNoConnectionIsMade) {
 
 // H-03: what was good when the first attempt was made is judged again.
 TEST(Retry, GoesToNoAddressThatHasBecomeAForbiddenOne) {
-  receiver shop{[](const arrival&) { return answer(503); }};
+  gate changed;
+  receiver shop{[&](const arrival&) {
+    changed.wait();
+    return answer(503);
+  }};
   receiver::options other;
   other.address = "127.0.0.2";
   receiver trap{[](const arrival&) { return answer(204); }, other};
@@ -289,6 +293,7 @@ TEST(Retry, GoesToNoAddressThatHasBecomeAForbiddenOne) {
             422);
   here.sql(fmt::format("update postrider.endpoint set url = '{}' returning 1",
                        forbidden));
+  changed.open();
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(here.sql("select string_agg(concat_ws(' ', status, reason), ', ' "
                      "order by number) from postrider.any_attempt"),
@@ -298,7 +303,11 @@ TEST(Retry, GoesToNoAddressThatHasBecomeAForbiddenOne) {
 
 // H-03, LIFE-02, SIG-07
 TEST(Retry, GoesToTheAddressThatTheEndpointHasNow) {
-  receiver old{[](const arrival&) { return answer(503); }};
+  gate changed;
+  receiver old{[&](const arrival&) {
+    changed.wait();
+    return answer(503);
+  }};
   receiver fresh{[](const arrival&) { return answer(204); }};
   platform here;
   here.start();
@@ -310,6 +319,7 @@ TEST(Retry, GoesToTheAddressThatTheEndpointHasNow) {
                       "{\"url\":\"" + fresh.url("/new") + "\"}")
                 .status,
             200);
+  changed.open();
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(old.arrivals().size(), 1u);
   const auto seen = sightings(fresh);
@@ -327,9 +337,11 @@ TEST(Retry, GoesToTheAddressThatTheEndpointHasNow) {
 // H-01: what is in flight ends and is recorded; the rest is cancelled on
 // record, retries that wait included.
 TEST(Retry, DeletingAnEndpointCancelsTheRestOnRecord) {
-  receiver shop{[](const arrival& got) {
+  gate deleted;
+  receiver shop{[&](const arrival& got) {
     if (got.body == "0")
       return answer(503);
+    deleted.wait();
     return script{{step::kind::pause, "", 700ms},
                   {step::kind::write, "HTTP/1.1 204 No Content\r\n\r\n", {}},
                   {step::kind::keep, "", {}}};
@@ -343,6 +355,7 @@ TEST(Retry, DeletingAnEndpointCancelsTheRestOnRecord) {
            "from generate_series(0, 49) i");
   ASSERT_TRUE(shop.wait_for(2));
   ASSERT_EQ(here.call("DELETE", "/v1/endpoints/" + id).status, 204);
+  deleted.open();
   ASSERT_TRUE(here.settled());
   EXPECT_EQ(here.sql("select count(*) from postrider.any_attempt where final"),
             "50");

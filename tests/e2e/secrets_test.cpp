@@ -4,6 +4,8 @@
 #include "core/crypto/secret_box.hpp"
 #include "core/crypto/signature.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/gate.hpp"
+#include "tests/support/proxy_process.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -129,11 +131,11 @@ TEST(Secrets, ARotatedOneSignsBesideTheNewOneUntilItsGraceEnds) {
 // with what is live when it begins, and the second rotation lets nothing live
 // longer than the first has said.
 TEST(Secrets, RotatedTwiceInFlightSignEachAttemptAsScheduled) {
-  std::atomic<bool> rotated = false;
+  gate rotated;
   std::atomic<bool> expired = false;
   receiver shop{[&](const arrival& got) {
     if (got.find("X-Postrider-Attempt") == "0")
-      eventually([&] { return rotated.load(); });
+      rotated.wait();
     return answer(expired ? 204 : 503);
   }};
   platform here;
@@ -154,7 +156,7 @@ TEST(Secrets, RotatedTwiceInFlightSignEachAttemptAsScheduled) {
                   .status,
               200);
   }
-  rotated = true;
+  rotated.open();
   const auto signers = [&](const arrival& got) {
     std::string out;
     for (std::size_t i = 0; i < secrets.size(); ++i)
@@ -185,11 +187,7 @@ TEST(Secrets, OfAnEndpointStandInNoLogAndNoAnswer) {
   here.tenant();
   const auto more =
       R"("headers":{"Authorization":"Bearer HDR-789"},"retry":"20ms")";
-  std::uint16_t nobody = 0;
-  {
-    receiver gone{[](const arrival&) { return answer(204); }};
-    nobody = gone.port();
-  }
+  const auto nobody = free_port();
   std::vector<std::string> ids;
   for (const auto& url :
        {shop.url("/in/TOKEN-123?key=KEY-456"),

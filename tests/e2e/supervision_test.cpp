@@ -1,6 +1,7 @@
 #include "tests/e2e/platform.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/gate.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -60,7 +61,7 @@ TEST(Supervision, ANodeGoesOnWhenItsConnectionsAreCutAtRandom) {
   }};
   for (int i = 0; i < cuts; ++i) {
     cut_one(here);
-    const auto had = shop.arrivals().size();
+    const auto had = shop.count();
     EXPECT_TRUE(shop.wait_for(had + 8, 30s)) << node.log();
   }
   stop = true;
@@ -88,8 +89,10 @@ TEST(Supervision, ANodeGoesOnWhenItsConnectionsAreCutAtRandom) {
 // lease wakes up and writes onto nothing; one outcome, one successor.
 TEST(Supervision, ALateOwnersOutcomeLandsOnNothing) {
   std::atomic<int> calls{0};
+  gate stopped;
   receiver shop{[&](const arrival&) {
     ++calls;
+    stopped.wait();
     return script{{step::kind::pause, "", 400ms},
                   {step::kind::write,
                    "HTTP/1.1 503 No\r\nContent-Length: 0"
@@ -110,6 +113,7 @@ TEST(Supervision, ALateOwnersOutcomeLandsOnNothing) {
   here.send("a.b", "{}");
   ASSERT_TRUE(shop.wait_for(10));
   stalled.signal(SIGSTOP);
+  stopped.open();
   here.start(quick, false);
   ASSERT_TRUE(shop.wait_for(20)); // the new owner's
   stalled.signal(SIGCONT);

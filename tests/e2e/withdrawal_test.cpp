@@ -1,18 +1,15 @@
 #include "tests/e2e/platform.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/gate.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
-#include <atomic>
-#include <thread>
 #include <vector>
 
 namespace postrider::testing {
 namespace {
-
-using namespace std::chrono_literals;
 
 /// A receiver that has one request for as long as the test wants, and what
 /// waits behind it in a node.
@@ -26,7 +23,7 @@ protected:
       events.push_back(here.send("a.b", fmt::format(R"({{"n":{}}})", i)));
     EXPECT_TRUE(shop.wait_for(1));
   }
-  ~Withdrawal() override { open = true; }
+  ~Withdrawal() override { respond.open(); }
 
   std::string delivery_of(const std::string& event) {
     return member(here.call("GET", "/v1/deliveries?event=" + event).body, "id");
@@ -36,10 +33,9 @@ protected:
                   "reason");
   }
 
-  std::atomic<bool> open{false};
+  gate respond;
   receiver shop{[this](const arrival&) {
-    while (!open)
-      std::this_thread::sleep_for(5ms);
+    respond.wait();
     return answer(204);
   }};
   platform here;
@@ -56,7 +52,7 @@ TEST_F(Withdrawal, OfWhatANodeHasAtHandKeepsItFromBeingSent) {
   EXPECT_TRUE(eventually([&] { return reason_of(events[1]) == "withdrawn"; }));
   EXPECT_TRUE(
       eventually([&] { return reason_of(events[2]) == "payload_erased"; }));
-  open = true;
+  respond.open();
   ASSERT_TRUE(here.settled());
   const auto got = shop.arrivals();
   ASSERT_EQ(got.size(), 2u);

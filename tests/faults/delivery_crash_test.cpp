@@ -24,11 +24,12 @@ struct delivery_point {
 /// One event at a time, until the node has died with one.
 int send_until_it_dies(fault_bench& bench, sql_producer& by, int next) {
   const auto gone = [&] { return bench.node().wait(0ms) >= 0; };
-  eventually([&] { return gone() || bench.drained(20ms); });
+  const auto idle = [&] { return gone() || bench.here().settled(0ms); };
+  EXPECT_TRUE(eventually(idle)) << bench.node().log();
   while (!gone()) {
     by.publish(fmt::format("k{}", next++));
     by.commit();
-    if (!eventually([&] { return gone() || bench.drained(20ms); })) {
+    if (!eventually(idle)) {
       ADD_FAILURE() << "neither dead nor done: " << bench.node().log();
       break;
     }

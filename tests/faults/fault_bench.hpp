@@ -61,8 +61,9 @@ public:
                    const std::string& type = "a.b");
   /// Sends until it is accepted, as a producer does; false at the end of the
   /// limit.
-  bool insist(const std::string& key, const std::string& stream = "s",
-              std::chrono::milliseconds limit = std::chrono::seconds{60});
+  [[nodiscard]] bool
+  insist(const std::string& key, const std::string& stream = "s",
+         std::chrono::milliseconds limit = std::chrono::seconds{60});
   /// Before anything is sent by another way: what is on its way, and to whom.
   void note_call(const std::string& key, const std::string& payload,
                  const std::string& stream, const std::string& transaction);
@@ -83,7 +84,8 @@ public:
   platform& here() { return here_; }
 
   /// Waits until nothing is open that can be delivered now.
-  bool drained(std::chrono::milliseconds limit = std::chrono::seconds{60});
+  [[nodiscard]] bool
+  drained(std::chrono::milliseconds limit = std::chrono::seconds{60});
   /// Reads the ledgers back, together with what the database holds.
   std::vector<verdict> judge();
   /// The same, as text for a failed test, with the place of the ledgers.

@@ -82,7 +82,7 @@ milliseconds fleet::given_up(const std::string& name,
   pqxx::connection link{bench_.here().url()};
   pqxx::nontransaction ask{link};
   const auto from = ledger_now();
-  eventually(
+  const bool released = eventually(
       [&] {
         return ask.exec_params1(
                       "select count(*) from postrider.partition p left join "
@@ -93,6 +93,8 @@ milliseconds fleet::given_up(const std::string& name,
                == 0;
       },
       limit);
+  if (!released)
+    throw std::runtime_error{"the leases of " + name + " were not taken over"};
   return milliseconds{(ledger_now() - from) / 1'000};
 }
 

@@ -31,8 +31,10 @@ public:
   /// Leases that this node holds, or that nobody holds, expired or not.
   int leases_of(const std::string& name) const;
   /// Waits until every partition has a live owner and each node its share.
-  bool shared(std::chrono::milliseconds limit = std::chrono::seconds{30}) const;
+  [[nodiscard]] bool
+  shared(std::chrono::milliseconds limit = std::chrono::seconds{30}) const;
   /// Waits until the node of this name owns nothing; how long that took.
+  /// Throws after `limit`.
   std::chrono::milliseconds
   given_up(const std::string& name,
            std::chrono::milliseconds limit = std::chrono::seconds{30}) const;

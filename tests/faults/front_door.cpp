@@ -108,8 +108,8 @@ struct front_door::state {
   /// while when none is, as a balancer with a queue does; then -1.
   int next() {
     int out = -1;
-    eventually([&] { return done || (out = dial_ready()) >= 0; }, 10s);
-    return out;
+    const auto over = [&] { return done || (out = dial_ready()) >= 0; };
+    return eventually(over, 10s) ? out : -1;
   }
 
   int dial_ready() {

@@ -22,7 +22,7 @@ public:
   /// A node that is led to from now on while it is ready; it may end.
   void add(const node_process& which);
   /// Waits until at least so many are ready.
-  bool wait_for(int ready);
+  [[nodiscard]] bool wait_for(int ready);
 
 private:
   struct state;

@@ -21,9 +21,9 @@ public:
   /// Requests for `path` are those of this endpoint.
   void expect(const std::string& path, const std::string& endpoint,
               const std::string& secret);
-  bool wait_for(std::size_t arrivals,
-                std::chrono::milliseconds limit = std::chrono::seconds{
-                    30}) const {
+  [[nodiscard]] bool
+  wait_for(std::size_t arrivals,
+           std::chrono::milliseconds limit = std::chrono::seconds{30}) const {
     return shop_.wait_for(arrivals, limit);
   }
   std::size_t count() const { return count_; }

@@ -68,7 +68,8 @@ std::string outcome_at(platform& here, const stage& one) {
       "e.url = '{}'",
       shop.url());
   std::string out;
-  eventually([&] { return !(out = here.sql(ask)).empty(); }, 10s);
+  EXPECT_TRUE(eventually([&] { return !(out = here.sql(ask)).empty(); }))
+      << one.name;
   return out;
 }
 

@@ -3,8 +3,10 @@
 
 #include "tests/faults/fault_bench.hpp"
 #include "tests/faults/sql_producer.hpp"
+#include "tests/support/eventually.hpp"
 
 #include <fmt/core.h>
+#include <gtest/gtest.h>
 
 #include <csignal>
 
@@ -39,6 +41,18 @@ script slow(const arrival&) {
 
 } // namespace
 
+std::vector<verdict> drain_and_judge(fault_bench& bench,
+                                     const std::string& defect,
+                                     std::chrono::milliseconds limit,
+                                     std::string& said) {
+  const bool healthy = !defect.starts_with("defect.");
+  const bool drained = bench.drained(healthy ? 60s : limit);
+  EXPECT_TRUE(drained || !healthy) << bench.node().log();
+  auto out = bench.judge();
+  said = bench.said();
+  return out;
+}
+
 std::vector<verdict> traffic(const std::string& defect, std::string& said) {
   fault_bench bench{moody};
   bench.start(defect);
@@ -46,10 +60,7 @@ std::vector<verdict> traffic(const std::string& defect, std::string& said) {
     bench.endpoint(R"("retry":"50ms 50ms 50ms")");
   for (int i = 0; i < 40; ++i)
     bench.send(fmt::format("k{}", i), fmt::format("s{}", i % 4));
-  bench.drained(20s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 20s, said);
 }
 
 std::vector<verdict> late_commit(const std::string& defect, std::string& said) {
@@ -64,13 +75,10 @@ std::vector<verdict> late_commit(const std::string& defect, std::string& said) {
     quick.publish(fmt::format("k{}", i));
     quick.commit();
   }
-  bench.shop().wait_for(5);
+  EXPECT_TRUE(bench.shop().wait_for(5));
   slow.commit();
   // With the defect the queue never drains.
-  bench.drained(defect.starts_with("defect.") ? 4s : 60s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 4s, said);
 }
 
 std::vector<verdict> crash_at_commit(const std::string& defect,
@@ -80,15 +88,15 @@ std::vector<verdict> crash_at_commit(const std::string& defect,
   bench.endpoint();
   bench.kill(bench.node(), bench.name());
   bench.start(defect + ";ingest.before_insert=crash(1,3)");
-  for (int i = 0; i < 3; ++i)
-    bench.send(fmt::format("k{}", i));
-  bench.node().wait();
+  // With the defect, several events can share one insert.
+  int sent = 0;
+  EXPECT_TRUE(eventually([&] {
+    bench.send(fmt::format("k{}", sent++));
+    return bench.node().wait(0ms) >= 0;
+  }));
   bench.mark("crash", bench.name());
   bench.start();
-  bench.drained(20s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 20s, said);
 }
 
 std::vector<verdict> stall(const std::string& defect, std::string& said) {
@@ -106,18 +114,15 @@ std::vector<verdict> stall(const std::string& defect, std::string& said) {
   for (int i = 0; i < 8; ++i)
     bench.endpoint();
   bench.send("k");
-  bench.shop().wait_for(8);
+  EXPECT_TRUE(bench.shop().wait_for(8));
   const auto began = ledger_now();
   stalled.signal(SIGSTOP);
   bench.start("", with_lease(lease), false);
-  bench.shop().wait_for(16, 10s); // the new owner's
+  EXPECT_TRUE(bench.shop().wait_for(16)); // the new owner's
   stalled.signal(SIGCONT);
   bench.producer().write_durably(
       mark_line{"pause", "n1", began, ledger_now(), 0});
-  bench.drained(10s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 10s, said);
 }
 
 std::vector<verdict> join(const std::string& defect, std::string& said) {
@@ -129,10 +134,7 @@ std::vector<verdict> join(const std::string& defect, std::string& said) {
   bench.start(defect, {}, false);
   for (int i = 0; i < 80; ++i)
     bench.send(fmt::format("k{}", i), fmt::format("s{}", i % 4));
-  bench.drained(30s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 30s, said);
 }
 
 std::vector<verdict> retention(const std::string& defect, std::string& said) {
@@ -151,10 +153,7 @@ std::vector<verdict> retention(const std::string& defect, std::string& said) {
   bench.endpoint();
   for (int i = 0; i < 20; ++i)
     bench.send(fmt::format("k{}", i));
-  bench.drained(20s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 20s, said);
 }
 
 } // namespace postrider::testing

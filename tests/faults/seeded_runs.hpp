@@ -2,10 +2,19 @@
 
 #include "tests/faults/check.hpp"
 
+#include <chrono>
 #include <string>
 #include <vector>
 
 namespace postrider::testing {
+
+class fault_bench;
+
+/// Ends a run. Without a defect the queue must drain; with one it gets `limit`.
+std::vector<verdict> drain_and_judge(fault_bench& bench,
+                                     const std::string& defect,
+                                     std::chrono::milliseconds limit,
+                                     std::string& said);
 
 // The runs in which seeded defects show. Each takes the failpoints of its
 // nodes, tells what the checker said, and is healthy without a defect.

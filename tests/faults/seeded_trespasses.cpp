@@ -77,10 +77,7 @@ std::vector<verdict> two_tenants(const std::string& defect, std::string& said) {
   add_rival(bench);
   for (int i = 0; i < 20; ++i)
     bench.send(fmt::format("k{}", i));
-  bench.drained(20s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 20s, said);
 }
 
 std::vector<verdict> redirect(const std::string& defect, std::string& said) {
@@ -94,10 +91,7 @@ std::vector<verdict> redirect(const std::string& defect, std::string& said) {
   bench.endpoint();
   for (int i = 0; i < 5; ++i)
     bench.send(fmt::format("k{}", i));
-  bench.drained(20s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 20s, said);
 }
 
 std::vector<verdict> two_addresses(const std::string& defect,
@@ -117,10 +111,7 @@ std::vector<verdict> two_addresses(const std::string& defect,
       R"("retry":"50ms 50ms")");
   for (int i = 0; i < 3; ++i)
     bench.send(fmt::format("k{}", i));
-  bench.drained(20s);
-  const auto out = bench.judge();
-  said = bench.said();
-  return out;
+  return drain_and_judge(bench, defect, 20s, said);
 }
 
 } // namespace postrider::testing

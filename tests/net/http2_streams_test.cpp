@@ -165,7 +165,8 @@ TEST_F(Http2, LeavesAConnectionWhoseWindowOneStreamHasUsedUp) {
   std::promise<void> used_up;
   const http2_server server{at_first([&](http2_peer& peer) {
     peer.replenish = false;
-    peer.read_until([&] { return peer.requests[1].body.size() == 65'535; });
+    EXPECT_TRUE(peer.read_until(
+        [&] { return peer.requests[1].body.size() == 65'535; }));
     used_up.set_value();
     EXPECT_FALSE(peer.next_request());
     EXPECT_EQ(peer.requests.size(), 1U);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "net/http_client.hpp"
+#include "tests/support/eventually.hpp"
 #include "tests/support/http2_mode.hpp"
 #include "tests/support/receiver.hpp"
 
@@ -15,6 +16,7 @@ namespace postrider::net {
 using namespace std::chrono_literals;
 using testing::answer;
 using testing::arrival;
+using testing::eventually;
 using testing::over_http2;
 using testing::receiver;
 using testing::script;
@@ -52,16 +54,6 @@ inline attempt_result post(http_client& client, http_request request) {
 
 inline attempt_result post(http_client& client, const std::string& where) {
   return post(client, request_to(where));
-}
-
-inline bool eventually(const std::function<bool()>& condition) {
-  const auto limit = std::chrono::steady_clock::now() + 20s;
-  while (!condition()) {
-    if (std::chrono::steady_clock::now() > limit)
-      return false;
-    std::this_thread::yield();
-  }
-  return true;
 }
 
 inline step write(std::string bytes) {

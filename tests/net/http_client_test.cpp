@@ -1,5 +1,6 @@
 #include "tests/net/answers.hpp"
 #include "tests/net/http_client_fixture.hpp"
+#include "tests/support/proxy_process.hpp"
 
 #include <algorithm>
 
@@ -245,11 +246,7 @@ TEST(HttpClient, SendsNothingThatWouldEndAHeaderLine) { // HDR-01
 }
 
 TEST(HttpClient, SaysWhyItCannotConnect) {
-  std::string nobody;
-  {
-    receiver gone{always(answer(200))};
-    nobody = gone.url();
-  }
+  const auto nobody = testing::unused_url();
   http_client client{loopback_allowed()};
   EXPECT_EQ(post(client, nobody).error, attempt_error::connect_refused);
 }

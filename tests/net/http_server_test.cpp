@@ -1,5 +1,6 @@
 #include "net/server/wire.hpp"
 #include "tests/net/http_server_fixture.hpp"
+#include "tests/support/eventually.hpp"
 #include "tests/support/slower.hpp"
 
 #include <atomic>
@@ -80,12 +81,11 @@ TEST_F(http_server, WaitsForAnAnswerBeforeTheNextRequestOfTheConnection) {
     waiting.push_back(std::move(respond));
   });
   auto take = [&] {
-    for (auto end = std::chrono::steady_clock::now() + 10s;
-         std::chrono::steady_clock::now() < end; std::this_thread::yield()) {
+    EXPECT_TRUE(testing::eventually([&] {
       std::lock_guard lock{mutex};
-      if (!waiting.empty())
-        return std::exchange(waiting, {});
-    }
+      return !waiting.empty();
+    }));
+    std::lock_guard lock{mutex};
     return std::exchange(waiting, {});
   };
   raw_client client{port()};
@@ -267,7 +267,7 @@ TEST_F(http_server, ServesOthersWhileManyConnectionsDribble) {
     other.send(post("1"));
     ASSERT_TRUE(other.receive());
     worst = std::max(worst, std::chrono::steady_clock::now() - asked);
-    std::this_thread::yield();
+    std::this_thread::sleep_for(10ms);
   }
   EXPECT_LT(worst, 500ms * testing::slower);
   for (auto& each : slow) {

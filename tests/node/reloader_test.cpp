@@ -1,4 +1,5 @@
 #include "node/reload/reloader.hpp"
+#include "tests/support/eventually.hpp"
 
 #include <gtest/gtest.h>
 
@@ -142,8 +143,7 @@ TEST_F(Reloader, AnswersEveryCallerWhenItEnds) {
   std::atomic<int> answers{0};
   for (int i = 0; i < 40; ++i)
     made().check([&](const api::config_report&) { ++answers; });
-  while (answers < 40)
-    std::this_thread::yield();
+  EXPECT_TRUE(postrider::testing::eventually([&] { return answers >= 40; }));
   EXPECT_EQ(answers, 40);
 }
 

@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include <future>
+#include <tuple>
 
 namespace postrider::app {
 namespace {
@@ -19,7 +20,7 @@ using postrider::testing::notify_socket;
 
 struct Watchdog : ::testing::Test {
   /// Turns the watchdog for a while; whether the manager heard of it.
-  bool pings(std::chrono::milliseconds limit) {
+  [[nodiscard]] bool pings(std::chrono::milliseconds limit) {
     manager.drain();
     return eventually(
         [&] {
@@ -78,7 +79,7 @@ TEST_F(Watchdog, IsSilentWhileALoopDoesNotTurn) {
     open.wait();
   });
   blocked.get_future().wait();
-  pings(600ms); // what had turned before
+  std::ignore = pings(600ms); // a last one may be due for earlier turns
   EXPECT_FALSE(pings(1'500ms));
   door.set_value();
   EXPECT_TRUE(pings(5s));

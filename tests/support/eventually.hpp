@@ -9,8 +9,9 @@ namespace postrider::testing {
 /// Asks until `holds` answers true, up to `limit`; whether it did. For what
 /// happens in another process or thread and can't tell us.
 template <class Question>
-bool eventually(Question holds,
-                std::chrono::milliseconds limit = std::chrono::seconds{20}) {
+[[nodiscard]] bool
+eventually(Question holds,
+           std::chrono::milliseconds limit = std::chrono::seconds{20}) {
   using namespace std::chrono;
   const auto begin = steady_clock::now();
   while (!holds()) {
@@ -19,7 +20,7 @@ bool eventually(Question holds,
       return false;
     // What takes long is asked for less often: the machine is for the work.
     std::this_thread::sleep_for(std::clamp<nanoseconds>(
-        waited / 50, milliseconds{2}, milliseconds{20}));
+        waited / 10, milliseconds{2}, milliseconds{50}));
   }
   return true;
 }

@@ -54,8 +54,9 @@ public:
   }
 
   /// Waits for a message that begins so; false when time is up.
-  bool hears(const std::string& what,
-             std::chrono::milliseconds limit = std::chrono::seconds{20}) {
+  [[nodiscard]] bool
+  hears(const std::string& what,
+        std::chrono::milliseconds limit = std::chrono::seconds{20}) {
     const auto end = std::chrono::steady_clock::now() + limit;
     for (;;) {
       const auto left = std::chrono::ceil<std::chrono::milliseconds>(

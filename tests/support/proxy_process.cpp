@@ -25,6 +25,10 @@ std::uint16_t free_port() {
   return port_of(bind_to("127.0.0.1", 0));
 }
 
+std::string unused_url(const std::string& path) {
+  return "http://127.0.0.1:" + std::to_string(free_port()) + path;
+}
+
 proxy_process::proxy_process(std::uint16_t port, const std::string& more)
     : port_{port} {
   auto name =

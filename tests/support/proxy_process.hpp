@@ -10,6 +10,8 @@ namespace postrider::testing {
 
 /// A port of 127.0.0.1 without a listener, reserved until the process ends.
 std::uint16_t free_port();
+/// An HTTP URL on such a port: connections to it are refused.
+std::string unused_url(const std::string& path = "/");
 
 /// Debian's tinyproxy on a port of 127.0.0.1.
 class proxy_process {

@@ -41,7 +41,7 @@ public:
   /// `to_head`: it answers HEAD, or is 1xx, and has no body.
   std::optional<raw_answer> receive(bool to_head = false);
   /// Waits until the peer closes; false when more bytes come or time is up.
-  bool closed();
+  [[nodiscard]] bool closed();
 
 private:
   bool fill();

@@ -378,6 +378,11 @@ std::vector<arrival> receiver::arrivals() const {
   return state_->arrived;
 }
 
+std::size_t receiver::count() const {
+  const std::lock_guard lock{state_->mutex};
+  return state_->arrived.size();
+}
+
 bool receiver::wait_for(std::size_t count,
                         std::chrono::milliseconds limit) const {
   std::unique_lock lock{state_->mutex};

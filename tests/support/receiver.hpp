@@ -78,10 +78,12 @@ public:
   std::string url(std::string_view path = "/") const;
 
   std::vector<arrival> arrivals() const;
+  /// The number of arrivals, without copying them.
+  std::size_t count() const;
   /// Waits until at least `count` requests have arrived, up to `limit`.
-  bool wait_for(std::size_t count,
-                std::chrono::milliseconds limit = std::chrono::seconds{
-                    20}) const;
+  [[nodiscard]] bool
+  wait_for(std::size_t count,
+           std::chrono::milliseconds limit = std::chrono::seconds{20}) const;
   /// Connections accepted so far.
   int connections() const;
   void behave(behaviour how);

@@ -32,7 +32,7 @@ struct results {
   std::multimap<std::int64_t, attempt_result> all;
   std::set<std::thread::id> threads;
 
-  bool wait_for(std::size_t count) {
+  [[nodiscard]] bool wait_for(std::size_t count) {
     std::unique_lock lock{guard};
     return more.wait_for(lock, 20s, [&] { return all.size() >= count; });
   }

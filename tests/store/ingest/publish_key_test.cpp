@@ -1,4 +1,5 @@
 #include "tests/store/tenancy.hpp"
+#include "tests/support/eventually.hpp"
 #include "tests/support/postgres.hpp"
 
 #include <fmt/core.h>
@@ -117,11 +118,13 @@ TEST_F(PublishKey, WaitsForTheFirstAndTakesItsPlaceWhenItRollsBack) {
         mine.one("select duplicate from postrider.publish(" + first + ")");
   }};
   sql watcher{url};
-  while (watcher.one("select count(*) from pg_locks as l "
-                     "join pg_stat_activity as a using (pid) "
-                     "where not granted and a.application_name = 'second'")
-         == "0")
-    std::this_thread::yield();
+  EXPECT_TRUE(postrider::testing::eventually([&] {
+    return watcher.one("select count(*) from pg_locks as l "
+                       "join pg_stat_activity as a using (pid) "
+                       "where not granted and a.application_name = 'second' "
+                       "and a.datname = current_database()")
+           != "0";
+  }));
   db("rollback");
   second.join();
   EXPECT_EQ(duplicate, "f");

@@ -1,4 +1,5 @@
 #include "tests/store/tenancy.hpp"
+#include "tests/support/eventually.hpp"
 #include "tests/support/postgres.hpp"
 
 #include <fmt/core.h>
@@ -195,15 +196,17 @@ TEST_F(Publish, HoldsATransactionIdBeforeItDrawsDeliveryIds) {
     const auto before = watcher.one(drawn);
     db("begin; lock table postrider.delivery in access exclusive mode");
     std::thread producer{[&] { sql{url}(call); }};
-    const auto deadline =
-        std::chrono::steady_clock::now() + std::chrono::seconds{20};
     std::string holds_id;
-    while (holds_id.empty() && std::chrono::steady_clock::now() < deadline)
+    // Copies of the template have the same table OIDs.
+    EXPECT_TRUE(postrider::testing::eventually([&] {
       for (const auto& row :
            watcher("select a.backend_xid is not null from pg_stat_activity "
                    "as a join pg_locks as l using (pid) where not l.granted "
-                   "and l.relation = 'postrider.delivery'::regclass"))
+                   "and l.relation = 'postrider.delivery'::regclass "
+                   "and a.datname = current_database()"))
         holds_id = row[0].as<std::string>();
+      return !holds_id.empty();
+    }));
     EXPECT_EQ(holds_id, "t") << call;
     EXPECT_EQ(watcher.one(drawn), before);
     db("rollback");
