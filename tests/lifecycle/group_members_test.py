@@ -6,7 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import psycopg2
-from harness import TIMEOUT, node, sql
+from empty_queue_case import own_database
+from harness import TIMEOUT, sql
 from lifecycle_case import LifecycleCase
 
 
@@ -25,6 +26,10 @@ class GroupCase(LifecycleCase):
 
     def member(self, name, **fields):
         return self.endpoint(name, order_group="g", retry="1h", **fields)
+
+    def health_rows(self, columns):
+        return sql(self.db, f"select {columns} from postrider.endpoint_health "
+                            f"where {self.own}")
 
     def start(self, name):
         """Returns the delivery of event 0, once it is in flight."""
@@ -75,8 +80,7 @@ class Members(GroupCase):
     def test_a_new_member_starts_without_a_handover(self):
         for name in "abcd":
             self.member(name)
-        self.assertEqual(
-            sql(self.db, "select * from postrider.endpoint_health"), [])
+        self.assertEqual(self.health_rows("*"), [])
 
     def test_the_longest_gap_timeout_applies_to_all(self):
         self.statuses[1] = 503
@@ -126,21 +130,10 @@ class Joins(GroupCase):
     """The group's partition belongs to another node."""
     settings = ("http.timeout=30s", "delivery.lease=35s",
                 "delivery.heartbeat=200ms")
-
-    def setUp(self):
-        super().setUp()
-        self.enterContext(node(self.db, "node.name=second", *self.settings))
-        self.addCleanup(self.release.set)  # before that node stops
-        self.wait(lambda: sql(
-            self.db, "select count(owner) from postrider.partition "
-                     "group by owner") == [(128,), (128,)])
+    workers = ("worker", "second")
 
     def join(self, endpoint):
-        while sql(self.db, """
-                select count(distinct p.owner) from postrider.endpoint e
-                join postrider.partition p on p.id = e.partition""") == [(1,)]:
-            other = self.endpoint("other")
-        for member in other, endpoint:
+        for member in self.endpoint_elsewhere("owner"), endpoint:
             self.api.call("PATCH", member, {"order_group": "g"})
 
     def hold_in_flight(self, endpoint):
@@ -164,6 +157,7 @@ class Joins(GroupCase):
         self.post(endpoint + "/resume")
         self.expect([0])
 
+    @own_database
     def test_a_request_that_starts_during_a_join_is_not_repeated(self):
         endpoint = self.endpoint()
         # Stops the join after it has found the endpoint idle.
@@ -205,8 +199,7 @@ class Joins(GroupCase):
         self.start("a")
         before = time.time()
         self.join(endpoint)
-        [(until,)] = sql(self.db, "select extract(epoch from max(not_before)) "
-                                  "from postrider.endpoint_health")
+        [(until,)] = self.health_rows("extract(epoch from max(not_before))")
         self.assertGreater(until, before + 30)
 
 

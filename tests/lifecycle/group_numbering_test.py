@@ -40,7 +40,8 @@ class PassedMember(LifecycleCase):
     def test_by_a_late_commit(self):
         with closing(psycopg2.connect(self.db)) as producer, producer:
             producer.cursor().execute(
-                """select postrider.publish('acme', 'paused', '{"n": 2}')""")
+                """select postrider.publish(%s, 'paused', '{"n": 2}')""",
+                [self.tenant])
             self.publish([1], "other")
             self.wait(self.numbers)
         self.expect_order()
@@ -49,14 +50,15 @@ class PassedMember(LifecycleCase):
         """Events 1 to 3 commit after 4 was read, and before it is numbered."""
         [(function,)] = sql(self.db, "select pg_get_functiondef("
                             "'postrider.number_in_order'::regproc)")
+        self.addCleanup(sql, self.db, function)
         sql(self.db, function.replace(
             "\nbegin\n", "\nbegin perform pg_advisory_xact_lock_shared(1);\n"))
         with closing(psycopg2.connect(self.db)) as producer, producer:
             cursor = producer.cursor()
             cursor.execute("select pg_advisory_xact_lock(1)")
             for number, name in enumerate([first, "paused", "paused"], 1):
-                cursor.execute("select postrider.publish('acme', %s, %s)",
-                               (name, f'{{"n": {number}}}'))
+                cursor.execute("select postrider.publish(%s, %s, %s)",
+                               (self.tenant, name, f'{{"n": {number}}}'))
             self.publish([4], "other")
             self.wait(lambda: sql(
                 self.db, "select 1 from pg_locks where not granted and "

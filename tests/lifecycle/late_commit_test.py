@@ -4,7 +4,6 @@ import unittest
 from contextlib import closing, contextmanager
 
 import psycopg2
-from harness import node, sql
 from lifecycle_case import LifecycleCase
 
 
@@ -18,9 +17,9 @@ class LateCommitCase(LifecycleCase):
     def uncommitted(self, numbers):
         with closing(psycopg2.connect(self.db)) as producer, producer:
             producer.cursor().execute(
-                "select postrider.publish('acme', 'a', "
+                "select postrider.publish(%s, 'a', "
                 "jsonb_build_object('n', n)) from unnest(%s) as n",
-                [list(numbers)])
+                [self.tenant, list(numbers)])
             yield
 
     def expect(self, count):
@@ -50,16 +49,12 @@ class Probes(LateCommitCase):
 
 class JoinsOnOneNode(LateCommitCase):
     settings = ("delivery.heartbeat=200ms", "health.ramp_start=1000")
-    differing = "p.id"
+    differing = "id"
 
     def joiner(self, backlog, **fields):
         """An endpoint outside the partition of group g."""
         endpoint = self.endpoint(**fields)
-        while sql(self.db, f"""
-                select count(distinct {self.differing})
-                from postrider.endpoint e
-                join postrider.partition p on p.id = e.partition""") == [(1,)]:
-            other = self.endpoint("other")
+        other = self.endpoint_elsewhere(self.differing)
         self.api.call("PATCH", other, {"order_group": "g"})
         if backlog:
             self.publish(range(backlog))
@@ -85,14 +80,8 @@ class JoinsOnOneNode(LateCommitCase):
 
 
 class JoinsOnTwoNodes(JoinsOnOneNode):
-    differing = "p.owner"
-
-    def setUp(self):
-        super().setUp()
-        self.enterContext(node(self.db, "node.name=second", *self.settings))
-        self.wait(lambda: sql(
-            self.db, "select count(owner) from postrider.partition "
-                     "group by owner") == [(128,), (128,)])
+    workers = ("worker", "second")
+    differing = "owner"
 
 
 if __name__ == "__main__":

@@ -1,14 +1,14 @@
-"""An API node, a worker that owns every partition, and a scripted receiver."""
+"""An API node, workers that own every partition, and a scripted receiver."""
 import http.server
 import json
 import threading
 import time
-import unittest
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from email.message import Message
 
-from harness import migrated_database, node, poll
+from empty_queue_case import EmptyQueueCase
+from harness import node, poll, poll_equal, sql
 
 
 @dataclass
@@ -27,8 +27,8 @@ def in_seconds(seconds):
     return (datetime.now(timezone.utc) + timedelta(seconds=seconds)).isoformat()
 
 
-class LifecycleCase(unittest.TestCase):
-    settings = ()
+class LifecycleCase(EmptyQueueCase):
+    workers = ("worker",)
 
     def respond(self, request):
         """Returns a status, or a status, headers and a body."""
@@ -36,12 +36,20 @@ class LifecycleCase(unittest.TestCase):
 
     def setUp(self):
         self.requests = []
-        self.db = self.enterContext(migrated_database())
-        self.api, _ = self.enterContext(
-            node(self.db, "node.role=api", "node.name=api", *self.settings))
-        self.enterContext(node(self.db, "node.name=worker", *self.settings))
         self.origin = self.listen()
-        self.api.call("PUT", "/v1/tenants/acme", {})
+        super().setUp()
+        # An SQL condition for the rows of this test's endpoints.
+        self.own = ("endpoint in (select id from postrider.endpoint "
+                    f"where tenant = '{self.tenant}')")
+
+    def start_nodes(self, enter):
+        self.api, self.admin = enter(
+            node(self.db, "node.role=api", "node.name=api", *self.settings))
+        for name in self.workers:
+            enter(node(self.db, f"node.name={name}", *self.settings))
+        shares = "select count(owner) from postrider.partition group by owner"
+        poll_equal(lambda: sql(self.db, shares),
+                   [(256 // len(self.workers),)] * len(self.workers))
 
     def listen(self):
         case = self
@@ -76,14 +84,23 @@ class LifecycleCase(unittest.TestCase):
     def endpoint(self, name="a", **fields):
         """Creates an endpoint for the event type `name`; returns its path."""
         created = self.api.call("POST", "/v1/endpoints", {
-            "tenant": "acme", "url": f"{self.origin}/{name}", "types": [name],
-            **fields})
+            "tenant": self.tenant, "url": f"{self.origin}/{name}",
+            "types": [name], **fields})
         return f"/v1/endpoints/{created['id']}"
+
+    def endpoint_elsewhere(self, column):
+        """Adds one whose partition's `column` differs from the only one's."""
+        while sql(self.db, f"""
+                select count(distinct p.{column}) from postrider.endpoint e
+                join postrider.partition p on p.id = e.partition
+                where e.tenant = %s""", self.tenant) == [(1,)]:
+            other = self.endpoint("other")
+        return other
 
     def publish(self, numbers, name="a", **fields):
         """Publishes a batch, and returns the events' ids."""
         results = self.api.call("POST", "/v1/events/batch", [
-            {"tenant": "acme", "type": name, "payload": {"n": n}, **fields}
+            {"tenant": self.tenant, "type": name, "payload": {"n": n}, **fields}
             for n in numbers])["results"]
         return [result["id"] for result in results]
 
@@ -97,8 +114,7 @@ class LifecycleCase(unittest.TestCase):
         return [request.number for request in self.requests]
 
     def wait(self, condition):
-        self.assertTrue(poll(condition))
+        poll(condition)
 
     def wait_state(self, delivery, state):
-        poll(lambda: self.get(delivery)["state"] == state)
-        self.assertEqual(self.get(delivery)["state"], state)
+        poll_equal(lambda: self.get(delivery)["state"], state)

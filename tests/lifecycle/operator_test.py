@@ -3,7 +3,7 @@ import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from harness import sql
+from harness import TIMEOUT, sql
 from lifecycle_case import LifecycleCase
 
 
@@ -29,8 +29,9 @@ class Changes(LifecycleCase):
 
 class Backlog(LifecycleCase):
     def states(self):
-        return dict(sql(self.db, "select state, count(*) "
-                                 "from postrider.delivery_status group by 1"))
+        return dict(sql(
+            self.db, "select state, count(*) from postrider.delivery_status "
+            f"where {self.own} group by 1"))
 
     def test_disable_cancels_only_what_was_not_delivered(self):
         endpoint = self.endpoint(ordering="none", max_in_flight=4)
@@ -74,18 +75,19 @@ class Failures(LifecycleCase):
         self.addCleanup(self.may_respond.set)
 
     def respond(self, request):
-        self.may_respond.wait(50)
+        self.may_respond.wait(TIMEOUT)
         if request.path == "/throttled":
             return 503, {"Retry-After": 3600}, b""
         return (503, {}, request.body) if request.path == "/echo" else 204
 
     def responses(self):
         return [row[0] for row in sql(
-            self.db, "select response from postrider.attempt where sent")]
+            self.db, "select response from postrider.attempt "
+            f"where sent and {self.own}")]
 
     def echoed_batch(self):
-        self.endpoint("echo", retry="1h",
-                      batch={"max_events": 3, "max_wait_ms": 5000})
+        self.echo = self.endpoint("echo", retry="1h",
+                                  batch={"max_events": 3, "max_wait_ms": 5000})
         return self.publish([71, 72, 73], "echo")
 
     def test_erasure_removes_a_response_from_the_whole_batch(self):
@@ -100,12 +102,12 @@ class Failures(LifecycleCase):
         events = self.echoed_batch()
         self.wait(lambda: len(self.responses()) == 3)
         # As if a second statement had recorded it.
-        [(first, at)] = sql(self.db, "select min(delivery), min(started_at) + "
-                                     "interval '5 ms' from postrider.attempt")
+        [(first, at)] = sql(
+            self.db, "select min(delivery), min(started_at) + interval '5 ms' "
+            f"from postrider.attempt where {self.own}")
         sql(self.db, f"update postrider.attempt set started_at = '{at}' "
                      f"where delivery = {first}")
-        endpoint = self.get("/v1/endpoints")["data"][0]["id"]
-        self.api.call("PATCH", f"/v1/endpoints/{endpoint}", {"batch": None})
+        self.api.call("PATCH", self.echo, {"batch": None})
         self.api.call("DELETE", f"/v1/events/{events[1]}/payload")
         self.assertEqual(self.responses(), [None] * 3)
 

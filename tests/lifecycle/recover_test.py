@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import psycopg2
+from empty_queue_case import own_database
 from harness import CITUS_WORKERS, API_KEY, BINARY, environment, node, sql
 from lifecycle_case import LifecycleCase, in_seconds
 
@@ -90,8 +91,9 @@ class Recover(RecoverCase):
         self.api.call("DELETE", f"/v1/events/{erased}/payload")
         sql(self.db, """
             update postrider.event set expires_at = now()
-            where payload like '%: 6}';
-            delete from postrider.event where payload like '%: 8}'""")
+            where tenant = %s and payload like '%%: 6}';
+            delete from postrider.event
+            where tenant = %s and payload like '%%: 8}'""", *[self.tenant] * 2)
         withdrawn, _, _ = self.send(503, [9, 10, 11])
         self.post(self.api.only_delivery(withdrawn) + "/cancel")
         mended, twice = self.send(400, [12, 13])
@@ -169,6 +171,7 @@ class Recover(RecoverCase):
         self.wait(lambda: len(self.accepted) == 7)
         self.assertEqual(self.accepted, list(range(7)))
 
+    @own_database
     def test_due_times_follow_ids_across_former_partitions(self):
         endpoint = self.endpoint()
         self.send(400, range(12))
@@ -194,11 +197,12 @@ class Recover(RecoverCase):
         self.wait(lambda: self.accepted)
         self.post(endpoint + "/disable")
         sql(self.db, "update postrider.operation "
-                     "set rate = 500, due_at = now()")
+                     "set rate = 500, due_at = now() where state = 'running'")
         self.idle()
         self.assertEqual(self.get("/v1/operations")["data"][0]["skipped"], 3)
         self.expect_missed(endpoint, dead_letters=3)
 
+    @own_database
     def test_two_nodes_and_a_crash_duplicate_nothing(self):
         endpoint = self.endpoint()
         self.post(endpoint + "/disable")
@@ -224,6 +228,7 @@ class Recover(RecoverCase):
         self.assertEqual(sum(self.get(f"/v1/operations/{one}")["done"]
                              for one in set(ids)), 1200)
 
+    @own_database
     def test_a_period_and_the_command(self):
         endpoint = self.endpoint(retry="2h")
         times = [self.get(f"/v1/events/{self.send(status, [n])[0]}")
@@ -269,8 +274,8 @@ class Recover(RecoverCase):
         count = 600 if CITUS_WORKERS else 10500
         sql(self.db, """
             select count(*) from postrider.publish_many(
-              array_fill('acme'::text, %s), array_fill('a'::text, %s),
-              array_fill('{}'::text, %s))""", *[[count]] * 3)
+              array_fill(%s::text, %s), array_fill('a'::text, %s),
+              array_fill('{}'::text, %s))""", self.tenant, *[[count]] * 3)
         self.post(endpoint + "/enable")
         self.post(endpoint + "/pause")
         missed = self.get(endpoint + "/missed")
@@ -283,6 +288,7 @@ class Recover(RecoverCase):
         self.expect_missed(endpoint)
         self.assertEqual(self.requests, [])
 
+    @own_database
     def test_a_replayed_failure_says_so_and_is_not_retried_in_bulk(self):
         endpoint = self.endpoint()
         event, = self.send(400, [0])
@@ -336,7 +342,8 @@ class SlowTransaction(RecoverCase):
         for status, path, body in (
                 (400, endpoint + "/recover", {}),
                 (503, endpoint + "/recover", {}),
-                (400, "/v1/dead-letters/retry", {"expect_count": 1}),
+                (400, "/v1/dead-letters/retry",
+                 {"tenant": self.tenant, "expect_count": 1}),
                 (400, "{}/retry", {}), (503, "{}/retry", {})):
             delivery = self.api.only_delivery(*self.send(status, [0]))
             self.requests.clear()

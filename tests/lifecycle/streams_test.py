@@ -4,7 +4,6 @@ import unittest
 from contextlib import closing
 
 import psycopg2
-from harness import sql
 from lifecycle_case import LifecycleCase
 
 STRICT = {"ordering": "strict", "gap_timeout_seconds": 0}
@@ -25,10 +24,6 @@ class Streams(LifecycleCase):
             (request.number,
              int(request.headers.get("X-Postrider-Stream-Sequence", 0))))
         return 204
-
-    def count(self, condition):
-        return sql(self.db, "select count(*) from postrider.delivery "
-                            f"where {condition}")[0][0]
 
     def expect_numbered(self, count):
         self.wait(lambda: len(self.accepted) >= count)
@@ -78,10 +73,11 @@ class Streams(LifecycleCase):
             # As from a producer that has not seen the pause yet.
             with producer, producer.cursor() as cursor:
                 cursor.execute(
-                    """select postrider.publish('acme', 'a', '{"n":2}'::text);
+                    """select postrider.publish(%s, 'a', '{"n":2}'::text);
                     update postrider.delivery
                     set state = 'queued', due_at = null
-                    where id = (select max(id) from postrider.delivery)""")
+                    where id = (select max(id) from postrider.delivery)""",
+                    [self.tenant])
         self.wait(lambda: self.count("state = 'held'") == 2)
         self.post(paused + "/resume")
         self.expect_numbered(3)
@@ -93,7 +89,8 @@ class Streams(LifecycleCase):
         self.post(paused + "/pause")
         with closing(psycopg2.connect(self.db)) as producer, producer:
             producer.cursor().execute(
-                """select postrider.publish('acme', 'a', '{"n":0}'::text)""")
+                """select postrider.publish(%s, 'a', '{"n":0}'::text)""",
+                [self.tenant])
             self.publish([1], "a")
             self.publish([2], "b")
             time.sleep(1)  # for the owner to read the last one

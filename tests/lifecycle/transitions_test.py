@@ -6,7 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from harness import poll, sql
+from empty_queue_case import own_database
+from harness import TIMEOUT, poll_equal, sql
 from lifecycle_case import LifecycleCase, in_seconds
 
 SUBJECT = 1  # the number of the event whose delivery a cell is about
@@ -48,7 +49,7 @@ class Transitions(LifecycleCase):
         if request.number != SUBJECT:
             return 503 if cell.state == "blocked" else 204
         if cell.state.startswith("in flight"):
-            cell.acted.wait(50)
+            cell.acted.wait(TIMEOUT)
             return 503 if "503" in cell.state else 204
         if cell.acted.is_set():
             return 204
@@ -127,6 +128,7 @@ class Transitions(LifecycleCase):
         state = "succeeded" if cell.result == "sent" else cell.result
         return state, None, requests, requests
 
+    @own_database
     def test_each_cell(self):
         cells = read_table()
         self.assertGreater(len(cells), 70)
@@ -142,8 +144,9 @@ class Transitions(LifecycleCase):
                 cells, key=lambda cell: cell.action == "expiry")))
         for cell in cells:
             cell.acted.set()
-        poll(lambda: all(self.observe(cell) == self.expected(cell)
-                         for cell in cells))
+        for cell in cells:
+            poll_equal(lambda: (cell, self.observe(cell)),
+                       (cell, self.expected(cell)))
         time.sleep(1)  # and nothing else happens
         for cell in cells:
             with self.subTest(state=cell.state, action=cell.action):

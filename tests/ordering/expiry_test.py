@@ -3,7 +3,8 @@ import threading
 import time
 import unittest
 
-from harness import sql
+from empty_queue_case import own_database
+from harness import TIMEOUT, sql
 from schedule_case import ScheduleCase
 
 
@@ -15,12 +16,13 @@ class Expiry(ScheduleCase):
 
     def respond(self, request):
         if request.number == 100:
-            self.gate.wait(10)
+            self.gate.wait(TIMEOUT)
         return 500 if request.number == 500 else 204
 
     def test_queued(self):
         self.endpoint()
         self.send(100)
+        self.wait(self.numbers)
         late, fresh = self.schedule(1, None, 0.5), self.schedule(2, None, 60)
         time.sleep(0.6)
         self.gate.set()
@@ -45,6 +47,7 @@ class Expiry(ScheduleCase):
         self.post(blocker + "/cancel")
         self.wait(lambda: self.numbers() == [500, 500, 2])
 
+    @own_database
     def test_while_no_node_runs_and_then_by_hand(self):
         self.endpoint()
         delivery = self.schedule(1, 3600, 7200)
@@ -67,7 +70,7 @@ class Expiry(ScheduleCase):
         self.wait(lambda: self.count() == 2)
         self.assertEqual(self.count(
             "expires and deadline = (select expires_at from postrider.event "
-            "where tenant = 'acme')"), 2)
+            f"where tenant = '{self.tenant}')"), 2)
 
 
 if __name__ == "__main__":

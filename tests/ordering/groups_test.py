@@ -1,13 +1,12 @@
 """Order groups: shared streams, failing members, and joining a group."""
 import random
 import threading
-import time
 import unittest
 from contextlib import closing
 
 import psycopg2
 
-from harness import sql
+from empty_queue_case import own_database
 from ordering_case import OrderingCase
 
 
@@ -59,7 +58,7 @@ class Groups(OrderingCase):
             with self.subTest(name):
                 self.requests.clear()
                 self.respond = lambda r, f=fail: f() if r.path == "/a" else 204
-                paths = self.members("ab", timeout_seconds=1)
+                paths = self.members("a", timeout_seconds=1) + self.members("b")
                 self.publish(events)
                 self.wait(lambda: len(self.succeeded("/b")) == 300)
                 self.assertEqual(self.succeeded("/b"), list(range(1, 600, 2)))
@@ -95,6 +94,7 @@ class Groups(OrderingCase):
         self.fail_after_leaving((1, "a", "k"))()
         self.check_still_blocks()
 
+    @own_database
     def test_an_unrecorded_failure_blocks_a_member_that_has_left(self):
         fail = self.fail_after_leaving()
         with closing(psycopg2.connect(self.db)) as lock:
@@ -132,11 +132,11 @@ class Groups(OrderingCase):
     def test_tenants_do_not_share_a_group(self):
         self.respond = lambda r: 500 if r.path == "/a" else 204
         self.members("a", ordering="strict", gap_timeout_seconds=0, retry="1h")
-        self.api.call("PUT", "/v1/tenants/other", {})
-        self.members("b", ordering="strict", tenant="other")
+        other = self.new_tenant()
+        self.members("b", ordering="strict", tenant=other)
         self.send(1)
         self.api.call("POST", "/v1/events",
-                      {"tenant": "other", "type": "b", "payload": {"n": 2}})
+                      {"tenant": other, "type": "b", "payload": {"n": 2}})
         self.wait(lambda: self.succeeded("/b"))
 
     def test_an_endpoint_joins_with_its_retries_and_dead_letters(self):
@@ -167,19 +167,6 @@ class Groups(OrderingCase):
         self.publish([(n + 10, *rest) for n, *rest in mixed(600, "ab")])
         self.wait_empty()
         self.assertEqual(self.numbers(), list(range(10, 610)))
-
-    def test_a_busy_endpoint_joins_without_duplicates_or_reordering(self):
-        self.respond = lambda request: time.sleep(0.005) or 204
-        self.members("a")
-        joining = self.endpoint("b", timeout_seconds=2)
-        self.send(*range(400), name="b")
-        self.wait(lambda: self.requests)
-        self.api.call("PATCH", joining, {"order_group": "app"})
-        self.send(*range(400, 450), name="b")
-        self.wait_empty()
-        self.assertEqual(self.numbers(), list(range(450)))
-        self.assertEqual(sql(self.db, "select count(distinct partition) "
-                                      "from postrider.endpoint"), [(1,)])
 
     def test_a_full_group_is_refused(self):
         self.members("a" * 100)

@@ -59,7 +59,7 @@ class Model(OrderingCase):
         for request in self.requests:
             actual[request.key].append((request.number, request.attempt))
         self.assertEqual(actual, expected, f"seed {SEED}")
-        self.assertEqual(self.metric("postrider_fence_lost_total"), 0)
+        self.assertEqual(self.increase("postrider_fence_lost_total"), 0)
         return plans
 
     def pause(self, dice, paths):
@@ -75,7 +75,7 @@ class Model(OrderingCase):
     def test_gap_timeouts(self):
         self.run_case("a", 0.2)
         self.assertGreater(
-            self.metric("postrider_ordering_gap_timeouts_total"), 0)
+            self.increase("postrider_ordering_gap_timeouts_total"), 0)
 
     def test_a_group_with_sequence_numbers(self):
         self.run_case("abc", 0.2, order_group="app", stream_sequence=True,

@@ -10,7 +10,7 @@ from ordering_case import OrderingCase
 
 class Options(OrderingCase):
     def transaction(self):
-        return self.stack.enter_context(closing(psycopg2.connect(self.db)))
+        return self.enterContext(closing(psycopg2.connect(self.db)))
 
     def sequences(self):
         return [(r.number, int(r.sequence)) for r in self.requests]
@@ -85,7 +85,8 @@ class Options(OrderingCase):
 
     def test_keys_from_a_header_or_the_payload_separate_streams(self):
         self.respond = lambda r: 500 if r.number == 1 else 204
-        events = [{"tenant": "acme", "type": "a", "headers": {"X-Key": key},
+        events = [{"tenant": self.tenant, "type": "a",
+                   "headers": {"X-Key": key},
                    "payload": {"n": number, "key": key}}
                   for number, key in enumerate("xxyx", 1)]
         for source in ("header:x-key", "json:/key", "/key"):

@@ -1,14 +1,14 @@
-"""A node with one tenant, and a receiver whose responses a test decides."""
+"""A node, and a receiver whose responses a test decides."""
 import http.server
 import json
 import re
 import threading
 import time
-import unittest
 from contextlib import ExitStack
 from dataclasses import dataclass
 
-from harness import migrated_database, node, poll, sql
+from empty_queue_case import EmptyQueueCase
+from harness import node, poll, sql
 
 
 @dataclass
@@ -23,27 +23,27 @@ class Request:
     status: int = 0
 
 
-class OrderingCase(unittest.TestCase):
-    settings = ()
-
+class OrderingCase(EmptyQueueCase):
     def respond(self, request):
         """Returns a status, or a status and headers."""
         return 204
 
     def setUp(self):
-        self.stack = ExitStack()
-        self.addCleanup(self.stack.close)
         self.requests = []
         self.origin = self.listen()
-        self.db = self.stack.enter_context(migrated_database())
-        self.running = self.stack.enter_context(ExitStack())
+        super().setUp()
+        self.earlier_metrics = self.metrics()
+
+    def start_nodes(self, enter):
+        self.running = enter(ExitStack())
         self.restart()
-        self.api.call("PUT", "/v1/tenants/acme", {})
 
     def restart(self):
+        """Only for a test with its own database."""
         self.running.close()
         self.api, self.admin = self.running.enter_context(
             node(self.db, *self.settings))
+        self.earlier_metrics = {}
 
     def listen(self):
         case = self
@@ -75,34 +75,34 @@ class OrderingCase(unittest.TestCase):
             def handle_error(self, request, client_address):
                 pass  # the node closes connections after a timeout
 
-        server = self.stack.enter_context(Server(("127.0.0.1", 0), Handler))
+        server = self.enterContext(Server(("127.0.0.1", 0), Handler))
         threading.Thread(target=server.serve_forever, args=(0.05,)).start()
-        self.stack.callback(server.shutdown)
+        self.addCleanup(server.shutdown)
         return f"http://127.0.0.1:{server.server_port}"
 
     def endpoint(self, name="a", **fields):
         """Creates an endpoint for the event type `name`; returns its path."""
         created = self.api.call("POST", "/v1/endpoints", {
-            "tenant": "acme", "url": f"{self.origin}/{name}", "types": [name],
-            **fields})
+            "tenant": self.tenant, "url": f"{self.origin}/{name}",
+            "types": [name], **fields})
         return f"/v1/endpoints/{created['id']}"
 
     def publish(self, events, connection=None):
         """Publishes (number, type, key) in one transaction."""
         columns = [list(column) for column in zip(*events)]
-        call = "publish('acme', type, payload, ordering_key => key)"
+        call = "publish(%s, type, payload, ordering_key => key)"
         # A slow transaction delays strict streams in the other databases too.
         if len(columns[0]) > 200:
-            call = """publish_many(array_agg(text 'acme'), array_agg(type),
+            call = """publish_many(array_agg(%s::text), array_agg(type),
                 array_agg(payload), ordering_keys => array_agg(key))"""
         statement = f"""
             select postrider.{call}
             from unnest(%s::int[], %s::text[], %s::text[]) as e(n, type, key),
                  json_build_object('n', n, 'key', key) as payload"""
         if connection:
-            connection.cursor().execute(statement, columns)
+            connection.cursor().execute(statement, [self.tenant, *columns])
         else:
-            sql(self.db, statement, *columns)
+            sql(self.db, statement, self.tenant, *columns)
 
     def send(self, *numbers, name="a", key="k", connection=None):
         self.publish([(n, name, key) for n in numbers], connection)
@@ -111,10 +111,6 @@ class OrderingCase(unittest.TestCase):
         return [request.number for request in self.requests
                 if key in (None, request.key)]
 
-    def count(self, condition="true"):
-        return sql(self.db, "select count(*) from postrider.delivery "
-                            f"where {condition}")[0][0]
-
     def blocked(self):
         # now() precedes the snapshot, so a row released between the two would
         # appear to be due in the future.
@@ -122,7 +118,7 @@ class OrderingCase(unittest.TestCase):
             "blocked_at is not null and due_at > clock_timestamp()")
 
     def wait(self, condition):
-        self.assertTrue(poll(condition), self.numbers()[-50:])
+        poll(condition, lambda: self.numbers()[-50:])
 
     def wait_blocked(self, count):
         self.wait(lambda: self.blocked() == count)
@@ -130,7 +126,14 @@ class OrderingCase(unittest.TestCase):
     def wait_empty(self):
         self.wait(lambda: self.count() == 0)
 
-    def metric(self, name):
+    def metrics(self):
         page = self.admin.request("GET", "/metrics").body.decode()
-        found = re.search(rf"^{re.escape(name)} (\S+)$", page, re.MULTILINE)
-        return float(found[1]) if found else 0
+        return dict(re.findall(r"(?m)^(postrider_.*) (\S+)$", page))
+
+    def metric(self, name):
+        return float(self.metrics().get(name, 0))
+
+    def increase(self, counter):
+        """Since the test began."""
+        earlier = float(self.earlier_metrics.get(counter, 0))
+        return self.metric(counter) - earlier

@@ -1,7 +1,7 @@
 """An OrderingCase that publishes events with deliver_at and expires_at."""
 from datetime import timedelta
 
-from harness import poll, sql
+from harness import poll_equal, sql
 from ordering_case import OrderingCase
 
 
@@ -13,7 +13,7 @@ class ScheduleCase(OrderingCase):
 
     def body(self, number, deliver=None, expire=None, name="a", **fields):
         times = {"deliver_at": deliver, "expires_at": expire}
-        return {"tenant": "acme", "type": name, "payload": {"n": number},
+        return {"tenant": self.tenant, "type": name, "payload": {"n": number},
                 **{field: self.after(seconds).isoformat()
                    for field, seconds in times.items() if seconds is not None},
                 **fields}
@@ -41,8 +41,7 @@ class ScheduleCase(OrderingCase):
         return " ".join(filter(None, (found["state"], found.get("reason"))))
 
     def reach(self, expected, delivery):
-        poll(lambda: self.standing(delivery) == expected)
-        self.assertEqual(self.standing(delivery), expected)
+        poll_equal(lambda: self.standing(delivery), expected)
 
     def fall_due(self, seconds=0):
         """Moves every due time close, in place of waiting for it."""

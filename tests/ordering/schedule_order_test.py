@@ -6,6 +6,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
+from empty_queue_case import own_database
 from harness import node, sql
 from schedule_case import ScheduleCase
 
@@ -21,8 +22,9 @@ class ScheduleOrder(ScheduleCase):
 
     def publish_due(self, number, name, due):
         sql(self.db, """
-            select postrider.publish('acme', %s, json_build_object('n', %s),
-                                     deliver_at => %s)""", name, number, due)
+            select postrider.publish(%s, %s, json_build_object('n', %s),
+                                     deliver_at => %s)""",
+            self.tenant, name, number, due)
 
     def bring_forward(self, by):
         sql(self.db, """
@@ -31,9 +33,10 @@ class ScheduleOrder(ScheduleCase):
             update postrider.scheduled_delivery set due_at = due_at - %s""",
             by, by)
 
+    @own_database
     def test_random_due_times_among_live_events(self):
         dice = random.Random(SEED)
-        self.stack.enter_context(node(self.db, "node.name=second"))
+        self.enterContext(node(self.db, "node.name=second"))
         rules = {"ordering": "strict", "stream_sequence": True,
                  "retry": "50ms 50ms", "order_group": "g"}
         self.endpoint("a", **rules)
@@ -44,7 +47,7 @@ class ScheduleOrder(ScheduleCase):
                for n in range(150)}
         sql(self.db, """
             select postrider.publish_batch(%s, %s, %s, deliver_ats => %s)""",
-            ["acme"] * len(due), [dice.choice("ab") for _ in due],
+            [self.tenant] * len(due), [dice.choice("ab") for _ in due],
             [f'{{"n":{n}}}' for n in due], list(due.values()))
         # The deliveries of b now belong to another partition and stream.
         endpoint, = (e for e in self.get("/v1/endpoints")["data"]
@@ -101,7 +104,8 @@ class ScheduleOrder(ScheduleCase):
         later = self.after(3600)
         for n in range(60):
             self.publish_due(n, "a", later + timedelta(milliseconds=5 * n))
-        waiting = self.listed("limit=250")[::-1]
+        every = f"tenant={self.tenant}&limit=250"
+        waiting = self.listed(every)[::-1]
         start = self.after(2)
         self.bring_forward(later - start)
         time.sleep(max((start - self.after(0)).total_seconds(), 0))
@@ -113,11 +117,11 @@ class ScheduleOrder(ScheduleCase):
         with ThreadPoolExecutor(4) as threads:
             statuses = list(threads.map(cancel, waiting))
         self.wait(lambda: sum(d["state"] in ("succeeded", "cancelled")
-                              for d in self.listed("limit=250")) == 60)
+                              for d in self.listed(every)) == 60)
         self.wait_empty()
         self.assertLessEqual(set(statuses), {200, 202, 409})
         sent = {request.id for request in self.requests}
-        ended = {d["id"]: d["state"] for d in self.listed("limit=250")}
+        ended = {d["id"]: d["state"] for d in self.listed(every)}
         self.assertEqual(len(ended), len(waiting))
         for delivery, status in zip(waiting, statuses):
             was_sent = delivery["id"] in sent

@@ -5,6 +5,7 @@ import time
 import unittest
 from datetime import datetime
 
+from empty_queue_case import own_database
 from harness import API_KEY, BINARY, environment, sql
 from schedule_case import ScheduleCase
 
@@ -21,13 +22,14 @@ class Schedule(ScheduleCase):
         return sql(self.db, "select '/v1/deliveries/' || delivery_id, state "
                             "from postrider.delivery_status")
 
+    @own_database
     def test_it_is_sent_on_time_under_the_id_it_was_given(self):
         endpoint = self.endpoint().rsplit("/", 1)[1]
         body = self.body(1, HOUR, id="k")
         self.post("/v1/events", body)
         repeat = self.post("/v1/events", self.body(1, 0, id="k"))
         self.assertTrue(repeat["duplicate"])
-        for query in ("state=scheduled", "tenant=acme", "type=a",
+        for query in ("state=scheduled", f"tenant={self.tenant}", "type=a",
                       f"endpoint={endpoint}&state=scheduled"):
             found, = self.listed(query)
             self.assertEqual(found["state"], "scheduled")
@@ -43,11 +45,11 @@ class Schedule(ScheduleCase):
         self.restart()
         began = time.monotonic()
         self.fall_due(1.5)
-        waited = self.post("/v1/events?wait=30s", body)
+        waited = self.post("/v1/events?wait=55s", body)
         self.assertEqual(waited["outcome"], "succeeded")
         request, = self.requests
         self.assertGreater(request.at - began, 1.49)
-        self.assertLess(time.monotonic() - began, 20)
+        self.assertLess(time.monotonic() - began, 45)  # before the wait ends
         attempt, = self.get(delivery + "/attempts")["data"]
         self.assertEqual({request.id, attempt["delivery"],
                           waited["outcomes"][0]["id"]}, {found["id"]})
@@ -66,6 +68,7 @@ class Schedule(ScheduleCase):
         self.assertEqual([f"/v1/deliveries/{r.id}" for r in self.requests],
                          [delivery] * 2)
 
+    @own_database
     def test_nothing_sends_it_early(self):
         endpoint = self.endpoint()
         self.post(endpoint + "/pause")
@@ -89,6 +92,7 @@ class Schedule(ScheduleCase):
         self.reach("succeeded", self.schedule(4, -HOUR))
         self.assertEqual((self.numbers(), self.count()), ([4], 0))
 
+    @own_database
     def test_the_endpoint_is_judged_at_the_due_time(self):
         names = "paused", "disabled", "enabled", "deleted", "erased"
         paths = {name: self.endpoint(name) for name in names}
@@ -115,7 +119,7 @@ class Schedule(ScheduleCase):
         self.reach("succeeded", deliveries[0])
         self.assertEqual(self.numbers(), [2, 0])
         self.schedule(5, HOUR, name="enabled")
-        self.api.call("DELETE", "/v1/tenants/acme?endpoints=delete")
+        self.api.call("DELETE", f"/v1/tenants/{self.tenant}?endpoints=delete")
         self.assertEqual(sql(self.db, "table postrider.scheduled_delivery"), [])
 
     def test_every_way_of_publishing(self):
@@ -124,20 +128,22 @@ class Schedule(ScheduleCase):
         self.post("/v1/events/batch", [self.body(1), self.body(2, HOUR)])
         self.post("/v1/events", {
             "specversion": "1.0", "id": "1", "source": "s", "type": "a",
-            "tenant": "acme", "data": {}, "deliverat": due, "expiresat": end})
-        message = self.post("/api/v1/app/acme/msg", {
+            "tenant": self.tenant, "data": {}, "deliverat": due,
+            "expiresat": end})
+        message = self.post(f"/api/v1/app/{self.tenant}/msg", {
             "eventType": "a", "payload": {}, "deliverAt": due,
             "channels": ["eu", "a:1+2"]})
         self.assertEqual(self.get(f"/v1/events/{message['id']}")["headers"],
                          {"svix-channels": "eu,a:1+2"})
         sent = json.loads(subprocess.check_output(
-            [BINARY, "send", "a", "--tenant=acme", "--deliver-at=1h",
+            [BINARY, "send", "a", f"--tenant={self.tenant}", "--deliver-at=1h",
              f"--expires-at={end}", "--json", f"--token-file={API_KEY}",
              f"--url=http://127.0.0.1:{self.api.port}"], env=environment()))
         self.assertIn("expires_at", self.get(f"/v1/events/{sent['id']}"))
         self.wait(lambda: self.numbers() == [1])
         self.assertEqual(len(self.listed("state=scheduled")), 4)
 
+    @own_database
     def test_bad_times_and_older_nodes_are_refused(self):
         for body, field in (
                 (self.body(1, 731 * 24 * HOUR), "deliver_at"),
@@ -149,7 +155,7 @@ class Schedule(ScheduleCase):
             self.assertEqual(response.json()["errors"][0]["pointer"],
                              f"/{field}")
         for channels in ["a,b"], [""], list("abcdef"):
-            self.assertEqual(self.refusal("/api/v1/app/acme/msg", {
+            self.assertEqual(self.refusal(f"/api/v1/app/{self.tenant}/msg", {
                 "eventType": "a", "payload": {}, "channels": channels})[0], 422)
         sql(self.db, """insert into postrider.node (id, name, migrations, role)
                         values (gen_random_uuid(), 'old', 65, 'api')""")

@@ -8,6 +8,7 @@ from contextlib import closing
 import psycopg2
 
 from aged_events import backdate, make_day
+from empty_queue_case import own_database
 from harness import BINARY, MASTER_KEY, environment, postrider, sql
 from schedule_case import ScheduleCase
 
@@ -25,6 +26,7 @@ class ScheduleUpkeep(ScheduleCase):
         return [bytes(payload) for payload, in sql(
             self.db, "select payload from postrider.event")]
 
+    @own_database
     def test_retention_keeps_only_the_scheduled_events_of_a_day(self):
         self.endpoint()
         self.send(1, 2, 3)
@@ -43,6 +45,7 @@ class ScheduleUpkeep(ScheduleCase):
         self.wait(lambda: self.numbers() == [1, 2, 3, 4])
         self.wait(lambda: not self.payloads())
 
+    @own_database
     def test_age_and_lag_count_from_the_due_time(self):
         endpoint = self.endpoint()
         delivery = self.schedule(1, 3600)
@@ -66,9 +69,10 @@ class ScheduleUpkeep(ScheduleCase):
         self.schedule(2, 3600)
         self.running.close()
         self.fall_due()
-        sql(self.db, """select postrider.publish('acme', 'a', '{"n":3}',
-                          deliver_at => now() + interval '1 h')""")
+        sql(self.db, """select postrider.publish(%s, 'a', '{"n":3}',
+                          deliver_at => now() + interval '1 h')""", self.tenant)
 
+    @own_database
     def test_drain_takes_what_is_due_and_warns_of_the_rest(self):
         self.leave_two_due_and_one_scheduled()
         result = subprocess.run(
@@ -80,6 +84,7 @@ class ScheduleUpkeep(ScheduleCase):
         self.assertIn("1 scheduled deliveries", result.stderr)
         self.assertEqual(json.loads(result.stdout)["open"], 2)
 
+    @own_database
     def test_process_sends_what_is_due_and_leaves_the_rest(self):
         self.leave_two_due_and_one_scheduled()
         postrider("process", "--set=guard.allow=127.0.0.1/32",

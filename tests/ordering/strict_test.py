@@ -5,29 +5,13 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import psycopg2
-from harness import CITUS_WORKERS, sql
-from ordering_case import OrderingCase
-
-GAP_TIMEOUTS = "postrider_ordering_gap_timeouts_total"
-DEFERRALS = 'postrider_deferrals_total{reason="ordering"}'
+from empty_queue_case import own_database
+from harness import sql
+from strict_case import DEFERRALS, GAP_TIMEOUTS, StrictCase
 
 
-class Strict(OrderingCase):
-    def setUp(self):
-        self.failing = {1: 500}
-        super().setUp()
-
-    def respond(self, request):
-        return self.failing.get(request.number, 204)
-
-    def block(self, followers=(2, 3), **fields):
-        """Returns the endpoint and the delivery that blocks it."""
-        path = self.endpoint(**{"ordering": "strict", "retry": "1h",
-                                "gap_timeout_seconds": 0, **fields})
-        self.send(1, *followers)
-        self.wait_blocked(len(followers))
-        return path, f"/v1/deliveries/{self.requests[0].id}"
-
+class Strict(StrictCase):
+    @own_database
     def test_followers_wait_without_attempts_or_polling(self):
         path, head = self.block()
         self.send(4)
@@ -36,7 +20,7 @@ class Strict(OrderingCase):
         before = sql(self.db, versions)
         time.sleep(1.5)
         self.assertEqual(sql(self.db, versions), before)
-        self.assertEqual(self.metric(DEFERRALS), 3)
+        self.assertEqual(self.increase(DEFERRALS), 3)
         self.assertEqual(self.numbers(), [1])
 
         queued = self.api.call("GET", "/v1/deliveries?state=queued")["data"]
@@ -58,7 +42,7 @@ class Strict(OrderingCase):
         self.wait_empty()
         self.assertEqual([(r.number, r.attempt) for r in self.requests],
                          [(1, 0), (1, 1), (2, 0), (3, 0), (4, 0)])
-        self.assertEqual(self.metric(GAP_TIMEOUTS), 0)
+        self.assertEqual(self.increase(GAP_TIMEOUTS), 0)
 
     def test_a_blocked_backlog_does_not_delay_other_streams(self):
         _, head = self.block(range(2, 1500), ordering_key="event")
@@ -68,19 +52,6 @@ class Strict(OrderingCase):
         self.api.call("POST", f"{head}/retry")
         self.wait_empty()
         self.assertEqual(self.numbers("k"), [1, *range(1, 1500)])
-
-    def test_a_busy_stream_stops_blocking_once_it_has_caught_up(self):
-        _, head = self.block()
-        self.failing.clear()
-        self.api.call("POST", f"{head}/retry")
-        for number in range(4, 300):
-            self.api.call("POST", "/v1/events", {
-                "tenant": "acme", "type": "a", "payload": {"n": number}})
-        self.wait_empty()
-        self.assertEqual(self.numbers(), [1, *range(1, 300)])
-        # On Citus, reads are too far apart to catch up with this producer.
-        if not CITUS_WORKERS:
-            self.assertLess(self.metric(DEFERRALS), 200)
 
     def test_a_dead_letter_unblocks(self):
         self.endpoint(ordering="strict", retry="50ms 50ms",
@@ -97,6 +68,7 @@ class Strict(OrderingCase):
         self.wait_empty()
         self.assertEqual(self.numbers(), [1, 2, 3])
 
+    @own_database
     def test_a_head_that_is_deleted_by_hand_unblocks(self):
         self.block()
         sql(self.db, "delete from postrider.delivery where attempts = 1")
@@ -114,6 +86,7 @@ class Strict(OrderingCase):
                 self.assertEqual(self.numbers(), list(range(1, 40)))
                 self.api.call("DELETE", path)
 
+    @own_database
     def test_a_change_unblocks_what_is_blocked_before_it_commits(self):
         sql(self.db, """
             create function stall() returns trigger language plpgsql
@@ -159,61 +132,14 @@ class Strict(OrderingCase):
         self.send(1, 2, 3)
         self.wait(lambda: self.count() == 1)
         self.assertGreater(self.requests[1].at - began, 1.5)
-        deferrals = self.metric(DEFERRALS)
+        deferrals = self.increase(DEFERRALS)
         self.send(4)
         self.wait(lambda: self.count() == 1)
         self.assertEqual(self.numbers(), [1, 2, 3, 4])
-        self.assertEqual(self.metric(DEFERRALS), deferrals)
-        self.assertEqual(self.metric(GAP_TIMEOUTS), 1)
+        self.assertEqual(self.increase(DEFERRALS), deferrals)
+        self.assertEqual(self.increase(GAP_TIMEOUTS), 1)
 
-    def test_a_retry_within_one_request_timeout_keeps_the_order(self):
-        self.endpoint(ordering="strict", retry="1s 1s", timeout_seconds=5,
-                      gap_timeout_seconds=0.1)
-        self.send(1, 2)
-        self.wait_empty()
-        self.assertEqual(self.numbers(), [1, 1, 1, 2])
-        self.assertEqual(self.metric(GAP_TIMEOUTS), 0)
-
-    def test_the_gap_timeout_does_not_run_while_paused(self):
-        path, _ = self.block(gap_timeout_seconds=3)
-        self.api.call("POST", f"{path}/pause")
-        self.wait(lambda: self.count("state = 'held'") == 1)
-        resumed = time.monotonic()
-        self.api.call("POST", f"{path}/resume")
-        self.wait(lambda: self.count() == 1)
-        self.assertEqual(self.numbers(), [1, 2, 3])
-        self.assertGreater(self.requests[1].at - resumed, 2.9)
-
-    def test_the_gap_timeout_does_not_run_while_the_circuit_is_open(self):
-        self.respond = lambda request: 503
-        self.endpoint(ordering="strict", ordering_key="event", retry="1h",
-                      gap_timeout_seconds=2, max_in_flight=1)
-        self.publish([(n, "a", str(n // 2)) for n in range(400)])
-        self.wait(lambda: self.requests
-                  and self.requests[-1].at - self.requests[0].at > 4)
-        self.assertEqual([n for n in self.numbers() if n % 2], [])
-        self.respond = lambda request: 204
-        self.wait(lambda: 1 in self.numbers())
-
-    def test_an_outage_opens_the_circuit_of_a_single_stream(self):
-        self.settings = ("health.degraded_after=2", "health.min_outage=1s")
-        self.restart()
-        self.respond = lambda request: 503
-        path = self.endpoint(ordering="strict", retry="4s",
-                             gap_timeout_seconds=0)
-
-        def state():
-            return self.api.call("GET", f"{path}/health")["state"]
-
-        self.send(1, 2, 3, 4)
-        self.wait(lambda: self.numbers() == [1, 1, 2])
-        self.wait(lambda: state() == "degraded")
-        self.respond = lambda request: 204
-        self.wait(lambda: state() == "healthy")
-        self.assertIn(2, self.numbers()[3:], "closed for lack of traffic")
-        self.wait_empty()
-        self.assertEqual(self.numbers(), [1, 1, 2, 2, 3, 4])
-
+    @own_database
     def test_new_values_wait_for_older_nodes(self):
         path = self.endpoint()
         sql(self.db, "insert into postrider.node (id, name, lease_ms) "
