@@ -14,7 +14,7 @@ from svix_sdk import ROOT, skip
 
 sys.path.append(str(ROOT / "tests/sources"))
 
-import layouts_test  # noqa: E402
+import mysql_layouts_test  # noqa: E402
 import mysql_schema_test  # noqa: E402
 import mysql_table_test  # noqa: E402
 
@@ -31,7 +31,7 @@ class Shared:
                       "url": cls.server.url, "columns": COLUMNS}
 
 
-class Layouts(layouts_test.OnMysql):
+class Layouts(mysql_layouts_test.OnMysql):
     @classmethod
     def setUpClass(cls):
         cls.server = Shared.server

@@ -11,6 +11,7 @@ PROGRAMS = ROOT / "build/tools/interop/postgresql/bin"
 sys.path.append(str(ROOT / "tests/sources"))
 
 import replication_slot_test as slots  # noqa: E402
+from runtime_case import OUTBOX  # noqa: E402
 import replication_standby_test as standbys  # noqa: E402
 
 
@@ -41,7 +42,7 @@ class Failover(slots.SlotCase):
         self.app = (f"postgresql://postgres@127.0.0.1:{self.primary.port},"
                     f"127.0.0.1:{self.standby.port}/postgres"
                     "?target_session_attrs=primary")
-        sql(self.app, slots.OUTBOX)
+        sql(self.app, OUTBOX)
         node = self.start_stream()
         self.await_stream()
         return node

@@ -10,8 +10,8 @@ import psycopg2
 
 from harness import poll
 from outbox_probe import OutboxError, OutboxTest
-from postgres_server import PostgresServer
 from ports import free_port
+from source_server import SourceServer
 
 ID = "0190a1b2-c3d4-7e5f-8a6b-7c8d9e0f1a2b"
 MARK = {"mode": "mark", "columns": {"published_at": "done"}}
@@ -22,7 +22,7 @@ pgbouncer = runpy.run_path(
 class Schema(OutboxTest):
     @classmethod
     def setUpClass(cls):
-        cls.server = cls.enterClassContext(PostgresServer("autovacuum=off"))
+        cls.server = cls.enterClassContext(SourceServer("autovacuum=off"))
         cls.sql = cls.server.sql
         cls.source = {"kind": "postgresql", "table": "t", "mode": "delete",
                       "url": cls.server.url,
@@ -111,7 +111,7 @@ class Schema(OutboxTest):
                          list(range(13)))
 
     def test_commit_timestamps_give_commit_order(self):
-        with PostgresServer("track_commit_timestamp=on") as server, \
+        with SourceServer("track_commit_timestamp=on") as server, \
                 closing(server.connect()) as slow:
             server.sql("create table t (id int primary key, body text)")
             slow.cursor().execute("begin; insert into t values (1)")

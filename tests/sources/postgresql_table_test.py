@@ -3,13 +3,13 @@ import unittest
 
 from outbox_probe import OutboxTest
 from outbox_table_cases import COLUMNS, TABLE, TableCases
-from postgres_server import PostgresServer
+from source_server import SourceServer
 
 
 class Table(TableCases, OutboxTest):
     @classmethod
     def setUpClass(cls):
-        cls.server = cls.enterClassContext(PostgresServer())
+        cls.server = cls.enterClassContext(SourceServer())
         cls.server.sql("create role relay superuser login password 'secret'")
         for setting in ("timezone = 'Asia/Tokyo'", "datestyle = 'German'",
                         "standard_conforming_strings = off",

@@ -36,8 +36,7 @@ class QueueCase(SourceCase):
             "where type like %s order by first_delivery", "order.%")]
 
     def await_error(self, node, part):
-        poll(lambda: part in node.status().get("last_error", ""))
-        self.assertIn(part, node.status().get("last_error", ""))
+        poll(lambda: part in node.status().get("last_error", ""), node.status)
 
     def check(self, text):
         file = self.folder / "check.toml"

@@ -5,10 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 from harness import poll, sql
-from postgres_server import PROGRAMS, PostgresServer
-from runtime_case import OUTBOX, SourceCase
-
-DROP = "select pg_drop_replication_slot(slot_name) from pg_replication_slots"
+from runtime_case import DROP_SLOTS, SourceCase, StreamCase
 
 
 class SlotCase(SourceCase):
@@ -29,8 +26,7 @@ class SlotCase(SourceCase):
         self.eventually(lambda: sorted(self.events()), sorted(ids))
 
     def await_state(self, node, state, reason):
-        poll(lambda: reason in node.status().get("last_error", ""))
-        self.assertIn(reason, node.status().get("last_error", ""))
+        poll(lambda: reason in node.status().get("last_error", ""), node.status)
         self.assertEqual(node.status()["state"], state)
 
     def await_loss(self, node, reason):
@@ -38,25 +34,7 @@ class SlotCase(SourceCase):
         self.assertIn(reason, node.status()["slot_loss"])
 
 
-class Slot(SlotCase):
-    programs = PROGRAMS
-
-    @classmethod
-    def setUpClass(cls):
-        cls.server = cls.enterClassContext(
-            PostgresServer(programs=cls.programs))
-
-    def setUp(self):
-        super().setUp()
-        self.app = self.server.url
-        self.await_disconnection()
-        sql(self.app, f"{DROP}; drop publication if exists postrider_shop; "
-            f"drop table if exists outbox; {OUTBOX}")
-
-    def await_disconnection(self):
-        self.eventually(
-            lambda: sql(self.app, "select from pg_stat_replication"), [])
-
+class Slot(SlotCase, StreamCase):
     def miss_a_row(self):
         node = self.start_stream()
         self.await_stream()
@@ -71,7 +49,7 @@ class Slot(SlotCase):
     def test_a_loss_is_reported_by_every_owner_until_acknowledged(self):
         self.miss_a_row()
         self.insert({"id": "3"})
-        sql(self.app, DROP)
+        sql(self.app, DROP_SLOTS)
         node = self.start_stream("b")
         self.await_loss(node, "was dropped")
         self.await_events("1", "3")
@@ -96,7 +74,8 @@ class Slot(SlotCase):
 
     def test_a_slot_that_someone_else_recreated_is_a_loss(self):
         self.miss_a_row()
-        sql(self.app, DROP + "; select pg_create_logical_replication_slot("
+        sql(self.app, DROP_SLOTS)
+        sql(self.app, "select pg_create_logical_replication_slot("
             "'postrider_shop', 'pgoutput')")
         self.await_loss(self.start_stream(), "recreated or advanced")
 
@@ -109,7 +88,7 @@ class Slot(SlotCase):
         self.await_state(node, "failing", "not exist")
         node.stop()
         self.await_disconnection()
-        sql(self.app, DROP)
+        sql(self.app, DROP_SLOTS)
         self.start_stream()
         self.assertTrue(poll(lambda: "3" in self.events()))
 
@@ -126,7 +105,7 @@ class Slot(SlotCase):
         self.miss_a_row()
         sql(self.db, "update postrider.source "
             "set slot_epoch = null, slot_position = null")
-        sql(self.app, DROP)
+        sql(self.app, DROP_SLOTS)
         self.await_loss(self.start_stream(), "was dropped")
 
     def test_a_resumed_copy_waits_for_a_commit_that_precedes_its_slot(self):

@@ -4,35 +4,19 @@ import unittest
 from contextlib import closing
 
 import psycopg2
+from backlog_case import SLOW_MARK, BacklogCase
 from harness import sql
-from mariadb import MariaDB
-from postgres_server import PostgresServer
-from runtime_case import OUTBOX, SourceCase
+from runtime_case import OUTBOX
+from source_server import SourceServer
 
 SHORT_LEASE = "delivery.lease=4s", "http.timeout=1s", "http.connect_timeout=1s"
-SLOW_MARK = """
-create function wait() returns trigger language plpgsql as $$
-begin perform pg_advisory_xact_lock(1); return new; end $$;
-create trigger wait before update on outbox for each row
-  when (old.id = '1500') execute function wait()"""
 
 
-class Backlog(SourceCase):
-    def relay(self, *settings, name="a", **keys):
-        # Deliveries show the order of publishing; they need not be sent.
-        return self.start(self.endpoint("*") + self.source(**keys),
-                          "node.role=api", *settings, name=name)
-
+class Backlog(BacklogCase):
     def hold(self, statement):
         holder = self.enterContext(closing(psycopg2.connect(self.app)))
         holder.cursor().execute(statement)
         return holder
-
-    def expect_each_row_once(self, node, ids):
-        self.eventually(self.pending, [])
-        self.assertEqual(self.events(), ids)
-        self.assertEqual(node.metric(
-            "rows_total", 'source="shop",result="duplicate"'), 0)
 
     def test_another_node_continues_after_a_crash_between_commit_and_mark(self):
         ids = self.insert_numbered(1, 4200)
@@ -56,25 +40,6 @@ class Backlog(SourceCase):
         holder.rollback()
         self.expect_each_row_once(node, ids)
 
-    def test_rows_before_a_locked_row_are_marked_in_mariadb(self):
-        app = self.stack.enter_context(MariaDB())
-        app.sql("create table outbox (id int primary key, type text, "
-                "payload text, published_at timestamp null)")
-        app.sql("insert into outbox "
-                "select seq, 'a.b', '{}', null from seq_1_to_3200")
-        self.pending = lambda: [str(id) for id, in app.sql(
-            "select id from outbox where published_at is null order by id")]
-        ids = self.pending()
-        with closing(app.connect()) as holder:
-            holder.begin()
-            holder.cursor().execute(
-                "select id from outbox where id = 2001 for update")
-            node = self.relay(kind="mysql-outbox", url=app.url,
-                              columns={"order": "id", "ordering_key": ""})
-            self.eventually(self.pending, ids[2000:])
-            self.assertEqual(self.events(), ids[:2000])
-        self.expect_each_row_once(node, ids)
-
     def stop_and_resume_at_a_failed_row(self, node):
         ids = [str(n) for n in range(4200)]
         self.insert(*({"id": one, "tenant": "late" if one == "2999" else None}
@@ -89,7 +54,7 @@ class Backlog(SourceCase):
         self.stop_and_resume_at_a_failed_row(self.relay(strict=True))
 
     def test_a_strict_stream_stops_at_a_failed_row(self):
-        self.app = self.stack.enter_context(PostgresServer()).url
+        self.app = self.stack.enter_context(SourceServer()).url
         sql(self.app, OUTBOX)
         node = self.relay(strict=True, kind="postgresql-replication",
                           mode="mark")

@@ -6,16 +6,21 @@ import subprocess
 import tempfile
 import unittest
 from contextlib import ExitStack
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 import harness
 from harness import poll, sql
+from postgres_server import PROGRAMS
+from source_server import SourceServer
 
 OUTBOX = """create table outbox (
     position bigint generated always as identity, id text primary key,
     tenant text, type text, kind text, aggregateid text, headers text,
     payload text, published_at timestamptz)"""
+DROP_SLOTS = ("select pg_drop_replication_slot(slot_name) "
+              "from pg_replication_slots")
 
 
 def toml(value: Any) -> str:
@@ -52,7 +57,7 @@ class Node:
 
         self.api, self.admin = (harness.Client(int(port))
                                 for port in poll(find_ports).groups())
-        assert poll(lambda: self.admin.request("GET", "/readyz").status == 200)
+        poll(lambda: self.admin.request("GET", "/readyz").status == 200)
 
     def reload(self, text: str) -> Any:
         self.file.write_text(text)
@@ -85,26 +90,42 @@ class Node:
 
 
 class SourceCase(unittest.TestCase):
+    tenant = "acme"
+
     def setUp(self) -> None:
         self.stack = ExitStack()
         self.addCleanup(self.stack.close)
+        self.origin, self.received = self.stack.enter_context(
+            harness.receiver({}))
+        self.prepare_nodes()
+
+    def prepare_nodes(self) -> None:
+        """Creates their folder and database."""
         self.folder = Path(
             self.stack.enter_context(tempfile.TemporaryDirectory()))
         self.db = self.stack.enter_context(harness.migrated_database())
-        self.app = self.stack.enter_context(harness.database())
-        self.origin, self.received = self.stack.enter_context(
-            harness.receiver({}))
-        sql(self.app, OUTBOX)
+
+    @cached_property
+    def app(self) -> str:
+        """The application's database, which is created on first use."""
+        url = self.stack.enter_context(harness.database())
+        sql(url, OUTBOX)
+        return url
+
+    def id_of(self, source: str) -> str:
+        """The id that the node has for a source of this test."""
+        return source
 
     def source(self, **keys: Any) -> str:
         columns = {name: name for name in ("tenant", "kind", "headers")}
         return table("source", **{
-            "name": "shop", "kind": "postgresql-outbox", "url": self.app,
-            "tenant": "acme", "poll": "20ms",
+            "name": self.id_of("shop"), "kind": "postgresql-outbox",
+            "url": keys.get("url") or self.app,
+            "tenant": self.tenant, "poll": "20ms",
             "columns": columns | {"order": "position"}} | keys)
 
     def endpoint(self, *types: str) -> str:
-        return table("endpoint", tenant="acme", uid="hook", types=types,
+        return table("endpoint", tenant=self.tenant, uid="hook", types=types,
                      url=self.origin + "/hook")
 
     def start(self, text: str, *settings: str, name: str = "a") -> Node:
@@ -146,8 +167,31 @@ class SourceCase(unittest.TestCase):
             "order by first_delivery, id")]
 
     def eventually(self, read: Any, expected: Any) -> None:
-        poll(lambda: read() == expected)
-        self.assertEqual(read(), expected, "".join(
-            f"\n{log.name} ends with:\n"
-            + log.read_text(errors="replace")[-2000:]
-            for log in self.folder.glob("*.log")))
+        poll(lambda: read() == expected, lambda: (
+            f"expected {expected!r}\n but got {read()!r}" + "".join(
+                f"\n{log.name} ends with:\n"
+                + log.read_text(errors="replace")[-2000:]
+                for log in self.folder.glob("*.log"))))
+
+
+class StreamCase(SourceCase):
+    """`app` has logical replication, and starts with no slot or publication."""
+
+    programs = PROGRAMS
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.server = cls.enterClassContext(SourceServer(programs=cls.programs))
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.app = self.server.url
+        self.await_disconnection()
+        sql(self.app, f"""{DROP_SLOTS};
+            drop publication if exists postrider_shop;
+            drop schema public cascade; create schema public; {OUTBOX}""")
+
+    def await_disconnection(self) -> None:
+        self.eventually(lambda: sql(
+            self.app, "select from pg_stat_activity "
+            "where backend_type = 'walsender'"), [])

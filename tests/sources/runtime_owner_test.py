@@ -2,7 +2,10 @@
 import signal
 import socket
 import unittest
+from contextlib import closing
 
+import psycopg2
+from backlog_case import SLOW_MARK
 from harness import poll, sql
 from runtime_case import SourceCase, table
 
@@ -32,9 +35,18 @@ class Ownership(SourceCase):
         first = self.start(self.source(), *SHORT_LEASE)
         self.eventually(lambda: first.metric("up"), 1)
         second = self.start(self.source(), *SHORT_LEASE, name="b")
-        ids = self.insert_numbered(1, 5000)
-        poll(self.events)
-        first.process.send_signal(signal.SIGSTOP)
+        # The owner is paused in mid-backlog, with rows published but unmarked.
+        sql(self.app, SLOW_MARK)
+        with closing(psycopg2.connect(self.app)) as holder:
+            holder.cursor().execute("select pg_advisory_xact_lock(1)")
+            ids = self.insert_numbered(1, 5000)
+            poll(lambda: sql(
+                self.app, "select from pg_stat_activity "
+                "where %s = any(pg_blocking_pids(pid))",
+                holder.info.backend_pid))
+            first.process.send_signal(signal.SIGSTOP)
+            self.assertLess(len(self.events()), len(ids))
+            self.assertIn("1500", {*self.events()} & {*self.pending()})
         self.eventually(lambda: second.status().get("owner"), "b")
         first.process.send_signal(signal.SIGCONT)
         self.assertTrue(poll(

@@ -5,8 +5,8 @@ import unittest
 
 import harness
 from harness import sql
-from postgres_server import PostgresServer
 from runtime_case import OUTBOX, SourceCase, table
+from source_server import SourceServer
 
 
 class Process(SourceCase):
@@ -41,7 +41,7 @@ class Process(SourceCase):
         self.assertEqual(json.loads(self.process().stdout)["succeeded"], 1)
 
     def test_a_run_waits_until_the_server_has_read_its_wal(self):
-        self.app = self.stack.enter_context(PostgresServer()).url
+        self.app = self.stack.enter_context(SourceServer()).url
         sql(self.app, f"{OUTBOX}; create publication postrider_shop "
             "for table outbox")
         sql(self.app, "select pg_create_logical_replication_slot("

@@ -3,20 +3,13 @@ import signal
 import unittest
 
 from harness import sql
-from postgres_server import PostgresServer
-from runtime_case import OUTBOX, SourceCase
+from runtime_case import OUTBOX, StreamCase
 
 
-class Replication(SourceCase):
-    def setUp(self):
-        super().setUp()
-        self.app = self.stack.enter_context(PostgresServer()).url
-        sql(self.app, OUTBOX)
-
-    def start_stream(self, **keys):
+class Replication(StreamCase):
+    def start_stream(self, *settings, **keys):
         node = self.start(self.source(kind="postgresql-replication", **keys),
-                          "delivery.lease=2s", "http.timeout=1s",
-                          "http.connect_timeout=1s")
+                          *settings)
         self.eventually(lambda: sql(
             self.app, "select slot_name from pg_replication_slots"),
             [("postrider_shop",)])
@@ -29,7 +22,8 @@ class Replication(SourceCase):
 
     def test_a_deleted_row_is_retried_from_its_copy_after_a_crash(self):
         self.insert({"id": "1"})
-        node = self.start_stream()
+        node = self.start_stream("delivery.lease=2s", "http.timeout=1s",
+                                 "http.connect_timeout=1s")
         self.insert_and_delete("2", "late")
         self.insert({"id": "3"})
         self.eventually(lambda: sorted(self.events()), ["1", "3"])

@@ -9,6 +9,7 @@ from typing import Any
 import harness
 from harness import poll, sql
 from runtime_case import Node, SourceCase
+from shared_node_case import SharedNodeCase
 
 SECRET = "the-provider's-secret"
 
@@ -45,23 +46,25 @@ class WebhookCase(SourceCase):
     node: Node
 
     def put(self, name: str, provider: str = "github", **keys: Any) -> Any:
-        return self.node.api.call("PUT", f"/v1/sources/{name}", {
-            "tenant": "acme", "provider": provider, "secret": SECRET} | keys)
+        return self.node.api.call("PUT", f"/v1/sources/{self.id_of(name)}", {
+            "tenant": self.tenant, "provider": provider,
+            "secret": SECRET} | keys)
 
     def post(self, name: str, body: Any,
              headers: dict[str, str]) -> harness.Response:
-        return post(self.node.api.port, f"/in/{name}", body, headers)
+        return post(self.node.api.port, f"/in/{self.id_of(name)}", body,
+                    headers)
 
     def status_with(self, name: str, secret: str = SECRET,
                     node: Node | None = None) -> int:
         """The status of a GitHub webhook that is signed with `secret`."""
-        return post((node or self.node).api.port, f"/in/{name}", b"{}",
-                    github(b"{}", secret)).status
+        return post((node or self.node).api.port, f"/in/{self.id_of(name)}",
+                    b"{}", github(b"{}", secret)).status
 
     def types(self) -> list[str]:
         return [row[0] for row in sql(
-            self.db, "select type from postrider.event where tenant = 'acme' "
-            "order by first_delivery")]
+            self.db, "select type from postrider.event where tenant = %s "
+            "order by first_delivery", self.tenant)]
 
     def delivered(self, count: int) -> list[harness.Webhook]:
         self.assertTrue(poll(lambda: len(self.received) >= count))
@@ -69,7 +72,19 @@ class WebhookCase(SourceCase):
 
     def rejections(self, name: str, node: Node | None = None) -> dict[str, int]:
         counts: dict[str, int] = {}
-        for row in (node or self.node).api.call(
-                "GET", f"/v1/sources/{name}/rejections?limit=250")["data"]:
+        path = f"/v1/sources/{self.id_of(name)}/rejections?limit=250"
+        for row in (node or self.node).api.call("GET", path)["data"]:
             counts[row["reason"]] = counts.get(row["reason"], 0) + row["count"]
         return counts
+
+
+class SharedWebhookCase(SharedNodeCase, WebhookCase):
+    """The tenant has one endpoint, for every type."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.node.api.call("POST", "/v1/endpoints", {
+            "tenant": self.tenant, "types": ["*"],
+            "url": self.origin + "/hook"})
+        self.addCleanup(self.node.api.call, "DELETE",
+                        f"/v1/tenants/{self.tenant}?endpoints=delete")

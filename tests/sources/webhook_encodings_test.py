@@ -6,17 +6,16 @@ import time
 import unittest
 
 from harness import sql
-from webhook_case import WebhookCase, hex_mac
+from webhook_case import SharedWebhookCase, hex_mac
 
 PLAIN = b'{"id":"a","type":"order.paid"}'
 PACKED = gzip.compress(PLAIN)
 LARGE = gzip.compress(b'"%s"' % (b"x" * 1_500_000))
 
 
-class Encodings(WebhookCase):
+class Encodings(SharedWebhookCase):
     def setUp(self):
         super().setUp()
-        self.node = self.start(self.endpoint("*"))
         self.put("s", "hmac", id_field="id", max_body_bytes=50_000)
 
     def send(self, body, coding="gzip", signed=None):
@@ -51,7 +50,7 @@ class Encodings(WebhookCase):
                 "/head": {"template": {"headers": {"N": "${payload.id}"}}},
         }.items():
             self.node.api.call("POST", "/v1/endpoints", keys | {
-                "tenant": "acme", "types": ["order.paid"],
+                "tenant": self.tenant, "types": ["order.paid"],
                 "url": self.origin + path})
         self.assertEqual(self.send(PACKED).status, 200)
         members = gzip.compress(PLAIN[:5]) + gzip.compress(PLAIN[5:])
@@ -73,7 +72,7 @@ class Encodings(WebhookCase):
         self.node.api.call("PUT", "/v1/event-types/large", {
             "schema": {"type": "string"}, "validate": "reject"})
         results = self.node.api.call("POST", "/v1/events/batch", [
-            {"tenant": "acme", "type": "large",
+            {"tenant": self.tenant, "type": "large",
              "content_type": "application/json",
              "headers": {"Content-Encoding": "gzip"},
              "payload_base64": base64.b64encode(payload).decode()}
@@ -92,6 +91,10 @@ class Encodings(WebhookCase):
         self.assertEqual(body.count(b"inflate to over 4 MiB"), 1, body)
         self.assertEqual(self.types(), ["large"])
 
+    def remove_older_node(self):
+        sql(self.db, "delete from postrider.node where name = 'old'")
+        self.eventually(lambda: self.send(PACKED).status, 200)
+
     def test_rejects_what_does_not_inflate_within_the_limit(self):
         for body, status in (
                 (gzip.compress(b"x" * 50_000), 200),
@@ -107,6 +110,7 @@ class Encodings(WebhookCase):
             "too_large": 2, "bad_encoding": 4, "bad_signature": 1})
         sql(self.db, "insert into postrider.node (id, name, role, migrations) "
             "values (gen_random_uuid(), 'old', 'worker', 108)")
+        self.addCleanup(self.remove_older_node)
         self.eventually(lambda: self.send(PACKED).json().get("code"),
                         "upgrade_in_progress")
 

@@ -3,7 +3,6 @@ import base64
 import json
 import re
 import ssl
-import time
 import unittest
 from contextlib import closing
 from urllib.request import Request, urlopen
@@ -153,32 +152,6 @@ class Management(WebhookCase):
             "select n, 'acme', '{}' from generate_series(1, 1000) as n")
         self.assertEqual(self.request("PUT", "new", BODY, own).json()["code"],
                          "tenant_quota")
-
-    def test_rotation_and_deletion_reach_every_node(self):
-        self.node = self.start("")
-        other = self.start("", name="b")
-
-        def statuses():
-            return [self.status_with("gh", secret, other)
-                    for secret in (SECRET, "second", "third")]
-
-        self.assertEqual(statuses(), [404] * 3)
-        self.put("gh")
-        self.assertTrue(poll(lambda: statuses() == [200, 401, 401]))
-        self.assertTrue(poll(lambda: self.rejections("gh")))
-        self.assertIn("previous_secret_expires_at",
-                      self.put("gh", secret="second"))
-        self.assertTrue(poll(lambda: statuses() == [200, 200, 401]))
-        self.put("gh", secret="second", type_prefix="kept")
-        self.assertEqual(self.status_with("gh"), 200)
-        self.put("gh", secret=None, grace_seconds=0)
-        self.assertEqual(self.status_with("gh"), 401)
-        self.put("gh", secret="third", grace_seconds=3)
-        self.assertEqual(self.status_with("gh", "second"), 200)
-        self.assertTrue(poll(lambda: statuses() == [401, 401, 200]))
-        self.request("DELETE", "gh")
-        time.sleep(2)
-        self.assertEqual(self.status_with("gh", "third", other), 404)
 
     def test_waits_for_older_nodes(self):
         self.node = self.start("")

@@ -10,16 +10,13 @@ from concurrent.futures import ThreadPoolExecutor
 import harness
 from harness import poll, sql
 from runtime_case import table
-from webhook_case import SECRET, WebhookCase, github, hex_mac, post, stripe
+from webhook_case import (SECRET, SharedWebhookCase, WebhookCase, github,
+                          hex_mac, post, stripe)
 
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
-class Requests(WebhookCase):
-    def setUp(self):
-        super().setUp()
-        self.node = self.start(self.endpoint("*"))
-
+class Requests(SharedWebhookCase):
     def test_forwards_the_exact_body_and_only_listed_headers(self):
         self.put("gh", forward_headers=["X-Region", "x-github-event"])
         bodies = [(b'{ "a" :\t1.0e0 }\r\n', "application/json; charset=utf-8"),
@@ -48,7 +45,7 @@ class Requests(WebhookCase):
         self.put("one", "stripe")
         self.put("two", "stripe")
         self.node.api.call("POST", "/v1/events", {
-            "tenant": "acme", "type": "own", "payload": 1, "id": "evt_1"})
+            "tenant": self.tenant, "type": "own", "payload": 1, "id": "evt_1"})
 
         def send(name, pending):
             body = json.dumps({"data": {"id": "in_1"}, "id": "evt_1",
@@ -142,12 +139,14 @@ class Requests(WebhookCase):
         self.assertEqual(self.rejections("s"), {
             "missing_signature": 1, "bad_signature": 2, "stale_timestamp": 2,
             "too_large": 3})
-        for path in "/in/nobody", "/in/", "/in/s/x", "/in/%00":
+        own = f"/in/{self.id_of('s')}"
+        for path in "/in/nobody", "/in/", own + "/x", "/in/%00":
             self.assertEqual(post(self.node.api.port, path, b"", {}).status,
                              404)
         self.assertEqual(
-            post(self.node.api.port, "/in/s", None, {}, "GET").status, 405)
+            post(self.node.api.port, own, None, {}, "GET").status, 405)
         self.assertEqual(self.types(), [])
+        # No other test of this class sends too much.
         self.assertIn('postrider_incoming_rejected_total{reason="too_large"} 3',
                       self.node.admin.request("GET", "/metrics").body.decode())
 
@@ -183,26 +182,18 @@ class Requests(WebhookCase):
 
     def test_applies_the_schema_and_the_quota(self):
         self.put("gh")
-        self.node.api.call("PUT", "/v1/event-types/push", {
+        self.node.api.call("PUT", "/v1/event-types/checked", {
             "schema": {"required": ["ref"]}, "validate": "reject"})
-        self.assertEqual(self.status_with("gh"), 422)
-        self.node.api.call("PATCH", "/v1/tenants/acme", {"daily_bytes": 1})
-        body = b'{"ref":1}'
-        self.assertTrue(poll(
-            lambda: self.post("gh", body, github(body)).status == 429))
+
+        def status(body):
+            return self.post("gh", body, github(body, event="checked")).status
+
+        self.assertEqual(status(b"{}"), 422)
+        self.node.api.call("PATCH", f"/v1/tenants/{self.tenant}",
+                           {"daily_bytes": 1})
+        poll(lambda: status(b'{"ref":1}') == 429)
         self.assertEqual(self.rejections("gh"),
                          {"schema_mismatch": 1, "tenant_quota": 1})
-
-    def test_a_limit_above_the_cap_gets_a_warning(self):
-        self.assertNotIn("warnings", self.put("gh", max_body_bytes=25 << 20))
-        saved = self.put("gh", max_body_bytes=26 << 20)
-        self.assertIn("incoming.max_body", saved["warnings"][0]["detail"])
-        self.node.api.call("PUT", "/v1/sources/gh", saved)
-        report = self.node.reload("incoming.max_body = '1MiB'\n" + table(
-            "source", name="in", tenant="acme", provider="github",
-            secret=SECRET, max_body_bytes=2 << 20))
-        # It would change the exit code of `check-config --strict`.
-        self.assertNotIn("max_body", str(report["warnings"]))
 
     def test_a_401_names_the_usual_cause(self):
         self.put("adyen", "adyen", secret="ab" * 32)
@@ -217,7 +208,26 @@ class Requests(WebhookCase):
                 self.assertIn(hint, response.json()["detail"])
                 self.assertNotIn(b"hidden", response.body)
                 self.assertIn(hint, str(self.node.api.call(
-                    "GET", f"/v1/sources/{name}/rejections")))
+                    "GET", f"/v1/sources/{self.id_of(name)}/rejections")))
+
+
+class OwnNode(WebhookCase):
+    """Tests that change the configuration or the database."""
+
+    def setUp(self):
+        super().setUp()
+        self.node = self.start(self.endpoint("*"))
+
+    def test_a_limit_above_the_cap_gets_a_warning(self):
+        self.assertNotIn("warnings", self.put("gh", max_body_bytes=25 << 20))
+        saved = self.put("gh", max_body_bytes=26 << 20)
+        self.assertIn("incoming.max_body", saved["warnings"][0]["detail"])
+        self.node.api.call("PUT", "/v1/sources/gh", saved)
+        report = self.node.reload("incoming.max_body = '1MiB'\n" + table(
+            "source", name="in", tenant="acme", provider="github",
+            secret=SECRET, max_body_bytes=2 << 20))
+        # It would change the exit code of `check-config --strict`.
+        self.assertNotIn("max_body", str(report["warnings"]))
 
     def test_answers_503_without_the_database(self):
         self.put("gh")

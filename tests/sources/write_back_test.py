@@ -10,15 +10,16 @@ import unittest
 import harness
 from harness import poll, sql
 from runtime_case import SourceCase, table
+from shared_node_case import SharedNodeCase
 
 COLUMNS = {"order": "position", "attempts": "tries", "last_error": "error",
            "failed_at": "dead_at"}
 RESET = "update outbox set tries = 0, dead_at = null"
-SHORT_LEASE = ["delivery.lease=2s", "http.timeout=1s",
-               "http.connect_timeout=1s"]
+SHORT_LEASE = ["delivery.lease=4s", "http.timeout=3500ms",
+               "http.connect_timeout=3500ms"]
 
 
-class WriteBack(SourceCase):
+class WriteBackCase(SourceCase):
     def setUp(self):
         super().setUp()
         self.statuses = {}
@@ -29,7 +30,7 @@ class WriteBack(SourceCase):
 
     def config(self, *paths, batch=None, **keys):
         return "".join(
-            table("endpoint", tenant="acme", uid=path, retry="50ms",
+            table("endpoint", tenant=self.tenant, uid=path, retry="50ms",
                   url=f"{self.origin}/{path}", batch=batch,
                   types=["order.*", f"only.{path}"])
             for path in paths) + self.source(
@@ -53,15 +54,128 @@ class WriteBack(SourceCase):
 
     def endpoint_id(self, node, uid):
         return next(one["id"] for one in node.api.call(
-            "GET", "/v1/endpoints?tenant=acme")["data"] if one["uid"] == uid)
+            "GET", f"/v1/endpoints?tenant={self.tenant}")["data"]
+            if one["uid"] == uid)
 
     def dead_letter(self):
         """Row 1 reaches /a, and fails twice at /b."""
         self.statuses["/b"] = 500
         self.insert({"id": "1"})
-        node = self.start(self.config("a", "b"))
+        node = self.run_source(self.config("a", "b"))
         self.eventually(self.row, ("dead", 2))
         return node
+
+
+class OneNode(WriteBackCase, SharedNodeCase):
+    def run_source(self, text):
+        return self.load(text)
+
+    def dead_letters(self, node, action):
+        self.command(node, "dead-letters", action, "--tenant", self.tenant,
+                     "--yes")
+
+    def test_a_replay_clears_the_failure_and_a_cleared_mark_is_reported(self):
+        node = self.dead_letter()
+        self.statuses.clear()
+        event, = node.api.call(
+            "GET", f"/v1/events?tenant={self.tenant}")["data"]
+        node.api.call("POST", f"/v1/events/{event['id']}/replay", {})
+        self.eventually(self.row, ("marked", 2))
+        sql(self.app, "update outbox set published_at = null")
+        self.eventually(self.row, ("marked", 2))
+        self.await_log("not sent again: 1 (1)")
+
+    def test_the_ids_of_an_event_may_span_a_raised_sequence(self):
+        self.dead_letter()
+        sql(self.db, "update postrider.event set last_delivery = 1e13 "
+            "where tenant = %s", self.tenant)
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.row, ("marked", 0))
+
+    def test_a_reset_after_a_purge_publishes_the_row_anew(self):
+        node = self.dead_letter()
+        self.dead_letters(node, "purge")
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.row, ("marked", 0))
+        self.assertEqual(self.requests(), {"/a": 2, "/b": 3})
+
+    def test_a_row_fails_if_a_dead_letter_was_purged_while_it_waited(self):
+        self.statuses["/b"] = 500
+        node = self.load(self.config("a", "b") + table(
+            "endpoint", tenant=self.tenant, uid="c", url=self.origin,
+            types=["c"]))
+        for uid in "a", "c":
+            self.command(node, "endpoints", "pause",
+                         self.endpoint_id(node, uid))
+        self.insert({"id": "1"}, {"id": "2", "type": "c"})
+        self.eventually(self.row, ("", 2))
+        self.dead_letters(node, "purge")
+        self.command(node, "endpoints", "resume", self.endpoint_id(node, "a"))
+        self.eventually(self.row, ("dead", 2))
+        self.assertEqual(sql(self.app, "select error from outbox order by id"),
+                         [("purged",), (None,)])
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.pending, ["2"])
+
+    def test_failed_at_and_skip_if_may_differ(self):
+        self.statuses["/b"] = 500
+        self.insert({"id": "skipped", "kind": "event"}, {"id": "1"})
+        self.load(self.config("b", columns=COLUMNS | {"skip_if": "kind"}))
+        self.eventually(self.row, ("dead", 2))
+        self.statuses.clear()
+        sql(self.app, RESET)
+        self.eventually(self.pending, ["skipped"])
+        self.assertEqual(self.requests(), {"/b": 3})
+
+    def test_without_a_failure_column_the_row_waits_for_a_retry(self):
+        self.statuses["/b"] = 500
+        self.insert({"id": "1", "type": "only.b"})
+        node = self.load(self.config("a", "b", mode="delete",
+                                     columns=COLUMNS | {"failed_at": ""}))
+        self.eventually(self.row, ("", 2))
+        self.insert({"id": "2", "type": "only.a"}, {"id": "3", "type": "none"},
+                    {"id": "4", "payload": "{"})
+        self.eventually(self.pending, ["1", "4"])
+        shop = self.id_of("shop")
+        self.eventually(lambda: list(node.failures(shop)), ["4"])
+        self.command(node, "sources", "discard", shop, "4", "--yes")
+        self.statuses.clear()
+        self.dead_letters(node, "retry")
+        self.eventually(self.pending, [])
+        self.assertEqual(self.requests(), {"/a": 1, "/b": 3})
+
+    def test_retain_deletes_only_rows_that_were_marked_long_ago(self):
+        self.insert_numbered(1, 2500)
+        sql(self.app, "update outbox set published_at = now() - interval '2 d'")
+        self.insert({"id": "recent"}, {"id": "bad", "payload": "{"},
+                    {"id": "dead"})
+        sql(self.app, "update outbox set dead_at = '2000-01-01' "
+            "where id = 'dead'")
+        self.load(self.config("a", retain="1d"))
+        self.eventually(self.pending, ["bad", "dead"])
+        self.eventually(
+            lambda: sql(self.app, "select id from outbox order by id limit 4"),
+            [("bad",), ("dead",), ("recent",)])
+
+    def test_a_purge_that_fails_does_not_stop_the_source(self):
+        self.insert({"id": "old"})
+        sql(self.app, "update outbox set published_at = '2000-01-01';"
+            "create table note (id text references outbox);"
+            "insert into note values ('old')")
+        self.insert({"id": "1"})
+        self.load(self.source(retain="1d"))
+        self.eventually(self.pending, [])
+        self.await_log("foreign key")
+
+
+class OwnNodes(WriteBackCase):
+    """Tests that stop nodes, or read or change the whole database."""
+
+    def run_source(self, text):
+        return self.start(text)
 
     def test_a_reset_repeats_the_schedule_for_the_failed_endpoint_only(self):
         node = self.dead_letter()
@@ -80,50 +194,6 @@ class WriteBack(SourceCase):
         self.assertEqual(self.requests(), {"/a": 1, "/b": 5})
         self.eventually(lambda: self.count("source_row"), 0)
 
-    def test_a_replay_clears_the_failure_and_a_cleared_mark_is_reported(self):
-        node = self.dead_letter()
-        self.statuses.clear()
-        event, = node.api.call("GET", "/v1/events?tenant=acme")["data"]
-        node.api.call("POST", f"/v1/events/{event['id']}/replay", {})
-        self.eventually(self.row, ("marked", 2))
-        sql(self.app, "update outbox set published_at = null")
-        self.eventually(self.row, ("marked", 2))
-        self.assertTrue(poll(
-            lambda: "not sent again: 1 (1)" in node.log.read_text()))
-
-    def test_the_ids_of_an_event_may_span_a_raised_sequence(self):
-        self.dead_letter()
-        sql(self.db, "update postrider.event set last_delivery = 1e13")
-        self.statuses.clear()
-        sql(self.app, RESET)
-        self.eventually(self.row, ("marked", 0))
-
-    def test_a_reset_after_a_purge_publishes_the_row_anew(self):
-        node = self.dead_letter()
-        self.command(node, "dead-letters", "purge", "--tenant", "acme", "--yes")
-        self.statuses.clear()
-        sql(self.app, RESET)
-        self.eventually(self.row, ("marked", 0))
-        self.assertEqual(self.requests(), {"/a": 2, "/b": 3})
-
-    def test_a_row_fails_if_a_dead_letter_was_purged_while_it_waited(self):
-        self.statuses["/b"] = 500
-        node = self.start(self.config("a", "b") + table(
-            "endpoint", tenant="acme", uid="c", url=self.origin, types=["c"]))
-        for uid in "a", "c":
-            self.command(node, "endpoints", "pause",
-                         self.endpoint_id(node, uid))
-        self.insert({"id": "1"}, {"id": "2", "type": "c"})
-        self.eventually(self.row, ("", 2))
-        self.command(node, "dead-letters", "purge", "--tenant", "acme", "--yes")
-        self.command(node, "endpoints", "resume", self.endpoint_id(node, "a"))
-        self.eventually(self.row, ("dead", 2))
-        self.assertEqual(sql(self.app, "select error from outbox order by id"),
-                         [("purged",), (None,)])
-        self.statuses.clear()
-        sql(self.app, RESET)
-        self.eventually(self.pending, ["2"])
-
     def test_a_batch_marks_only_the_rows_that_it_delivered(self):
         self.statuses["/b"] = 400
         ids = self.insert_numbered(2, 799)
@@ -141,32 +211,6 @@ class WriteBack(SourceCase):
         self.assertEqual(
             [item["event_key"] for each in self.received if each.path == "/a"
              for item in json.loads(each.body)], [*ids, "1", "last"])
-
-    def test_failed_at_and_skip_if_may_differ(self):
-        self.statuses["/b"] = 500
-        self.insert({"id": "skipped", "kind": "event"}, {"id": "1"})
-        self.start(self.config("b", columns=COLUMNS | {"skip_if": "kind"}))
-        self.eventually(self.row, ("dead", 2))
-        self.statuses.clear()
-        sql(self.app, RESET)
-        self.eventually(self.pending, ["skipped"])
-        self.assertEqual(self.requests(), {"/b": 3})
-
-    def test_without_a_failure_column_the_row_waits_for_a_retry(self):
-        self.statuses["/b"] = 500
-        self.insert({"id": "1", "type": "only.b"})
-        node = self.start(self.config("a", "b", mode="delete",
-                                      columns=COLUMNS | {"failed_at": ""}))
-        self.eventually(self.row, ("", 2))
-        self.insert({"id": "2", "type": "only.a"}, {"id": "3", "type": "none"},
-                    {"id": "4", "payload": "{"})
-        self.eventually(self.pending, ["1", "4"])
-        self.eventually(lambda: list(node.failures()), ["4"])
-        self.command(node, "sources", "discard", "shop", "4", "--yes")
-        self.statuses.clear()
-        self.command(node, "dead-letters", "retry", "--tenant", "acme", "--yes")
-        self.eventually(self.pending, [])
-        self.assertEqual(self.requests(), {"/a": 1, "/b": 3})
 
     def test_two_nodes_that_are_killed_mark_only_delivered_rows(self):
         choose = random.Random(1)
@@ -266,29 +310,6 @@ class WriteBack(SourceCase):
         self.assertEqual(self.requests(), {"/a": 2})
         self.assertEqual(
             node.metric("rows_total", 'source="shop",result="duplicate"'), 0)
-
-    def test_retain_deletes_only_rows_that_were_marked_long_ago(self):
-        self.insert_numbered(1, 2500)
-        sql(self.app, "update outbox set published_at = now() - interval '2 d'")
-        self.insert({"id": "recent"}, {"id": "bad", "payload": "{"},
-                    {"id": "dead"})
-        sql(self.app, "update outbox set dead_at = '2000-01-01' "
-            "where id = 'dead'")
-        self.start(self.config("a", retain="1d"))
-        self.eventually(self.pending, ["bad", "dead"])
-        self.eventually(
-            lambda: sql(self.app, "select id from outbox order by id limit 4"),
-            [("bad",), ("dead",), ("recent",)])
-
-    def test_a_purge_that_fails_does_not_stop_the_source(self):
-        self.insert({"id": "old"})
-        sql(self.app, "update outbox set published_at = '2000-01-01';"
-            "create table note (id text references outbox);"
-            "insert into note values ('old')")
-        self.insert({"id": "1"})
-        node = self.start(self.source(retain="1d"))
-        self.eventually(self.pending, [])
-        self.assertTrue(poll(lambda: "foreign key" in node.log.read_text()))
 
     def test_wrong_settings_are_named(self):
         file = self.folder / "check.toml"

@@ -47,8 +47,8 @@ class Probe:
         """Waits for `count` rows and acknowledges them."""
         taken: list[dict[str, Any]] = []
         while len(taken) < count:
-            rows = poll(lambda: self.read(rows=count - len(taken), **limits))
-            assert rows, f"only {len(taken)} of {count} rows arrived"
+            rows = poll(lambda: self.read(rows=count - len(taken), **limits),
+                        lambda: f"only {len(taken)} of {count} rows arrived")
             self.acknowledge(*(row["id"] for row in rows))
             taken += rows
         return taken

@@ -4,7 +4,8 @@ from typing import Any
 
 from harness import poll
 from outbox_probe import OutboxTest, Probe
-from postgres_server import PROGRAMS, PostgresServer
+from postgres_server import PROGRAMS
+from source_server import SourceServer
 
 
 class ReplicationTest(OutboxTest):
@@ -16,7 +17,7 @@ class ReplicationTest(OutboxTest):
     @classmethod
     def setUpClass(cls) -> None:
         cls.server = cls.enterClassContext(
-            PostgresServer(*cls.server_settings, programs=cls.programs))
+            SourceServer(*cls.server_settings, programs=cls.programs))
         cls.sql = cls.server.sql
         cls.source = {
             "kind": "replication", "url": cls.server.url, "table": "t",
