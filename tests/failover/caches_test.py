@@ -9,7 +9,8 @@ from base64 import b64decode, b64encode
 from contextlib import closing
 from pathlib import Path
 
-from harness import API_KEY, BINARY, MASTER_KEY, environment, poll, serving
+from harness import (API_KEY, BINARY, MASTER_KEY, environment, poll, poll_equal,
+                     serving)
 from servers import Pair
 from tenant_traffic import Case, changes_seen, event
 
@@ -112,8 +113,10 @@ class Caches(Case):
                 a.call("GET", "/v1/tenants/declared")
                 pair.fail_over()
                 new = change("news")
-                poll(lambda: (effects("news", new), effects("lost", lost))
-                     == (in_force, unknown))
+                poll_equal(
+                    lambda: (effects("news", new), effects("lost", lost)),
+                    (in_force, unknown))
+                # And they stay so.
                 self.assertEqual(effects("news", new), in_force)
                 self.assertEqual(effects("lost", lost), unknown)
                 self.assertTrue(poll(lambda: a.request(

@@ -99,7 +99,7 @@ class Case(unittest.TestCase):
             return response.status != 503 and response
 
         response = poll(attempt)
-        self.assertTrue(response and response.status < 300, response)
+        self.assertTrue(response.status < 300, response)
         return response.json()
 
     def subscribe(self, api, tenant, name="a", **fields):
@@ -302,9 +302,7 @@ def await_history(db, cause):
                                     db=db))["data"][-1]
         return last["cause"] == cause and last["outcome"] and last
 
-    found = poll(decided)
-    assert found, postrider("history", "list", db=db)
-    return found
+    return poll(decided, lambda: postrider("history", "list", db=db))
 
 
 @contextmanager

@@ -11,7 +11,7 @@ import asyncpg
 import psycopg
 import psycopg2
 
-from fixtures import install_schema, owned_database, run, value
+from fixtures import install_schema, installed, owned_database, run, value
 from harness import (API_KEY, BINARY, CLUSTER, MASTER_KEY, database,
                      environment, serving, sql)
 from procedures import commands, shell
@@ -225,7 +225,7 @@ class BatchForm(unittest.TestCase):
         self.assertEqual(sql(db, OVERLOADS), before)
 
     def test_the_overloads_forward_every_argument(self):
-        db = self.schema(None)
+        db = self.enterContext(installed())
         arguments = """
             '{acme}', '{a.b}', '{1}'%s, '{%s}', '{event}', '{o}',
             array['{"h":"v"}'::jsonb], '{text/plain}', '{c}', '{p}', '{s}',

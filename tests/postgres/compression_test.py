@@ -6,7 +6,8 @@ from contextlib import suppress
 
 from psycopg2 import errors
 
-from harness import RELEASE, database, node, poll, postrider, receiver, sql
+from harness import (RELEASE, database, migrated_database, node, poll,
+                     postrider, receiver, sql)
 
 STORED = """select pg_column_compression(payload), pg_column_size(payload)
             from postrider.event where type = %s"""
@@ -18,11 +19,8 @@ def order(lines):
 
 
 class Compression(unittest.TestCase):
-    def setUp(self):
-        self.db = self.enterContext(database())
-
     def test_payloads_are_delivered_byte_for_byte(self):
-        postrider("migrate", "up", db=self.db)
+        self.db = self.enterContext(migrated_database())
         origin, received = self.enterContext(receiver({}))
         api, _ = self.enterContext(node(self.db))
         api.call("PUT", "/v1/tenants/acme", {})
@@ -51,6 +49,7 @@ class Compression(unittest.TestCase):
         self.assertEqual(sql(self.db, STORED, "random"), [(None, 8192)])
 
     def test_an_upgrade_covers_today_and_later_days(self):
+        self.db = self.enterContext(database())
         with suppress(errors.DuplicateObject, errors.UniqueViolation):
             sql(self.db, "create role postrider_producer nologin")
         sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))

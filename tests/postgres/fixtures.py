@@ -125,7 +125,7 @@ def server(command, folder, url, stop):
                 return False
 
         try:
-            assert poll(accepts), log.read_text()
+            poll(accepts, log.read_text)
             yield url
         finally:
             process.send_signal(stop)
@@ -134,8 +134,8 @@ def server(command, folder, url, stop):
 def postgres(folder):
     """Runs the cluster in `folder/data` and yields its superuser URL."""
     return server([PROGRAMS / "postgres", "-D", "data", "-k", folder,
-                   "--listen_addresses=", "--wal_level=logical"], folder,
-                  f"host={folder} user=postgres dbname=postgres",
+                   "--listen_addresses=", "--wal_level=logical", "--fsync=off"],
+                  folder, f"host={folder} user=postgres dbname=postgres",
                   signal.SIGQUIT)
 
 

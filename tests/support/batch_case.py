@@ -5,14 +5,13 @@ import http.server
 import json
 import threading
 import time
-import unittest
-import uuid
 from contextlib import suppress
 from dataclasses import dataclass
 from email.message import Message
 from typing import Any
 
-from harness import migrated_database, node, poll, sql
+from harness import poll, sql
+from node_case import NodeCase
 
 
 @dataclass
@@ -45,19 +44,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
             self.end_headers()
 
 
-class BatchCase(unittest.TestCase):
+class BatchCase(NodeCase):
     """Each test has its own tenant. `answer` gives the status for a batch."""
 
-    @classmethod
-    def setUpClass(cls):
-        cls.db = cls.enterClassContext(migrated_database())
-        cls.api, cls.admin = cls.enterClassContext(node(cls.db))
-
     def setUp(self):
+        super().setUp()
         self.batches = []
         self.answer = lambda batch: 204
-        self.tenant = f"t{uuid.uuid4().hex}"
-        self.api.call("PUT", f"/v1/tenants/{self.tenant}", {})
         server = self.enterContext(
             http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler))
         server.socket.listen(64)
@@ -95,9 +88,9 @@ class BatchCase(unittest.TestCase):
             self.tenant)
 
     def finish(self):
-        self.assertTrue(poll(lambda: not self.query(
-            "select 1 from postrider.delivery where endpoint in {} limit 1")),
-            f"deliveries remain after {self.sizes()}")
+        poll(lambda: not self.query(
+            "select 1 from postrider.delivery where endpoint in {} limit 1"),
+            lambda: f"deliveries remain after {self.sizes()}")
 
     def attempts(self):
         """Counts the recorded attempts by their number and status."""

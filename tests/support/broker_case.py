@@ -1,26 +1,20 @@
 """A node, and a tenant for each test, for tests of broker endpoints."""
 import base64
 import hmac
-import unittest
-import uuid
 from typing import Any
 
-from harness import migrated_database, node, poll, sql
+from harness import poll, sql
+from node_case import NodeCase
 
 
-class BrokerCase(unittest.TestCase):
+class BrokerCase(NodeCase):
     """`name` is the test's tenant, and can name its topic or queue."""
 
     settings: tuple[str, ...] = ("guard.brokers=127.0.0.1/32",)
 
-    @classmethod
-    def setUpClass(cls) -> None:
-        cls.db = cls.enterClassContext(migrated_database())
-        cls.api, _ = cls.enterClassContext(node(cls.db, *cls.settings))
-
     def setUp(self) -> None:
-        self.name = f"t{uuid.uuid4().hex}"
-        self.api.call("PUT", f"/v1/tenants/{self.name}", {})
+        super().setUp()
+        self.name = self.tenant
 
     def defaults(self) -> dict[str, Any]:
         """The fields of an endpoint that a test does not override."""
@@ -75,8 +69,8 @@ class BrokerCase(unittest.TestCase):
         return [attempt[0] for attempt in self.attempts()]
 
     def wait_for(self, error: str, count: int = 1) -> None:
-        self.assertTrue(poll(lambda: self.errors().count(error) >= count),
-                        self.attempts()[-5:])
+        poll(lambda: self.errors().count(error) >= count,
+             lambda: self.attempts()[-5:])
 
     def assert_retried_without_backoff(self, url: str) -> None:
         """With nothing listening at `url`. The default schedule alone would
@@ -84,8 +78,7 @@ class BrokerCase(unittest.TestCase):
         self.endpoint(url=url, retry=None, timeout_seconds=1)
         self.send(1)
         for count in range(1, 5):
-            self.assertTrue(poll(lambda: len(self.attempts()) >= count),
-                            self.attempts())
+            poll(lambda: len(self.attempts()) >= count, self.attempts)
         self.assertEqual({final for _, _, final in self.attempts()}, {False})
 
     def assert_invalid(self, text: str, **fields: Any) -> None:

@@ -205,9 +205,11 @@ class Receiver(http.server.ThreadingHTTPServer):
                 if endpoint.type == type and (path, key) not in arrived]
 
     def await_all(self, keys: Iterable[str], since: int = 0) -> None:
-        poll(lambda: not self.missing(keys, since))
-        lost = self.missing(keys, since)
-        assert not lost, f"{len(lost)} deliveries are lost: {lost[:5]}"
+        def describe() -> str:
+            lost = self.missing(keys, since)
+            return f"{len(lost)} deliveries are lost: {lost[:5]}"
+
+        poll(lambda: not self.missing(keys, since), describe)
 
     def check_contents(self, accepted: dict[str, str], since: int = 0) -> None:
         """Each request has its event's id and bytes, and a valid signature."""

@@ -62,7 +62,7 @@ class TwoNodeCase(unittest.TestCase):
         def found():
             return [one for one in self.received
                     if one.path == f"/{self.tenant}/{name}"]
-        self.assertTrue(poll(lambda: len(found()) >= count), len(found()))
+        poll(lambda: len(found()) >= count, lambda: f"got {len(found())}")
         return found()
 
     def payloads(self, count, name="a"):

@@ -4,12 +4,12 @@ import time
 import unittest
 
 from batch_case import BatchCase
-from harness import migrated_database, node, poll
+from harness import TIMEOUT, migrated_database, node, poll
 
 NEVER_MS = 60_000
 ALL = list(range(100))
-SHORT_LEASE = ("delivery.lease=4s", "delivery.heartbeat=500ms",
-               "http.timeout=2s", "http.connect_timeout=1s")
+SHORT_LEASE = ("delivery.lease=6s", "delivery.heartbeat=500ms",
+               "http.timeout=5s", "http.connect_timeout=5s")
 
 
 class Failures(BatchCase):
@@ -132,6 +132,13 @@ class Failures(BatchCase):
 
 
 class Restarts(BatchCase):
+    @classmethod
+    def setUpClass(cls):
+        """Each test starts its own nodes."""
+
+    def setUp(self):
+        """Left to `interrupt`, which has the node."""
+
     def test_a_stopped_or_killed_node_loses_nothing(self):
         for stop in ("terminate", "kill"):
             with self.subTest(stop=stop), migrated_database() as self.db:
@@ -144,22 +151,31 @@ class Restarts(BatchCase):
     def interrupt(self, stop):
         """Ends a node while a half of a split batch is in flight."""
         release = threading.Event()
+        self.addCleanup(release.set)
 
         def answer(batch):
             if batch.numbers[0] > 0:
-                release.wait(1)
+                release.wait(TIMEOUT)
             return 400 if len(batch.items) > 25 else 204
 
-        with node(self.db, *SHORT_LEASE) as (self.api, _):
-            self.setUp()
+        settings = SHORT_LEASE if stop == "kill" else ()
+        with node(self.db, *settings) as (self.api, _):
+            super().setUp()
             self.answer = answer
             self.create(50, 500, ordering="strict")
             self.publish(100)
-            poll(lambda: len(self.batches) >= 3)
+            poll(lambda: len(self.batches) >= 3, self.sizes)
+            self.assertEqual(
+                [(batch.numbers, batch.status) for batch in self.batches],
+                [(ALL[:50], 400), (ALL[:25], 204), (ALL[25:50], 0)])
             if stop == "kill":
                 self.api.kill()
+            else:
+                self.api.process.terminate()
+                poll(lambda: '"draining"' in self.api.log.read_text())
+                release.set()
+                self.api.process.wait(TIMEOUT)
         release.set()
-        self.api = type(self).api
 
 
 if __name__ == "__main__":

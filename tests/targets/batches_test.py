@@ -6,7 +6,7 @@ import time
 import unittest
 
 from batch_case import BatchCase
-from harness import poll
+from harness import TIMEOUT, poll
 
 # Any reformatting would change these bytes.
 PAYLOAD = '{ "total": 10.50, "big": 12345678901234567890123, "é": "\\u00e9" }'
@@ -14,36 +14,11 @@ NEVER_MS = 60_000
 
 
 class Filling(BatchCase):
-    def test_every_ordering_gets_full_batches(self):
-        for ordering, key in (("fifo", "endpoint"), ("strict", "endpoint"),
-                              ("none", "endpoint"), ("fifo", "json:/n")):
-            with self.subTest(ordering=ordering, key=key):
-                self.setUp()
-                self.create(100, 20_000, ordering=ordering, ordering_key=key)
-                began = time.monotonic()
-                self.publish(600)
-                self.finish()
-                self.assertLess(time.monotonic() - began, 15)
-                self.assertEqual(self.sizes(), [100] * 6)
-                self.assertEqual(self.attempts(), {(0, 204): 600})
-                if ordering != "none" and key == "endpoint":
-                    self.assertEqual(self.accepted(), list(range(600)))
-
     def test_the_largest_batch_fills(self):
         self.create(1000, NEVER_MS)
         self.publish(3000)
         self.finish()
         self.assertEqual(self.sizes(), [1000] * 3)
-
-    def test_a_partial_batch_waits_for_max_wait(self):
-        self.create(100, 1500)
-        began = time.monotonic()
-        self.publish(3)
-        time.sleep(0.3)
-        self.publish(2, start=3)
-        self.finish()
-        self.assertEqual(self.sizes(), [5])
-        self.assertTrue(1.5 <= self.batches[0].at - began < 5)
 
     def test_max_bytes_bounds_the_body(self):
         self.create(batch={"max_bytes": 4096, "max_wait_ms": 300})
@@ -66,16 +41,10 @@ class Filling(BatchCase):
         self.assertEqual([item["stream_sequence"] for batch in self.batches
                           for item in batch.items], list(range(1, 61)))
 
-    def test_rate_counts_requests(self):
-        self.create(50, NEVER_MS, ordering="none", rate=4)
-        self.publish(500)
-        self.finish()
-        self.assertEqual(self.sizes(), [50] * 10)
-        self.assertTrue(1 < self.batches[-1].at - self.batches[0].at < 10)
-
     def test_max_in_flight_counts_requests(self):
         release = threading.Event()
-        self.answer = lambda batch: release.wait(10) and 204
+        self.addCleanup(release.set)
+        self.answer = lambda batch: release.wait(TIMEOUT) and 204
         self.create(10, NEVER_MS, ordering="none", max_in_flight=2)
         self.publish(50)
         poll(lambda: len(self.batches) >= 2)

@@ -2,9 +2,10 @@
 import json
 import socket
 import unittest
-from contextlib import ExitStack, closing
+from contextlib import closing
 
-from harness import API_KEY, migrated_database, node, postrider, sql
+from harness import API_KEY, postrider, sql
+from node_case import NodeCase
 
 AUTH = {"type": "basic", "username": "relay", "password": "hunter2-hunter2"}
 AMQP = {"tenant": "acme", "types": ["*"], "url": "amqp://127.0.0.2/shop",
@@ -13,14 +14,20 @@ HTTP = {"tenant": "acme", "types": ["*"], "url": "https://127.0.0.1/"}
 KAFKA = {"url": "kafka://127.0.0.2/orders"}
 
 
-class BrokerEndpointsTest(unittest.TestCase):
-    def start(self, *settings):
-        stack = ExitStack()
-        self.addCleanup(stack.close)
-        self.db = stack.enter_context(migrated_database())
-        self.api, _ = stack.enter_context(
-            node(self.db, "guard.brokers=127.0.0.2/32", *settings))
+class BrokerEndpointsCase(NodeCase):
+    """The tests share the tenant acme; each reads only its own endpoints."""
+
+    settings = ("guard.brokers=127.0.0.2/32",)
+
+    def setUp(self):
         self.api.call("PUT", "/v1/tenants/acme", {})
+
+    def add_older_node(self, migrations):
+        sql(self.db, """
+            insert into postrider.node (id, name, lease_ms, migrations, role)
+            values (gen_random_uuid(), 'old', 600000, %s, 'api')""", migrations)
+        self.addCleanup(sql, self.db,
+                        "delete from postrider.node where name = 'old'")
 
     def create(self, body):
         made = self.api.call("POST", "/v1/endpoints", body)
@@ -30,8 +37,9 @@ class BrokerEndpointsTest(unittest.TestCase):
         return self.api.call("POST", "/v1/api-keys", {
             "name": "acme", "scopes": ["manage"], "tenant": "acme"})["key"]
 
+
+class BrokerEndpointsTest(BrokerEndpointsCase):
     def test_names_the_field_that_is_wrong(self):
-        self.start()
         for fields, pointer, detail in (
                 ({"url": "amqp://u:p@127.0.0.2/"}, "/auth", "conflicts"),
                 ({"url": "amqp://u:p/q@127.0.0.2/"}, "/url", "percent-encoded"),
@@ -66,14 +74,12 @@ class BrokerEndpointsTest(unittest.TestCase):
                 self.assertIn(detail, error["detail"])
 
     def test_takes_the_login_from_the_url(self):
-        self.start()
         shown = self.api.call("GET", self.create(
             AMQP | {"url": "amqp://ann:p%2Fq@127.0.0.2/%2F", "auth": None}))
         self.assertEqual((shown["url"], shown["auth"]["username"]),
                          ("amqp://127.0.0.2/%2F", "ann"))
 
     def test_a_symfony_query_becomes_the_path_and_fields(self):
-        self.start()
         for rest, path, expected in (
                 ("/%2f/m?heartbeat=60&auto_setup=false&", "/%2f/m", {}),
                 ("/v/m?", "/v/m", {}),
@@ -99,7 +105,6 @@ class BrokerEndpointsTest(unittest.TestCase):
                     if made.get(name)}, expected)
 
     def test_fields_take_precedence_over_a_query(self):
-        self.start()
         url = "amqp://127.0.0.2/v?exchange[type]=topic&confirm_timeout=2"
         made = self.api.call("POST", "/v1/endpoints", AMQP | {
             "url": url, "timeout_seconds": 9,
@@ -112,7 +117,6 @@ class BrokerEndpointsTest(unittest.TestCase):
                          (2, {"exchange": "e", "exchange_type": "topic"}))
 
     def test_names_an_unsupported_option_but_not_its_value(self):
-        self.start()
         for rest, detail in (
                 ("127.0.0.2?password=hunter2", "`password`"),
                 ("127.0.0.2?hartbeat=hunter2", "`hartbeat`"),
@@ -134,7 +138,6 @@ class BrokerEndpointsTest(unittest.TestCase):
                 self.assertNotIn(b"hunter2", response.body)
 
     def test_patch_merges_target_and_checks_the_result(self):
-        self.start()
         path = self.create(AMQP)
         shown = self.api.call("GET", path)
         self.assertEqual(shown["max_in_flight"], 256)
@@ -160,7 +163,6 @@ class BrokerEndpointsTest(unittest.TestCase):
                 self.db, f"select t::text from postrider.{table} t")))
 
     def test_tenant_key_can_only_read_a_broker_endpoint(self):
-        self.start()
         key = self.tenant_key()
         broker = self.create(AMQP | {"stream_sequence": True})
         own = self.create(HTTP)
@@ -185,12 +187,7 @@ class BrokerEndpointsTest(unittest.TestCase):
                     self.api.request(method, path, body, key).status, 403)
         self.assertEqual(self.api.call("GET", broker), before)
 
-    def test_operator_can_open_brokers_to_tenants(self):
-        self.start("guard.broker_endpoints=tenants")
-        self.api.call("POST", "/v1/endpoints", AMQP, key=self.tenant_key())
-
     def test_name_is_checked_against_the_broker_allowlist_at_connect(self):
-        self.start()
         with closing(socket.create_server(("127.0.0.1", 0))) as trap:
             port = trap.getsockname()[1]
             path = self.create(AMQP | {"url": f"amqp://localhost:{port}"})
@@ -200,21 +197,15 @@ class BrokerEndpointsTest(unittest.TestCase):
             self.assertRaises(BlockingIOError, trap.accept)
 
     def test_refused_while_an_older_node_runs(self):
-        self.start()
-        sql(self.db, """
-            insert into postrider.node (id, name, lease_ms, migrations, role)
-            values (gen_random_uuid(), 'old', 600000, 62, 'api')""")
+        self.add_older_node(62)
         response = self.api.request("POST", "/v1/endpoints", AMQP)
         self.assertEqual((response.status, response.json()["code"]),
                          (409, "upgrade_in_progress"))
 
     def test_a_partial_change_to_oauthbearer_waits_for_older_nodes(self):
-        self.start()
         bearer = {"auth": {"type": "bearer", "token": "t"}}
         kafka, http = self.create(HTTP | KAFKA), self.create(HTTP | bearer)
-        sql(self.db, """
-            insert into postrider.node (id, name, lease_ms, migrations, role)
-            values (gen_random_uuid(), 'old', 600000, 80, 'api')""")
+        self.add_older_node(80)
         for path, patch, status in (
                 (kafka, bearer, 409), (http, KAFKA, 409),
                 (kafka, {"auth": {"type": "grant"}}, 409),
@@ -225,7 +216,6 @@ class BrokerEndpointsTest(unittest.TestCase):
                     self.api.request("PATCH", path, patch).status, status)
 
     def test_the_kind_of_target_selects_the_allowlist_of_a_token_url(self):
-        self.start()
         for_http, for_kafka = ({"auth": {
             "type": "oauth2", "client_id": "a", "client_secret": "b",
             "token_url": f"https://127.0.0.{last}/"}} for last in (1, 2))
@@ -243,6 +233,13 @@ class BrokerEndpointsTest(unittest.TestCase):
                 response = self.api.request(method, path, body)
                 self.assertEqual(response.status, 422)
                 self.assertRegex(response.body, b"token_url.*SSRF")
+
+
+class OpenToTenants(BrokerEndpointsCase):
+    settings = (*BrokerEndpointsCase.settings, "guard.broker_endpoints=tenants")
+
+    def test_operator_can_open_brokers_to_tenants(self):
+        self.api.call("POST", "/v1/endpoints", AMQP, key=self.tenant_key())
 
 
 if __name__ == "__main__":

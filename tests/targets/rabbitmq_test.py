@@ -53,14 +53,14 @@ class RabbitMqTest(unittest.TestCase):
             where e.tenant = %s order by a.at""", self.name)
 
     def wait_for_error(self, error):
-        found = poll(lambda: [a for a in self.attempts() if a[1] == error])
-        self.assertTrue(found, self.attempts())
+        found = poll(lambda: [a for a in self.attempts() if a[1] == error],
+                     self.attempts)
         return found[0][2]
 
     def wait_for_successes(self, count):
         def successes():
             return sum(a[0] == "succeeded" for a in self.attempts())
-        poll(lambda: successes() >= count)
+        poll(lambda: successes() >= count, lambda: self.attempts()[-3:])
         self.assertEqual(successes(), count, self.attempts()[-3:])
 
     def bodies(self):

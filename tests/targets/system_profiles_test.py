@@ -6,7 +6,7 @@ import uuid
 from datetime import datetime, timedelta, timezone
 
 from broker_case import BrokerCase
-from harness import node, poll, receiver, sql
+from harness import node, poll, poll_equal, receiver, sql
 
 UUID = r"[0-9a-f]{8}-[0-9a-f]{4}-[47][0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}"
 SECRET = "the-receivers-existing-secret"
@@ -36,7 +36,7 @@ class SystemProfiles(BrokerCase):
     def arrivals(self, count):
         def mine():
             return [one for one in self.received if self.name in one.path]
-        self.assertTrue(poll(lambda: len(mine()) >= count), self.attempts())
+        poll(lambda: len(mine()) >= count, self.attempts)
         return mine()
 
     def header(self, name, count):
@@ -47,8 +47,7 @@ class SystemProfiles(BrokerCase):
         return [row["state"] for row in reversed(rows["data"])]
 
     def expect_states(self, *states):
-        poll(lambda: self.states() == list(states))
-        self.assertEqual(self.states(), list(states))
+        poll_equal(self.states, list(states))
 
     def test_shopware_stamps_each_attempt_before_signing(self):
         self.respond(503)
