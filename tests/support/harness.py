@@ -225,8 +225,12 @@ class Client:
 
 
 @contextmanager
-def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
-    """Runs a node and yields clients for its API and admin listeners."""
+def node(db: str, *settings: str,
+         **variables: str) -> Iterator[tuple[Client, Client]]:
+    """Runs a node and yields clients for its API and admin listeners.
+
+    `variables` are added to its environment.
+    """
     command = [BINARY, "serve"]
     for setting in (
             "api.listen=127.0.0.1:0", "admin.listen=127.0.0.1:0",
@@ -238,7 +242,7 @@ def node(db: str, *settings: str) -> Iterator[tuple[Client, Client]]:
             "retention.events=0s", "retention.attempts=0s", "retention.keys=0s",
             "retention.dead_letters=0s", "retention.audit_log=0s", *settings):
         command += ["--set", setting]
-    with serving(command, environment(db)) as clients:
+    with serving(command, environment(db) | variables) as clients:
         yield clients
 
 

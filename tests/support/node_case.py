@@ -10,6 +10,7 @@ class NodeCase(unittest.TestCase):
     """A test must leave the node running, and read only its tenants' rows."""
 
     settings: tuple[str, ...] = ()
+    variables: dict[str, str] = {}
     db: str
     api: Client
     admin: Client
@@ -17,7 +18,8 @@ class NodeCase(unittest.TestCase):
     @classmethod
     def setUpClass(cls) -> None:
         cls.db = cls.enterClassContext(migrated_database())
-        cls.api, cls.admin = cls.enterClassContext(node(cls.db, *cls.settings))
+        cls.api, cls.admin = cls.enterClassContext(
+            node(cls.db, *cls.settings, **cls.variables))
 
     def setUp(self) -> None:
         self.tenant = self.new_tenant()
