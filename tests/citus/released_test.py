@@ -55,5 +55,9 @@ class ReleasedFeatures(ReleasedDatabase, dump_test.DumpWithFeatures):
     pass
 
 
+class ReleasedIntegrations(ReleasedDatabase, dump_test.DumpWithIntegrations):
+    pass
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -15,6 +15,8 @@ TENANTS = [f"t{number}" for number in range(6)]
 
 
 class Upgrade(Case):
+    first = "0.2.0"
+
     def publish_batch(self, api, key):
         self.insist(api, "POST", "/v1/events/batch",
                     [event(tenant, key) for tenant in TENANTS])
@@ -50,4 +52,4 @@ class Upgrade(Case):
 
 
 if __name__ == "__main__":
-    run_for_releases(Upgrade, since="0.2.0")
+    run_for_releases(Upgrade)

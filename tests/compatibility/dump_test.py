@@ -11,6 +11,7 @@ from pathlib import Path
 from psycopg2 import errors
 
 import stored_features
+import stored_integrations
 from differences import differences
 from harness import database, node, poll, postrider, receiver, sql
 from releases import RELEASES
@@ -105,9 +106,8 @@ class Dump(unittest.TestCase):
         def expect(keys):
             for key in keys:
                 path = f"/v1/deliveries/{events[key]['delivery']}"
-                self.assertTrue(
-                    poll(lambda: api.call("GET", path)["state"] == "succeeded"),
-                    api.call("GET", path))
+                poll(lambda: api.call("GET", path)["state"] == "succeeded",
+                     lambda: api.call("GET", path))
             self.assertEqual(arrived(), keys)
 
         with node(self.db, "health.cooldowns=1s") as (api, _):
@@ -187,7 +187,25 @@ class DumpWithFeatures(Dump):
 
     def test_upgrade(self):
         super().test_upgrade()
+        self.check_features()
+
+    def check_features(self):
         stored_features.check(self, self.db, self.stored["features"])
+
+
+class DumpWithIntegrations(DumpWithFeatures):
+    release = RELEASES["0.3.0"]
+
+    def setUp(self):
+        super().setUp()
+        # As in an upgrade in place. Nodes would otherwise find the server
+        # changed, take that for a restore, and make sequence numbers jump.
+        sql(self.db, "update postrider.history "
+                     "set cluster = null, objects = null, timeline = null")
+
+    def check_features(self):
+        stored_integrations.check(self, self.db, self.stored["integrations"])
+        super().check_features()
 
 
 if __name__ == "__main__":

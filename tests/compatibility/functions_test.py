@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from harness import database, postrider, sql
+from harness import migrated_database, sql
 from releases import RELEASES
 
 STORE = Path(__file__).resolve().parents[2] / "store"
@@ -28,8 +28,7 @@ class Functions(unittest.TestCase):
     maxDiff = None
 
     def test_files_match_the_migrated_database(self):
-        db = self.enterContext(database())
-        postrider("migrate", "up", db=db)
+        db = self.enterContext(migrated_database())
         migrated = definitions(db)
         files = {path.stem: path.read_text("utf-8")
                  for path in STORE.glob("functions/*.sql")}

@@ -1,33 +1,20 @@
-"""Collects the public names of a binary as (scope, name) pairs.
-
-<release>/names/<kind>.txt stores those that a release added, as lines of
-`scope: name name ...`.
-"""
+"""Collects the public names of a binary as (scope, name) pairs."""
 import json
 import os
 import re
 import signal
 import socket
 import subprocess
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
 from harness import (API_KEY, BINARY, TIMEOUT, Client, Webhook, database,
-                     environment, node, poll, postrider, receiver, sql)
-from releases import Release
-
-Names = Iterable[tuple[str, str]]
-
-
-def load(kind: str, releases: Iterable[Release]) -> set[tuple[str, str]]:
-    files = [release.folder / "names" / f"{kind}.txt" for release in releases]
-    lines = [line for file in files for line in file.read_text().splitlines()]
-    return {(scope, name)
-            for scope, names in (line.rsplit(": ", 1) for line in lines)
-            for name in names.split()}
+                     environment, migrated_database, node, poll, postrider,
+                     receiver, sql)
+from name_files import Names
 
 
 def resolve(item: Any, document: Any) -> Any:
@@ -259,16 +246,15 @@ KINDS = ("routes", "fields", "svix", "commands", "exit_codes", "config",
 @contextmanager
 def installation() -> Iterator[Installation]:
     """Starts a node and has it send one test request and one delivery."""
-    with database() as db, receiver({}) as (origin, received):
-        postrider("migrate", "up", db=db)
-        with node(db) as (api, admin):
-            api.call("PUT", "/v1/tenants/acme", {})
-            for name, action in ("active", "test"), ("paused", "pause"):
-                endpoint = api.call("POST", "/v1/endpoints", {
-                    "tenant": "acme", "url": origin, "types": [name]})
-                api.call("POST", f"/v1/endpoints/{endpoint['id']}/{action}", {})
-            api.call("POST", "/v1/events", {
-                "tenant": "acme", "type": "active", "payload": {},
-                "traceparent": f"00-{'1' * 32}-{'2' * 16}-01"})
-            assert poll(lambda: len(received) >= 2), "nothing was delivered"
-            yield Installation(db, api, admin, origin, received)
+    with (migrated_database() as db, receiver({}) as (origin, received),
+          node(db) as (api, admin)):
+        api.call("PUT", "/v1/tenants/acme", {})
+        for name, action in ("active", "test"), ("paused", "pause"):
+            endpoint = api.call("POST", "/v1/endpoints", {
+                "tenant": "acme", "url": origin, "types": [name]})
+            api.call("POST", f"/v1/endpoints/{endpoint['id']}/{action}", {})
+        api.call("POST", "/v1/events", {
+            "tenant": "acme", "type": "active", "payload": {},
+            "traceparent": f"00-{'1' * 32}-{'2' * 16}-01"})
+        poll(lambda: len(received) >= 2)
+        yield Installation(db, api, admin, origin, received)

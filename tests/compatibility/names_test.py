@@ -1,6 +1,7 @@
 """Every public name of a release still exists. New names are allowed."""
 import unittest
 
+import name_files
 import names
 from harness import poll
 from releases import RELEASES
@@ -11,14 +12,13 @@ class Names(unittest.TestCase):
         with names.installation() as current:
             for kind in names.KINDS:
                 with self.subTest(kind):
-                    released = names.load(kind, RELEASES.values())
+                    released = name_files.load(kind, RELEASES.values())
                     self.assertTrue(released)
                     collect = getattr(current, kind)
                     if kind == "metrics":  # Some need a background sample.
-                        poll(lambda: released <= set(collect()))
-                    if gone := released - set(collect()):
-                        self.fail("released names are gone:\n" + "\n".join(
-                            ": ".join(name) for name in sorted(gone)))
+                        poll(lambda: released <= set(collect()),
+                             lambda: sorted(released - set(collect())))
+                    name_files.assert_none_gone(released, collect())
 
 
 if __name__ == "__main__":

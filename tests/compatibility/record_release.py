@@ -2,7 +2,7 @@
 
     export POSTRIDER_BINARY=build/tools/postrider-VERSION POSTRIDER_TEST_PG=...
     export PYTHONPATH=tests/support
-    python3 -B tests/compatibility/record_release.py VERSION names calls
+    python3 -B tests/compatibility/record_release.py VERSION names clients calls
     python3 -B tests/compatibility/record_release.py VERSION dump
 
 For the dumps, PostgreSQL and the binary ran 2000 days in the past, so a test
@@ -14,22 +14,27 @@ jemalloc, which conflicts with libfaketime.
     FAKETIME=-2000d FAKETIME_DONT_FAKE_MONOTONIC=1
     LD_PRELOAD='/usr/$LIB/faketime/libfaketimeMT.so.1 libc.so.6 libstdc++.so.6'
 
-A dump's only changes by SQL postpone times, here and in stored_features.py.
+A dump's only changes by SQL postpone times, here and in stored_*.py.
 """
 import base64
 import json
 import re
 import subprocess
 import sys
-from itertools import groupby
+import tempfile
+from pathlib import Path
 from typing import Any
 
 import calls
+import client_names
+import name_files
 import names
+import sql_use
 import stored_features
+import stored_integrations
 from harness import (TLS_CERT, TLS_KEY, Client, database, node, poll, postrider,
                      receiver, sql)
-from releases import RELEASES, Release
+from releases import RELEASES, ROOT, Release
 
 NEVER = "2200-01-01T00:00:00Z"
 # Parsing and serializing this JSON would change its bytes.
@@ -92,7 +97,7 @@ def populate(db: str) -> dict[str, Any]:
             path = f"/v1/deliveries?event={event['id']}"
             return api.call("GET", path)["data"][0]
 
-        assert poll(lambda: delivery()["state"] == state), delivery()
+        poll(lambda: delivery()["state"] == state, delivery)
         events.append({"id": event["id"], "key": key, "request": request,
                        "endpoint": endpoint, "state": state,
                        "delivery": delivery()["id"]})
@@ -117,7 +122,7 @@ def populate(db: str) -> dict[str, Any]:
         for state in "succeeded", "failed", "retrying":
             send(state, state)
         send("suspended", "failed")
-        assert poll(lambda: api.call(
+        poll(lambda: api.call(
             "GET", "/v1/endpoints?health=suspended")["data"])
         send("suspended", "held")
         send("paused", "held")
@@ -130,10 +135,21 @@ def populate(db: str) -> dict[str, Any]:
                             for hook in received}}
 
 
+def ageless(value: Any) -> Any:
+    """Leaves out the fields that change as the dump grows older."""
+    if isinstance(value, list):
+        return [ageless(item) for item in value]
+    if isinstance(value, dict):
+        return {name: ageless(child) for name, child in value.items()
+                if name not in ("lag_seconds", "condition", "not_before")}
+    return value
+
+
 def read_responses(db: str, stored: dict[str, Any]) -> dict[str, Any]:
     paths = ["/v1/tenants", "/v1/api-keys", "/v1/event-types/invoice.paid",
              "/v1/dead-letters", "/api/v1/app/acme/endpoint"]
-    paths += stored.get("features", {}).pop("paths", [])
+    for part in "features", "integrations":
+        paths += stored.get(part, {}).pop("paths", [])
     for endpoint in stored["endpoints"].values():
         paths += [f"/v1/endpoints/{endpoint['id']}{suffix}"
                   for suffix in ("", "/secret", "/health")]
@@ -142,9 +158,7 @@ def read_responses(db: str, stored: dict[str, Any]) -> dict[str, Any]:
                   f"/v1/deliveries/{event['delivery']}",
                   f"/v1/deliveries/{event['delivery']}/attempts"]
     with node(db, "node.role=api") as (api, _):
-        responses = {path: api.call("GET", path) for path in paths}
-        for response in responses.values():
-            response.pop("lag_seconds", None)  # grows with the dump's age
+        responses = {path: ageless(api.call("GET", path)) for path in paths}
         # Reading a secret adds an entry, so the test must read this first.
         return {"/v1/audit-log": api.call("GET", "/v1/audit-log"), **responses}
 
@@ -164,10 +178,6 @@ def freeze(db: str) -> None:
                     f"where isfinite({column})", NEVER)
 
 
-def earlier(release: Release) -> list[Release]:
-    return [one for one in RELEASES.values() if one.schema < release.schema]
-
-
 def write_dump(release: Release, db: str) -> None:
     """Omits empty daily partitions and pg_dump's comments to save space."""
     partitions = sql(db, "select oid::regclass from pg_class "
@@ -184,29 +194,44 @@ def write_dump(release: Release, db: str) -> None:
         f"{checksum}  {name}.sql\n" for name, checksum in sql(
             db, "select name, checksum from postrider.migration "
                 "where number > %s order by 1",
-            max((one.schema for one in earlier(release)), default=0))))
+            max((one.schema for one in release.earlier()), default=0))))
 
 
 def record_names(release: Release) -> None:
-    (release.folder / "names").mkdir(exist_ok=True)
     with names.installation() as running:
         sampled = {"postrider_deliveries",
                    "postrider_retention_overdue_seconds"}
-        assert poll(lambda: sampled <= dict(running.metrics()).keys())
+        poll(lambda: sampled <= dict(running.metrics()).keys())
         for kind in names.KINDS:
-            found = sorted(set(getattr(running, kind)())
-                           - names.load(kind, earlier(release)))
-            (release.folder / "names" / f"{kind}.txt").write_text("".join(
-                f"{scope}: {' '.join(name for _, name in group)}\n"
-                for scope, group in groupby(found, lambda pair: pair[0])))
+            found = getattr(running, kind)()
+            if kind == "sql_objects" and release.includes("0.3.0"):
+                found = sql_use.used_by(release, found)
+            name_files.save(kind, release, set(found)
+                            - name_files.load(kind, release.earlier()))
+
+
+def record_clients(release: Release) -> None:
+    earlier = client_names.with_clients(release.earlier())
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(["tar", "-x", "-C", folder], check=True,
+                       input=subprocess.check_output(
+                           ["git", "archive", f"{release.commit}:clients"],
+                           cwd=ROOT))
+        for language in client_names.READERS:
+            name_files.save(language, release,
+                            set(client_names.collect(language, Path(folder)))
+                            - name_files.load(language, earlier))
 
 
 def record_dump(release: Release) -> None:
     with database() as db:
         postrider("migrate", "up", db=db)
         # First, since no node may deliver what `populate` leaves queued.
-        stored = ({"features": stored_features.populate(db)}
-                  if release.includes("0.2.0") else {})
+        stored = {}
+        if release.includes("0.3.0"):
+            stored["integrations"] = stored_integrations.populate(db)
+        if release.includes("0.2.0"):
+            stored["features"] = stored_features.populate(db)
         stored |= populate(db)
         freeze(db)
         for name, value in (("responses", read_responses(db, stored)),
@@ -222,8 +247,8 @@ def main(version: str, *parts: str) -> None:
         sys.exit(f"POSTRIDER_BINARY is not release {version}")
     release.folder.mkdir(exist_ok=True)
     for part in parts:
-        {"names": record_names, "calls": calls.record,
-         "dump": record_dump}[part](release)
+        {"names": record_names, "clients": record_clients,
+         "calls": calls.record, "dump": record_dump}[part](release)
 
 
 if __name__ == "__main__":

@@ -7,34 +7,41 @@ import sys
 import unittest
 
 from harness import API_KEY, TIMEOUT, environment
-from releases import HERE, LATEST, RELEASES
+from releases import HERE, LATEST, RELEASES, ROOT
 
 
 def binary_of(release):
-    return str(HERE.parents[1] / f"build/tools/postrider-{release.version}")
+    return str(ROOT / f"build/tools/postrider-{release.version}")
 
 
-def run_for_releases(case, since=""):
-    """Runs a TestCase with its `release` set to the latest, and exits.
+def run_for_releases(*cases):
+    """Runs TestCases with their `release` and its binary `old`, and exits.
 
-    With POSTRIDER_LONG it builds every release from `since` on, and runs the
-    case for each.
+    A case applies to the releases from its `first` to its `last`, by default
+    to all. Only the latest release is run, unless POSTRIDER_LONG is set; then
+    every one is built and run.
     """
-    releases = [LATEST]
-    if os.environ.get("POSTRIDER_LONG"):
-        releases = [one for one in RELEASES.values() if one.version >= since]
-        for release in releases:
-            if status := subprocess.call([HERE / "build-release",
-                                          release.version]):
-                sys.exit(status)
-    elif not os.access(binary_of(LATEST), os.X_OK):
+    long = bool(os.environ.get("POSTRIDER_LONG"))
+    if not long and not os.access(binary_of(LATEST), os.X_OK):
         print("skipped: tests/compatibility/build-release has not been run")
         sys.exit(77)
-    suite = unittest.TestSuite(
-        unittest.defaultTestLoader.loadTestsFromTestCase(type(
-            f"{case.__name__}From{release.version}", (case,),
-            {"release": release, "old": binary_of(release)}))
-        for release in releases)
+    suite = unittest.TestSuite()
+    for case in cases:
+        last = RELEASES[getattr(case, "last", LATEST.version)]
+        releases = [one for one in RELEASES.values()
+                    if last.includes(one.version)
+                    and one.includes(getattr(case, "first", one.version))]
+        for release in releases if long else [last]:
+            if long and (status := subprocess.call(
+                    [HERE / "build-release", release.version])):
+                sys.exit(status)
+            variant = type(f"{case.__name__}From{release.version}", (case,),
+                           {"release": release, "old": binary_of(release)})
+            if not long and release != LATEST:
+                unittest.skip(f"needs release {release.version}, "
+                              "which only --long builds")(variant)
+            suite.addTests(
+                unittest.defaultTestLoader.loadTestsFromTestCase(variant))
     result = unittest.TextTestRunner(verbosity=2).run(suite)
     sys.exit(0 if result.wasSuccessful() else 1)
 

@@ -74,18 +74,18 @@ def populate(db: str) -> dict[str, Any]:
                  for name in ("full", "read_only", "revoked")}
         api.call("DELETE",
                  f"/v1/tenants/{TENANT}/portal/{links['revoked']['id']}")
-        assert poll(lambda: len(deliveries(api, "state=retrying")) == 4
-                    and len(deliveries(api, "state=succeeded")) == 2)
+        poll(lambda: len(deliveries(api, "state=retrying")) == 4
+             and len(deliveries(api, "state=succeeded")) == 2)
         rejections = "/v1/sources/github/rejections"
-        assert poll(lambda: api.call("GET", rejections)["data"])
+        poll(lambda: api.call("GET", rejections)["data"])
 
         # Packing needs 200 outcomes at once, which batches provide.
         packed = [create("packed", batch={"max_wait_ms": 500})
                   for _ in range(PACKED_ENDPOINTS)]
         api.call("POST", "/v1/events/batch",
                  [event("packed", number) for number in range(PACKED_EVENTS)])
-        assert poll(lambda: len(deliveries(api, "type=packed&state=succeeded"))
-                    == PACKED_ENDPOINTS * PACKED_EVENTS)
+        poll(lambda: len(deliveries(api, "type=packed&state=succeeded"))
+             == PACKED_ENDPOINTS * PACKED_EVENTS)
         assert sql(db, "select from postrider.success"), "nothing was packed"
         ids = {name: [one["id"] for one in
                       reversed(deliveries(api, f"type={name}"))]
@@ -120,9 +120,9 @@ def check(test: TestCase, db: str, stored: dict[str, Any]) -> None:
         test.assertEqual([post_webhook(api, number, secret) for number, secret
                           in enumerate([SOURCE_SECRETS[1], *SOURCE_SECRETS,
                                         "wrong"], 1)], [200, 200, 200, 401])
-        test.assertTrue(poll(lambda: not sql(db, """
+        poll(lambda: not sql(db, """
             select from postrider.delivery_status
-            where state in ('scheduled', 'queued', 'retrying', 'held')""")))
+            where state in ('scheduled', 'queued', 'retrying', 'held')"""))
     check_requests(test, received, stored["deliveries"])
 
 

@@ -10,6 +10,7 @@ import subprocess
 from collections import Counter
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
+from functools import cache
 from http.client import HTTPConnection
 from pathlib import Path
 from typing import Any
@@ -27,14 +28,23 @@ VARYING = {
     r"\b(whsec|whpk|prt|pr)_(?!test)[\w+/=-]{20,}": r"<\1>",
     # An endpoint's version comes from a sequence that others use too.
     r'^"\d+"$': '"<number>"', r"(?<=^version  )\d+$": "<number>",
+    r"^condition(  |\t)\{.*": r"condition\1<any>",  # see VARYING_FIELDS
     r"127\.0\.0\.1:\d{4,}": "<address>",
     r"(?<=cursor=)[\w-]{8,}|(?<=iterator=)[\w-]{8,}": "<cursor>"}
 VARYING_FIELDS = {"next_cursor", "prev_cursor", "iterator", "duration_ms",
                   "responseDurationMs", "lag_seconds", "prefix", "RateLimit",
-                  "timings_ms", "version"}
+                  "timings_ms", "version",
+                  # It follows the deliveries after a delay.
+                  "condition"}
 # On every API response. Only their absence is written down.
 USUAL_HEADERS = {"X-Request-Id": "<req>", "X-Content-Type-Options": "nosniff",
                  "Cache-Control": "no-store", "Connection": "keep-alive"}
+
+
+@cache
+def version_pattern() -> str:
+    version = re.search(r"\d+\.\d+\.\d+", postrider("--version"))[0]
+    return rf"(?<![\d.]){re.escape(version)}(?![\d.])"
 
 
 def parsed(text: str) -> Any:
@@ -96,11 +106,11 @@ class Session:
         return value
 
     def cli(self, line: str, stdin: str = "", varies: bool = False,
-            keep: str = "") -> Any:
+            keep: str = "", database: bool = False) -> Any:
         done = subprocess.run(
             [BINARY, *shlex.split(line)], input=stdin, capture_output=True,
             encoding="utf-8", timeout=TIMEOUT, cwd=self.folder,
-            env=environment() | {
+            env=environment(self.db if database else "") | {
                 "POSTRIDER_URL": f"http://127.0.0.1:{self.api.port}",
                 "POSTRIDER_ADMIN_URL": f"http://127.0.0.1:{self.admin.port}",
                 "POSTRIDER_TOKEN_FILE": str(API_KEY)})
@@ -118,17 +128,13 @@ class Session:
         return value
 
     def sql(self, statement: str, role: str = "postrider_producer") -> Any:
-        with closing(psycopg2.connect(self.db)) as connection:
-            connection.autocommit = True
-            cursor = connection.cursor()
-            cursor.execute(f"set timezone = 'UTC'; set role {role}")
-            try:
-                cursor.execute(
-                    f"select json_agg(t) from ({statement}) as t")
-                result = {"rows": cursor.fetchone()[0]}
-            except psycopg2.Error as error:
-                result = {"sqlstate": error.pgcode,
-                          "message": error.diag.message_primary}
+        try:
+            (rows,), = sql(self.db, f"""set timezone = 'UTC'; set role {role};
+                select json_agg(t) from ({statement}) as t""")
+            result = {"rows": rows}
+        except psycopg2.Error as error:
+            result = {"sqlstate": error.pgcode,
+                      "message": error.diag.message_primary}
         self.note(" ".join(statement.split()), result)
         return result.get("rows")
 
@@ -143,7 +149,7 @@ class Session:
 
     def settle(self) -> None:
         """Waits until the tenant's deliveries and operations have ended."""
-        assert poll(lambda: not self.api.call(
+        poll(lambda: not self.api.call(
             "GET", f"/v1/operations?tenant={self.tenant}&state=running")["data"]
             and not sql(self.db, """
                 select from postrider.delivery_status as s
@@ -159,7 +165,6 @@ class Session:
                 if found[0] not in labels:
                     counts[found[1]] += 1
                     labels[found[0]] = f"<{found[1]}{counts[found[1]]}>"
-        version = re.search(r"\d+\.\d+\.\d+", postrider("--version"))[0]
 
         def steady(value: Any) -> Any:
             if isinstance(value, dict):
@@ -173,8 +178,7 @@ class Session:
             value = ID.sub(lambda id: labels.get(id[0], f"<{id[1]}>"), value)
             for pattern, replacement in VARYING.items():
                 value = re.sub(pattern, replacement, value)
-            return re.sub(rf"(?<![\d.]){re.escape(version)}(?![\d.])",
-                          "<version>", value)
+            return re.sub(version_pattern(), "<version>", value)
 
         results = {}
         for call, result in self.calls:

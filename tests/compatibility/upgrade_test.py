@@ -10,8 +10,9 @@ from pathlib import Path
 
 from psycopg2.errors import ObjectNotInPrerequisiteState
 
+from differences import differences
 from harness import (BINARY, MASTER_KEY, TIMEOUT, database, environment, poll,
-                     postrider, serving, sql)
+                     poll_equal, postrider, serving, sql)
 from procedures import commands, shell
 from release_binary import run, run_for_releases, settings, write_config
 from traffic import (TENANT, TYPES, Producer, Receiver, await_events, number_of,
@@ -111,12 +112,14 @@ class RollingUpgrade(unittest.TestCase):
                 self.exercise()
             # The rollback, and the upgrade again.
             svix = self.create_svix_endpoint(a.api, "v1 svix")
-            sql(self.db, re.search("`(update postrider.endpoint .*)`",
-                                   MANUAL.read_text())[1])
+            if not self.release.includes("0.3.0"):
+                sql(self.db, re.search("`(update postrider.endpoint .*)`",
+                                       MANUAL.read_text())[1])
             for binary in self.old, BINARY:
                 self.restart(b, binary, restart)
                 self.exercise()
-                self.assertEqual(b.api.call("GET", svix)["signature"], "v1")
+                self.assertEqual(b.api.call("GET", svix)["signature"],
+                                 self.shared_svix_signature())
             listed = a.shell(confirm)
             version = postrider("--version").strip()
             self.assertEqual(
@@ -127,13 +130,14 @@ class RollingUpgrade(unittest.TestCase):
             self.await_every_state(a.api)
             self.recover(a.api)
             self.check_features_work(a.api)
-            for name, response in self.try_unreleased_features(a.api):
-                self.assertLess(response.status, 300, (name, response.body))
-                self.assertNotIn("rejected", str(response.body), name)
+            self.check_integrations_work(a.api)
             a.api.call("POST", f"/v1/deliveries/{self.dead_letter}/reset")
             await_events(self.producers, 10)
         self.check_deliveries(c.api)
         self.check_logs()
+        # No node took the upgrade for a restore.
+        self.assertEqual(sql(self.db, "select cause from postrider.history"),
+                         [("install",)])
 
     def schema(self):
         return sql(self.db, "select max(number) from postrider.migration")[0][0]
@@ -189,8 +193,8 @@ class RollingUpgrade(unittest.TestCase):
                             ("paused", "held"), ("rejecting", "failed")):
             for endpoint in self.receiver.ids(kind):
                 path = f"/v1/deliveries?endpoint={endpoint}&state={state}"
-                self.assertTrue(poll(lambda: api.call("GET", path)["data"]),
-                                (kind, state))
+                poll(lambda: api.call("GET", path)["data"],
+                     lambda: (kind, state))
 
     def restart(self, node, binary, script):
         service, wait = script.split("\n", 1)
@@ -215,16 +219,42 @@ class RollingUpgrade(unittest.TestCase):
                     if sent[node.agent] < 30
                     or self.accepted_by[node.agent] < 5]
 
-        self.assertTrue(poll(lambda: not idle()), idle())
+        poll(lambda: not idle(), idle)
         new = [node for node in self.nodes if node.binary != self.old]
         if 0 < len(new) < len(self.nodes):
             if self.release.includes("0.2.0"):
                 self.check_features_work(new[0].api)
             else:
                 self.check_features_wait(new[0].api)
-            self.create_svix_endpoint(new[0].api, "v1")
-            for name, response in self.try_unreleased_features(new[0].api):
-                self.assertIn("been upgraded", str(response.body), name)
+            self.create_svix_endpoint(new[0].api, self.shared_svix_signature())
+            if self.release.includes("0.3.0"):
+                self.check_integrations_are_shared()
+            else:
+                for name, response in self.try_integrations(new[0].api):
+                    self.assertIn("been upgraded", str(response.body), name)
+
+    def shared_svix_signature(self):
+        """That of a Svix endpoint which the old nodes can serve."""
+        return "v1 svix" if self.release.includes("0.3.0") else "v1"
+
+    def check_integrations_are_shared(self):
+        """Each version reads an endpoint of the other as that one does."""
+        apis = {node.binary: node.api for node in self.nodes}
+        old, new = apis[self.old], apis[BINARY]
+        for writer in old, new:
+            for id in self.check_integrations_work(writer):
+                views = [api.call("GET", f"/v1/endpoints/{id}")
+                         for api in (old, new)]
+                self.assertEqual(list(differences(*views)), [])
+
+    def check_integrations_work(self, api):
+        """Returns the ids of the endpoints that it has created."""
+        responses = list(self.try_integrations(api))
+        for name, response in responses:
+            self.assertLess(response.status, 300, (name, response.body))
+            self.assertNotIn("rejected", str(response.body), name)
+        return [response.json()["id"] for _, response in responses
+                if response.status == 201]
 
     def create_svix_endpoint(self, api, signature):
         path = "/v1/endpoints/" + api.call(
@@ -234,7 +264,8 @@ class RollingUpgrade(unittest.TestCase):
         self.assertEqual(api.call("GET", path)["signature"], signature)
         return path
 
-    def try_unreleased_features(self, api):
+    def try_integrations(self, api):
+        """The features that 0.3.0 added."""
         for fields in ({"method": "PUT"}, {"template": {"body": [1]}},
                        {"profile": "svix"}, {"signature": "slack"},
                        {"types": ["never/published"]}):
@@ -309,13 +340,12 @@ class RollingUpgrade(unittest.TestCase):
                     for key, event in producer.accepted.items()}
         # One was reset.
         dead = sum(one.status == 400 for one in self.receiver.requests) - 1
-        self.assertTrue(poll(lambda: dead == api.call(
-            "GET", "/v1/dead-letters/summary")["count"]))
+        poll_equal(lambda: api.call("GET", "/v1/dead-letters/summary")["count"],
+                   dead)
         api.call("POST", "/v1/dead-letters/retry",
                  {"tenant": TENANT, "expect_count": dead})
         self.receiver.await_all(accepted)
-        self.assertTrue(poll(lambda: not sql(
-            self.db, "select from postrider.delivery")))
+        poll(lambda: not sql(self.db, "select from postrider.delivery"))
         self.assertEqual(
             sql(self.db, "select count(*) from postrider.any_attempt"),
             [(len(self.receiver.requests),)])

@@ -7,11 +7,12 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from harness import database, node, postrider, receiver
+from harness import migrated_database, node, receiver
 from releases import Release
 from transcript import Session
 
-from . import api, commands, features, functions, svix, unusual, webhooks
+from . import (api, commands, features, functions, integrations, svix, unusual,
+               webhooks)
 
 # Each with the first release that has it.
 SUBJECTS = (
@@ -27,23 +28,28 @@ SUBJECTS = (
     ("0.2.0", features.routing), ("0.2.0", svix.extras),
     ("0.2.0", commands.additions), ("0.2.0", functions.overloads),
     ("0.2.0", webhooks.formats), ("0.2.0", webhooks.profiles),
-    ("0.2.0", webhooks.batches))
+    ("0.2.0", webhooks.batches),
+    ("0.3.0", integrations.settings), ("0.3.0", integrations.targeting),
+    ("0.3.0", integrations.recovery), ("0.3.0", integrations.imports),
+    ("0.3.0", integrations.providers), ("0.3.0", commands.inspection),
+    ("0.3.0", functions.producers), ("0.3.0", webhooks.schemes),
+    ("0.3.0", webhooks.templates), ("0.3.0", webhooks.successors),
+    ("0.3.0", integrations.sequences))
 
 
 def run(release: Release) -> dict[str, Any]:
     """Makes the calls that `release` knows, to POSTRIDER_BINARY."""
     results: dict[str, Any] = {}
-    with (database() as db, tempfile.TemporaryDirectory() as folder,
-          receiver({"/rejecting": 400}) as (origin, received)):
-        postrider("migrate", "up", db=db)
-        with node(db) as (client, admin):
-            for since, subject in SUBJECTS:
-                if release.includes(since):
-                    session = Session(subject.__name__, db, client, admin,
-                                      origin, received, Path(folder))
-                    client.call("PUT", f"/v1/tenants/{session.tenant}", {})
-                    subject(session)
-                    results |= session.transcript()
+    with (migrated_database() as db, tempfile.TemporaryDirectory() as folder,
+          receiver({"/rejecting": 400}) as (origin, received),
+          node(db) as (client, admin)):
+        for since, subject in SUBJECTS:
+            if release.includes(since):
+                session = Session(subject.__name__, db, client, admin, origin,
+                                  received, Path(folder))
+                client.call("PUT", f"/v1/tenants/{session.tenant}", {})
+                subject(session)
+                results |= session.transcript()
     return results
 
 

@@ -118,3 +118,36 @@ def additions(s: Session) -> None:
     s.cli(f"sources put stripe {own} --provider stripe --secret-file secret")
     s.cli("sources list")
     s.cli("sources delete stripe --yes")
+
+
+def inspection(s: Session) -> None:
+    own = f"--tenant {s.tenant}"
+    endpoint = s.endpoint("rejecting", uid="hook")
+    s.cli(f"send a {own} --endpoint hook --id one --data '\"Ada\"' --wait "
+          "--immediate", varies=True)
+    event = s.api.call("GET", f"/v1/events?tenant={s.tenant}")["data"][0]["id"]
+    attempt = s.api.call("GET", f"/v1/attempts?event={event}")["data"][0]["id"]
+    s.cli(f"events search ada {own} --json", keep="data")
+    s.cli(f"events routing {event}")
+    s.cli(f"attempts body {attempt}")
+    s.cli(f"attempts request {attempt} --json", varies=True)
+    template = '{"body": ["${type}"]}'
+    s.cli(f"endpoints preview {event} --template '{template}' --json",
+          keep="method body")
+    s.cli("endpoints profiles", varies=True)
+    for options in " --dry-run", " --yes --expect 2", " --yes --expect 1 -q":
+        s.cli(f"endpoints recover {endpoint}{options}")
+    s.settle()
+    s.cli(f"problems {own} --state paused --json", varies=True)
+    s.cli(f"overview {own} --json", varies=True)
+    s.cli(f"stats {own} --json", varies=True)
+    s.cli(f"endpoints delete {endpoint} --when-drained --yes")
+    s.cli(f"tenants update {s.tenant} --contacts a@example.com,b@example.com "
+          "--monthly-events 100 --json", keep="contacts monthly_events")
+    rows = (f"shop,id,url,events,secret,signature,enabled\n"
+            f'{s.tenant},17,{s.origin}/a,"{{a.*,b}}",s3cret,github,t\n'
+            f"{s.tenant},18,ftp://a/,a,s3cret,github,f\n")
+    for options in " --dry-run", "", " --json":
+        s.cli(f"import endpoints - --column shop=tenant{options}", rows)
+    s.cli("history list --json", database=True)
+    s.cli("migrate publish-batch", database=True)

@@ -54,3 +54,28 @@ def overloads(s: Session) -> None:
           role="none")
     s.sql(f"""select at, event, number, sent, final, outcome, status, node
               from postrider.any_attempt {mine} limit 1""", role="none")
+
+
+def producers(s: Session) -> None:
+    s.endpoint("a", uid="chosen")
+    own = f"'{s.tenant}'"
+    for arguments in ("array['1'], keys => array[18]", r"'{\\x31}'",
+                      "array['1'::jsonb], keys => array['18']", "array['{']"):
+        s.sql("select * from postrider.publish_many("
+              f"array[{own}], array['a'], {arguments})")
+    for endpoint in "chosen", "chosen", "missing":
+        s.sql(f"select * from postrider.publish_to({own}, array['{endpoint}'], "
+              f"'orders/create', '{{}}', key => '{endpoint}')")
+    s.http("POST", "/v1/events",
+           {"tenant": s.tenant, "type": "a", "id": "18", "payload": 1})
+    s.sql("select postrider.ensure_tenant('ensured')")
+    for arguments in "'ensured', 'Ensured'", "'ensured'", "'a b'":
+        s.sql(f"select postrider.ensure_tenant({arguments})", role="none")
+    s.http("GET", "/v1/tenants/ensured")
+    s.settle()
+    s.sql(f"""select f.delivery_id, f.endpoint_id, f.event, f.state, f.attempts
+              from postrider.delivery_status as s,
+                   postrider.delivery_status_of(s.delivery) as f
+              where s.endpoint in (
+                select id from postrider.endpoint where tenant = {own})""",
+          role="none")

@@ -15,6 +15,7 @@ FULL = {"ordering_key": "order-1", "correlation_id": "checkout ü",
         "producer": "shop", "schema_version": "2", "headers": {"X-Shop": "a"},
         "occurred_at": "2001-02-03T04:05:06Z",
         "traceparent": f"00-{'1' * 32}-{'2' * 16}-01"}
+HEX_ID = r"\b(?!1{32})[0-9a-f]{32}\b"  # but not the trace id of FULL
 FORMATS = "raw", "envelope", "standard", "cloudevents", "cloudevents-binary"
 
 
@@ -22,18 +23,25 @@ def described(request: Webhook) -> dict[str, Any]:
     """Replaces each signature by its formula, and other varying numbers."""
     headers = dict(request.headers)
     stamp = re.search(r"\bt=(\d+),", " ".join(headers.values()))
+    # Without a stamp, "t.body" also names a signature of the body alone.
     prefixes = {"body": "", "t.body": stamp and f"{stamp[1]}.",
                 "id.timestamp.body": f"{headers.get('webhook-id')}."
                                      f"{headers.get('webhook-timestamp')}."}
+    if "svix-id" in headers:
+        prefixes["svix-id.timestamp.body"] = (
+            f"{headers['svix-id']}.{headers['svix-timestamp']}.")
+    if time := headers.get("X-Slack-Request-Timestamp"):
+        prefixes["v0:timestamp:body"] = f"v0:{time}:"
     keys = {"text": SECRET.encode(), "key": b64decode(SECRET[6:])}
     known = {}
     for signed, prefix in prefixes.items():
         for name, key in keys.items():
-            for algorithm in "sha256", "sha512":
+            for algorithm in "sha1", "sha256", "sha512":
                 digest = hmac.digest(
                     key, (prefix or "").encode() + request.body, algorithm)
                 formula = f"{algorithm}({name}, {signed})"
                 known[digest.hex()] = f"<hex {formula}>"
+                known[digest.hex().upper()] = f"<upper hex {formula}>"
                 known[b64encode(digest).decode()] = f"<base64 {formula}>"
 
     def steady(value: str) -> str:
@@ -41,12 +49,15 @@ def described(request: Webhook) -> dict[str, Any]:
             return "<sequence>"
         for signature, formula in known.items():
             value = value.replace(signature, formula)
+        value = re.sub(HEX_ID, "<hex id>", value)
         value = re.sub(r"\b[12]\d{12}\b", "<milliseconds>", value)
         return re.sub(r"\b[12]\d{9}\b", "<seconds>", value)
 
     body = request.body.replace(PAYLOAD, b'"<payload>"').decode("latin-1")
     body = re.sub(r'("(?:webhook)?sequence":)("?)\d+\2', r'\1"<\2number\2>"',
                   body).replace('<"number">', "<text>")
+    body = re.sub(r'(?<="timestamp":)\d{10}\b', '"<seconds>"', body)
+    body = re.sub(HEX_ID, "<hex id>", body)
     return {"headers": {name: steady(value) for name, value in headers.items()
                         if name != "Content-Length"}, "body": parsed(body)}
 
@@ -95,3 +106,35 @@ def batches(s: Session) -> None:
     for name in FORMATS[:-1]:
         deliver(s, {"format": name, "batch": {}, "stream_sequence": True},
                 "full", "binary")
+
+
+def schemes(s: Session) -> None:
+    for signature in (
+            "v1 svix", "github", "stripe", "shopify", "slack",
+            "github header=X-Hub-Signature sha1 prefix=sha1=",
+            "header=X-Sig upper_hex key=standard id_header=X-Id",
+            "header=X-Sig signed=${timestamp}.${body} separator=; "
+            "value=t=${timestamp},h=${signature} timestamp_header=X-Time"):
+        deliver(s, {"signature": signature}, "plain")
+
+
+def templates(s: Session) -> None:
+    for template in (
+            {"headers": {"X-Topic": "${tenant}/${kind}", "User-Agent": "Acme",
+                         "X-Name": "${payload.name}",
+                         "X-Key": "${ordering_key | optional}"},
+             "body": {"text": "${payload.name | truncate:2}: ${payload.total}",
+                      "note": "${payload.note | default:'none'}",
+                      "id": "${event_key | or:event_id | uuid}",
+                      "attempt": "${attempt_number}"}},
+            {"set": {"source.kind": "${kind}"}},
+            {"content_type": "application/x-www-form-urlencoded",
+             "body": {"name": "${payload.name}"}}):
+        deliver(s, {"template": template}, "full", "plain")
+    deliver(s, {"format": "envelope-typed"}, "full", "plain", "binary")
+
+
+def successors(s: Session) -> None:
+    for name in ("svix", "shopware", "railhook", "railhook-forward",
+                 "outbox-relay", "gember"):
+        deliver(s, {"profile": name}, "full", "plain")
