@@ -1,56 +1,31 @@
-"""publish and publish_batch as psql, psycopg, node-postgres and PDO call them.
-"""
+"""publish and publish_batch as psql and psycopg call them."""
 import datetime
 import itertools
 import json
 import random
-import subprocess
 import unittest
 import uuid
 from contextlib import closing, suppress
-from pathlib import Path
 
 import psycopg
-import psycopg2.extras
+import psycopg2
 from psycopg.types.json import Json, Jsonb
 from psycopg2 import errors
 
-from harness import (RELEASE, TIMEOUT, database, migrated_database, postrider,
-                     sql)
+from harness import RELEASE, database, postrider, sql
+from publish_case import BYTES, HEADERS, TEXTS, UUID, PublishCase
 
-CLIENTS = Path(__file__).resolve().parents[1] / "clients"
-TEXTS = [r'{"p":"C:\\temp"}', r'{"p":"a\nb"}', r'"\\x7b7d"', r'"\\101"',
-         ' {"b" : 1.0,\n"a":"it\'s é😀\\u0000"} ', "null", "[1, [2]]"]
-BYTES = [text.encode() for text in TEXTS]
-BINARY = bytes(range(256))
-UUID = uuid.UUID("6f1f2a3e-0b7c-4d5e-8f90-a1b2c3d4e5f6")
-HEADERS = [{"name": "a", "value": "b"}]
 ONE = "select * from postrider.publish"
 BATCH = "select * from postrider.publish_batch"
 
 
-class Publish(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.db = cls.enterClassContext(migrated_database())
-        cls.owner = cls.enterClassContext(
-            psycopg.connect(cls.db, autocommit=True))
-        cls.owner.execute(f"""
-            insert into postrider.tenant values ('t'), ('42'), ('{UUID}');
-            create domain document as jsonb""")
-        psycopg2.extras.register_uuid()
-
+class Publish(PublishCase):
     def connect(self, driver=psycopg2):
         connection = self.enterContext(closing(driver.connect(self.db)))
         connection.autocommit = True
         cursor = connection.cursor()
         cursor.execute("set role postrider_producer")
         return cursor
-
-    def stored(self, events, column="payload"):
-        return [self.owner.execute(
-            f"select {column} from postrider.event where id = %s",
-            [event]).fetchone()[0] for event in events]
 
     def publish(self, cursor, call, *values, column="payload"):
         cursor.execute(call, values or None)
@@ -88,31 +63,6 @@ class Publish(unittest.TestCase):
                 self.assertEqual(self.publish(
                     cursor, f"{ONE}(%s, %s, %s, %s, headers => %s{cast})",
                     *values, column=column), [expected])
-
-    def check_client(self, *command):
-        """The script prints the events that it published, by case."""
-        server = self.owner.info
-        output = subprocess.check_output(command, input=json.dumps({
-            "host": server.host, "port": server.port, "user": server.user,
-            "password": server.password, "database": server.dbname,
-            "texts": TEXTS, "binary": BINARY.hex()}).encode(), timeout=TIMEOUT)
-        events = json.loads(output)
-        self.assertEqual(self.stored(events["texts"]), BYTES * 5)
-        self.assertEqual(self.stored(events["binary"]), [BINARY] * 2)
-        self.assertEqual(self.stored(events["objects"]), BYTES[:1] * 2)
-        self.assertEqual(
-            self.stored(events["objects"],
-                        "json_build_array(tenant, ordering_key, headers)"),
-            [["42", "17", HEADERS]] * 2)
-        self.assertEqual(events["empty"], [])
-
-    def test_node_postgres(self):
-        self.check_client("node", CLIENTS / "sql_producer.js")
-
-    def test_pdo(self):
-        for prepares in "native", "emulated":
-            with self.subTest(prepares):
-                self.check_client("php", CLIENTS / "sql_producer.php", prepares)
 
     def test_type_combinations_are_unambiguous(self):
         cursor = self.connect()

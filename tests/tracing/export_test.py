@@ -47,7 +47,7 @@ class ExportTest(TracingCase):
         self.collector.answer = lambda: answers.pop() if answers else (200, b"")
         self.start()
         self.publish()
-        self.assertTrue(poll(lambda: self.counted("exported") == 1))
+        poll(lambda: self.counted("exported") == 1)
         self.assertEqual(
             [(one.path, one.headers["Content-Type"], one.body)
              for one in self.collector.received],
@@ -62,7 +62,7 @@ class ExportTest(TracingCase):
         self.start()
         for failed in 1, 2, 3:
             self.publish()
-            self.assertTrue(poll(lambda n=failed: self.counted("failed") == n))
+            poll(lambda n=failed: self.counted("failed") == n)
         self.assertEqual(len(self.collector.received), 3)
         self.assertEqual(self.counted("exported"), 0)
         self.assertEqual(poll(self.warnings), [
@@ -77,7 +77,7 @@ class ExportTest(TracingCase):
                    BSP_EXPORT_TIMEOUT="1000")
         self.endpoint()
         self.deliver(5)
-        self.assertTrue(poll(lambda: self.counted("failed") == 10))
+        poll(lambda: self.counted("failed") == 10)
         self.assertIn("connect_refused", poll(self.warnings)[0])
 
     def test_delivers_and_stops_while_the_collector_hangs(self):
@@ -86,10 +86,10 @@ class ExportTest(TracingCase):
                    BSP_MAX_QUEUE_SIZE="4", BSP_MAX_EXPORT_BATCH_SIZE="1")
         self.endpoint()
         self.deliver(1)
-        self.assertTrue(poll(lambda: self.collector.received))
+        poll(lambda: self.collector.received)
         self.deliver(19)
         # Of 40 spans one is in flight and four are queued.
-        self.assertTrue(poll(lambda: self.counted("dropped") == 35))
+        poll(lambda: self.counted("dropped") == 35)
         self.api.process.terminate()
         self.assertEqual(self.api.process.wait(60), 0)
         self.assertEqual(len(self.collector.received), 1)
@@ -101,7 +101,7 @@ class ExportTest(TracingCase):
             answers.pop()() if answers else (200, b""))
         self.start(EXPORTER_OTLP_TIMEOUT="2000")
         self.publish()
-        self.assertTrue(poll(lambda: self.counted("exported") == 1))
+        poll(lambda: self.counted("exported") == 1)
         self.assertGreater(len(self.collector.received), 1)
 
     def test_shutdown_and_process_flush_the_queue(self):

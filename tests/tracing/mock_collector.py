@@ -134,7 +134,7 @@ class Collector:
                       key=lambda span: int(span["startTimeUnixNano"]))
 
     def wait_for(self, count: int, name: str = "") -> list[dict[str, Any]]:
-        poll(lambda: len(self.spans(name)) >= count)
+        poll(lambda: len(self.spans(name)) >= count, self.spans)
         found = self.spans(name)
         assert len(found) == count, found
         return found

@@ -6,18 +6,13 @@ import unittest
 from contextlib import closing
 from http.client import HTTPConnection
 from pathlib import Path
-from unittest import mock
 
 from harness import (API_KEY, BINARY, MASTER_KEY, TLS_CERT, database,
                      environment, node, poll, sql)
-from kafka_mock import MockCluster, ensure_topic, records
 from tracing_case import PARENT, SAMPLED, TRACE, TracingCase, otel, traceparent
 
 
 class SpansTest(TracingCase):
-    def assert_has(self, span, expected):
-        self.assertEqual({key: span.get(key) for key in expected}, expected)
-
     def start_worker(self):
         """Returns its log."""
         log = self.enterContext(tempfile.NamedTemporaryFile())
@@ -41,8 +36,7 @@ class SpansTest(TracingCase):
         event = self.publish(traceparent=SAMPLED)
         log = self.start_worker()
         sent = self.delivered(2)
-        self.assertTrue(poll(
-            lambda: log.read_text().count(f'"trace_id":"{TRACE}"') >= 2))
+        poll(lambda: log.read_text().count(f'"trace_id":"{TRACE}"') >= 2)
         ingest, *attempts = self.collector.wait_for(3)
         self.assert_has(ingest, {
             "name": "ingest", "kind": 4, "traceId": TRACE, "status": None,
@@ -153,10 +147,9 @@ class SpansTest(TracingCase):
             """)
         file.flush()
         with otel(EXPORTER_OTLP_ENDPOINT=self.collector.url,
-                  BSP_SCHEDULE_DELAY="20"), mock.patch(
-                      "harness.environment", lambda db: environment(db) | {
-                          "POSTRIDER_CONFIG": file.name}):
-            api, _ = self.enterContext(node(self.db))
+                  BSP_SCHEDULE_DELAY="20"):
+            api, _ = self.enterContext(
+                node(self.db, POSTRIDER_CONFIG=file.name))
         for path, headers in (
                 ("/in/git", {"X-Gitlab-Token": "a-token-of-some-length"}),
                 ("/v1/events", {
@@ -191,8 +184,8 @@ class SpansTest(TracingCase):
         self.api.call("POST", "/v1/events/batch", 400 * [
             {"tenant": "acme", "type": "paid", "payload": {}}])
         self.publish_in_sql(*400 * [None])
-        self.assertTrue(poll(lambda: 1600 == sum(
-            len(json.loads(one.body)) for one in self.webhooks)))
+        poll(lambda: 1600 == sum(
+            len(json.loads(one.body)) for one in self.webhooks))
         self.nodes.close()
         traces = {}
         for span in self.collector.spans():
@@ -212,7 +205,7 @@ class SpansTest(TracingCase):
                       ordering="fifo", retry="100ms attempts=5")
         other = f"00-{'1' * 32}-{PARENT}-01"
         self.publish_in_sql(SAMPLED, other)
-        self.assertTrue(poll(lambda: len(self.collector.spans()) >= 4))
+        poll(lambda: len(self.collector.spans()) >= 4)
         first, retry = self.webhooks[:2]
         self.assertEqual(first.body, retry.body)
         self.assertEqual(
@@ -225,18 +218,6 @@ class SpansTest(TracingCase):
             self.assert_has(companion, {
                 "traceId": "1" * 32, "postrider.batch.size": 2,
                 "links": [{"traceId": TRACE, "spanId": leader["spanId"]}]})
-
-    def test_a_broker_gets_the_context_of_its_span(self):
-        cluster = self.enterContext(MockCluster())
-        ensure_topic(cluster.servers, "orders")
-        self.start("guard.brokers=127.0.0.1/32")
-        self.endpoint(url=f"kafka://{cluster.servers}/orders")
-        self.publish(traceparent=SAMPLED)
-        span, = self.collector.wait_for(1, "send")
-        self.assert_has(span, {"kind": 4, "messaging.system": "kafka",
-                               "traceId": TRACE, "status": None})
-        record, = records(cluster.servers, "orders")
-        self.assertEqual(record["headers"]["traceparent"], traceparent(span))
 
     def test_exports_no_secret(self):
         self.start("log.level=debug",

@@ -63,9 +63,14 @@ class TracingCase(unittest.TestCase):
 
     def delivered(self, count: int) -> list[str | None]:
         """The `traceparent` headers, once so many requests have arrived."""
-        poll(lambda: len(self.webhooks) >= count)
+        poll(lambda: len(self.webhooks) >= count,
+             lambda: f"{len(self.webhooks)} of {count} requests")
         self.assertEqual(len(self.webhooks), count)
         return [one.headers["traceparent"] for one in self.webhooks]
+
+    def assert_has(self, span: dict[str, Any],
+                   expected: dict[str, Any]) -> None:
+        self.assertEqual({key: span.get(key) for key in expected}, expected)
 
     def counted(self, result: str) -> int:
         page = self.admin.request("GET", "/metrics").body.decode()
