@@ -3,19 +3,17 @@ import json
 import unittest
 
 from harness import sql
-from insight_case import InsightCase
+from insight_case import TenantInsightCase
 
 REQUEST = "/v1/attempts/{id}/request"
 MASK = "********"
 
 
-class AttemptRequest(InsightCase):
-    def setUp(self):
-        super().setUp()
-        self.start("delivery.header_prefix=X-Shop-", "http.user_agent=shop/1")
+class AttemptRequest(TenantInsightCase):
+    settings = ("delivery.header_prefix=X-Shop-", "http.user_agent=shop/1")
 
     def check(self, attempt, webhook, masked=(), missing=()):
-        request = self.get(REQUEST, attempt["id"], by="acme")
+        request = self.get(REQUEST, attempt["id"], by=self.tenant)
         self.assertEqual((request["method"], request["url"]),
                          ("POST", self.origin + webhook.path))
         self.assertFalse(request["endpoint_changed"])
@@ -41,7 +39,7 @@ class AttemptRequest(InsightCase):
                                           "X-Api-Key", "X-Session"))
         self.assertIn("order-7", self.cli("attempts", "request", attempt["id"]))
         self.refused(404, "not found", REQUEST.format(id=attempt["id"]),
-                     "other")
+                     self.other)
 
     def test_a_format_and_a_signature_in_another_header(self):
         self.endpoint(format="cloudevents-binary",
@@ -64,7 +62,7 @@ class AttemptRequest(InsightCase):
         attempt = self.attempts()[0]["id"]
         for read_only, value in (False, "eu"), (True, MASK):
             self.keys["portal"] = self.api.call(
-                "POST", "/v1/tenants/acme/portal",
+                "POST", f"/v1/tenants/{self.tenant}/portal",
                 {"read_only": read_only})["token"]
             request = self.get(REQUEST, attempt, "portal")
             self.assertEqual(request["headers"]["X-Region"], value)
@@ -85,17 +83,19 @@ class AttemptRequest(InsightCase):
         self.assertNotIn("oauth-secret", json.dumps(request))
         self.api.call("DELETE", f"/v1/endpoints/{endpoint}")
         self.assertIn("webhook-id", self.get(REQUEST, attempt)["headers"])
-        sql(self.db, "delete from postrider.event")
+        sql(self.db, "delete from postrider.event where tenant = %s",
+            self.tenant)
         self.refused(404, "no longer stored", REQUEST.format(id=attempt))
 
     def test_a_broker_has_no_method(self):
-        self.endpoint()
+        url = f"{self.origin}/{self.tenant}"
+        self.endpoint(url=url)
         self.send()
         attempt = self.attempts()[0]["id"]
         # Nothing is pending, so this broker is never dialled.
-        sql(self.db, """
-            update postrider.endpoint_url set url = 'amqp://mq.invalid/';
-            update postrider.endpoint set url = 'amqp://mq.invalid/'""")
+        for table in "endpoint_url", "endpoint":
+            sql(self.db, f"update postrider.{table} set url = %s "
+                "where url = %s", "amqp://mq.invalid/", url)
         request = self.get(REQUEST, attempt)
         self.assertEqual((request["method"], request["url"]),
                          (None, "amqp://mq.invalid/"))

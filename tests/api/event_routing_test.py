@@ -1,28 +1,24 @@
 """Events' outcomes and routing, compared with what the receiver got."""
 import unittest
 
-from harness import sql
-from insight_case import InsightCase, minutes_ago
+from harness import poll, sql
+from insight_case import TenantInsightCase, minutes_ago
 
 ROUTING = "/v1/events/{id}/routing"
 
 
-class Routing(InsightCase):
-    def setUp(self):
-        super().setUp()
-        self.start()
-
+class Routing(TenantInsightCase):
     def routing(self, event, **query):
-        return {row["endpoint"]: row
-                for row in self.get(ROUTING, event, "acme", **query)["data"]}
+        return {row["endpoint"]: row for row in
+                self.get(ROUTING, event, self.tenant, **query)["data"]}
 
     def results(self, event):
         return {endpoint: row["result"]
                 for endpoint, row in self.routing(event).items()}
 
     def outcomes(self):
-        return {row["id"]: row["outcome"] for row in
-                self.get("/v1/events", by="acme", include="outcome")["data"]}
+        return {row["id"]: row["outcome"] for row in self.get(
+            "/v1/events", by=self.tenant, include="outcome")["data"]}
 
     def test_each_reason(self):
         expected = {
@@ -34,7 +30,7 @@ class Routing(InsightCase):
                 "not_subscribed",
             (picky := self.endpoint("/picky", filter={"payload": {"n": [2]}})):
                 "filtered_out"}
-        self.endpoint("/foreign", "other")
+        self.endpoint("/foreign", self.other)
         self.act(off, "disable")
         event = self.send(payload={"n": 1})
         self.attempts(4)
@@ -59,7 +55,7 @@ class Routing(InsightCase):
         rest = self.get(ROUTING, event, cursor=first["next_cursor"])
         self.assertEqual([row["endpoint"] for row in first["data"]
                           + rest["data"]], list(expected)[::-1])
-        self.refused(404, "not found", ROUTING.format(id=event), "other")
+        self.refused(404, "not found", ROUTING.format(id=event), self.other)
 
         self.api.call("PATCH", f"/v1/endpoints/{typed}", {"types": ["*"]})
         row = self.routing(event)[typed]
@@ -68,7 +64,7 @@ class Routing(InsightCase):
         self.assertIn("changed since", row["message"])
         self.api.call("POST", f"/v1/events/{event}/replay",
                       {"endpoint_ids": [typed]})
-        self.wait(lambda: self.results(event)[typed] == "delivered")
+        poll(lambda: self.results(event)[typed] == "delivered")
         self.api.call("DELETE", f"/v1/events/{event}/payload")
         self.assertEqual(self.results(event)[picky], "unknown")
 
@@ -109,21 +105,25 @@ class Routing(InsightCase):
         self.assertNotIn("outcome", self.get("/v1/events")["data"][0])
         self.statuses["/400"] = 204
         self.api.call("POST", f"/v1/events/{both}/replay")
-        self.wait(lambda: states()[both] == "succeeded")
-        self.api.call("POST", "/v1/dead-letters/purge", {"expect_count": 1})
+        poll(lambda: states()[both] == "succeeded")
+        self.api.call("POST", "/v1/dead-letters/purge",
+                      {"tenant": self.tenant, "expect_count": 1})
         self.assertEqual(states()[bad], "unknown")
 
     def test_packed_successes_count(self):
         endpoint = self.endpoint()
         event = self.send()
         self.attempts()
+        (number,), = sql(self.db, "select id from postrider.endpoint "
+                                  "where tenant = %s", self.tenant)
         sql(self.db, """
-            with moved as (delete from postrider.attempt returning *)
+            with moved as (delete from postrider.attempt where endpoint = %s
+                           returning *)
             insert into postrider.success (at, endpoint, partition, block,
               status, deliveries, events, durations_ms, started_ms_ago)
             select at, endpoint, partition, delivery >> 12, status,
                    array[delivery], array[event], array[1], array[1]
-            from moved""")
+            from moved""", number)
         self.assertEqual(self.results(event), {endpoint: "delivered"})
         self.assertEqual(self.outcomes()[event]["state"], "succeeded")
 

@@ -1,7 +1,7 @@
 """GET /v1/endpoints/{id}/health/history."""
 import unittest
 
-from harness import sql
+from harness import poll, sql
 from insight_case import InsightCase
 
 HISTORY = "/v1/endpoints/{id}/health/history"
@@ -22,7 +22,7 @@ class HealthHistory(InsightCase):
             "from generate_series(1, 300)")
         self.degrade(endpoint)
         del self.statuses["/503"]
-        self.wait(lambda: len(self.changes(endpoint)) == 2)
+        poll(lambda: len(self.changes(endpoint)) == 2)
         self.act(endpoint, "pause", reason="maintenance")
         self.act(endpoint, "pause", reason="no change")
         self.act(endpoint, "disable", reason="unpaid")
@@ -54,7 +54,7 @@ class HealthHistory(InsightCase):
         sql(self.db, "update postrider.health_change "
             "set at = now() - interval '31 d'")
         self.start("node.name=second", "node.role=api")
-        self.wait(lambda: sql(self.db, count) == [(0,)])
+        poll(lambda: sql(self.db, count) == [(0,)])
 
 
 if __name__ == "__main__":

@@ -9,6 +9,7 @@ from contextlib import closing
 from urllib.parse import quote
 
 import harness
+from harness import poll
 from insight_case import InsightCase, minutes_ago
 
 JSON = "application/json"
@@ -296,11 +297,11 @@ class EnumeratedParameters(InsightCase):
         self.endpoint("/400", retry="1ms")
         self.act(self.endpoint("/paused"), "pause")
         self.send()
-        self.wait(lambda: self.get("/v1/dead-letters")["data"])
-        self.wait(lambda: self.get("/v1/deliveries", state="succeeded")["data"])
+        poll(lambda: self.get("/v1/dead-letters")["data"])
+        poll(lambda: self.get("/v1/deliveries", state="succeeded")["data"])
         self.api.call("POST", "/v1/replays", {"filter": {
             "endpoint": self.healthy, "since": minutes_ago(5)}})
-        self.wait(lambda: self.get("/v1/operations", state="done")["data"])
+        poll(lambda: self.get("/v1/operations", state="done")["data"])
 
     def expect_any_case(self, route, name, values):
         def get(value):
@@ -318,7 +319,7 @@ class EnumeratedParameters(InsightCase):
 
         # Statistics are stored every few seconds, and can change in between.
         with self.subTest(route=route, name=name):
-            self.wait(agree)
+            poll(agree)
 
     def test_every_enumerated_parameter_ignores_case(self):
         parameters = [

@@ -55,9 +55,9 @@ class LargeLists(unittest.TestCase):
 
     def attempts_read(self):
         """Connections report their statistics when they end."""
-        self.assertTrue(poll(lambda: not sql(self.db, """
+        poll(lambda: not sql(self.db, """
             select from pg_stat_activity where datname = current_database()
-              and pid <> pg_backend_pid() and application_name <> ''""")))
+              and pid <> pg_backend_pid() and application_name <> ''"""))
         return sql(self.db, """
             select sum(seq_tup_read + idx_tup_fetch) from pg_stat_user_tables
             where relname like 'attempt_2%'""")[0][0]

@@ -1,7 +1,7 @@
 """GET /v1/overview, and the series that a dashboard shows next to it."""
 import unittest
 
-from harness import node, sql
+from harness import node, poll, sql
 from insight_case import InsightCase, minutes_ago
 
 
@@ -32,8 +32,8 @@ class Overview(InsightCase):
         self.degrade(down)
         self.send(type="once")
         self.send("other", 20)
-        self.wait(lambda: self.worst() == [down, slow, rejecting, paused])
-        self.wait(lambda: self.overview()["worst"][1]["limited_by"] == "rate")
+        poll(lambda: self.worst() == [down, slow, rejecting, paused])
+        poll(lambda: self.overview()["worst"][1]["limited_by"] == "rate")
         whole = self.overview()
         self.assertEqual(whole["endpoints"], {
             "degraded": 1, "suspended": 0, "disabled": 1, "paused": 1})
@@ -60,16 +60,16 @@ class Overview(InsightCase):
         self.statuses["/rare"] = 400
         rare = self.endpoint("/rare")
         self.send()
-        self.wait(lambda: self.worst() == [rare])
+        poll(lambda: self.worst() == [rare])
         del self.statuses["/rare"]
         self.send(count=25)
-        self.wait(lambda: not self.worst())
+        poll(lambda: not self.worst())
         for _ in range(11):
             self.endpoint("/400", "other", ["order.paid"])
         most = self.endpoint("/400", "other")
         self.send("other")
         self.send("other", type="again")
-        self.wait(lambda: self.worst()[:1] == [most])
+        poll(lambda: self.worst()[:1] == [most])
         self.assertEqual(len(self.worst()), 10)
 
     def test_a_blocked_strict_stream_is_behind(self):
@@ -79,7 +79,7 @@ class Overview(InsightCase):
                           gap_timeout_seconds=timeout)
         self.send(count=2)
         blockers = {row["delivery"] for row in self.attempts(2)}
-        self.wait(lambda: blockers == {
+        poll(lambda: blockers == {
             row.get("blocked_by") for row in self.overview()["worst"]
             if row["lag_seconds"] >= 5})
 
@@ -89,7 +89,7 @@ class Overview(InsightCase):
             dead.kill()
         self.endpoint()
         self.send()
-        self.wait(lambda: self.overview()["oldest_due_seconds"] > 0)
+        poll(lambda: self.overview()["oldest_due_seconds"] > 0)
         sql(self.db, "update postrider.backlog_sample set oldest_ms = 1e9, "
             "sampled_at = now() - interval '1 min'")
         self.assertLess(self.overview()["oldest_due_seconds"], 1e5)
@@ -105,7 +105,7 @@ class Overview(InsightCase):
         def rows_read():
             # A session's statistics are flushed when it ends.
             self.api.kill()
-            self.wait(lambda: not sql(self.db, """
+            poll(lambda: not sql(self.db, """
                 select 1 from pg_stat_activity
                 where datname = current_database()
                 and application_name like 'postrider%'"""))
@@ -115,7 +115,7 @@ class Overview(InsightCase):
 
         before = rows_read()
         self.start("node.role=api", "node.name=second")
-        self.wait(lambda: sql(self.db, "table postrider.backlog_sample"))
+        poll(lambda: sql(self.db, "table postrider.backlog_sample"))
         for _ in range(100):
             self.overview()
         # The sampler reads some too.
@@ -128,11 +128,11 @@ class Overview(InsightCase):
         sql(self.db, "update postrider.delivery set event = "
             "postrider.uuid_at(now() - interval '1 day')")
         oldest = "select max(oldest_ms) / 1000 from postrider.backlog_sample"
-        self.wait(lambda: (sql(self.db, oldest)[0][0] or 0) >= 86400)
+        poll(lambda: (sql(self.db, oldest)[0][0] or 0) >= 86400)
         sql(self.db, """
             insert into postrider.replayed (event, endpoint, delivery)
             select event, endpoint, id from postrider.delivery""")
-        self.wait(lambda: sql(self.db, oldest)[0][0] < 3600)
+        poll(lambda: sql(self.db, oldest)[0][0] < 3600)
 
 
 class Series(InsightCase):
@@ -143,7 +143,7 @@ class Series(InsightCase):
     def test_fine_steps_add_up_two_nodes(self):
         self.start("node.name=a")
         self.enterContext(node(self.db, "node.name=b"))
-        self.wait(lambda: [128, 128] == [
+        poll(lambda: [128, 128] == [
             row["leases"] for row in self.get("/v1/nodes")["data"]])
         for _ in range(8):
             self.endpoint()
@@ -156,7 +156,7 @@ class Series(InsightCase):
         expected = {"succeeded": 16, "retried": 0, "failed": 2, "cancelled": 2,
                     "expired": 0}
         for step in "10s", "30s", "1m", "5m":
-            self.wait(lambda step=step: expected == {
+            poll(lambda step=step: expected == {
                 name: sum(line)
                 for name, line in self.series(step=step).items()})
         fine = self.get("/v1/series", step="10s", since=minutes_ago(120),
@@ -176,10 +176,10 @@ class Series(InsightCase):
         def sampled():
             return [age for age in ages() if age is not None]
 
-        self.wait(lambda: max(sampled(), default=0) >= 5)
+        poll(lambda: max(sampled(), default=0) >= 5)
         self.assertIsNone(ages()[0])
         with node(self.db, "node.name=worker"):
-            self.wait(lambda: sampled()[-1] == 0)
+            poll(lambda: sampled()[-1] == 0)
         self.assertEqual(max(filter(None, ages("1h"))), max(sampled()))
         self.assertIn("MAX SECONDS",
                       self.cli("stats", "--metric", "backlog_age"))
@@ -206,7 +206,7 @@ class Series(InsightCase):
             insert into postrider.backlog_age select at, 1 from old""")
         self.start()
         for table in "tally", "fine_tally", "backlog_age":
-            self.wait(lambda table=table: not sql(
+            poll(lambda table=table: not sql(
                 self.db, f"select 1 from postrider.{table} "
                 "where at < now() - interval '1 day' limit 1"))
 

@@ -108,10 +108,10 @@ class RacingCase(PortalCase):
                 psycopg2.connect(self.db)) as connection:
             connection.cursor().execute(statement, [self.tenant])
             yield pool
-            self.assertTrue(poll(lambda: sql(self.db, """
+            poll(lambda: sql(self.db, """
                 select from pg_stat_activity where wait_event_type = 'Lock'
                 and datname = current_database()
-                and application_name like '%catalog%'""")))
+                and application_name like '%catalog%'"""))
             connection.cursor().execute(then, [self.tenant])
             connection.commit()
 
@@ -216,8 +216,8 @@ class Health(RacingCase):
 
         def let_the_receiver_disable_it():
             self.deliver(self.tenant)
-            self.assertTrue(poll(lambda: self.allowed(
-                "GET", path)["health"]["state"] == "suspended"))
+            poll(lambda: self.allowed(
+                "GET", path)["health"]["state"] == "suspended")
             # What the engine does once health.max_suspended has passed.
             sql(self.db, """
                 update postrider.endpoint_health
@@ -242,8 +242,7 @@ class Health(RacingCase):
         self.allowed("POST", "/v1/dead-letters/retry", {"expect_count": 1})
         self.allowed("POST", f"/v1/events/{first['event']}/replay",
                      {"endpoint_ids": [first["endpoint"]]})
-        self.assertTrue(
-            poll(lambda: self.allowed("GET", path + "/health")["held"] == 4))
+        poll(lambda: self.allowed("GET", path + "/health")["held"] == 4)
         self.assertEqual(len(self.allowed("GET", "/v1/attempts")["data"]), 3)
 
     def test_an_operators_concurrent_action_wins(self):

@@ -70,7 +70,7 @@ class Links(PortalCase):
 
     def test_an_expired_link_is_rejected_and_then_deleted(self):
         token = self.link(expires_in_seconds=1)["token"]
-        self.assertTrue(poll(lambda: self.stored() == 2))
+        poll(lambda: self.stored() == 2)
         self.assertEqual((self.status(token), self.status(self.token)),
                          (401, 200))
         sql(self.db, "update postrider.portal_link set expires_at = now()")

@@ -1,4 +1,5 @@
 """A test case with helpers that wait for conditions."""
+from harness import poll
 from insight_case import InsightCase
 
 OK = {"state": "ok", "affected": 0}
@@ -17,10 +18,7 @@ class ProblemCase(InsightCase):
             seen.update(self.condition(endpoint))
             return expected.items() <= seen.items()
 
-        try:
-            self.wait(matches)
-        except AssertionError:
-            self.fail(f"expected {expected}, but the condition is {seen}")
+        poll(matches, lambda: f"expected {expected}, but got {seen}")
         return dict(seen)
 
     def problems(self, **query):

@@ -4,7 +4,7 @@ from contextlib import closing
 
 import psycopg2
 
-from harness import node, postrider
+from harness import node, poll, postrider
 from postgres_server import PostgresServer
 from problem_case import OK, ProblemCase
 
@@ -25,7 +25,7 @@ class Delays(ProblemCase):
             other.cursor().execute(
                 "select postrider.publish('acme', 'ordered', '1')")
             self.send(type="ordered")
-            blocker = self.wait(
+            blocker = poll(
                 lambda: self.requests("strict"))[0].headers["webhook-id"]
             self.reaches(strict, state="blocked", cause="failed_delivery",
                          blocked_by=blocker, waiting=40, action="unblock")
@@ -40,7 +40,7 @@ class Delays(ProblemCase):
                          self.get("/v1/endpoints/{id}/health", strict))
         for endpoint in limited, strict:
             self.api.call("PATCH", f"/v1/endpoints/{endpoint}", {"rate": None})
-        self.wait(lambda: not self.problems()["data"])
+        poll(lambda: not self.problems()["data"])
 
     def test_an_api_node_reports_that_nothing_delivers(self):
         self.start("node.role=api")

@@ -1,7 +1,7 @@
 """Failing endpoints, compared with what their receivers saw."""
 import unittest
 
-from harness import node, sql
+from harness import node, poll, sql
 from problem_case import OK, ProblemCase
 
 
@@ -12,15 +12,16 @@ class Failures(ProblemCase):
         fine = self.own("fine")
         rejecting = self.own("rejecting", 400)
         dead = self.own("dead", 503, retry="1h")
-        poisoned = self.own("poisoned", 500, retry="4s 1h")
+        poisoned = self.own("poisoned", 500, retry="1h 1h")
         for name, count in ("fine", 3), ("rejecting", 38), ("dead", 2), \
                 ("poisoned", 1):
             self.send(type=name, count=count)
-        self.wait(lambda: self.requests("poisoned"))
+        first, = self.attempts(endpoint=poisoned)
         self.statuses["/poisoned"] = 204
         self.send(type="poisoned")
-        self.wait(lambda: len(self.requests("poisoned")) >= 2)
+        self.attempts(2, endpoint=poisoned)
         self.statuses["/poisoned"] = 500
+        self.api.call("POST", f"/v1/deliveries/{first['delivery']}/retry")
 
         found = self.reaches(rejecting, state="failing", cause="dead_letters",
                              lost=38, waiting=0, action="recover", more=False)
@@ -48,7 +49,7 @@ class Failures(ProblemCase):
         self.send(type="rejecting")
         for endpoint in dead, poisoned:
             self.act(endpoint, "recover")
-        self.wait(lambda: not self.problems()["data"])
+        poll(lambda: not self.problems()["data"])
         self.assertEqual(
             self.get("/v1/endpoints/{id}/missed", rejecting)["count"], 38)
         quick = self.get("/v1/endpoints/{id}/missed", rejecting, examine=30)
@@ -63,8 +64,8 @@ class Failures(ProblemCase):
         self.statuses["/a"] = 204
         for count in range(2, 27):
             self.send(type="a")
-            self.wait(lambda: sql(self.db, "select count(*) from "
-                                  "postrider.attempt") == [(count,)])
+            poll(lambda: sql(self.db, "select count(*) from "
+                             "postrider.attempt") == [(count,)])
         self.statuses["/a"] = 400
         self.send(type="a")
         self.reaches(endpoint, state="failing", cause="dead_letters")
@@ -75,8 +76,12 @@ class Failures(ProblemCase):
     def test_losses_between_successes_and_expiry(self):
         self.start()
         mixed = self.own("mixed", 422)
-        slow = self.own("slow", rate=0.001, retry="1ms attempts=2 max_age=2s")
-        self.send(type="slow", count=11)
+        slow = self.own("slow", rate=0.001)
+        self.send(type="slow")
+        self.attempts(endpoint=slow)
+        self.api.call("PATCH", f"/v1/endpoints/{slow}",
+                      {"retry": "1ms attempts=2 max_age=2s"})
+        self.send(type="slow", count=10)
         self.send(type="mixed")
         self.attempts(endpoint=mixed)
         del self.statuses["/mixed"]
@@ -85,10 +90,10 @@ class Failures(ProblemCase):
         found = self.reaches(slow, state="failing", cause="expired", lost=10)
         self.assertEqual(len(self.requests("slow")), 1)
         self.assertNotIn("receiver", found["message"])
-        self.wait(lambda: self.get("/v1/endpoints/{id}/stats", slow)[
+        poll(lambda: self.get("/v1/endpoints/{id}/stats", slow)[
             "deliveries"] == {"succeeded": 1, "failed": 10, "cancelled": 0,
                               "expired": 10})
-        self.wait(lambda: not self.problems()["data"])
+        poll(lambda: not self.problems()["data"])
 
     def test_an_open_circuit_and_automatic_disabling(self):
         self.start("health.min_outage=1s")

@@ -5,7 +5,7 @@ from contextlib import closing
 
 import psycopg2
 
-from harness import node, sql
+from harness import node, poll, sql
 from problem_case import ProblemCase
 
 
@@ -28,7 +28,7 @@ class Lists(ProblemCase):
         self.send("other")
         totals = {"behind": 0, "blocked": 1, "failing": 11, "paused": 1,
                   "disabled": 1, "affected": 20}
-        self.wait(lambda: self.problems()["totals"] == totals)
+        poll(lambda: self.problems()["totals"] == totals)
 
         ids, query = [], {"limit": 4}
         while query.get("cursor", True):
@@ -78,8 +78,8 @@ class Lists(ProblemCase):
                                         "postrider_problem_events"))
                     and not line.endswith(" 0")}
 
-        self.wait(lambda: metrics() == {f"postrider_problems{labels} 1",
-                                        f"postrider_problem_events{labels} 2"})
+        poll(lambda: metrics() == {f"postrider_problems{labels} 1",
+                                   f"postrider_problem_events{labels} 2"})
         token = self.api.call("POST", "/v1/tenants/acme/portal", {})["token"]
         row, = self.api.call("GET", "/v1/problems", key=token)["data"]
         self.assertIn("support", row["condition"]["remedy"])
@@ -87,14 +87,14 @@ class Lists(ProblemCase):
 
     def test_a_stale_list_says_so(self):
         self.start()
-        self.wait(lambda: self.problems()["complete"])
+        poll(lambda: self.problems()["complete"])
         with closing(psycopg2.connect(self.db)) as other:
             other.cursor().execute("select pg_advisory_lock(7305452116)")
             sql(self.db, """update postrider.problem_scan set
                 scanned_at = now() - interval '1 min',
                 completed_at = now() - interval '1 min'""")
             self.assertFalse(self.problems()["complete"])
-        self.wait(lambda: self.problems()["complete"])
+        poll(lambda: self.problems()["complete"])
 
 
 if __name__ == "__main__":

@@ -5,16 +5,15 @@ from contextlib import closing
 from http.client import HTTPConnection
 
 from harness import sql
-from insight_case import InsightCase
+from insight_case import InsightCase, TenantInsightCase
 
 
-class EndpointFilters(InsightCase):
+class EndpointFilters(TenantInsightCase):
     def setUp(self):
         super().setUp()
-        self.start()
         self.billing = self.endpoint("/Billing", types=["invoice.*"])
         self.shop = self.endpoint("/b", uid="Shop_EU", description="100% Café")
-        self.foreign = self.endpoint("/billing", "other")
+        self.foreign = self.endpoint("/billing", self.other)
 
     def listed(self, **query):
         return [row["id"] for row in self.get("/v1/endpoints", **query)["data"]]
@@ -23,7 +22,7 @@ class EndpointFilters(InsightCase):
         self.assertEqual(self.listed(q=" BILL "), [self.foreign, self.billing])
         for text in "shop_e", "0% café", "%", "_":
             self.assertEqual(self.listed(q=text), [self.shop], text)
-        self.assertEqual(self.listed(q="bill", by="acme"), [self.billing])
+        self.assertEqual(self.listed(q="bill", by=self.tenant), [self.billing])
         self.assertEqual(self.listed(q="bill", type="a.b"), [self.foreign])
         self.act(self.billing, "pause")
         self.assertEqual(self.listed(q="bill", health="paused"), [self.billing])
@@ -42,7 +41,7 @@ class EndpointFilters(InsightCase):
     def test_ids(self):
         ids = f"{self.billing}, {self.foreign},ep_{'0' * 26},"
         self.assertEqual(self.listed(ids=ids), [self.foreign, self.billing])
-        self.assertEqual(self.listed(ids=ids, by="acme"), [self.billing])
+        self.assertEqual(self.listed(ids=ids, by=self.tenant), [self.billing])
         self.assertEqual(self.listed(ids=ids, type="a.b"), [self.foreign])
         self.assertEqual(self.listed(ids=ids, q="shop"), [])
         self.refused(400, "ep_", "/v1/endpoints", ids="shop")
@@ -51,11 +50,7 @@ class EndpointFilters(InsightCase):
                      ids=",".join([self.shop] * 101))
 
 
-class Search(InsightCase):
-    def setUp(self):
-        super().setUp()
-        self.start()
-
+class Search(TenantInsightCase):
     def found(self, text, **query):
         return [tuple(row[name] for name in ("kind", "id", "tenant", "label"))
                 for row in self.get("/v1/search", q=text, **query)["data"]]
@@ -65,7 +60,7 @@ class Search(InsightCase):
         event = self.send(id="order-7")
         attempt, = self.attempts()
         operation = self.api.call("POST", "/v1/replays", {
-            "filter": {"tenant": "acme"}})["id"]
+            "filter": {"tenant": self.tenant}})["id"]
         url = self.origin + "/ok"
         for text, kind, name, label in (
                 (event, "event", event, "order.paid"),
@@ -78,17 +73,18 @@ class Search(InsightCase):
                 ("shop", "endpoint", endpoint, url),
                 (url, "endpoint", endpoint, url),
                 (operation, "operation", operation, "replay"),
-                ("acme", "tenant", "acme", "Acme")):
+                (self.tenant, "tenant", self.tenant, "Acme")):
             with self.subTest(text):
-                expected = [(kind, name, "acme", label)]
+                expected = [(kind, name, self.tenant, label)]
                 for pasted in "{}", ' "{}",\n', "“ {} ”", "`{}`\u00a0":
                     self.assertEqual(self.found(pasted.format(text)), expected)
-                self.assertEqual(self.found(text, by="acme"), expected)
-                self.assertEqual(self.found(text, by="other"), [])
-                self.assertEqual(self.found(text, tenant="other"), [])
+                self.assertEqual(self.found(text, by=self.tenant), expected)
+                self.assertEqual(self.found(text, by=self.other), [])
+                self.assertEqual(self.found(text, tenant=self.other), [])
         self.assertEqual(self.found("order"), [])
         self.assertIn(event, self.cli("search", "order-7"))
-        self.refused(403, "other", "/v1/search", "other", q="x", tenant="acme")
+        self.refused(403, self.other, "/v1/search", self.other, q="x",
+                     tenant=self.tenant)
         self.refused(400, "required", "/v1/search")
         self.refused(400, "2048", "/v1/search", q="x" * 2049)
 
@@ -97,26 +93,27 @@ class Search(InsightCase):
             (name, kind, owner_name, expires_at, state)
             values ('shop', 'postgresql', 'a', now(), 'running')""")
         self.api.call("PUT", "/v1/sources/hooks", {
-            "tenant": "acme", "provider": "github", "secret": "s"})
-        events = [self.send("other", id="17"), self.api.call(
-            "POST", "/v1/events", {"tenant": "acme", "type": "a", "payload": 1},
+            "tenant": self.tenant, "provider": "github", "secret": "s"})
+        events = [self.send(self.other, id="17"), self.api.call(
+            "POST", "/v1/events",
+            {"tenant": self.tenant, "type": "a", "payload": 1},
             idempotency_key="17")["id"]]
         for number, key in enumerate(("outbox:shop:17", "webhook hooks 17")):
             events.append(self.send(id=f"k{number}"))
             sql(self.db,
                 "update postrider.event_key set key = %s where key = %s",
                 key, f"k{number}")
-        self.api.call("POST", "/api/v1/app/acme/msg",
+        self.api.call("POST", f"/api/v1/app/{self.tenant}/msg",
                       {"eventType": "a", "payload": {}}, idempotency_key="17")
         found = [row[1] for row in self.found("17")]
         self.assertEqual(len(found), 5)
         self.assertLess(set(events), set(found))
-        self.assertEqual([row[1] for row in self.found("17", by="other")],
+        self.assertEqual([row[1] for row in self.found("17", by=self.other)],
                          events[:1])
 
     def test_a_cloud_event_by_source_and_id(self):
         key = self.api.call("POST", "/v1/api-keys", {
-            "tenant": "acme", "scopes": ["ingest"]})["key"]
+            "tenant": self.tenant, "scopes": ["ingest"]})["key"]
         with closing(HTTPConnection("127.0.0.1", self.api.port)) as connection:
             connection.request("POST", "/v1/events", "{}", {
                 "Authorization": f"Bearer {key}", "ce-specversion": "1.0",
@@ -124,9 +121,22 @@ class Search(InsightCase):
                 "ce-source": "/shop", "ce-id": "17"})
             event = json.load(connection.getresponse())["id"]
         self.assertEqual(self.found("/shop 17"),
-                         [("event", event, "acme", "a.b")])
+                         [("event", event, self.tenant, "a.b")])
 
+    def test_a_reused_tenant_id_finds_nothing_old(self):
+        endpoint = self.endpoint(uid="shop")
+        event = self.send(id="order-7")
+        attempt, = self.attempts()
+        self.api.call("DELETE", f"/v1/tenants/{self.tenant}?endpoints=delete")
+        self.api.call("PUT", f"/v1/tenants/{self.tenant}", {})
+        for text in (event, "order-7", endpoint, "shop", attempt["id"],
+                     attempt["delivery"]):
+            self.assertEqual(self.found(text, tenant=self.tenant), [], text)
+
+
+class SearchLimits(InsightCase):
     def test_limits(self):
+        self.start()
         sql(self.db, """insert into postrider.tenant (id)
                         select 't' || n from generate_series(1, 25) n""")
         sql(self.db, "select postrider.publish(id, 'a', '1', key => 'k') "
@@ -141,17 +151,8 @@ class Search(InsightCase):
             select 'a' || n from generate_series(1, 500) n""")
         self.assertEqual(self.get("/v1/search", q="k"),
                          {"data": [], "complete": False})
-        self.assertEqual(len(self.found("k", tenant="t1")), 1)
-
-    def test_a_reused_tenant_id_finds_nothing_old(self):
-        endpoint = self.endpoint(uid="shop")
-        event = self.send(id="order-7")
-        attempt, = self.attempts()
-        self.api.call("DELETE", "/v1/tenants/acme?endpoints=delete")
-        self.api.call("PUT", "/v1/tenants/acme", {})
-        for text in (event, "order-7", endpoint, "shop", attempt["id"],
-                     attempt["delivery"]):
-            self.assertEqual(self.found(text, tenant="acme"), [], text)
+        self.assertEqual(
+            len(self.get("/v1/search", q="k", tenant="t1")["data"]), 1)
 
 
 if __name__ == "__main__":

@@ -9,14 +9,13 @@ from contextlib import closing
 from http.client import HTTPConnection
 from pathlib import Path
 
-from harness import BINARY, MASTER_KEY, TIMEOUT, node, postrider, sql
-from insight_case import InsightCase
+from harness import BINARY, MASTER_KEY, TIMEOUT, node, poll, postrider, sql
+from insight_case import TenantInsightCase
 from ports import free_port
 
 CUSTOM = (r"header=X-Sig sha1 base64url key=hex value='HMAC ${signature}' "
           r"signed=${method}\n${url}\n${body}\n${timestamp_ms}.${event_id} "
           "timestamp_header=X-Time id_header=X-Id")
-SOURCE = {"tenant": "other", "provider": "hmac", "secret": "00ff"}
 
 
 def custom_value(method, url, body, headers):
@@ -25,12 +24,14 @@ def custom_value(method, url, body, headers):
     return "HMAC " + base64.urlsafe_b64encode(mac).decode().rstrip("=")
 
 
-class Signatures(InsightCase):
+class Signatures(TenantInsightCase):
     def setUp(self):
         super().setUp()
-        self.start()
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.draft = {"tenant": "acme", "url": self.origin, "types": ["*"]}
+        self.draft = {"tenant": self.tenant, "url": self.origin, "types": ["*"]}
+        self.source = {"tenant": self.other, "provider": "hmac",
+                       "secret": "00ff"}
+        self.source_path = f"/v1/sources/{self.other}"
 
     def refuses(self, status, message, *request, **options):
         response = self.api.request(*request, **options)
@@ -38,7 +39,7 @@ class Signatures(InsightCase):
         self.assertIn(message, response.body.decode())
 
     def arrival(self, path):
-        return self.wait(
+        return poll(
             lambda: [one for one in self.received if one.path == path])[0]
 
     def test_a_description_signs_the_request_as_it_is_sent(self):
@@ -64,7 +65,7 @@ class Signatures(InsightCase):
     def test_svix_id_is_the_message_id_or_the_batch_id(self):
         self.endpoint("/one", signature="svix", headers={"Svix-Id": "stored"})
         self.endpoint("/batch", signature="v1 svix", batch={})
-        message = self.api.call("POST", "/api/v1/app/acme/msg",
+        message = self.api.call("POST", f"/api/v1/app/{self.tenant}/msg",
                                 {"eventType": "a.b", "payload": {}})
         self.assertEqual(self.arrival("/one").headers.get_all("svix-id"),
                          [message["id"]])
@@ -99,7 +100,7 @@ class Signatures(InsightCase):
                 guard.allow = ["127.0.0.1/32"]
                 [[endpoint]]
                 uid = "a"
-                tenant = "acme"
+                tenant = "{self.tenant}"
                 url = "{self.origin}/a"
                 types = ["*"]
                 signature = 'header=X-Sig signed=a:${{body}}'
@@ -107,34 +108,37 @@ class Signatures(InsightCase):
             output = postrider("apply", "--config", str(file), db=self.db)
             self.assertEqual(output != "no changes\n", changes)
         expected = hmac.digest(b"e", b"a:{}", "sha256").hex()
-        self.wait(lambda: self.send() and self.received
-                  and self.received[-1].headers["X-Sig"] == expected)
+        poll(lambda: self.send() and self.received
+             and self.received[-1].headers["X-Sig"] == expected)
         shown = self.get("/v1/attempts/{id}/request", self.attempts()[-1]["id"])
         self.assertIn("order.paid", shown["headers"].values(), "not redacted")
 
     def test_new_forms_wait_for_older_nodes(self):
         sql(self.db, "insert into postrider.node (id, name, role, migrations, "
             "lease_ms) values (gen_random_uuid(), 'old', 'api', 97, 600000)")
+        remove_old = "delete from postrider.node where name = 'old'"
+        self.addCleanup(sql, self.db, remove_old)
         path = "/v1/endpoints/" + self.endpoint(
             signature="v1 header=X-A stamp=s", secret="x" * 16)
-        self.api.call("PUT", "/v1/sources/a", SOURCE)
+        self.api.call("PUT", self.source_path, self.source)
         requests = (
             ("PATCH", path, {"signature": "v1 svix"}),
             ("PATCH", path, {"signature": "shop sha1"}),
             ("POST", path + "/secret/rotate", {"secret": "short"}),
             ("POST", "/v1/endpoints",
              self.draft | {"signature": "shop", "secret": "with space " * 2}),
-            ("PUT", "/v1/sources/a", SOURCE | {"signature": "shop"}))
+            ("PUT", self.source_path, self.source | {"signature": "shop"}))
         for request in requests:
             self.refuses(409, "upgrade_in_progress", *request)
-        sql(self.db, "delete from postrider.node where name = 'old'")
+        sql(self.db, remove_old)
         for request in requests:
             self.api.call(*request)
 
     def test_a_portal_link_cannot_replace_a_header_of_the_template(self):
         path = "/v1/endpoints/" + self.endpoint(
             template={"headers": {"X-Tenant": "${tenant}"}})
-        key = self.api.call("POST", "/v1/tenants/acme/portal", {})["token"]
+        key = self.api.call("POST", f"/v1/tenants/{self.tenant}/portal",
+                            {})["token"]
         self.api.call("PATCH", path, {"signature": CUSTOM}, key=key)
         for signature in "header=x-tenant", "github id_header=X-Tenant":
             self.refuses(403, "template", "PATCH", path,
@@ -144,25 +148,26 @@ class Signatures(InsightCase):
 
     def test_a_source_on_another_node_verifies_the_description(self):
         public = "https://hooks.example/a"
-        source = self.api.call("PUT", "/v1/sources/a", SOURCE | {
+        source = self.api.call("PUT", self.source_path, self.source | {
             "signature": CUSTOM, "public_url": public})
-        self.assertEqual(self.api.call("PUT", "/v1/sources/a", source), source)
+        self.assertEqual(self.api.call("PUT", self.source_path, source), source)
         second, _ = self.enterContext(node(self.db, "node.name=second"))
 
         def post(body="{}", age=0, url=public):
             headers = {"X-Id": "1", "X-Time": int(time.time() - age) * 1000}
             headers["X-Sig"] = custom_value("POST", url, "{}", headers)
             with closing(HTTPConnection("127.0.0.1", second.port)) as client:
-                client.request("POST", "/in/a", body, headers)
+                client.request("POST", f"/in/{self.other}", body, headers)
                 return client.getresponse().status
 
         self.assertEqual(
             [post(), post(age=9), post("[]"), post(age=400), post(url="x")],
             [200, 200, 401, 401, 401])
-        self.assertEqual(len(self.get("/v1/events", tenant="other")["data"]), 1)
+        self.assertEqual(
+            len(self.get("/v1/events", tenant=self.other)["data"]), 1)
 
     def test_a_source_refuses_what_it_cannot_verify(self):
-        self.api.call("PUT", "/v1/sources/a", SOURCE | {"secret": "xy"})
+        self.api.call("PUT", self.source_path, self.source | {"secret": "xy"})
         for signature, more, cause in (
                 ("header=A signed=${timestamp}", {}, "needs ${body}"),
                 ("shop signed=${timestamp}${body}", {}, "timestamp_header="),
@@ -175,12 +180,13 @@ class Signatures(InsightCase):
                 ("header=A", {"forward_headers": ["a"]}, "never forwarded"),
                 (CUSTOM, {"secret": "xy"}, "key=hex"),
                 (CUSTOM, {"secret": None}, "key=hex")):
-            self.refuses(422, cause, "PUT", "/v1/sources/a",
-                         SOURCE | {"signature": signature} | more)
+            self.refuses(422, cause, "PUT", self.source_path,
+                         self.source | {"signature": signature} | more)
 
     def test_listen_verifies_a_description(self):
         (self.folder / "secret").write_text("00ff\n")
-        for tenant, secret, code in ("acme", "00ff", 0), ("other", "00fe", 8):
+        for tenant, secret, code in ((self.tenant, "00ff", 0),
+                                     (self.other, "00fe", 8)):
             address = f"127.0.0.1:{free_port()}"
             listener = self.enterContext(subprocess.Popen(
                 [BINARY, "listen", address, "--count", "1", "--signature",

@@ -120,8 +120,7 @@ class Parity(SvixCases, unittest.TestCase):
         self.script[f"/{self.uid}"] = [410]
         self.deliver()
         self.event("message.attempt.exhausted")
-        self.assertTrue(poll(
-            lambda: self.native(endpoint)["health"]["state"] == "suspended"))
+        poll(lambda: self.native(endpoint)["health"]["state"] == "suspended")
         history = self.api.call(
             "GET", f"/v1/endpoints/{endpoint}/health/history")["data"]
         sql(self.db, """

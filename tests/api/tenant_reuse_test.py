@@ -152,11 +152,11 @@ class TenantReuse(unittest.TestCase):
                 execute function gate()""")
             self.addCleanup(sql, self.db, "drop function gate cascade")
             self.api.call("POST", "/v1/events", event("busy", 1))
-            self.assertTrue(poll(waiting))
+            poll(waiting)
             self.delete("busy")
             created = pool.submit(
                 sql, self.db, "insert into postrider.tenant values ('busy')")
-            self.assertTrue(poll(lambda: created.done() or waiting() == 2))
+            poll(lambda: created.done() or waiting() == 2)
         created.result()
         # The lock waits for the node's transaction.
         self.assertEqual(sql(self.db, """lock postrider.tally;
@@ -199,13 +199,13 @@ class TenantReuse(unittest.TestCase):
         key = self.key_of("limited")
         with node(self.db, "node.name=second") as (other, _):
             for api in self.api, other:
-                self.assertTrue(poll(lambda: send(api) == 429))
+                poll(lambda: send(api) == 429)
             other.call("GET", "/v1/events", key=key)
             self.delete("limited")
             self.create("limited", daily_bytes=100)
             self.assertEqual(
                 other.request("GET", "/v1/events", key=key).status, 401)
-            self.assertTrue(poll(lambda: send(other) == 201))
+            poll(lambda: send(other) == 201)
         self.delete("limited")
         self.create("limited", daily_bytes=100)
         self.assertEqual(send(self.api), 201)

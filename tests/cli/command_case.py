@@ -6,16 +6,17 @@ import subprocess
 import tempfile
 import threading
 import unittest
-import uuid
 from pathlib import Path
 
 import harness
+from node_case import NodeCase
 
 
 class CommandCase(unittest.TestCase):
     url = ""
 
     def setUp(self):
+        super().setUp()
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
     def write(self, name, content):
@@ -77,19 +78,14 @@ class CommandCase(unittest.TestCase):
         return requests
 
 
-class NodeCase(CommandCase):
-    """One node per class and one tenant per test."""
-
+class NodeCommandCase(CommandCase, NodeCase):
     @classmethod
     def setUpClass(cls):
-        db = cls.enterClassContext(harness.migrated_database())
-        cls.api, cls.admin = cls.enterClassContext(harness.node(db))
+        super().setUpClass()
         cls.url = f"http://127.0.0.1:{cls.api.port}"
 
     def setUp(self):
         super().setUp()
-        self.tenant = uuid.uuid4().hex
-        self.api.call("PUT", f"/v1/tenants/{self.tenant}", {})
         self.send = f"send a.b --tenant {self.tenant}"
 
     def events(self):

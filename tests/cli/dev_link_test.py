@@ -20,8 +20,7 @@ class DevLink(unittest.TestCase):
                 env=harness.environment(), stdout=output, stderr=log) as dev:
             try:
                 printed = Path(output.name).read_text
-                link = harness.poll(lambda: LINK.search(printed()))
-                self.assertTrue(link, printed())
+                link = harness.poll(lambda: LINK.search(printed()), printed)
                 self.assertEqual(printed().index("http://"), link.start())
                 port, page, key = link.groups()
                 api = harness.Client(int(port))

@@ -3,7 +3,7 @@ import socket
 import unittest
 
 import harness
-from command_case import CommandCase, NodeCase
+from command_case import CommandCase, NodeCommandCase
 
 USAGE_ERRORS = {
     "dead-letters purge --yes --tenant ''": "--tenant: the value is empty",
@@ -125,7 +125,7 @@ class Parsing(CommandCase):
             self.cli("endpoints test a --timeout 1s", 124)
 
 
-class Effects(NodeCase):
+class Effects(NodeCommandCase):
     def test_expect_applies_without_matches_and_in_a_dry_run(self):
         for command in "dead-letters retry", "dead-letters purge", "replay":
             line = f"{command} --tenant {self.tenant} --until 90d"

@@ -4,7 +4,7 @@ import json
 import unittest
 
 import harness
-from command_case import CommandCase, NodeCase
+from command_case import CommandCase, NodeCommandCase
 
 LOGOS = {
     "png": b"\x89PNG\r\n\x1a\n\x00\n\n \xff",
@@ -37,7 +37,7 @@ REJECTED = {
     "logo_file=missing": "cannot read"}
 
 
-class Commands(NodeCase):
+class Commands(NodeCommandCase):
     def test_links_are_created_inspected_and_revoked(self):
         def create(options=""):
             link = self.json(f"portal create {self.tenant} {options}")

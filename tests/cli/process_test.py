@@ -12,13 +12,14 @@ from harness import (
     BINARY,
     MASTER_KEY,
     TIMEOUT,
+    TLS_CERT,
     environment,
-    migrated_database,
     node,
     poll,
     postrider,
     sql,
 )
+from node_case import NodeCase
 
 LEASES = ("delivery.lease=8s", "delivery.heartbeat=250ms", "http.timeout=3s",
           "http.connect_timeout=3s")
@@ -45,32 +46,44 @@ class Receiver(http.server.ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, args=(0.05,)).start()
 
 
-class Process(unittest.TestCase):
+class Process(NodeCase):
+    settings = ("node.role=api",)
+
     def setUp(self):
-        self.db = self.enterContext(migrated_database())
+        super().setUp()
+        self.addCleanup(self.remove_leftovers)
         self.receiver = self.enterContext(Receiver())
         self.addCleanup(self.receiver.shutdown)
         self.addCleanup(self.receiver.gate.set)
         self.received = self.receiver.received
-        self.api, _ = self.enterContext(node(self.db, "node.role=api"))
-        self.api.call("PUT", "/v1/tenants/t", {})
+
+    def remove_leftovers(self):
+        """A pass works for every tenant, and waits for a killed process."""
+        self.api.call("DELETE", f"/v1/tenants/{self.tenant}?endpoints=delete")
+        sql(type(self).db, """
+            delete from postrider.delivery;
+            delete from postrider.attempt;
+            update postrider.partition set owner = null;
+            delete from postrider.node where name <> 'compatibility'""")
 
     def endpoint(self, name, events, status=204, **fields):
         made = self.api.call("POST", "/v1/endpoints", {
-            "tenant": "t", "types": [name], "timeout_seconds": 60,
+            "tenant": self.tenant, "types": [name], "timeout_seconds": 60,
             "url": f"http://127.0.0.1:{self.receiver.server_port}/{status}",
             **fields})
         self.publish(name, events)
         return f"/v1/endpoints/{made['id']}"
 
     def publish(self, name, events):
-        sql(self.db, "select postrider.publish('t', %s, '1') "
-            "from generate_series(1, %s)", name, events)
+        sql(self.db, "select postrider.publish(%s, %s, '1') "
+            "from generate_series(1, %s)", self.tenant, name, events)
 
     def start(self, *options):
         command = [BINARY, "process", *options, "--json"]
         for setting in ("guard.allow=127.0.0.1/32", "node.threads=1", *LEASES,
                         f"storage.secret_key_file={MASTER_KEY}",
+                        # Parsing the system's CAs takes a tenth of a second.
+                        f"http.ca_file={TLS_CERT}",
                         # Taken, so that a listener would fail.
                         f"admin.listen=127.0.0.1:{self.api.port}"):
             command += ["--set", setting]
@@ -157,8 +170,7 @@ class Process(unittest.TestCase):
         processes = [self.start("--watch") for _ in range(3)]
         shares = ("select count(*) from postrider.partition "
                   "where owner is not null group by owner order by 1")
-        self.assertTrue(poll(lambda: [
-            share for share, in sql(self.db, shares)] == [85, 85, 86]))
+        poll(lambda: [share for share, in sql(self.db, shares)] == [85, 85, 86])
         # An endpoint's partition is its id modulo 256.
         for partition, in sql(self.db, "select min(id) from postrider.partition"
                               " group by owner order by 1"):
@@ -167,9 +179,9 @@ class Process(unittest.TestCase):
             self.endpoint("a", 0)
         self.receiver.gate.clear()
         self.publish("a", 40)
-        self.assertTrue(poll(lambda: len(self.received) == 3))
+        poll(lambda: len(self.received) == 3)
         self.receiver.gate.set()
-        self.assertTrue(poll(lambda: not self.count("delivery")))
+        poll(lambda: not self.count("delivery"))
         for process in processes:
             process.terminate()
         self.assertEqual([self.finish(one)["attempts"] for one in processes],
@@ -186,8 +198,7 @@ class Process(unittest.TestCase):
 
     def test_the_leases_of_a_killed_process_are_waited_for(self):
         killed = self.start("--watch")
-        self.assertTrue(poll(lambda: not self.count(
-            "partition where owner is null")))
+        poll(lambda: not self.count("partition where owner is null"))
         killed.kill()
         killed.wait()
         self.endpoint("a", 3)
@@ -195,11 +206,11 @@ class Process(unittest.TestCase):
 
     def test_serving_nodes_keep_their_partitions(self):
         watcher = self.start("-w")
-        self.assertTrue(poll(lambda: self.count("partition where epoch > 0")))
-        with node(self.db, *LEASES):
-            self.assertTrue(poll(lambda: self.count(
+        poll(lambda: self.count("partition where owner is not null"))
+        with node(self.db, "node.name=serving", *LEASES):
+            poll(lambda: self.count(
                 "partition p join postrider.node n on n.id = p.owner "
-                "where n.role = 'all'") == 256))
+                "where n.role = 'all'") == 256)
             leases = "select id, owner, epoch from postrider.partition"
             before = sorted(sql(self.db, leases))
             self.receiver.gate.clear()
@@ -208,7 +219,7 @@ class Process(unittest.TestCase):
             self.assertEqual(sorted(sql(self.db, leases)), before)
             self.receiver.gate.set()
         self.publish("a", 1)
-        self.assertTrue(poll(lambda: not self.count("delivery")))
+        poll(lambda: not self.count("delivery"))
         self.assertIn("process", [
             one["role"] for one in self.api.call("GET", "/v1/nodes")["data"]])
         watcher.terminate()
@@ -221,7 +232,7 @@ class Process(unittest.TestCase):
             self.received.clear()
             self.receiver.gate.clear()
             process = self.start("--watch=60000", "--limit=4")
-            self.assertTrue(poll(lambda: self.received))
+            poll(lambda: self.received)
             process.send_signal(number)
             self.receiver.gate.set()
             self.assertEqual(self.finish(process)["succeeded"], 4)
@@ -230,9 +241,9 @@ class Process(unittest.TestCase):
     def test_watch_repeats_limited_passes(self):
         self.endpoint("a", 5)
         process = self.start("--watch", "20", "--limit", "2")
-        self.assertTrue(poll(lambda: not self.count("delivery")))
+        poll(lambda: not self.count("delivery"))
         self.publish("a", 5)
-        self.assertTrue(poll(lambda: not self.count("delivery")))
+        poll(lambda: not self.count("delivery"))
         process.terminate()
         self.assertEqual(self.finish(process)["stopped_by"], "signal")
         self.assert_delivered_once(10)
@@ -244,7 +255,8 @@ class Process(unittest.TestCase):
         self.expect(1, "memory_limit", "--watch", "--memory-limit", "1MB")
 
     def test_a_pass_applies_retention(self):
-        sql(self.db, "select postrider.publish('t', 'a', '1', key => 'k')")
+        sql(self.db, "select postrider.publish(%s, 'a', '1', key => 'k')",
+            self.tenant)
         sql(self.db, "update postrider.event_key set created_at = '2001-01-01'")
         self.expect(0, "done")
         self.assertEqual(self.count("event_key"), 0)

@@ -5,9 +5,8 @@ import hmac
 import subprocess
 import tempfile
 import unittest
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
-from unittest import mock
 
 import harness
 
@@ -73,11 +72,8 @@ class DeclaredTest(unittest.TestCase):
     @contextmanager
     def node(self, file, *settings):
         """Yields the API of a node that started from `file`."""
-        variables = (harness.environment(self.db) | self.variables
-                     | {"POSTRIDER_CONFIG": str(file)})
-        with ExitStack() as stack:
-            with mock.patch("harness.environment", return_value=variables):
-                api, _ = stack.enter_context(harness.node(self.db, *settings))
+        with harness.node(self.db, *settings, POSTRIDER_CONFIG=str(file),
+                          **self.variables) as (api, _):
             yield api
 
     def sql(self, statement, *values):
@@ -92,5 +88,5 @@ class DeclaredTest(unittest.TestCase):
         count = len(self.received)
         self.sql("select postrider.publish(%s, %s, '{\"order\":17}')",
                  tenant, event_type)
-        self.assertTrue(harness.poll(lambda: len(self.received) > count))
+        harness.poll(lambda: len(self.received) > count)
         return self.received[count]

@@ -1,10 +1,12 @@
 """[[profile]] and api.default_profile."""
 import itertools
 import json
+import tempfile
 import unittest
 
 import harness
 from declared import TENANT, DeclaredTest
+from node_case import NodeCase
 from ports import free_port
 
 PROFILES = """
@@ -56,18 +58,9 @@ def path_of(endpoint):
     return f"/v1/endpoints/{endpoint['id']}"
 
 
-class Profiles(DeclaredTest):
-    def serve(self, text, name="main", *options):
-        return self.enterContext(self.node(
-            self.write(text, f"{name}.toml"), f"node.name={name}", BROKERS,
-            *options))
-
-    def reload(self, api, text):
-        self.write(text)
-        return api.request("POST", "/v1/config/reload")
-
+class ProfileCase(unittest.TestCase):
     def draft(self, **fields):
-        return {"tenant": "acme", "url": self.origin + "/hook",
+        return {"tenant": self.tenant, "url": self.origin + "/hook",
                 "types": ["order.*"], **fields}
 
     def create(self, api, key="", **fields):
@@ -76,6 +69,158 @@ class Profiles(DeclaredTest):
     def assert_refused(self, response, status, text):
         self.assertEqual(response.status, status, response.body)
         self.assertIn(text, response.body.decode())
+
+
+class SharedFileCase(ProfileCase, NodeCase):
+    """For tests that do not change the node's file, which is `config`."""
+
+    settings = (BROKERS,)
+
+    @classmethod
+    def setUpClass(cls):
+        file = cls.enterClassContext(
+            tempfile.NamedTemporaryFile("w", suffix=".toml"))
+        print(cls.config, file=file, flush=True)
+        cls.variables = {"POSTRIDER_CONFIG": file.name}
+        super().setUpClass()
+
+    def setUp(self):
+        super().setUp()
+        self.statuses = {}
+        self.origin, self.received = self.enterContext(
+            harness.receiver(self.statuses))
+
+
+class NamedProfiles(SharedFileCase):
+    config = PROFILES
+
+    def test_switching_equals_creating_with_the_new_profile(self):
+        api = self.api
+        own = {"description": "mine", "headers": {"X-Token": "secret"}}
+        keeping = {None, "shop", "relay", "railhook-out"}
+        for pair in itertools.permutations(
+                [*keeping, "house", "bulk", "put", "svix"], 2):
+            if keeping.issuperset(pair):
+                continue
+            with self.subTest(pair=pair):
+                old, new = (self.create(api, profile=name, **own)
+                            for name in pair)
+                self.assertEqual(settings(new), settings(
+                    api.call("PATCH", path_of(old), {"profile": pair[1]})))
+                for each in old, new:
+                    api.call("DELETE", path_of(each))
+        api.call("PATCH", path_of(self.create(api, profile="house", **own)),
+                 {"profile": "bulk", "headers": {"X-New": "1"}})
+        harness.sql(self.db, "select postrider.publish(%s, 'order.paid', "
+                    "'{\"order\":17}')", self.tenant)
+        headers = harness.poll(lambda: self.received)[0].headers
+        self.assertEqual(
+            [headers[f"X-{name}"]
+             for name in ("Token", "New", "Version", "Region", "House")],
+            ["secret", "1", "2", None, None])
+
+    def test_a_profile_is_validated_together_with_the_endpoint(self):
+        api = self.api
+        for fields, cause in (
+                (AMQP, "/batch"), ({"format": "cloudevents-binary"}, "/batch"),
+                ({"template": {"body": "${payload}"}}, "batch"),
+                ({"headers": {f"X-{n}": "1" for n in range(50)}}, "most 50")):
+            self.assert_refused(api.request("POST", "/v1/endpoints", self.draft(
+                profile="bulk", **fields)), 422, cause)
+            self.assert_refused(api.request(
+                "PATCH", path_of(self.create(api, **fields)),
+                {"profile": "bulk"}), 422, cause)
+        made = self.create(api, profile="bulk", types=None)
+        self.assertEqual(made["types"], ["order.*"])
+        self.assert_refused(
+            api.request("PATCH", path_of(made), {"profile": "hause"}), 422,
+            "did you mean")
+
+    def test_its_name_does_not_change_what_is_retried(self):
+        api = self.api
+        self.statuses["/hook"] = 401
+        self.create(api, profile="empty", retry="10ms attempts=5")
+        api.call("POST", "/v1/events?wait=30s",
+                 {"tenant": self.tenant, "type": "order.paid", "payload": {}})
+        self.assertEqual(len(self.received), 2)
+
+    def test_new_profiles_wait_for_older_nodes(self):
+        api = self.api
+        self.addCleanup(harness.sql, self.db,
+                        "delete from postrider.node where name = 'old'")
+        harness.sql(self.db, """
+            insert into postrider.node (id, name, lease_ms, migrations, role)
+            values (gen_random_uuid(), 'old', 600000, 97, 'api')""")
+        made = self.create(api, profile="shop")
+        for name in "empty", "svix":
+            self.assert_refused(
+                api.request("PATCH", path_of(made), {"profile": name}), 409,
+                "upgrade_in_progress")
+
+
+class DefaultProfile(SharedFileCase):
+    config = DEFAULT
+
+    def portal_token(self):
+        return self.api.call("POST", f"/v1/tenants/{self.tenant}/portal",
+                             {})["token"]
+
+    def test_null_overrides_the_profile_of_a_new_endpoint(self):
+        made = self.create(self.api, template=None, ordering=None)
+        self.assertEqual((made["template"], made["ordering"], made["rate"]),
+                         (None, "fifo", 500))
+
+    def test_a_portal_token_gets_the_default_and_no_other(self):
+        api = self.api
+        token = self.portal_token()
+        made = self.create(api, token)
+        self.assertEqual(settings(made), settings(self.create(api)))
+        self.assertEqual(
+            api.call("GET", "/v1/session", key=token)["endpoint_defaults"],
+            {name: made[name] for name in ("filter", "signature")})
+        api.call("PATCH", path_of(made), settings(made), key=token)
+        for name, value in (("profile", None), ("profile", "none"),
+                            ("profile", "empty"), ("ordering", "fifo"),
+                            ("template", None), ("rate", None)):
+            for request in (
+                    ("POST", "/v1/endpoints", self.draft(**{name: value})),
+                    ("PATCH", path_of(made), {name: value})):
+                self.assert_refused(api.request(*request, key=token), 403, name)
+
+    def test_a_portal_move_keeps_only_the_headers_of_the_profile(self):
+        api = self.api
+        token = self.portal_token()
+        move = {"url": self.origin.replace("https", "http")}
+        for prefix in "/v1/endpoints/", f"/api/v1/app/{self.tenant}/endpoint/":
+            plain = self.create(api)
+            api.call("PATCH", prefix + plain["id"], move, key=token)
+            self.assertEqual(api.call("GET", path_of(plain))["headers"],
+                             {"X-Version": "1", "X-Region": "eu"})
+            edited = self.create(api, headers={"X-Region": "own"})
+            self.assert_refused(api.request(
+                "PATCH", prefix + edited["id"], move, key=token),
+                403, "X-Region")
+
+    def test_the_svix_api_takes_the_secrets_of_the_default_profile(self):
+        api = self.api
+        for secret in "abc", "0f" * 16:
+            made = api.call("POST", f"/api/v1/app/{self.tenant}/endpoint",
+                            {"url": self.origin, "secret": secret})
+            stored = api.call("GET", path_of(made) + "/secret")
+            self.assertEqual(stored["secret"], secret)
+
+
+class ProfileFiles(ProfileCase, DeclaredTest):
+    tenant = "acme"
+
+    def serve(self, text, name="main", *options):
+        return self.enterContext(self.node(
+            self.write(text, f"{name}.toml"), f"node.name={name}", BROKERS,
+            *options))
+
+    def reload(self, api, text):
+        self.write(text)
+        return api.request("POST", "/v1/config/reload")
 
     def test_a_node_without_the_profile_delivers_and_edits_its_endpoints(self):
         front = self.serve(PROFILES, "main", "node.role=api")
@@ -98,51 +243,6 @@ class Profiles(DeclaredTest):
             settings(other.call("PATCH", path_of(made), {"profile": None})),
             settings(self.create(other, headers={"x-region": "us"})))
 
-    def test_switching_equals_creating_with_the_new_profile(self):
-        api = self.serve(PROFILES)
-        own = {"description": "mine", "headers": {"X-Token": "secret"}}
-        keeping = {None, "shop", "relay", "railhook-out"}
-        for pair in itertools.permutations(
-                [*keeping, "house", "bulk", "put", "svix"], 2):
-            if keeping.issuperset(pair):
-                continue
-            with self.subTest(pair=pair):
-                old, new = (self.create(api, profile=name, **own)
-                            for name in pair)
-                self.assertEqual(settings(new), settings(
-                    api.call("PATCH", path_of(old), {"profile": pair[1]})))
-                for each in old, new:
-                    api.call("DELETE", path_of(each))
-        api.call("PATCH", path_of(self.create(api, profile="house", **own)),
-                 {"profile": "bulk", "headers": {"X-New": "1"}})
-        headers = self.deliver().headers
-        self.assertEqual(
-            [headers[f"X-{name}"]
-             for name in ("Token", "New", "Version", "Region", "House")],
-            ["secret", "1", "2", None, None])
-
-    def test_a_profile_is_validated_together_with_the_endpoint(self):
-        api = self.serve(PROFILES)
-        for fields, cause in (
-                (AMQP, "/batch"), ({"format": "cloudevents-binary"}, "/batch"),
-                ({"template": {"body": "${payload}"}}, "batch"),
-                ({"headers": {f"X-{n}": "1" for n in range(50)}}, "most 50")):
-            self.assert_refused(api.request("POST", "/v1/endpoints", self.draft(
-                profile="bulk", **fields)), 422, cause)
-            self.assert_refused(api.request(
-                "PATCH", path_of(self.create(api, **fields)),
-                {"profile": "bulk"}), 422, cause)
-        made = self.create(api, profile="bulk", types=None)
-        self.assertEqual(made["types"], ["order.*"])
-        self.assert_refused(
-            api.request("PATCH", path_of(made), {"profile": "hause"}), 422,
-            "did you mean")
-
-    def test_null_overrides_the_profile_of_a_new_endpoint(self):
-        made = self.create(self.serve(DEFAULT), template=None, ordering=None)
-        self.assertEqual((made["template"], made["ordering"], made["rate"]),
-                         (None, "fifo", 500))
-
     def test_placeholders_are_not_variables_in_any_form_of_template(self):
         self.variables = {"type": "wrong", "HOOK": "wrong"}
         text = '{"body": {"a_env": "HOOK", "b": "${type}"}}'
@@ -158,17 +258,9 @@ class Profiles(DeclaredTest):
         api = self.serve(config)
         self.assertEqual(self.reload(api, config).json()["changes"], [])
         self.deliver()
-        self.assertTrue(harness.poll(lambda: len(self.received) == 6))
+        harness.poll(lambda: len(self.received) == 6)
         self.assertEqual({each.body for each in self.received},
                          {b'{"a_env":"HOOK","b":"order.paid"}'})
-
-    def test_its_name_does_not_change_what_is_retried(self):
-        api = self.serve(PROFILES)
-        self.statuses["/hook"] = 401
-        self.create(api, profile="empty", retry="10ms attempts=5")
-        api.call("POST", "/v1/events?wait=30s",
-                 {"tenant": "acme", "type": "order.paid", "payload": {}})
-        self.assertEqual(len(self.received), 2)
 
     def test_a_reload_reaches_new_and_declared_endpoints(self):
         declared = self.endpoint("file", 'profile = "house"')
@@ -226,45 +318,6 @@ class Profiles(DeclaredTest):
                           for one in listed["data"] if one["default"]],
                          [("house", False, 500)])
 
-    def test_a_portal_token_gets_the_default_and_no_other(self):
-        api = self.serve(DEFAULT)
-        token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
-        made = self.create(api, token)
-        self.assertEqual(settings(made), settings(self.create(api)))
-        self.assertEqual(
-            api.call("GET", "/v1/session", key=token)["endpoint_defaults"],
-            {name: made[name] for name in ("filter", "signature")})
-        api.call("PATCH", path_of(made), settings(made), key=token)
-        for name, value in (("profile", None), ("profile", "none"),
-                            ("profile", "empty"), ("ordering", "fifo"),
-                            ("template", None), ("rate", None)):
-            for request in (
-                    ("POST", "/v1/endpoints", self.draft(**{name: value})),
-                    ("PATCH", path_of(made), {name: value})):
-                self.assert_refused(api.request(*request, key=token), 403, name)
-
-    def test_a_portal_move_keeps_only_the_headers_of_the_profile(self):
-        api = self.serve(DEFAULT)
-        token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
-        move = {"url": self.origin.replace("https", "http")}
-        for prefix in "/v1/endpoints/", "/api/v1/app/acme/endpoint/":
-            plain = self.create(api)
-            api.call("PATCH", prefix + plain["id"], move, key=token)
-            self.assertEqual(api.call("GET", path_of(plain))["headers"],
-                             {"X-Version": "1", "X-Region": "eu"})
-            edited = self.create(api, headers={"X-Region": "own"})
-            self.assert_refused(api.request(
-                "PATCH", prefix + edited["id"], move, key=token),
-                403, "X-Region")
-
-    def test_the_svix_api_takes_the_secrets_of_the_default_profile(self):
-        api = self.serve(DEFAULT)
-        for secret in "abc", "0f" * 16:
-            made = api.call("POST", "/api/v1/app/acme/endpoint",
-                            {"url": self.origin, "secret": secret})
-            stored = api.call("GET", path_of(made) + "/secret")
-            self.assertEqual(stored["secret"], secret)
-
     def test_a_portal_move_keeps_the_template_of_a_removed_profile(self):
         api = self.serve(DEFAULT)
         token = api.call("POST", "/v1/tenants/acme/portal", {})["token"]
@@ -276,17 +329,6 @@ class Profiles(DeclaredTest):
         for made, expected in (plain, plain["template"]), (edited, None):
             moved = api.call("PATCH", path_of(made), move, key=token)
             self.assertEqual(moved["template"], expected)
-
-    def test_new_profiles_wait_for_older_nodes(self):
-        api = self.serve(PROFILES)
-        self.sql("""
-            insert into postrider.node (id, name, lease_ms, migrations, role)
-            values (gen_random_uuid(), 'old', 600000, 97, 'api')""")
-        made = self.create(api, profile="shop")
-        for name in "empty", "svix":
-            self.assert_refused(
-                api.request("PATCH", path_of(made), {"profile": name}), 409,
-                "upgrade_in_progress")
 
     def test_errors_name_the_line_and_repeat_no_secret(self):
         head = '[[profile]]\nname = "p"\n'

@@ -43,7 +43,7 @@ class Examples(DeclaredTest):
             self.sql("select postrider.publish('shop', type, '{}') "
                      "from unnest(%s) as type",
                      ["order.placed", "order.paid"] * 5)
-            self.assertTrue(harness.poll(lambda: len(self.received) == 10))
+            harness.poll(lambda: len(self.received) == 10)
         self.assertEqual([each.path for each in self.received],
                          ["/erp/order-placed", "/erp/order-paid"] * 5)
         first = self.received[0]
@@ -73,7 +73,7 @@ class Examples(DeclaredTest):
             stripe.request("POST", "/in/stripe", body,
                            {"Stripe-Signature": signature, "X-Request-Id": "1"})
             self.assertEqual(stripe.getresponse().status, 200)
-            self.assertTrue(harness.poll(lambda: self.received))
+            harness.poll(lambda: self.received)
         self.assertEqual(self.received[0].body, body)
         headers = self.received[0].headers
         self.assertEqual(headers["Authorization"], f"Bearer {SECRET}")
@@ -97,7 +97,7 @@ class Examples(DeclaredTest):
         file = self.write(text + TENANT + self.endpoint("orders"))
         with self.node(file, "notifications.failing_after=0s"):
             self.deliver()
-            self.assertTrue(harness.poll(lambda: len(self.received) == 2))
+            harness.poll(lambda: len(self.received) == 2)
         self.assertEqual(self.received[1].path, "/slack")
         shown = json.loads(self.received[1].body)["blocks"][0]["text"]["text"]
         title, payload = shown.split("\n")
@@ -111,8 +111,7 @@ class Examples(DeclaredTest):
             api.call("POST", "/v1/events", {
                 "tenant": "app", "type": "command.ship", "kind": "command",
                 "payload": {}})
-            self.assertTrue(harness.poll(
-                lambda: self.received[-1].path == "/commands"))
+            harness.poll(lambda: self.received[-1].path == "/commands")
 
 
 if __name__ == "__main__":

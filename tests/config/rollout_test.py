@@ -44,8 +44,7 @@ class Rollout(DeclaredTest):
                              ["log.level", "endpoint acme/a secret"])
             self.assertEqual(self.endpoints(), versions)
             self.assertEqual(api.call("POST", "/v1/config/reload"), preview)
-            self.assertTrue(
-                harness.poll(lambda: is_signed(self.deliver(), whsec("b"))))
+            harness.poll(lambda: is_signed(self.deliver(), whsec("b")))
             self.assertNotIn("whsec_", api.log.read_text())
 
     def test_a_node_with_a_rejected_file_does_not_start(self):
@@ -147,7 +146,7 @@ class Rollout(DeclaredTest):
             self.assertIn("`elder`", api.log.read_text())
             self.assertEqual(self.endpoints(), {})
             self.sql("delete from postrider.node where name = 'elder'")
-            self.assertTrue(harness.poll(self.endpoints))
+            harness.poll(self.endpoints)
             self.assertEqual(self.deliver().path, "/a")
 
 

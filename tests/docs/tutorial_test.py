@@ -50,8 +50,7 @@ class Tutorial(unittest.TestCase):
         return log
 
     def await_text(self, log, text):
-        poll(lambda: text in log.read_text())
-        self.assertIn(text, log.read_text())
+        poll(lambda: text in log.read_text(), log.read_text)
 
     def test_every_block_does_what_the_text_says(self):
         serve, create, publish, inspect, listen, retry, commit = self.blocks()

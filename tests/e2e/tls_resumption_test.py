@@ -36,9 +36,9 @@ class ResumptionTest(unittest.TestCase):
             api.call("POST", "/v1/endpoints",
                      {"tenant": tenant, "url": origin, "types": [kind["type"]]})
             api.call("POST", "/v1/events", kind | {"payload": {}})
-            self.assertTrue(harness.poll(lambda: harness.sql(
+            harness.poll(lambda: harness.sql(
                 self.db, "select count(*) from postrider.delivery_status "
-                "where state = 'succeeded'") == [(number + 1,)]))
+                "where state = 'succeeded'") == [(number + 1,)])
 
         for _ in range(8):
             deliver_to_new_endpoint("one")
@@ -46,8 +46,7 @@ class ResumptionTest(unittest.TestCase):
         deliver_to_new_endpoint("two")
         self.assertEqual(handshakes(admin), (2, 7))
         api.process.send_signal(signal.SIGHUP)
-        self.assertTrue(harness.poll(
-            lambda: "reloaded; changed" in api.log.read_text()))
+        harness.poll(lambda: "reloaded; changed" in api.log.read_text())
         deliver_to_new_endpoint("one")
         self.assertEqual(handshakes(admin), (3, 7))
 

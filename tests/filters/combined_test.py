@@ -48,7 +48,7 @@ class CombinedTest(BatchCase):
             payload(100))
         sql(self.db, "update postrider.scheduled_delivery set due_at = now();"
             "select postrider.release_scheduled(100)")
-        self.assertTrue(poll(lambda: len(self.accepted()) >= 4))
+        poll(lambda: len(self.accepted()) >= 4)
         items = [item for batch in self.batches for item in batch.items]
         self.assertEqual(self.accepted(), [100, 0, 4, 6])
         self.assertEqual([item["id"] for item in items[1:]], ids)

@@ -112,8 +112,8 @@ class RoutingTest(FilterCase):
 
         def replay(path, body):
             operation = self.api.call("POST", path, body)
-            self.assertTrue(poll(lambda: self.api.call(
-                "GET", f"/v1/operations/{operation['id']}")["state"] == "done"))
+            poll(lambda: self.api.call(
+                "GET", f"/v1/operations/{operation['id']}")["state"] == "done")
 
         missing = {"filter": {"endpoint": de, "status": "missing"}}
         self.assertEqual(self.api.call(

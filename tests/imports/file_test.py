@@ -400,7 +400,7 @@ class FileImport(ImportCase):
             "/v1/events",
             {"tenant": "b", "type": "a", "payload": {"n": 1}},
         )
-        self.assertTrue(harness.poll(lambda: len(received) == len(rows)))
+        harness.poll(lambda: len(received) == len(rows))
         sent = {one.path: one.headers for one in received}
         self.assertEqual(
             (sent["/1"]["X-Api-Key"], sent["/2"]["Authorization"]),
@@ -449,7 +449,7 @@ class FileImport(ImportCase):
         killed = self.start("endpoints", "-")
         killed.stdin.write(data[: len(data) // 2])
         killed.stdin.flush()
-        self.assertTrue(harness.poll(lambda: self.endpoints("t0")))
+        harness.poll(lambda: self.endpoints("t0"))
         killed.kill()
         with harness.node(self.db, "node.name=second") as (second, _):
             both = [

@@ -10,7 +10,7 @@ from two_node_case import TwoNodeCase
 class ChosenEndpoints(TwoNodeCase):
     def receivers(self, event):
         """Of its deliveries, once they have all succeeded."""
-        self.assertTrue(poll(lambda: not self.deliveries("state=queued")))
+        poll(lambda: not self.deliveries("state=queued"))
         return [one["endpoint"] for one in self.deliveries(f"event={event}")]
 
     def publish_to(self, ids, rest="'1'"):
@@ -87,8 +87,7 @@ class ChosenEndpoints(TwoNodeCase):
                 for each in ("missing", "any")]:
             operation = "/v1/operations/" + self.api.call(
                 "POST", path, body)["id"]
-            self.assertTrue(poll(
-                lambda: self.api.call("GET", operation)["state"] == "done"))
+            poll(lambda: self.api.call("GET", operation)["state"] == "done")
         self.assertEqual(self.receivers(event), [chosen] * 3)
 
     def test_sql_takes_the_arguments_of_publish(self):

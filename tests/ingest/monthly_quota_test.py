@@ -19,17 +19,17 @@ class MonthlyQuota(TwoNodeCase):
         self.tenant = self.new_tenant(monthly_events=3)
         sql(self.db, "insert into postrider.monthly_events "
                      "values (%s, current_date + 1, 3)", self.tenant)
-        self.assertTrue(poll(lambda: self.is_refused(self.api)))
+        poll(lambda: self.is_refused(self.api))
         sql(self.db, "update postrider.monthly_events set month = month - 62")
-        self.assertTrue(poll(lambda: not self.is_refused(self.api)))
+        poll(lambda: not self.is_refused(self.api))
 
         self.assertEqual([self.publish(id="k").status for _ in range(3)],
                          [201, 200, 200])
         batch = self.api.call("POST", "/v1/events/batch", [self.event()] * 3)
         self.assertEqual([one["status"] for one in batch["results"]],
                          [201, 201, 429])
-        self.assertTrue(poll(lambda: self.is_refused(self.second)))
-        self.assertTrue(poll(lambda: self.used() == [(3,)]))
+        poll(lambda: self.is_refused(self.second))
+        poll(lambda: self.used() == [(3,)])
         refused = self.publish()
         self.assertIn(b"monthly_events", refused.body)
         soon_after = sql(self.db, """
@@ -39,7 +39,7 @@ class MonthlyQuota(TwoNodeCase):
         self.assertEqual(self.publish(tenant=self.new_tenant()).status, 201)
 
         self.cli("tenants", "update", self.tenant, "--monthly-events", "none")
-        self.assertTrue(poll(lambda: self.publish().status == 201))
+        poll(lambda: self.publish().status == 201)
 
     def test_the_setting(self):
         path = f"/v1/tenants/{self.tenant}"

@@ -87,7 +87,7 @@ class Http2Nginx(unittest.TestCase):
                 "on e.id = a.endpoint where e.url = %s", endpoint["url"])
 
         harness.poll(lambda: len(attempts()) >= count
-                     and len(self.seen(endpoint)) >= count)
+                     and len(self.seen(endpoint)) >= count, attempts)
         self.assertEqual(attempts(), [("succeeded", 0)] * count)
         seen = self.seen(endpoint)
         self.assertEqual(len(seen), count)
@@ -144,7 +144,7 @@ class Http2Nginx(unittest.TestCase):
         self.assertEqual(next_protocol(), "HTTP/1.1")
         for http2, protocol in (True, "HTTP/2.0"), (False, "HTTP/1.1"):
             self.api.call("PATCH", path, {"http2": http2})
-            self.assertTrue(harness.poll(lambda: next_protocol() == protocol))
+            harness.poll(lambda: next_protocol() == protocol)
 
     def test_a_server_without_http2_gets_http1(self):
         counter = 'postrider_client_requests_total{protocol="http1"}'

@@ -1,6 +1,7 @@
 """Which incidents are announced, and how often."""
 import unittest
 
+from harness import poll
 from mail_case import MailCase
 from smtp_server import SmtpServer
 
@@ -14,7 +15,7 @@ class Incidents(MailCase):
 
     def wait_for_mail(self, smtp, tenant, count):
         address = f"{tenant}@example.com"
-        self.wait_for(lambda: len(smtp.to(address)) >= count)
+        poll(lambda: len(smtp.to(address)) >= count)
         return smtp.to(address)[count - 1]
 
     def test_two_nodes_announce_each_stage_once(self):
@@ -31,7 +32,7 @@ class Incidents(MailCase):
         self.assertIn("HTTP 503", first.body())
 
         # Without a held delivery to probe with, it would never be suspended.
-        self.wait_for(lambda: self.publish(api, "acme", "orders") or self.sql(
+        poll(lambda: self.publish(api, "acme", "orders") or self.sql(
             "select from postrider.endpoint_health where retire_at > now()"))
         # Six days and 23.5 hours of the default week pass, and then the rest.
         self.set_health("orders", """
@@ -50,7 +51,7 @@ class Incidents(MailCase):
         # Enabling it is no recovery until a delivery succeeds.
         self.repair("orders")
         api.call("POST", f"/v1/endpoints/{endpoint}/enable")
-        self.wait_for(lambda: self.incident("orders", "checked_at"))
+        poll(lambda: self.incident("orders", "checked_at"))
         self.publish(api, "acme", "orders")
         self.assertIn("recovered", self.wait_for_mail(smtp, "acme", 4).subject)
         self.wait_until_sent()
@@ -70,7 +71,7 @@ class Incidents(MailCase):
                                 ordering="strict", ordering_key="endpoint")
         self.publish(api, "acme", "ledger")
         path = f"/v1/endpoints/{endpoint}"
-        self.wait_for(
+        poll(
             lambda: api.call("GET", path)["condition"]["state"] == "blocked"
             and self.incident("ledger", "stage"))
         self.sql("update postrider.incident "
@@ -93,17 +94,16 @@ class Incidents(MailCase):
             for uid in uids:
                 self.tenant(api, uid)
                 ids[uid] = self.failing(api, uid, uid)
-            self.wait_for(lambda: len(smtp.mails) == 2)
+            poll(lambda: len(smtp.mails) == 2)
             for uid in uids:
                 self.repair(uid)
                 api.call("POST", f"/v1/endpoints/{ids[uid]}/enable")
                 self.publish(api, uid, uid)
-            self.wait_for(lambda: all("resolved" in self.stages(uid)
-                                      for uid in uids))
+            poll(lambda: all("resolved" in self.stages(uid) for uid in uids))
         with self.node(smtp, "notifications.failing_after=1h") as (api, _):
             self.statuses["/again/path-token?key=query-token"] = 400
             self.publish(api, "again", "again")
-            self.wait_for(lambda: self.incident("again", "stage"))
+            poll(lambda: self.incident("again", "stage"))
             self.sql("update postrider.recipient set due_at = now()")
             self.assertIn('1 event is still missing. Choose "Send missed',
                           self.wait_for_mail(smtp, "steady", 2).body())
@@ -130,12 +130,12 @@ class Incidents(MailCase):
             for uid in uids:
                 self.tenant(api, uid)
                 ids[uid] = self.failing(api, uid, uid)
-            self.wait_for(lambda: all(self.incident(uid, "stage") == "pending"
-                                      for uid in uids))
+            poll(lambda: all(self.incident(uid, "stage") == "pending"
+                             for uid in uids))
             act("disabled", "disable")
-            self.wait_for(lambda: not self.incident("disabled", "stage"))
+            poll(lambda: not self.incident("disabled", "stage"))
             pass_an_hour("seen_at", "flapping", "paused", "deleted")
-            self.wait_for(lambda: len(smtp.mails) == 3)
+            poll(lambda: len(smtp.mails) == 3)
 
         with self.node(smtp, *rules) as (api, _):
             act("paused", "pause")
@@ -144,12 +144,12 @@ class Incidents(MailCase):
                 self.repair(uid)
                 act(uid, "enable")  # clears the problem without a wait
                 self.publish(api, uid, uid)
-            self.wait_for(lambda: self.incident("flapping", "quiet_since")
-                          and self.incident("brief", "quiet_since"))
+            poll(lambda: self.incident("flapping", "quiet_since")
+                 and self.incident("brief", "quiet_since"))
             pass_an_hour("quiet_since", "brief")
             self.statuses["/flapping/path-token?key=query-token"] = 400
             self.publish(api, "flapping", "flapping")
-            self.wait_for(
+            poll(
                 lambda: self.incident("flapping", "quiet_since is null")
                 and not self.incident("brief", "stage"))
             self.wait_until_sent()

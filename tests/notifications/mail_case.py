@@ -5,6 +5,7 @@ import unittest
 from pathlib import Path
 
 import harness
+from harness import poll
 from smtp_server import PASSWORD, USER
 
 
@@ -36,11 +37,6 @@ class MailCase(unittest.TestCase):
 
     def sql(self, statement, *values):
         return harness.sql(self.db, statement, *values)
-
-    def wait_for(self, condition):
-        result = harness.poll(condition)
-        self.assertTrue(result)
-        return result
 
     def tenant(self, api, tenant, *contacts, name=""):
         api.call("PUT", f"/v1/tenants/{tenant}", {
@@ -84,7 +80,7 @@ class MailCase(unittest.TestCase):
         return rows[0][0] if rows else None
 
     def wait_until_sent(self):
-        self.wait_for(lambda: not self.sql(
+        poll(lambda: not self.sql(
             "select from postrider.recipient where sent_through < last_notice"))
 
     def counted(self, admin, result):

@@ -6,6 +6,7 @@ import subprocess
 import unittest
 
 import harness
+from harness import poll
 from mail_case import MailCase
 from smtp_server import PASSWORD, SmtpServer
 
@@ -35,7 +36,7 @@ class Mails(MailCase):
         for n, text in enumerate(texts):
             self.tenant(api, f"t{n}", name=text)
             ids.append(self.failing(api, f"t{n}", f"e{n}", description=text))
-        self.wait_for(lambda: len(smtp.mails) == len(texts))
+        poll(lambda: len(smtp.mails) == len(texts))
         for n, text in enumerate(map(one_line, texts)):
             [mail] = smtp.to(f"t{n}@example.com")
             self.assertTrue(mail.encrypted and mail.logged_in)
@@ -75,7 +76,7 @@ class Mails(MailCase):
             self.failing(api, "old", "old")
             for n in range(22):
                 self.failing(api, "acme", f"e{n}")
-            self.wait_for(lambda: len(self.sql("table postrider.notice")) == 23)
+            poll(lambda: len(self.sql("table postrider.notice")) == 23)
             api.call("PATCH", "/v1/tenants/acme",
                      {"contacts": [*smtp.refusals, "ops@example.com"]})
         self.sql("update postrider.recipient set due_at = now() + interval "
@@ -83,27 +84,27 @@ class Mails(MailCase):
                  "where tenant = 'old'")
 
         with self.node(smtp, "notifications.interval=1h") as (api, admin):
-            self.wait_for(lambda: self.counted(admin, "failed"))
+            poll(lambda: self.counted(admin, "failed"))
             smtp.listen()
-            [mail] = self.wait_for(lambda: smtp.to("ops@example.com"))
+            [mail] = poll(lambda: smtp.to("ops@example.com"))
             self.assertEqual(mail.subject, "Webhook endpoints: 22 failing")
             self.assertEqual(mail.body().count("is failing"), 20)
             self.assertIn("And 2 more", mail.body())
-            self.wait_for(lambda: all(reply in api.log.read_text()
-                                      for reply in smtp.refusals.values()))
+            poll(lambda: all(reply in api.log.read_text()
+                             for reply in smtp.refusals.values()))
             del smtp.refusals["full@example.com"]
-            self.wait_for(lambda: smtp.to("full@example.com"))
+            poll(lambda: smtp.to("full@example.com"))
 
             # Within its interval acme gets no mail, but another tenant does.
             self.failing(api, "acme", "later")
-            self.wait_for(lambda: self.stages("later"))
+            poll(lambda: self.stages("later"))
             self.tenant(api, "other")
             self.failing(api, "other", "other")
-            self.wait_for(lambda: self.counted(admin, "sent") == 3)
+            poll(lambda: self.counted(admin, "sent") == 3)
             self.assertEqual(smtp.mails[-1].recipients, ["other@example.com"])
             self.sql("update postrider.recipient set due_at = now() "
                      "where address = 'ops@example.com'")
-            self.wait_for(lambda: len(smtp.mails) == 4)
+            poll(lambda: len(smtp.mails) == 4)
             self.assertIn('"later" is failing', smtp.mails[-1].subject)
             self.assertEqual([self.counted(admin, result)
                               for result in ("rejected", "expired")], [1, 1])
@@ -119,10 +120,10 @@ class Mails(MailCase):
                 if count == 1:
                     self.tenant(api, "acme")
                     self.failing(api, "acme", "first")
-                self.wait_for(lambda: smtp.hung == count)
+                poll(lambda: smtp.hung == count)
                 if count == 1:
                     self.failing(api, "acme", "second")
-                    self.wait_for(lambda: self.stages("second"))
+                    poll(lambda: self.stages("second"))
         self.assertEqual([mail.subject for mail in smtp.mails],
                          ["Webhook endpoints: 2 failing"])
         self.wait_until_sent()
@@ -158,7 +159,7 @@ class Mails(MailCase):
             api.call("POST", "/v1/config/reload")
             self.tenant(api, tenant)
             self.failing(api, tenant, tenant)
-            self.wait_for(lambda: server.to(f"{tenant}@example.com"))
+            poll(lambda: server.to(f"{tenant}@example.com"))
             self.wait_until_sent()
         self.assertEqual((len(first.mails), len(second.mails)), (1, 1))
 

@@ -3,6 +3,7 @@ import subprocess
 import unittest
 
 import harness
+from harness import poll
 from mail_case import MailCase
 
 
@@ -85,13 +86,12 @@ class Tenants(MailCase):
                          ["acme", "b_ACME", "c"])
 
         paused = self.failing(self.api, "acme", "paused", 204)
-        self.wait_for(lambda: self.received
-                      and not self.sql("table postrider.delivery"))
+        poll(lambda: self.received and not self.sql("table postrider.delivery"))
         self.api.call("POST", f"/v1/endpoints/{paused}/pause")
         self.publish(self.api, "acme", "paused")
         self.failing(self.api, "acme", "broken")
         expected = {"state": "failing", "problems": 2, "affected": 2}
-        self.wait_for(lambda: expected == self.api.call(
+        poll(lambda: expected == self.api.call(
             "GET", "/v1/tenants/acme")["condition"])
         self.assertEqual(
             [row["condition"] for row in

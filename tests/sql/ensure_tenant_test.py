@@ -49,10 +49,10 @@ class EnsureTenant(unittest.TestCase):
             with ThreadPoolExecutor() as pool, \
                     closing(self.sign_up(end)) as first:
                 second = pool.submit(self.ensure, end)
-                self.assertTrue(poll(lambda: sql(
+                poll(lambda: sql(
                     self.db, "select 1 from pg_stat_activity "
                     "where %s = any (pg_blocking_pids(pid))",
-                    first.get_backend_pid())))
+                    first.get_backend_pid()))
                 getattr(first, end)()
                 self.assertEqual(second.result(), created)
 

@@ -4,23 +4,20 @@ import re
 import unittest
 import uuid
 
-from harness import (API_KEY, migrated_database, node, poll, postrider,
+from harness import (API_KEY, migrated_database, node, poll_equal, postrider,
                      receiver, sql)
+from node_case import NodeCase
 
 
-class Outcomes(unittest.TestCase):
+class OutcomeCase(unittest.TestCase):
     def setUp(self):
-        self.db = self.enterContext(migrated_database())
+        super().setUp()
         self.origin, self.received = self.enterContext(receiver({"/bad": 500}))
 
-    def start(self):
-        self.api, self.admin = self.enterContext(node(self.db))
-
-    def endpoint(self, name, action=None, path="/", tenant="t", **fields):
-        self.api.call("PUT", "/v1/tenants/t", {})
+    def endpoint(self, name, action=None, path="/", tenant="", **fields):
         made = self.api.call("POST", "/v1/endpoints", {
-            "tenant": tenant, "url": self.origin + path, "types": [name],
-            **fields})
+            "tenant": tenant or self.tenant, "url": self.origin + path,
+            "types": [name], **fields})
         if action:
             self.post(f"/v1/endpoints/{made['id']}/{action}")
         return f"/v1/endpoints/{made['id']}"
@@ -34,16 +31,27 @@ class Outcomes(unittest.TestCase):
     def publish(self, name):
         """Returns the path of the event's only delivery."""
         key = uuid.uuid4().hex
-        sql(self.db, "select postrider.publish('t', %s, '1', %s)", name, key)
-        event = self.get(f"/v1/events/{key}?tenant=t")["id"]
+        sql(self.db, "select postrider.publish(%s, %s, '1', %s)",
+            self.tenant, name, key)
+        event = self.get(f"/v1/events/{key}?tenant={self.tenant}")["id"]
         return self.api.only_delivery(event)
 
     def expect(self, expected, read):
-        poll(lambda: read() == expected)
-        self.assertEqual(read(), expected)
+        poll_equal(read, expected)
 
     def reach(self, state, delivery):
         self.expect(state, lambda: self.get(delivery)["state"])
+
+
+class Totals(OutcomeCase):
+    """They cover the whole installation."""
+
+    tenant = "t"
+
+    def setUp(self):
+        super().setUp()
+        self.db = self.enterContext(migrated_database())
+        sql(self.db, "insert into postrider.tenant (id) values ('t')")
 
     def finished(self):
         return {outcome: int(count) for outcome, count in re.findall(
@@ -51,7 +59,7 @@ class Outcomes(unittest.TestCase):
             self.admin.request("GET", "/metrics").body.decode())}
 
     def test_every_ending_counts_once(self):
-        self.start()
+        self.api, self.admin = self.enterContext(node(self.db))
         retrying = self.endpoint("retrying", path="/bad", retry="1h")
         deleted = self.endpoint("deleted", path="/bad", retry="1h")
         waiting = self.publish("retrying"), self.publish("deleted")
@@ -99,17 +107,24 @@ class Outcomes(unittest.TestCase):
         self.assertEqual(sql(self.db, "select counts[1] from postrider.tally"),
                          [(1,)] * 3)
 
+
+class Deliveries(OutcomeCase, NodeCase):
+    def subscribe_to_notices(self):
+        self.addCleanup(self.api.call, "DELETE", self.endpoint(
+            "delivery.exhausted", path="/ops", tenant="postrider"))
+
     def test_attempts_count_requests_only(self):
         def check(attempts):
             self.assertEqual(self.get(delivery)["attempts"], attempts)
-            self.assertEqual(
-                sql(self.db, "select attempts from postrider.delivery_status"),
-                [(attempts,)])
+            self.assertEqual(sql(self.db, """
+                select attempts from postrider.delivery_status
+                where '/v1/endpoints/' || endpoint_id = %s""", endpoint),
+                             [(attempts,)])
             for least in 1, 2:
-                found = self.get(f"/v1/deliveries?attempt_gte={least}")["data"]
+                found = self.get(f"/v1/deliveries?tenant={self.tenant}"
+                                 f"&attempt_gte={least}")["data"]
                 self.assertEqual(bool(found), attempts >= least)
 
-        self.start()
         endpoint = self.endpoint("a", "pause")
         delivery = self.publish("a")
         for _ in range(2):
@@ -124,7 +139,6 @@ class Outcomes(unittest.TestCase):
         check(1)
 
     def test_retry_revokes_a_cancellation_that_was_left_to_the_node(self):
-        self.start()
         endpoint = self.endpoint("a", rate=0.001)
         self.publish("a")
         delivery = self.publish("a")
@@ -136,12 +150,14 @@ class Outcomes(unittest.TestCase):
         self.reach("succeeded", delivery)
 
     def test_a_held_delivery_that_expires_raises_a_notice(self):
-        self.start()
-        self.endpoint("delivery.exhausted", path="/ops", tenant="postrider")
+        self.subscribe_to_notices()
         self.endpoint("a", "pause")
         delivery = self.publish("a")
         self.reach("held", delivery)
-        sql(self.db, "update postrider.delivery set deadline = now()")
+        (number,), = sql(self.db, "select id from postrider.endpoint "
+                                  "where tenant = %s", self.tenant)
+        sql(self.db, "update postrider.delivery set deadline = now() "
+                     "where endpoint = %s", number)
         self.expect(1, lambda: len(self.received))
         notice = json.loads(self.received[0].body)
         self.assertEqual(
@@ -149,21 +165,22 @@ class Outcomes(unittest.TestCase):
              notice["type"]), (delivery, "expired", "a"))
 
     def test_ids_from_sql_and_notices(self):
-        self.start()
-        self.endpoint("delivery.exhausted", path="/ops", tenant="postrider")
+        self.subscribe_to_notices()
         endpoint = self.endpoint("a", path="/bad", retry="attempts=1")
         (event,), = sql(
-            self.db, "select event from postrider.publish('t', 'a', '7')")
+            self.db, "select event from postrider.publish(%s, 'a', '7')",
+            self.tenant)
         self.expect(2, lambda: len(self.received))
         notice = json.loads(self.received[1].body)
         self.assertEqual(notice["event"], event)
         public = self.get(f"/v1/deliveries/{notice['delivery']}")["event"]
-        for path in ("/v1/events/{}", "/v1/events/{}?tenant=t",
+        for path in ("/v1/events/{}", "/v1/events/{}?tenant={tenant}",
                      "/v1/events/{}/payload", "/v1/deliveries?event={}",
-                     "/v1/attempts?event={}", "/api/v1/app/t/msg/{}"):
+                     "/v1/attempts?event={}", "/api/v1/app/{tenant}/msg/{}"):
             for name in event, event.upper():
-                self.assertEqual(self.get(path.format(name)),
-                                 self.get(path.format(public)))
+                self.assertEqual(
+                    self.get(path.format(name, tenant=self.tenant)),
+                    self.get(path.format(public, tenant=self.tenant)))
         self.assertIn(public, postrider(
             "events", "get", event, "--token-file", str(API_KEY),
             "--url", f"http://127.0.0.1:{self.api.port}"))
@@ -171,9 +188,8 @@ class Outcomes(unittest.TestCase):
             select delivery_id, '/v1/endpoints/' || endpoint_id
             from postrider.delivery_status where event = %s""", event)
         self.assertEqual(ids, [(notice["delivery"], endpoint)])
-        self.api.call("PUT", "/v1/tenants/other", {})
         other = self.api.call("POST", "/v1/api-keys", {
-            "tenant": "other", "scopes": ["read"],
+            "tenant": self.new_tenant(), "scopes": ["read"],
             "expires_at": "9999-12-31T00:00:00Z"})["key"]
         self.assertEqual(self.api.request(
             "GET", f"/v1/events/{event}", key=other).status, 404)

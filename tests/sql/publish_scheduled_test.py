@@ -5,7 +5,7 @@ from contextlib import closing
 from pathlib import Path
 
 import psycopg2
-from harness import database, postrider, sql
+from harness import database, migrated_database, sql
 from psycopg2 import errors
 
 MIGRATIONS = sorted(Path(__file__).parents[2].glob("store/migrations/*.sql"))
@@ -53,11 +53,8 @@ def resolving(db, candidates):
 
 
 class PublishScheduled(unittest.TestCase):
-    def setUp(self):
-        self.db = self.enterContext(database())
-
-    def migrate(self):
-        postrider("migrate", "up", db=self.db)
+    def install(self):
+        self.db = self.enterContext(migrated_database())
         sql(self.db, SETUP)
 
     def states(self):
@@ -65,6 +62,7 @@ class PublishScheduled(unittest.TestCase):
             select state from postrider.delivery_status order by delivery""")]
 
     def test_an_upgrade_keeps_calls_grants_and_dependent_views(self):
+        self.db = self.enterContext(database())
         place = next(i for i, path in enumerate(MIGRATIONS)
                      if path.stem.endswith("_scheduling"))
         sql(self.db, "create schema postrider; "
@@ -91,7 +89,7 @@ class PublishScheduled(unittest.TestCase):
                          ["queued"] + ["scheduled"] * len(before))
 
     def test_a_batch_mixes_times_and_a_repeat_schedules_nothing(self):
-        self.migrate()
+        self.install()
         for duplicate in False, True:
             rows = sql(self.db, f"""
                 set role postrider_producer;
@@ -106,7 +104,7 @@ class PublishScheduled(unittest.TestCase):
         self.assertEqual(capped, [(True,), (False,)])
 
     def test_refusals(self):
-        self.migrate()
+        self.install()
         one = "select postrider.publish('42', 'a', '1', {})".format
         batch = ("select postrider.publish_batch('{{42,42}}', '{{a,a}}', "
                  "'{{1,2}}', {})").format

@@ -6,7 +6,8 @@ import unittest
 
 from psycopg2 import errors
 
-from harness import migrated_database, node, receiver, sql
+from harness import receiver, sql
+from node_case import NodeCase
 
 VALUES = {
     "type": ["a.b", "a-b/c"],
@@ -23,11 +24,11 @@ MANY = """select duplicate from postrider.publish_many(
   where ordinal = 1"""
 
 
-class SharedKeys(unittest.TestCase):
-    def setUp(self):
-        self.db = self.enterContext(migrated_database())
-        self.api, _ = self.enterContext(node(self.db))
-        self.api.call("PUT", "/v1/tenants/acme", {})
+class SharedKeys(NodeCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.api.call("PUT", "/v1/tenants/acme", {})
 
     def publish(self, statement, key, event):
         """Returns the HTTP status, or its equivalent for a SQL statement."""

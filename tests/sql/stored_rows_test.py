@@ -6,7 +6,8 @@ from contextlib import suppress
 import psycopg
 from psycopg2 import errors
 
-from harness import RELEASE, database, node, poll, postrider, receiver, sql
+from harness import (RELEASE, database, name_of, node, poll, postrider,
+                     receiver, sql)
 
 # For each column type: the lowest, the highest and an unusual value.
 VALUES = {
@@ -40,12 +41,20 @@ DETAILS = {"endpoints": ("", "/health", "/stats", "/secret", "/health/history"),
 
 
 class StoredRows(unittest.TestCase):
-    def setUp(self):
-        self.db = self.enterContext(database())
+    @classmethod
+    def setUpClass(cls):
+        db = cls.enterClassContext(database())
         with suppress(errors.DuplicateObject, errors.UniqueViolation):
-            sql(self.db, "create role postrider_producer nologin")
-        sql(self.db, (RELEASE / "dump.sql").read_text("utf-8"))
+            sql(db, "create role postrider_producer nologin")
+        sql(db, (RELEASE / "dump.sql").read_text("utf-8"))
+        cls.released = name_of(db)
+        db = cls.enterClassContext(database(cls.released))
+        postrider("migrate", "up", db=db)
+        cls.upgraded = name_of(db)
+
+    def copy(self, template):
         self.origin, self.received = self.enterContext(receiver({}))
+        self.db = self.enterContext(database(template))
         sql(self.db, "update postrider.endpoint set url = %s", self.origin)
 
     def check_node(self):
@@ -68,8 +77,8 @@ class StoredRows(unittest.TestCase):
                 "types": ["*"]})
             sql(self.db, "select postrider.publish(id, 'fresh', '1') "
                 "from postrider.tenant")
-            self.assertTrue(poll(lambda: any(
-                each.path == f"/{bystander}" for each in self.received)))
+            poll(lambda: any(
+                each.path == f"/{bystander}" for each in self.received))
             self.assertNotRegex(
                 admin.request("GET", "/metrics").body.decode(),
                 r'(restarts_total|class="(other|constraint)"}) [1-9]')
@@ -92,7 +101,7 @@ class StoredRows(unittest.TestCase):
         self.assertGreater(changed, 100)
 
     def check_values(self, index):
-        postrider("migrate", "up", db=self.db)
+        self.copy(self.upgraded)
         for types in ["timestamptz", "interval"], VALUES:
             self.damage(index, *types)
             self.check_node()
@@ -107,7 +116,7 @@ class StoredRows(unittest.TestCase):
         self.check_values(2)
 
     def test_draining_since(self):
-        postrider("migrate", "up", db=self.db)
+        self.copy(self.upgraded)
         # A distant retry keeps the node from deleting it during the check.
         (endpoint,), *_ = sql(self.db, """
             update postrider.delivery
@@ -124,6 +133,7 @@ class StoredRows(unittest.TestCase):
             self.check_node()
 
     def test_upgrade_repairs_what_the_constraints_reject(self):
+        self.copy(self.released)
         changes = ["update postrider." + change for change in (
             "delivery set attempts = -1", "delivery set max_attempts = -1",
             "delivery set size = -1", "delivery set id = -id",

@@ -1,34 +1,19 @@
 """A node whose endpoints are paused, so that their deliveries can be read."""
 import json
-import unittest
 import uuid
-from contextlib import ExitStack, closing
-from typing import Any
 
-import psycopg2
-from harness import Client, migrated_database, node, receiver, sql
+from harness import receiver, sql
+from node_case import NodeCase
 
 
-class FilterCase(unittest.TestCase):
-    db: str
+class FilterCase(NodeCase):
     url: str
-    api: Client
-    connection: Any
 
     @classmethod
     def setUpClass(cls) -> None:
-        stack = ExitStack()
-        cls.addClassCleanup(stack.close)
-        origin, _ = stack.enter_context(receiver({"/": 503}))
+        origin, _ = cls.enterClassContext(receiver({"/": 503}))
         cls.url = origin + "/"
-        cls.db = stack.enter_context(migrated_database())
-        cls.api, _ = stack.enter_context(node(cls.db))
-        cls.connection = stack.enter_context(closing(psycopg2.connect(cls.db)))
-        cls.connection.autocommit = True
-
-    def setUp(self) -> None:
-        self.tenant = uuid.uuid4().hex
-        self.api.call("PUT", f"/v1/tenants/{self.tenant}", {})
+        super().setUpClass()
 
     def endpoint_body(self, **fields: object) -> dict[str, object]:
         return {"tenant": self.tenant, "types": ["*"], "url": self.url,
@@ -59,16 +44,15 @@ class FilterCase(unittest.TestCase):
         """Whether a saved filter on the payload lets each of them through."""
         made = self.api.call("POST", "/v1/endpoints", self.endpoint_body(
             types=["none"], filter={"payload": pattern}, uid=uuid.uuid4().hex))
-        cursor = self.connection.cursor()
         values = [json.dumps(one) for one in payloads], self.tenant, made["uid"]
-        cursor.execute("""
+        rows = sql(self.db, """
             select postrider.filtered_out(array[id], array[filter_predicate],
                      'a', null, convert_to(payload, 'UTF8'), 'event') = '{}'
             from postrider.endpoint,
                  unnest(%s::text[]) with ordinality as given(payload, n)
             where tenant = %s and uid = %s and deleted_at is null
-            order by n""", values)
-        return [row[0] for row in cursor]
+            order by n""", *values)
+        return [row[0] for row in rows]
 
     def routed(self) -> dict[str, list[str]]:
         """The uids of the endpoints with a delivery, by event key."""

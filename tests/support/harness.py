@@ -114,9 +114,13 @@ def database(template: str = "") -> Iterator[str]:
                 sql(server, drop)
 
 
+def name_of(db: str) -> str:
+    return str(sql(db, "select current_database()")[0][0])
+
+
 def servers_of(db: str) -> list[str]:
     """The database's URL, and then its URL on each Citus worker."""
-    (name,), = sql(db, "select current_database()")
+    name = name_of(db)
     return [db, *(f"{worker}&dbname={name}" for worker in CITUS_WORKERS)]
 
 

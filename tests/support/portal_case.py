@@ -1,31 +1,25 @@
 """A node with two tenants per test, and portal tokens of the first."""
-import unittest
-import uuid
-
-from harness import migrated_database, node, poll, receiver
+from harness import poll, receiver
+from node_case import NodeCase
 
 MASK = "********"
 
 
-class PortalCase(unittest.TestCase):
-    settings: tuple[str, ...] = ()
-
+class PortalCase(NodeCase):
     @classmethod
     def setUpClass(cls):
-        cls.db = cls.enterClassContext(migrated_database())
         cls.origin, cls.received = cls.enterClassContext(
             receiver({"/refuse": 400, "/gone": 410}))
-        cls.api, cls.admin = cls.enterClassContext(node(cls.db, *cls.settings))
+        super().setUpClass()
 
     def setUp(self):
-        self.tenant, self.other = self.new_tenant(), self.new_tenant()
+        super().setUp()
+        self.other = self.new_tenant()
         self.token = self.link()["token"]
         self.viewer = self.link(read_only=True)["token"]
 
     def new_tenant(self):
-        tenant = uuid.uuid4().hex
-        self.api.call("PUT", f"/v1/tenants/{tenant}", {"name": "Acme"})
-        return tenant
+        return super().new_tenant(name="Acme")
 
     def link(self, tenant="", **options):
         return self.api.call(

@@ -103,7 +103,7 @@ class SvixCases:
             webhook = self.deliver()
             return all(verifies(key, webhook) == (key in keys)
                        for key in {SECRET, PUBLIC_KEY, *keys})
-        self.assertTrue(poll(matches))
+        poll(matches)
         self.assertEqual(self.api.call("GET", f"{self.hook}/secret"),
                          {"key": keys[0]})
 
@@ -178,8 +178,7 @@ class SvixCases:
         sent = {self.send(channels=channels): channels or [] for channels in (
             ["eu"], ["eu.west"], None, ["us", "eu"], ["EU"], ["us"])}
         attempts = f"{self.app}/attempt/endpoint/hook"
-        self.assertTrue(poll(
-            lambda: len(self.api.call("GET", attempts)["data"]) == len(sent)))
+        poll(lambda: len(self.api.call("GET", attempts)["data"]) == len(sent))
         first = next(iter(sent))
         for path, among in ((f"{self.app}/msg", sent), (attempts, sent),
                             (f"{self.hook}/msg", sent),
@@ -250,8 +249,8 @@ class SvixCases:
                 (6, "order-1", {"failing": 503, "exhausted": 505})):
             self.script[f"/{self.uid}"] = [*range(500, 500 + failures)]
             message = self.send(eventId=event_id)
-            self.assertTrue(poll(lambda: min(failures + 1, 6) == sum(
-                each.headers["svix-id"] == message for each in self.received)))
+            poll(lambda: min(failures + 1, 6) == sum(
+                each.headers["svix-id"] == message for each in self.received))
             for name, status in events.items():
                 data = self.event(f"message.attempt.{name}", msgId=message)
                 last = data.pop("lastAttempt")

@@ -52,7 +52,7 @@ class TemplateCase(PortalCase):
             **fields})["id"]
 
     def next_request(self):
-        self.assertTrue(poll(lambda: self.requests), "nothing was sent")
+        poll(lambda: self.requests)
         return self.requests.pop(0)
 
     def send(self, payload=b"{}", **fields):

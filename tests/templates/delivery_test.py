@@ -65,7 +65,7 @@ class DeliveryTest(TemplateCase):
         for _ in range(20):
             self.publish(b'{"private":1}')
         self.assertEqual(self.send(b'{"a":1}').body, b"[1]")
-        self.assertTrue(poll(lambda: len(self.attempts()) == 21))
+        poll(lambda: len(self.attempts()) == 21)
         failed = [one for one in self.attempts() if one["outcome"] == "failed"]
         self.assertEqual([one["error"] for one in failed],
                          ["template_failure"] * 20)
