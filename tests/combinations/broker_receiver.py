@@ -18,6 +18,8 @@ def connect(port):
 class BrokerReceiver:
     """Appends to `requests`. One queue keeps the order across endpoints."""
 
+    auth = AUTH
+
     def __init__(self, port, requests):
         self.url = f"amqp://127.0.0.1:{port}"
         self.requests = requests

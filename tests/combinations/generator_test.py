@@ -2,10 +2,11 @@
 import json
 import unittest
 
+from fixed_seeds import PLAIN_SEED, PLAIN_TENANTS, SHORT_SEEDS
 from generator import generate
 from harness import migrated_database, node
 from report import script_text
-from seeds_test import SHORT_SEEDS
+from servers import make_plain, needs_nginx, needs_rabbitmq, used
 from settings import GRANTS, PROVIDERS, SOURCES, unknown_fields
 from shrinker import shrink
 
@@ -25,12 +26,23 @@ class Generator(unittest.TestCase):
         self.assertNotEqual(generate(1), generate(2))
 
     def test_the_fixed_seeds_use_every_source_while_a_node_is_killed(self):
-        used = {step.get("via", step["do"])
+        done = {step.get("via", step["do"])
                 for script in map(generate, SHORT_SEEDS)
                 if any(step["do"] == "kill" for step in script["steps"])
                 for tenant in script["tenants"].values()
                 for step in tenant["steps"]}
-        self.assertLessEqual({*SOURCES, "reset_row", "drain"}, used)
+        self.assertLessEqual({*SOURCES, "reset_row", "drain"}, done)
+
+    def test_the_plain_seed_kills_one_of_two_nodes_and_needs_no_server(self):
+        script = generate(PLAIN_SEED)
+        script["tenants"] = {name: script["tenants"][name]
+                             for name in PLAIN_TENANTS}
+        self.assertTrue(needs_nginx(script) and needs_rabbitmq(script))
+        make_plain(script)
+        self.assertFalse(needs_nginx(script) or needs_rabbitmq(script))
+        self.assertLessEqual({*SOURCES} - {"queue"}, used(script))
+        self.assertEqual(script["nodes"], ["all", "all"])
+        self.assertIn("kill", [step["do"] for step in script["steps"]])
 
     def test_the_fixed_seeds_cover_providers_grants_and_large_events(self):
         tenants = [tenant for script in map(generate, SHORT_SEEDS)

@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 import threading
 import time
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 from harness import TLS_CERT, TLS_KEY, poll
@@ -131,11 +131,12 @@ def tls_proxy(backend):
 
 
 @contextmanager
-def http_receiver(requests):
+def http_receiver(requests, with_tls):
     """Yields a receiver that appends to `requests`."""
-    with HttpReceiver(requests) as server, \
-            tls_proxy(server.ports["http"]) as port:
-        server.ports["https"] = port
+    with HttpReceiver(requests) as server, ExitStack() as stack:
+        if with_tls:
+            server.ports["https"] = stack.enter_context(
+                tls_proxy(server.ports["http"]))
         threading.Thread(target=server.serve_forever).start()
         try:
             yield server

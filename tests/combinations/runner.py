@@ -3,12 +3,11 @@ import re
 import time
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import closing, contextmanager, suppress
 
-from broker_receiver import BrokerReceiver
 from cluster import LEASE_LOSS, Cluster, unix_time
 from facts import Facts
-from harness import database, migrated_database, poll
+from harness import PollTimeout, database, migrated_database, poll
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
 from outboxes import TABLES, Outboxes
@@ -17,7 +16,7 @@ from problem_watch import ProblemWatch, await_reports, \
     keep_faults_until_reported
 from rebalance import rebalancing
 from recovery import recover
-from source_queue import SourceQueue
+from servers import needs_nginx, needs_rabbitmq, used
 from source_rules import rows_show_outcomes
 from sqs_receiver import SqsReceiver
 from tenant import Tenant
@@ -91,7 +90,8 @@ def read_sources(tenant):
         seen.rows = tenant.sources.outboxes.rows(tenant.name)
         return not any(rows_show_outcomes(facts))
 
-    poll(is_written_back)
+    with suppress(PollTimeout):  # the checker reports the rows
+        poll(is_written_back)
 
 
 def await_problems(tenant):
@@ -116,10 +116,24 @@ def splits_of(tenant):
 
 def sources_of(script, outboxes, queue):
     """Only those that the script uses."""
-    used = {step.get("via") for part in script["tenants"].values()
-            for step in part["steps"]}
-    return [source for source in [*map(outboxes.source, TABLES), queue.source]
-            if source["name"] in used]
+    sources = list(map(outboxes.source, TABLES))
+    if queue:
+        sources.append(queue.source)
+    return [source for source in sources if source["name"] in used(script)]
+
+
+@contextmanager
+def rabbitmq_peers(script, port, requests):
+    """Yields a consumer and a source's queue, if the script needs RabbitMQ."""
+    if not needs_rabbitmq(script):
+        yield None, None
+        return
+    # These import pika, which other scripts do not need.
+    from broker_receiver import BrokerReceiver
+    from source_queue import SourceQueue
+    with closing(BrokerReceiver(port, requests)) as broker, \
+            closing(SourceQueue(port)) as queue:
+        yield broker, queue
 
 
 def set_up(script, cluster, *peers):
@@ -142,11 +156,11 @@ def run(script, broker_port, folder):
     requests = []
     grants = {name: part.get("grant", "file")
               for name, part in script["tenants"].items()}
-    with migrated_database() as db, http_receiver(requests) as receiver, \
-            closing(BrokerReceiver(broker_port, requests)) as broker, \
+    with migrated_database() as db, \
+            http_receiver(requests, needs_nginx(script)) as receiver, \
+            rabbitmq_peers(script, broker_port, requests) as (broker, queue), \
             database("template0") as app_db, \
             closing(Outboxes(app_db)) as outboxes, \
-            closing(SourceQueue(broker_port)) as queue, \
             closing(SqsReceiver(grants, receiver.modes, requests,
                                 folder)) as sqs, \
             closing(Cluster(db, script["config"], {

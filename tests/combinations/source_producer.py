@@ -4,9 +4,10 @@ import hmac
 import math
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 
 import providers
-from harness import poll
+from harness import PollTimeout, poll
 from observations import Call
 
 WEBHOOK_SECRET = "test-only-incoming-secret"
@@ -112,7 +113,8 @@ class SourceProducer:
         """Waits for each source's last event; the checker reports a loss."""
         last = {self.seen.sourced[key].source: key for key in self.waiting}
         for key in last.values():
-            poll(lambda key=key: self.event_id(key))
+            with suppress(PollTimeout):
+                poll(lambda key=key: self.event_id(key))
         ended = time.time()
         for key in self.waiting:
             self.seen.sourced[key].ended = ended

@@ -4,7 +4,6 @@ import time
 from harness import TLS_CERT, TLS_KEY, sql
 from observations import Call, Observations, Version
 from producer import Producer
-from rabbitmq import AUTH
 from source_producer import SourceProducer
 from sqs_receiver import REGION
 from wire import SECRET
@@ -56,8 +55,8 @@ class Tenant:
             body["template"] = None
         if scheme == "amqp":
             return body | {
-                "url": self.broker.url, "auth": AUTH, "batch": None,
-                "method": "POST",
+                "url": self.broker.url, "auth": self.broker.auth,
+                "batch": None, "method": "POST",
                 "target": fields.get("target", {}) | {
                     "exchange": self.broker.exchange, "routing_key": address}}
         if scheme == "https" and fields.get("client_certificate"):
@@ -70,10 +69,15 @@ class Tenant:
             del body["auth"]
         return body | {"url": f"{scheme}://{login}127.0.0.1:{port}/{address}"}
 
+    def respond(self, endpoint, mode):
+        self.receiver.modes[endpoint] = mode
+        if self.broker:
+            self.broker.respond(endpoint, mode)
+
     def create(self, endpoint, fields):
         self.fields[endpoint] = DEFAULTS | fields
         self.revisions[endpoint] = 0
-        self.broker.respond(endpoint, "healthy")
+        self.respond(endpoint, "healthy")
         call, response = self.cluster.request(
             0, "POST", "/v1/endpoints", self.body_of(endpoint) | {
                 "tenant": self.name, "uid": endpoint, "secret": SECRET})
@@ -135,8 +139,7 @@ class Tenant:
             self.sources.await_events()
         match step["do"]:
             case "respond":
-                self.receiver.modes[endpoint] = step["mode"]
-                self.broker.respond(endpoint, step["mode"])
+                self.respond(endpoint, step["mode"])
                 self.seen.calls.append(Call(
                     "respond", time.time(), time.time(), endpoint=endpoint,
                     detail=step["mode"]))
