@@ -96,8 +96,8 @@ def database(template: str = "") -> Iterator[str]:
     # A template must have no connections.
     sessions.forget(url_of(template))
     for server in [*CITUS_WORKERS, CLUSTER]:
-        sql(server,
-            f"create database {name} template {template} strategy file_copy")
+        # `strategy file_copy` saves little in memory and is slower on a disk.
+        sql(server, f"create database {name} template {template}")
     sessions.keep(url_of(name))
     try:
         yield url_of(name)
