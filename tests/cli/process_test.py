@@ -149,7 +149,10 @@ class Process(NodeCase):
         self.api.call("PATCH", path, {
             "url": f"http://127.0.0.1:{self.receiver.server_port}/204"})
         self.expect(0, "done")
-        sql(self.db, "update postrider.endpoint_health set trial_at = now()")
+        sql(self.db, """
+            update postrider.endpoint_health set trial_at = now()
+            from postrider.endpoint e
+            where e.id = endpoint and e.tenant = %s""", self.tenant)
         self.finish(self.start())
         self.assertEqual(self.count("delivery where attempts = 0"), 0)
 
