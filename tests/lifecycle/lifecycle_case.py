@@ -110,6 +110,11 @@ class LifecycleCase(EmptyQueueCase):
     def post(self, path):
         return self.api.request("POST", path, {}).status
 
+    def states(self):
+        return dict(sql(
+            self.db, "select state, count(*) from postrider.delivery_status "
+            f"where {self.own} group by 1"))
+
     def numbers(self):
         return [request.number for request in self.requests]
 

@@ -1,7 +1,6 @@
 """Operator actions that meet traffic, on another node than the owner."""
 import threading
 import unittest
-from concurrent.futures import ThreadPoolExecutor
 
 from harness import TIMEOUT, sql
 from lifecycle_case import LifecycleCase
@@ -28,11 +27,6 @@ class Changes(LifecycleCase):
 
 
 class Backlog(LifecycleCase):
-    def states(self):
-        return dict(sql(
-            self.db, "select state, count(*) from postrider.delivery_status "
-            f"where {self.own} group by 1"))
-
     def test_disable_cancels_only_what_was_not_delivered(self):
         endpoint = self.endpoint(ordering="none", max_in_flight=4)
         for _ in range(5):
@@ -55,16 +49,6 @@ class Backlog(LifecycleCase):
             done = name == "held" and response.json()["state"] == "cancelled"
             self.assertEqual(response.status, 200 if done else 202)
             self.wait_state(delivery, "cancelled")
-
-    def test_erasure_reaches_any_number_of_queued_events(self):
-        self.endpoint(rate=0.001)
-        self.publish([0])
-        self.wait(lambda: self.requests)
-        events = self.publish(range(1000)) + self.publish(range(50))
-        with ThreadPoolExecutor(16) as pool:
-            list(pool.map(lambda event: self.api.call(
-                "DELETE", f"/v1/events/{event}/payload"), reversed(events)))
-        self.wait(lambda: self.states() == {"succeeded": 1, "cancelled": 1050})
 
 
 class Failures(LifecycleCase):

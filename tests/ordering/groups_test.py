@@ -143,7 +143,8 @@ class Groups(OrderingCase):
         self.respond = lambda r: (
             {0: 400, 1: 500}.get(r.number, 204) if r.attempt == 0 else 204)
         self.members("a")
-        joining = self.endpoint("b", retry="1h")
+        # Joining pauses it for one request timeout.
+        joining = self.endpoint("b", retry="1h", timeout_seconds=5)
         self.send(0, 1, name="b")
         self.wait(lambda: self.count() == self.count("attempts = 1") == 1)
         old = [request.id for request in self.requests]

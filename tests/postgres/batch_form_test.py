@@ -53,7 +53,9 @@ def with_asyncpg(db, payload, function="publish_batch", cast=""):
                    "database": probe.info.dbname}
 
     async def publish():
-        connection = await asyncpg.connect(**address)
+        # Otherwise the server compiles asyncpg's query for array types.
+        connection = await asyncpg.connect(
+            **address, server_settings={"jit": "off"})
         try:
             await connection.execute("set role postrider_producer")
             return await connection.fetchval(
