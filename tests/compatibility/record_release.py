@@ -171,6 +171,7 @@ def freeze(db: str) -> None:
                           ("endpoint_health", "suspended_since"),
                           ("kept_answer", "began_at"),
                           ("scheduled_delivery", "due_at"),
+                          ("operation", "ended_at"),
                           ("portal_link", "expires_at"),
                           ("webhook_source", "previous_until")):
         if sql(db, "select to_regclass(%s)", f"postrider.{table}")[0][0]:

@@ -17,8 +17,8 @@ from typing import Any
 
 import psycopg2
 
-from harness import (API_KEY, BINARY, TIMEOUT, Client, Webhook, environment,
-                     poll, postrider, sql)
+from harness import (API_KEY, BINARY, TIMEOUT, TLS_CERT, Client, Webhook,
+                     environment, poll, postrider, sql)
 
 ID = re.compile(r"\b(ep|evt|dlv|att|op|key|req|pl|bat|app)_[0-9a-z]{20,}\b")
 VARYING = {
@@ -111,6 +111,8 @@ class Session:
             [BINARY, *shlex.split(line)], input=stdin, capture_output=True,
             encoding="utf-8", timeout=TIMEOUT, cwd=self.folder,
             env=environment(self.db if database else "") | {
+                # Loading the system's CAs would take most of a command's time.
+                "SSL_CERT_FILE": str(TLS_CERT),
                 "POSTRIDER_URL": f"http://127.0.0.1:{self.api.port}",
                 "POSTRIDER_ADMIN_URL": f"http://127.0.0.1:{self.admin.port}",
                 "POSTRIDER_TOKEN_FILE": str(API_KEY)})
