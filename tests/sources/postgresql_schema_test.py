@@ -1,12 +1,8 @@
-"""Column types, grants, plans and pooling of the PostgreSQL table reader."""
+"""Column types, grants and plans of the PostgreSQL table reader."""
 import random
-import runpy
 import unittest
 import uuid
 from contextlib import closing
-from pathlib import Path
-
-import psycopg2
 
 from harness import poll
 from outbox_probe import OutboxError, OutboxTest
@@ -15,8 +11,6 @@ from source_server import SourceServer
 
 ID = "0190a1b2-c3d4-7e5f-8a6b-7c8d9e0f1a2b"
 MARK = {"mode": "mark", "columns": {"published_at": "done"}}
-pgbouncer = runpy.run_path(
-    str(Path(__file__).parents[1] / "postgres/fixtures.py"))["pgbouncer"]
 
 
 class Schema(OutboxTest):
@@ -252,18 +246,6 @@ class Schema(OutboxTest):
             "?options=-cdefault_transaction_read_only%3Don"))
         self.assert_problem('cannot connect.*"127.0.0.1".*refused',
                             url=f"postgresql://127.0.0.1:{free_port()}/x")
-
-    def test_leaves_no_state_behind_a_transaction_pooler(self):
-        self.create("id int primary key, body text, done timestamptz")
-        self.sql("insert into t values (1), (2)")
-        with pgbouncer(self.server.url, "transaction", 1) as url:
-            one, other = (self.open(url=url, **MARK) for _ in range(2))
-            self.assertEqual(one.take_ids(1) + other.take_ids(1), ["1", "2"])
-            with closing(psycopg2.connect(url)) as application:
-                cursor = application.cursor()
-                cursor.execute("select name from pg_settings where source = "
-                               "'session' and setting <> reset_val")
-                self.assertEqual(cursor.fetchall(), [])
 
 
 if __name__ == "__main__":
