@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(postrider VERSION 0.3.0 LANGUAGES CXX)
+project(postrider VERSION 0.4.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -64,6 +64,7 @@ find_library(RE2_LIBRARY re2 REQUIRED)
 find_library(ICU_LIBRARY icuuc REQUIRED)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 
+include(cmake/cold_sources.cmake)
 include(cmake/library.cmake)
 include(cmake/precompile.cmake)
 include(cmake/unite.cmake)

@@ -15,4 +15,4 @@ target_link_libraries(postrider_api
          postrider_config postrider_ingest postrider_sources
          postrider_targets)
 postrider_precompile(postrider_api LIKE postrider_core)
-postrider_unite(postrider_api)
+postrider_unite(postrider_api finish read_key)

@@ -1,5 +1,8 @@
 add_executable(postrider main.cpp)
-target_link_libraries(postrider PRIVATE postrider_cli)
+# The hot libraries come first: see cmake/cold_sources.cmake.
+target_link_libraries(postrider PRIVATE postrider_core postrider_net postrider_actors
+  postrider_targets postrider_ingest postrider_sources postrider_store postrider_api
+  postrider_cli)
 if(TARGET PkgConfig::JEMALLOC)
   target_link_libraries(postrider PRIVATE PkgConfig::JEMALLOC)
   target_sources(postrider PRIVATE allocator.cpp)

@@ -4,4 +4,5 @@ function(postrider_library target)
   file(GLOB_RECURSE sources RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}"
     CONFIGURE_DEPENDS *.cpp)
   add_library(${target} STATIC ${sources} ${ARGN})
+  postrider_mark_cold(${sources})
 endfunction()

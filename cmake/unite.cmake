@@ -9,70 +9,92 @@ function(postrider_private_names source out)
   string(REPLACE "[[noreturn]] " "" text "${text}")
   string(REGEX MATCHALL "\n[a-z][A-Za-z0-9_:<>,*& ]*[({=]" names "${text}")
   # Also leaves out the lines of SQL in raw strings.
-  list(FILTER names EXCLUDE REGEX "^\n(namespace|select|where|set|with|from) ")
+  list(FILTER names EXCLUDE REGEX
+    "^\n(namespace|select|where|set|with|from|on|values|left|cross|join) ")
   list(TRANSFORM names REPLACE ".*[ \n]([A-Za-z0-9_:]+) ?[({=]$" "\\1")
   set(${out} "${names}" PARENT_SCOPE)
 endfunction()
 
+# Divides sources into units of about the same size, named <prefix><number>.cpp,
+# and returns their paths. Neighbours stay together, since they use the same
+# templates, unless they share a private name that is not in `overloads`.
+function(postrider_write_units prefix sources overloads out)
+  set(max_sources 50)
+  list(LENGTH sources total)
+  math(EXPR count "(${total} + ${max_sources} - 1) / ${max_sources}")
+  set(index 0)
+  set(units "")
+  foreach(source IN LISTS sources)
+    postrider_private_names(${source} names)
+    list(REMOVE_ITEM names ${overloads})
+    foreach(try RANGE 99)
+      set(unit ${try})
+      if(try LESS count)
+        math(EXPR unit "(${index} * ${count} / ${total} + ${try}) % ${count}")
+      endif()
+      set(others "${names_in_${unit}}")
+      list(REMOVE_ITEM others ${names})
+      if("${others}" STREQUAL "${names_in_${unit}}")
+        break()
+      endif()
+    endforeach()
+    list(APPEND names_in_${unit} ${names})
+    cmake_path(ABSOLUTE_PATH source NORMALIZE)
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${CMAKE_SOURCE_DIR}")
+    string(APPEND content_of_${unit} "#include \"${source}\"\n")
+    list(APPEND units ${unit})
+    math(EXPR index "${index} + 1")
+  endforeach()
+  list(REMOVE_DUPLICATES units)
+  set(files "")
+  foreach(unit IN LISTS units)
+    set(file "${CMAKE_CURRENT_BINARY_DIR}/Unity/${prefix}${unit}.cpp")
+    file(CONFIGURE OUTPUT "${file}" CONTENT "${content_of_${unit}}" @ONLY)
+    list(APPEND files "${file}")
+  endforeach()
+  set(${out} "${files}" PARENT_SCOPE)
+endfunction()
+
 # postrider_unite(<target> [<overloaded name>...])
 # Makes the target a unity build, so that templates and inline functions are
-# compiled once for many sources. Each source joins the first unit that has
-# room and shares no private name with it, other than the listed overloads.
-# CMake's own unity files have absolute paths, with which ccache shares nothing
-# between checkouts. Set SKIP_UNITY_BUILD_INCLUSION first on a source that has
-# options of its own.
+# compiled once for many sources. CMake's own unity files have absolute paths,
+# with which ccache shares nothing between checkouts. Set
+# SKIP_UNITY_BUILD_INCLUSION first on a source that has options of its own.
 #
 # Sources with failpoints get units of their own: the fault tests link their own
-# copies, and the linker must not need anything else from those units.
+# copies, and the linker must not need anything else from those units. So do
+# the sources of cold_sources.cmake, which are optimized less.
 function(postrider_unite target)
   if(NOT POSTRIDER_UNITE)
     return()
   endif()
-  set(max_sources 40)
   # GCC takes a unit's file for a header, whose types are everybody's.
   target_compile_options(${target} PRIVATE
     $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   set_target_properties(${target} PROPERTIES postrider_united ON)
   get_target_property(with_failpoints ${target} postrider_failpoints)
   get_target_property(sources ${target} SOURCES)
-  set(compiled ${sources})
-  set(units "")
-  list(FILTER sources INCLUDE REGEX "[.]cpp$")
+  set(compiled "")
   foreach(source IN LISTS sources)
     get_source_file_property(generated ${source} GENERATED)
     get_source_file_property(skip ${source} SKIP_UNITY_BUILD_INCLUSION)
-    if(generated OR skip)
-      continue()
+    get_source_file_property(is_cold ${source} postrider_cold)
+    if(generated OR skip OR NOT source MATCHES "[.]cpp$")
+      list(APPEND compiled ${source})
+    elseif(source IN_LIST with_failpoints)
+      list(APPEND sources_apart ${source}) # "failpoint" must not reach the binary
+    elseif(is_cold)
+      list(APPEND sources_cold ${source})
+    else()
+      list(APPEND sources_part ${source})
     endif()
-    set(kind part)
-    if(source IN_LIST with_failpoints)
-      set(kind apart) # the word "failpoint" must not reach the binary
-    endif()
-    postrider_private_names(${source} names)
-    list(REMOVE_ITEM names ${ARGN})
-    foreach(number RANGE 99)
-      set(unit ${kind}${number})
-      set(others "${names_in_${unit}}")
-      list(REMOVE_ITEM others ${names})
-      list(LENGTH sources_in_${unit} size)
-      if("${others}" STREQUAL "${names_in_${unit}}" AND size LESS max_sources)
-        break()
-      endif()
-    endforeach()
-    list(APPEND names_in_${unit} ${names})
-    list(REMOVE_ITEM compiled ${source})
-    cmake_path(ABSOLUTE_PATH source NORMALIZE)
-    cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    list(APPEND sources_in_${unit} "#include \"${source}\"\n")
-    list(APPEND units ${unit})
   endforeach()
-  list(REMOVE_DUPLICATES units)
-  foreach(unit IN LISTS units)
-    set(file "${CMAKE_CURRENT_BINARY_DIR}/Unity/${target}_${unit}.cpp")
-    list(JOIN sources_in_${unit} "" content)
-    file(CONFIGURE OUTPUT "${file}" CONTENT "${content}" @ONLY)
-    list(APPEND compiled "${file}")
+  # Cold units come last: see cold_sources.cmake.
+  foreach(kind IN ITEMS part apart cold)
+    postrider_write_units(${target}_${kind} "${sources_${kind}}" "${ARGN}" units_${kind})
+    list(APPEND compiled ${units_${kind}})
   endforeach()
+  set_source_files_properties(${units_cold} PROPERTIES COMPILE_OPTIONS -Og)
   set_target_properties(${target} PROPERTIES SOURCES "${compiled}")
 endfunction()
 

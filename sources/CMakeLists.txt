@@ -2,4 +2,4 @@ postrider_library(postrider_sources)
 target_link_libraries(postrider_sources
   PUBLIC postrider_ingest postrider_targets PRIVATE fmt::fmt)
 postrider_precompile(postrider_sources LIKE postrider_core)
-postrider_unite(postrider_sources)
+postrider_unite(postrider_sources forwarded_headers row_id_of)

@@ -12,7 +12,8 @@ postrider_library(postrider_store "${embedded}")
 target_link_libraries(postrider_store
   PUBLIC postrider_flags postrider_core
   PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ PkgConfig::MARIADB)
-postrider_precompile(postrider_store HEADERS <fmt/format.h>)
+postrider_precompile(postrider_store HEADERS <fmt/format.h> <nlohmann/json.hpp>
+  <pqxx/pqxx>)
 postrider_failpoints(postrider_store
   queue/leases.cpp pg/pg.cpp queue/reader_contents.cpp maintenance/replayer.cpp maintenance/retention.cpp queue/settler.cpp)
 postrider_unite(postrider_store)
