@@ -12,7 +12,8 @@ function(postrider_bench_program name)
     add_test(NAME Bench.${name}RunsForAMoment
       COMMAND ${name} --benchmark_min_time=0.001)
     set_tests_properties(Bench.${name}RunsForAMoment PROPERTIES
-      LABELS microbench TIMEOUT 60 FAIL_REGULAR_EXPRESSION "ERROR OCCURRED")
+      LABELS microbench PROCESSORS 6 TIMEOUT 60
+      FAIL_REGULAR_EXPRESSION "ERROR OCCURRED")
     add_dependencies(microbench_tests ${name})
   endif()
 endfunction()
@@ -78,5 +79,5 @@ if(POSTRIDER_TESTS)
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/instructions"
             --program $<TARGET_FILE:count_rule>)
   set_tests_properties(Bench.HotRulesTakeNoMoreInstructions PROPERTIES
-    LABELS microbench TIMEOUT 300 SKIP_RETURN_CODE 77)
+    LABELS microbench PROCESSORS 6 TIMEOUT 300 SKIP_RETURN_CODE 77)
 endif()

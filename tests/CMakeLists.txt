@@ -18,25 +18,36 @@ add_compile_options(
 # Debian's own, which has python3-jsonschema and python3-psycopg2.
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)
 
-# <label>_tests builds the programs that the tests of a label need.
-foreach(label IN ITEMS unit pg simulation e2e script faults load microbench citus
-    interop)
+# <label>_tests builds the programs that the tests of a label need. suites.txt
+# puts each label into a suite, and a script has its suite's name as a label.
+foreach(label IN ITEMS unit pg simulation e2e script load microbench)
   add_custom_target(${label}_tests)
 endforeach()
 add_dependencies(script_tests postrider)
-add_dependencies(interop_tests postrider)
+foreach(suite IN ITEMS default browser systems faults bench upgrade interop citus)
+  add_custom_target(${suite}_tests)
+  add_dependencies(${suite}_tests script_tests)
+endforeach()
 
 # tests/run has six job slots per core, and a test takes as many as its
-# PROCESSORS. Scripts mostly wait, so more of them run at once. Tests that take
-# many slots get a high COST and start first, since they would not fit later.
-# See also runner/heavy_tests.cmake.
+# PROCESSORS. Scripts mostly wait, so more of them run at once. Tests with a high
+# COST start first: those that are long, or take slots that would not be free
+# later. See also runner/timed_tests.cmake.
 foreach(label IN ITEMS pg simulation e2e faults)
   set(scheduling_${label} PROCESSORS 3)
 endforeach()
+set(scheduling_unit_program PROCESSORS 2 COST 900)
 set(scheduling_load PROCESSORS 6 COST 800)
 set(scheduling_busy_script PROCESSORS 4 COST 700)
-set(scheduling_browser PROCESSORS 4 COST 600)
 set(scheduling_script PROCESSORS 2 COST 500)
+set(scheduling_bench ${scheduling_busy_script})
+set(scheduling_browser PROCESSORS 4)
+set(scheduling_interop PROCESSORS 6 TIMEOUT 600)
+# These run with one slot per core.
+set(scheduling_long-interop PROCESSORS 1 TIMEOUT 900)
+set(scheduling_citus PROCESSORS 1 TIMEOUT 600)
+
+set(with_cpu_time "${CMAKE_CURRENT_SOURCE_DIR}/runner/with-cpu-time")
 
 # For tests/run: each program with its label and sources, separated by tabs.
 set(program_list "${CMAKE_BINARY_DIR}/test-programs.txt")
@@ -52,7 +63,7 @@ function(postrider_test name)
     ${ARGN})
   add_executable(${name} ${arg_SOURCES})
   target_link_libraries(${name} PRIVATE postrider_flags ${arg_LIBRARIES}
-    fmt::fmt GTest::gtest GTest::gtest_main)
+    postrider_test_paths fmt::fmt GTest::gtest GTest::gtest_main)
   if(arg_HEADERS)
     postrider_precompile(${name} HEADERS <gtest/gtest.h> ${arg_HEADERS})
   else()
@@ -64,12 +75,14 @@ function(postrider_test name)
   if(POSTRIDER_SANITIZE)
     target_sources(${name} PRIVATE $<TARGET_OBJECTS:postrider_test_findings>)
   endif()
+  set_target_properties(${name} PROPERTIES CROSSCOMPILING_EMULATOR "${with_cpu_time}")
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180 ${scheduling_${arg_LABEL}})
+  set_property(GLOBAL APPEND PROPERTY postrider_tests "\${${name}_TESTS}")
   add_dependencies(${arg_LABEL}_tests ${name})
   set(files "")
   foreach(source IN LISTS arg_SOURCES)
-    cmake_path(ABSOLUTE_PATH source)
+    cmake_path(ABSOLUTE_PATH source NORMALIZE)
     string(APPEND files "\t${source}")
   endforeach()
   file(APPEND "${program_list}" "${name}\t${arg_LABEL}${files}\n")
@@ -81,9 +94,10 @@ function(postrider_test name)
   endif()
   math(EXPR last "${arg_SHARDS} - 1")
   foreach(shard RANGE ${last})
-    add_test(NAME ${name}/${shard} COMMAND ${name})
+    add_test(NAME ${name}/${shard} COMMAND "${with_cpu_time}" $<TARGET_FILE:${name}>)
+    set_property(GLOBAL APPEND PROPERTY postrider_tests ${name}/${shard})
     set_tests_properties(${name}/${shard} PROPERTIES
-      LABELS unit-program TIMEOUT 300 ENVIRONMENT
+      LABELS unit-program TIMEOUT 300 ${scheduling_unit_program} ENVIRONMENT
       "GTEST_TOTAL_SHARDS=${arg_SHARDS};GTEST_SHARD_INDEX=${shard}")
   endforeach()
 endfunction()
@@ -100,13 +114,21 @@ function(postrider_test_over_http2 name)
     TEST_PREFIX http2. TEST_FILTER "${tests}-${except}"
     TEST_LIST ${name}_HTTP2_TESTS PROPERTIES LABELS "${arg_LABEL}" TIMEOUT 180
     ${scheduling_${arg_LABEL}} ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
+  set_property(GLOBAL APPEND PROPERTY postrider_tests "\${${name}_HTTP2_TESTS}")
   if(arg_LABEL STREQUAL "unit")
-    add_test(NAME ${name}/http2
-      COMMAND ${name} "--gtest_filter=${tests}-${except}")
+    add_test(NAME ${name}/http2 COMMAND "${with_cpu_time}" $<TARGET_FILE:${name}>
+      "--gtest_filter=${tests}-${except}")
+    set_property(GLOBAL APPEND PROPERTY postrider_tests ${name}/http2)
     set_tests_properties(${name}/http2 PROPERTIES LABELS unit-program
-      TIMEOUT 300 ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
+      TIMEOUT 300 ${scheduling_unit_program} ENVIRONMENT POSTRIDER_TEST_HTTP2=1)
   endif()
 endfunction()
+
+add_library(postrider_test_paths OBJECT support/paths.cpp)
+target_link_libraries(postrider_test_paths PRIVATE postrider_flags)
+target_compile_definitions(postrider_test_paths PRIVATE
+  POSTRIDER_SOURCE="${CMAKE_SOURCE_DIR}" POSTRIDER_BUILD="${CMAKE_BINARY_DIR}"
+  POSTRIDER_PLAIN_BUILD="${POSTRIDER_PLAIN}")
 
 add_library(postrider_test_headers OBJECT headers.cpp)
 target_link_libraries(postrider_test_headers PRIVATE postrider_flags
@@ -121,47 +143,11 @@ if(POSTRIDER_SANITIZE)
 endif()
 
 foreach(folder IN ITEMS support core net store config targets sources actors api
-    node bench cli e2e faults simulation clients dashboard citus)
+    node bench cli e2e faults simulation citus)
   add_subdirectory(${folder})
 endforeach()
-
-# <folder>/<name>_test.py is the test <folder>.<name>. It can import from support.
-file(GLOB scripts CONFIGURE_DEPENDS */*_test.py)
-set(environment "POSTRIDER_BINARY=$<TARGET_FILE:postrider>"
-  "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}/support")
-# Only tests/run --interop runs these, also where their counterparts are installed.
-set(long_interop "event_ruler|http2|kafka_.*|openapi|outbox_.*|rabbitmq_cluster")
-string(APPEND long_interop "|replication_failover")
-foreach(script IN LISTS scripts)
-  string(REGEX REPLACE ".*/(.*)/(.*)_test.py" "\\1.\\2" name "${script}")
-  add_test(NAME ${name} COMMAND "${PYTHON}" -B "${script}")
-  set_tests_properties(${name} PROPERTIES LABELS script TIMEOUT 300
-    ${scheduling_script} SKIP_RETURN_CODE 77 ENVIRONMENT "${environment}")
-  if(name MATCHES "^citus[.]")
-    set_tests_properties(${name} PROPERTIES LABELS citus TIMEOUT 600 PROCESSORS 1)
-  elseif(name MATCHES "^interop[.](${long_interop})$")
-    set_tests_properties(${name} PROPERTIES LABELS long-interop TIMEOUT 900 PROCESSORS 1)
-  elseif(name MATCHES "^interop[.]")
-    set_tests_properties(${name} PROPERTIES LABELS interop TIMEOUT 600 PROCESSORS 1)
-  elseif(name MATCHES "^(bench[.]|compatibility[.]upgrade$|deploy[.]package$)")
-    set_tests_properties(${name} PROPERTIES ${scheduling_busy_script})
-  endif()
-  # Starting RabbitMQ takes both cores for several seconds, each time.
-  file(STRINGS "${script}" starts_broker REGEX "^from rabbitmq import")
-  if(starts_broker AND NOT name MATCHES "^interop[.]")
-    set_tests_properties(${name} PROPERTIES RESOURCE_LOCK rabbitmq TIMEOUT 360
-      ${scheduling_busy_script})
-  endif()
-endforeach()
-# On Citus, their many nodes and queries each reach every server.
-set_tests_properties(cli.process lifecycle.operator lifecycle.recover
-  api.packed_history notifications.incidents ordering.groups sources.write_back
-  PROPERTIES TIMEOUT 600)
-# With --long it fails over twenty times.
-set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
-# Its seeds take a minute on idle cores, and four with --long.
-set_tests_properties(combinations.seeds PROPERTIES TIMEOUT 1200 PROCESSORS 6
-  COST 800)
-# They run releases, which are not optimized, and with --long also build them.
-set_tests_properties(compatibility.upgrade compatibility.embedded_upgrade
-  compatibility.open_circuit failover.older_release PROPERTIES TIMEOUT 1200)
+if(POSTRIDER_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  add_subdirectory(fuzz)
+endif()
+include(scripts.cmake)
+add_subdirectory(runner)

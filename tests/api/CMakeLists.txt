@@ -26,5 +26,4 @@ postrider_test(api_catalog_test UNITE LABEL pg
           second_wall_test.cpp svix_test.cpp
   LIBRARIES postrider_test_api postrider_test_postgres PkgConfig::PQXX)
 
-target_compile_definitions(api_test PRIVATE PYTHON="${PYTHON}"
-  JUDGE="${CMAKE_CURRENT_SOURCE_DIR}/judge.py")
+target_compile_definitions(api_test PRIVATE PYTHON="${PYTHON}")

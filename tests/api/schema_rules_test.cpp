@@ -1,6 +1,7 @@
 #include "ingest/judged_ingest.hpp"
 #include "ingest/schema/schema_rules.hpp"
 #include "tests/api/random_schema.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/shell.hpp"
 
 #include <gtest/gtest.h>
@@ -114,7 +115,8 @@ TEST(SchemaRules, MeanWhatAnotherJudgeReads) {
       ::testing::TempDir() + "postrider-schemas-" + std::to_string(::getpid());
   std::ofstream{file} << lines;
   const auto theirs =
-      testing::shell(std::string{PYTHON} + " " + JUDGE + " " + file);
+      testing::shell(std::string{PYTHON} + " "
+                     + testing::source_path("tests/api/judge.py") + " " + file);
   std::remove(file.c_str());
   ASSERT_EQ(theirs.output.size(), ours.size()) << theirs.output;
   std::istringstream each{lines};

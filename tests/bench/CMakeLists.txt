@@ -9,6 +9,4 @@ postrider_test(bench_command_test UNITE LABEL load
   SOURCES bench_command_test.cpp bench_extremes_test.cpp
           bench_isolation_test.cpp bench_realistic_test.cpp
   LIBRARIES postrider_bench postrider_test_postgres nlohmann_json::nlohmann_json)
-target_compile_definitions(bench_command_test PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider>")
 add_dependencies(bench_command_test postrider)

@@ -3,6 +3,7 @@
 #include "store/ingest/producer.hpp"
 #include "tests/bench/bench_run.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/paths.hpp"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -176,8 +177,8 @@ TEST(Bench, RefusesADatabaseWithEventsOfOthers) {
 TEST(Bench, LeavesNothingBehindWhenItIsInterrupted) {
   const temporary_folder folder;
   ::setenv("TMPDIR", folder.path().c_str(), 1);
-  app::child running{{.arguments = {POSTRIDER_BINARY, "bench", "deliver",
-                                    "--events", "50000000"},
+  app::child running{{.arguments = {testing::postrider_binary(), "bench",
+                                    "deliver", "--events", "50000000"},
                       .user = {},
                       .folder = {},
                       .log = (folder.path() / "log").string(),

@@ -7,5 +7,3 @@ postrider_test(citus_test UNITE LABEL citus
     late_commit_test.cpp
     migration_test.cpp
   LIBRARIES postrider_fault_bench postrider_store PkgConfig::PQXX PkgConfig::PQ)
-target_compile_definitions(citus_test PRIVATE
-  POSTRIDER_CITUS_CONF="${CMAKE_SOURCE_DIR}/tests/support/citus.conf")

@@ -1,6 +1,7 @@
 #include "tests/citus/cluster.hpp"
 
 #include "store/citus/distribute.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/proxy_process.hpp"
 
 #include <fmt/core.h>
@@ -38,7 +39,7 @@ citus_cluster::citus_cluster() {
 int citus_cluster::start_server() {
   const int port = free_port();
   std::vector<std::string> settings{fmt::format("port={}", port)};
-  std::ifstream file{POSTRIDER_CITUS_CONF};
+  std::ifstream file{testing::source_path("tests/support/citus.conf")};
   for (std::string line; std::getline(file, line);) {
     std::erase(line, ' ');
     std::erase(line, '\'');

@@ -10,9 +10,6 @@ postrider_test(program_test UNITE LABEL e2e
           ../node/service_unit_test.cpp
   LIBRARIES postrider_cli postrider_test_support postrider_test_postgres
     fmt::fmt)
-target_compile_definitions(program_test PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider>"
-  POSTRIDER_SOURCE="${CMAKE_SOURCE_DIR}")
 add_dependencies(program_test postrider)
 
 postrider_test(client_test UNITE LABEL e2e
@@ -21,6 +18,4 @@ postrider_test(client_test UNITE LABEL e2e
           replay_commands_test.cpp
           send_listen_test.cpp tools_test.cpp
   LIBRARIES postrider_cli postrider_e2e_support fmt::fmt)
-target_compile_definitions(client_test PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider>")
 add_dependencies(client_test postrider)

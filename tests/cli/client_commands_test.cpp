@@ -1,4 +1,5 @@
 #include "tests/cli/client_fixture.hpp"
+#include "tests/support/paths.hpp"
 
 #include <csignal>
 
@@ -361,9 +362,14 @@ TEST_F(ClientCommands, TailShowsAttemptsAsTheyEndAndEndsAtASignal) {
       [](const arrival& here) { return answer(here.body == "1" ? 200 : 400); }};
   const auto to = endpoint(shop.url());
   const auto start = [&](std::vector<std::string> more) {
-    std::vector<std::string> arguments{
-        POSTRIDER_BINARY, "tail", "--last",     "250",
-        "--endpoint",     to,     "--interval", "20ms"};
+    std::vector<std::string> arguments{testing::postrider_binary(),
+                                       "tail",
+                                       "--last",
+                                       "250",
+                                       "--endpoint",
+                                       to,
+                                       "--interval",
+                                       "20ms"};
     for (auto& one : connection())
       arguments.push_back(one);
     arguments.insert(arguments.end(), more.begin(), more.end());

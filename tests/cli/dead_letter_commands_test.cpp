@@ -1,4 +1,5 @@
 #include "tests/cli/client_fixture.hpp"
+#include "tests/support/paths.hpp"
 
 namespace postrider::testing {
 namespace {
@@ -19,7 +20,7 @@ protected:
   /// On a terminal, where `typed` is answered.
   app::finished on_a_terminal(std::vector<std::string> words,
                               const std::string& typed) {
-    std::string line = POSTRIDER_BINARY;
+    std::string line = testing::postrider_binary();
     for (const auto& one : command(std::move(words)))
       line += " " + one;
     for (const auto& one : connection())

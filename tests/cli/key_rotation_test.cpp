@@ -6,6 +6,7 @@
 #include "tests/e2e/platform.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/key_file.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/program.hpp"
 
 #include <fmt/format.h>
@@ -97,7 +98,7 @@ TEST_F(KeyRotation, WhileNodesRunLeavesEverythingReadableAndRetiresTheOldKey) {
   };
   {
     auto arguments = command("reseal");
-    arguments.insert(arguments.begin(), POSTRIDER_BINARY);
+    arguments.insert(arguments.begin(), testing::postrider_binary());
     arguments.insert(arguments.end(), {"--batch", "20"});
     app::child reseal{{.arguments = std::move(arguments)}};
     ASSERT_TRUE(eventually([&] { return left() < many - 500; }));

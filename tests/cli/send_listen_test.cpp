@@ -1,5 +1,6 @@
 #include "tests/cli/client_fixture.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/paths.hpp"
 
 #include <chrono>
 #include <csignal>
@@ -17,7 +18,7 @@ protected:
     static int number = 0;
     log_ = folder_->write(fmt::format("listen-{}.log", ++number), "");
     std::string line =
-        fmt::format("exec {} listen 127.0.0.1:0", POSTRIDER_BINARY);
+        fmt::format("exec {} listen 127.0.0.1:0", testing::postrider_binary());
     for (auto& one : connection())
       more.push_back(one);
     for (const auto& one : more)

@@ -4,6 +4,7 @@
 #include "node/process/child.hpp"
 #include "node/process/exit_code.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/program.hpp"
 
 #include <gtest/gtest.h>
@@ -33,8 +34,9 @@ TEST(Dev, DeliversEverythingInOrderAndReports) {
 TEST(Dev, ReportsAndRemovesItsFolderAtTheFirstSignal) {
   const temporary_folder here;
   const auto log = here.path() / "log";
-  app::child running{{.arguments = {POSTRIDER_BINARY, "dev", "--drain", "60s"},
-                      .log = log.string()}};
+  app::child running{
+      {.arguments = {testing::postrider_binary(), "dev", "--drain", "60s"},
+       .log = log.string()}};
   ASSERT_TRUE(testing::eventually(
       [&] {
         return content(log).find("Press Ctrl-C to stop") != std::string::npos;
@@ -55,9 +57,9 @@ TEST(Dev, ReportsAndRemovesItsFolderAtTheFirstSignal) {
 TEST(Dev, FailsWhenADeliveryIsStillHeldAtTheEnd) {
   const temporary_folder here;
   const auto log = here.path() / "log";
-  app::child running{
-      {.arguments = {POSTRIDER_BINARY, "dev", "--rate", "0", "--drain", "1s"},
-       .log = log.string()}};
+  app::child running{{.arguments = {testing::postrider_binary(), "dev",
+                                    "--rate", "0", "--drain", "1s"},
+                      .log = log.string()}};
   const auto printed = [&](const char* text) {
     return content(log).find(text) != std::string::npos;
   };

@@ -1,5 +1,6 @@
 #include "node/process/exit_code.hpp"
 #include "tests/e2e/platform.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/program.hpp"
 
 #include <fmt/format.h>
@@ -62,12 +63,12 @@ TEST(SignAndVerify, AgreeWithTheSpecificationAndEachOther) {
 }
 
 TEST(Completion, IsGoodBashAndOffersWhatFits) {
-  const std::string source =
-      fmt::format("source <({} completion bash)\n", POSTRIDER_BINARY);
-  EXPECT_EQ(
-      in_bash(fmt::format("bash -n <({} completion bash)", POSTRIDER_BINARY))
-          .output,
-      "");
+  const std::string source = fmt::format("source <({} completion bash)\n",
+                                         testing::postrider_binary());
+  EXPECT_EQ(in_bash(fmt::format("bash -n <({} completion bash)",
+                                testing::postrider_binary()))
+                .output,
+            "");
   const auto offered = [&](const std::string& words) {
     const auto done = in_bash(
         source
@@ -103,7 +104,7 @@ TEST(Completion, IsGoodForTheOtherShellsWhereTheyAreInstalled) {
     const auto checked =
         in_bash(fmt::format("if command -v {0} >/dev/null; then {0} -n <({1} "
                             "completion {0}); fi",
-                            shell, POSTRIDER_BINARY));
+                            shell, testing::postrider_binary()));
     EXPECT_EQ(checked.output, "") << shell;
     EXPECT_EQ(checked.status, 0) << shell;
   }
@@ -120,8 +121,8 @@ TEST(Manual, HasEveryCommandAndNoFaultThatGroffFinds) {
   EXPECT_TRUE(holds(page.output, "POSTRIDER_TOKEN_FILE"));
   for (const auto* hidden : {"fault\\-seed", "bench receiver"})
     EXPECT_FALSE(holds(page.output, hidden)) << hidden;
-  const auto checked = in_bash(
-      fmt::format("{} man | groff -man -Tutf8 -ww -z 2>&1", POSTRIDER_BINARY));
+  const auto checked = in_bash(fmt::format(
+      "{} man | groff -man -Tutf8 -ww -z 2>&1", testing::postrider_binary()));
   EXPECT_EQ(checked.output, "");
   EXPECT_EQ(checked.status, 0);
 }
@@ -189,7 +190,7 @@ TEST(Health, FindsItsNodeByTheNodesOwnSettings) {
   auto& node = here.start();
   const auto done = in_bash(
       fmt::format("POSTRIDER_ADMIN__LISTEN=127.0.0.1:{} {} health --ready",
-                  node.admin_port(), POSTRIDER_BINARY));
+                  node.admin_port(), testing::postrider_binary()));
   EXPECT_EQ(done.status, app::exit_done) << done.output;
 }
 

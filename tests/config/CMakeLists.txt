@@ -6,8 +6,4 @@ postrider_test(config_test UNITE
           warnings_test.cpp
   LIBRARIES postrider_config fmt::fmt nlohmann_json::nlohmann_json
   LABEL unit)
-target_compile_definitions(config_test PRIVATE
-  REFERENCE_FILE="${CMAKE_CURRENT_SOURCE_DIR}/../../config/postrider.toml"
-  DOCS_FILE="${CMAKE_CURRENT_SOURCE_DIR}/../../docs/configuration.md"
-  PYTHON="${PYTHON}"
-  VALIDATOR="${CMAKE_CURRENT_SOURCE_DIR}/validate.py")
+target_compile_definitions(config_test PRIVATE PYTHON="${PYTHON}")

@@ -4,6 +4,7 @@
 #include "config/keys.hpp"
 #include "config/render.hpp"
 #include "tests/config/scratch.hpp"
+#include "tests/support/paths.hpp"
 
 #include <set>
 #include <sstream>
@@ -14,7 +15,7 @@ using testing::scratch;
 
 class ConfigReference : public scratch {};
 
-std::string content_of(const char* name) {
+std::string content_of(const std::string& name) {
   std::ifstream file{name};
   std::ostringstream text;
   text << file.rdbuf();
@@ -22,12 +23,14 @@ std::string content_of(const char* name) {
 }
 
 TEST_F(ConfigReference, IsTheFileInTheSourceTree) {
-  EXPECT_EQ(content_of(REFERENCE_FILE), config::reference_file())
+  EXPECT_EQ(content_of(testing::source_path("config/postrider.toml")),
+            config::reference_file())
       << "run: postrider config example > config/postrider.toml";
 }
 
 TEST_F(ConfigReference, IsThePageInTheDocumentation) {
-  EXPECT_EQ(content_of(DOCS_FILE), config::documentation())
+  EXPECT_EQ(content_of(testing::source_path("docs/configuration.md")),
+            config::documentation())
       << "run: postrider config docs > docs/configuration.md";
 }
 

@@ -3,6 +3,7 @@
 #include "config/keys.hpp"
 #include "config/reference.hpp"
 #include "tests/config/scratch.hpp"
+#include "tests/support/paths.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -17,8 +18,8 @@ public:
   /// What the validator says to each of the texts: `valid`, or what is wrong.
   std::vector<std::string>
   validate(const std::vector<std::string>& texts) const {
-    auto command = std::string{PYTHON " " VALIDATOR " "}
-                   + write("schema.json", config::json_schema());
+    auto command = PYTHON " " + testing::source_path("tests/config/validate.py")
+                   + " " + write("schema.json", config::json_schema());
     for (const auto& text : texts)
       command +=
           " "

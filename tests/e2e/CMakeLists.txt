@@ -1,8 +1,7 @@
 add_library(postrider_e2e_support STATIC EXCLUDE_FROM_ALL
   node_process.cpp platform.cpp question_line.cpp)
 target_compile_definitions(postrider_e2e_support PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider>"
-  POSTRIDER_PLAIN_BINARY="${POSTRIDER_PLAIN}/app/postrider")
+  POSTRIDER_NODE="app/postrider")
 target_link_libraries(postrider_e2e_support
   PUBLIC postrider_test_support postrider_test_postgres
   PRIVATE fmt::fmt PkgConfig::PQXX)
@@ -27,18 +26,9 @@ postrider_test_over_http2(e2e_test LABEL e2e
   TESTS OddResponses.That* Retry.What* Retry.A2xx* Retry.RetryAfterPushes*
     HealthCases.EveryStatus* HealthCases.AHangingReceiver*)
 
-find_program(PROMTOOL promtool HINTS "${CMAKE_SOURCE_DIR}/build/tools")
-if(NOT PROMTOOL)
-  set(PROMTOOL "")
-endif()
 # What those who watch a node see of it.
 postrider_test(watch_test UNITE LABEL e2e
   SOURCES log_test.cpp metrics_test.cpp open_routes_test.cpp openapi_test.cpp
           service_test.cpp trace_test.cpp
   LIBRARIES postrider_e2e_support postrider_test_api PkgConfig::PQXX fmt::fmt
             nlohmann_json::nlohmann_json)
-target_compile_definitions(watch_test PRIVATE
-  POSTRIDER_SOURCE="${CMAKE_SOURCE_DIR}" POSTRIDER_PROMTOOL="${PROMTOOL}")
-
-set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
-  "${CMAKE_SOURCE_DIR}/tests/runner/heavy_tests.cmake")

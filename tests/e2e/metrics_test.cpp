@@ -2,6 +2,7 @@
 #include "tests/e2e/platform.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/metrics_page.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/proxy_process.hpp"
 #include "tests/support/shell.hpp"
 
@@ -20,7 +21,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-const std::string root = POSTRIDER_SOURCE;
+const std::string root = testing::source_path();
 
 std::string file(const std::string& name) {
   std::ifstream in{root + "/" + name};
@@ -182,12 +183,12 @@ TEST_F(Metrics, TellHowRequestsWentOut) {
 }
 
 TEST_F(Metrics, PleasePromtool) {
-  if (std::string{POSTRIDER_PROMTOOL}.empty())
+  if (testing::tool_path("promtool").empty())
     GTEST_SKIP() << "no promtool: see deploy/packages.txt";
   const auto name = ::testing::TempDir() + "/postrider-page.txt";
   std::ofstream{name} << page_;
   const auto said =
-      shell(std::string{POSTRIDER_PROMTOOL} + " check metrics < " + name);
+      shell(testing::tool_path("promtool") + " check metrics < " + name);
   EXPECT_EQ(said.code, 0);
   EXPECT_EQ(said.output, "");
 }
@@ -261,12 +262,12 @@ TEST(HeldAge, RisesDuringAnOutageAndClearsWhenTheEndpointIsPaused) {
 }
 
 TEST(Rules, ArePleasantToPromtoolAndFireWhenTheyShould) {
-  if (std::string{POSTRIDER_PROMTOOL}.empty())
+  if (testing::tool_path("promtool").empty())
     GTEST_SKIP() << "no promtool: see deploy/packages.txt";
   const std::string folder = "cd " + root + "/deploy/prometheus && ";
   for (const std::string verb : {" check rules postrider.rules.yml",
                                  " test rules postrider.rules.test.yml"}) {
-    const auto said = shell(folder + POSTRIDER_PROMTOOL + verb);
+    const auto said = shell(folder + testing::tool_path("promtool") + verb);
     EXPECT_EQ(said.code, 0) << said.output;
   }
 }

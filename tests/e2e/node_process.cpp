@@ -1,6 +1,7 @@
 #include "tests/e2e/node_process.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/paths.hpp"
 
 #include <fcntl.h>
 #include <signal.h>
@@ -44,8 +45,8 @@ node_process::node_process(std::map<std::string, std::string> settings,
                            std::vector<std::string> flags)
     : log_{temporary_file()} {
   std::string program = settings.erase(plain_node.first)
-                            ? POSTRIDER_PLAIN_BINARY
-                            : POSTRIDER_BINARY;
+                            ? plain_build_path(POSTRIDER_NODE)
+                            : build_path(POSTRIDER_NODE);
   if (!std::filesystem::exists(program))
     throw std::runtime_error{program + " is missing: build the preset release"};
   std::vector<std::string> environment;

@@ -2,6 +2,7 @@
 // somebody's browser.
 #include "api/routes.hpp"
 #include "tests/e2e/platform.hpp"
+#include "tests/support/paths.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -15,7 +16,7 @@ namespace {
 
 /// The rows of docs/security.md, as `api /path` and `admin /path`.
 std::set<std::string> documented_as_open() {
-  std::ifstream in{std::string{POSTRIDER_SOURCE} + "/docs/security.md"};
+  std::ifstream in{testing::source_path("docs/security.md")};
   const std::regex row{R"(\| `(api|admin)\.listen` \| `(/[^`]*)` \|.*)"};
   std::set<std::string> out;
   std::smatch found;

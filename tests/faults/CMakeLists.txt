@@ -49,8 +49,7 @@ add_library(postrider_fault_bench STATIC EXCLUDE_FROM_ALL
   sql_producer.cpp
   ../e2e/node_process.cpp ../e2e/platform.cpp ../e2e/question_line.cpp)
 target_compile_definitions(postrider_fault_bench PRIVATE
-  POSTRIDER_BINARY="$<TARGET_FILE:postrider_failpoints>"
-  POSTRIDER_PLAIN_BINARY="${POSTRIDER_PLAIN}/tests/faults/postrider_failpoints")
+  POSTRIDER_NODE="tests/faults/postrider_failpoints")
 target_link_libraries(postrider_fault_bench
   PUBLIC postrider_ledgers postrider_test_support postrider_test_postgres
   PRIVATE fmt::fmt OpenSSL::Crypto PkgConfig::PQXX PkgConfig::PQ)
@@ -134,21 +133,4 @@ find_file(libfaketime libfaketimeMT.so.1
 target_compile_definitions(faults_database_test PRIVATE
   POSTRIDER_FAKETIME="${libfaketime}")
 
-# What needs one of these is skipped without.
-foreach(program IN ITEMS nginx haproxy)
-  string(TOUPPER ${program} name)
-  find_program(${name} ${program}
-    HINTS "${CMAKE_SOURCE_DIR}/build/tools" PATHS /usr/sbin)
-  if(NOT ${name})
-    set(${name} "")
-  endif()
-endforeach()
 add_dependencies(faults_test postrider)
-target_compile_definitions(faults_test PRIVATE
-  POSTRIDER_NGINX="${NGINX}" POSTRIDER_HAPROXY="${HAPROXY}"
-  POSTRIDER_RULES="${CMAKE_SOURCE_DIR}/deploy/nftables/postrider.nft"
-  POSTRIDER_PRODUCT="${POSTRIDER_PLAIN}/app/postrider"
-  POSTRIDER_HURT="${POSTRIDER_PLAIN}/tests/faults/postrider_failpoints")
-
-set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
-  "${CMAKE_SOURCE_DIR}/tests/runner/heavy_tests.cmake")

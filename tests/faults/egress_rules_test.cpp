@@ -1,5 +1,6 @@
 // J-13: the wall behind the guard, tried with the guard switched off.
 #include "tests/e2e/platform.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/shell.hpp"
 #include "tests/support/trap_network.hpp"
 
@@ -22,7 +23,7 @@ const std::vector<std::string> inner_targets{
 
 /// The rules as they are shipped, for this user and what this test needs.
 std::string load_rules(const std::string& needed) {
-  std::ifstream in{POSTRIDER_RULES};
+  std::ifstream in{testing::source_path("deploy/nftables/postrider.nft")};
   std::string text{std::istreambuf_iterator<char>{in}, {}};
   text = std::regex_replace(text, std::regex{"define sender = .*"},
                             fmt::format("define sender = {}", getuid()));

@@ -5,6 +5,7 @@
 #include "tests/support/eventually.hpp"
 
 #include "store/migrate/migrator.hpp"
+#include "tests/support/paths.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -136,10 +137,11 @@ TEST(KilledJob, OfAMigrationLeavesNothingHalfDone) {
   for (int i = 0; i < rounds; ++i) {
     const auto url = postgres_server::shared().fresh_database();
     const auto setting = "POSTRIDER_STORAGE__URL=" + url;
+    const auto product = testing::plain_build_path("app/postrider");
     const pid_t child = fork();
     if (child == 0) {
-      execl("/usr/bin/env", "env", setting.c_str(), POSTRIDER_PRODUCT,
-            "migrate", "up", nullptr);
+      execl("/usr/bin/env", "env", setting.c_str(), product.c_str(), "migrate",
+            "up", nullptr);
       _exit(127);
     }
     std::this_thread::sleep_for(milliseconds{20 + dice() % 200});

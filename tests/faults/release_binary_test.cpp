@@ -1,3 +1,5 @@
+#include "tests/support/paths.hpp"
+
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -7,7 +9,7 @@
 namespace postrider::testing {
 namespace {
 
-std::string bytes_of(const char* program) {
+std::string bytes_of(const std::string& program) {
   std::ifstream in{program, std::ios::binary};
   return (std::ostringstream{} << in.rdbuf()).str();
 }
@@ -18,8 +20,9 @@ bool holds(const std::string& program, const char* text) {
 
 // L-15: what hurts the engine on purpose is not in the product.
 TEST(ReleaseBinary, HoldsNoFailpoint) {
-  const auto product = bytes_of(POSTRIDER_PRODUCT);
-  const auto hurt = bytes_of(POSTRIDER_HURT);
+  const auto product = bytes_of(testing::plain_build_path("app/postrider"));
+  const auto hurt =
+      bytes_of(testing::plain_build_path("tests/faults/postrider_failpoints"));
   ASSERT_TRUE(holds(product, "the database is ready"));
   for (const auto* trace :
        {"failpoint", "POSTRIDER_FAILPOINTS", "defect.", "client.half_sent",

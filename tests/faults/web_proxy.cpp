@@ -1,6 +1,7 @@
 #include "tests/faults/web_proxy.hpp"
 
 #include "tests/support/eventually.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/proxy_process.hpp"
 #include "tests/support/raw_client.hpp"
 
@@ -78,7 +79,8 @@ backend nodes
 }
 
 std::string program_of(web_proxy::kind which) {
-  return which == web_proxy::kind::nginx ? POSTRIDER_NGINX : POSTRIDER_HAPROXY;
+  return testing::tool_path(which == web_proxy::kind::nginx ? "nginx"
+                                                            : "haproxy");
 }
 
 /// Both streams go to `log`.

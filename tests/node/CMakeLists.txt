@@ -2,5 +2,3 @@ postrider_test(node_test UNITE LABEL unit
   SOURCES cpu_count_test.cpp engine_settings_test.cpp log_test.cpp
           reloader_test.cpp watchdog_test.cpp
   LIBRARIES postrider_node nlohmann_json::nlohmann_json)
-target_compile_definitions(node_test PRIVATE
-  POSTRIDER_SOURCE="${CMAKE_SOURCE_DIR}")

@@ -1,6 +1,7 @@
 #include "node/embedded/embedded_postgres.hpp"
 
 #include "store/migrate/migrator.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/program.hpp"
 
 #include <gtest/gtest.h>
@@ -103,8 +104,8 @@ TEST(EmbeddedPostgres, EndsWhenItsParentIsKilled) {
   const auto folder = here.path() / "node";
   {
     // A process that starts it and is killed by the end of this block.
-    app::child other{{.arguments = {POSTRIDER_BINARY, "serve", "--embedded",
-                                    folder.string()},
+    app::child other{{.arguments = {testing::postrider_binary(), "serve",
+                                    "--embedded", folder.string()},
                       .log = (here.path() / "log").string()}};
     while (!std::filesystem::exists(folder / "data/postmaster.pid"))
       ASSERT_FALSE(other.status()) << other.wait();

@@ -1,3 +1,4 @@
+#include "tests/support/paths.hpp"
 #include "tests/support/program.hpp"
 #include "tests/support/shell.hpp"
 
@@ -9,7 +10,7 @@ namespace postrider::testing {
 namespace {
 
 std::string unit() {
-  std::ifstream in{POSTRIDER_SOURCE "/deploy/systemd/postrider.service"};
+  std::ifstream in{testing::source_path("deploy/systemd/postrider.service")};
   return {std::istreambuf_iterator<char>{in}, {}};
 }
 
@@ -24,7 +25,7 @@ TEST(ServiceUnit, IsUnderstoodBySystemd) {
   // The program need not be installed for this.
   const auto text =
       std::regex_replace(unit(), std::regex{"ExecStart=/usr/bin/postrider"},
-                         "ExecStart=" POSTRIDER_BINARY);
+                         "ExecStart=" + testing::postrider_binary());
   const auto name = at.write("postrider.service", text);
   const auto said = shell("systemd-analyze verify --man=no " + name);
   EXPECT_EQ(said.code, 0) << said.output;
@@ -40,9 +41,9 @@ TEST(ServiceUnit, DeniesNoAddressThatADnsServerMayHave) {
 TEST(ServiceUnit, IsSealedOff) {
   if (!there())
     GTEST_SKIP() << "no systemd-analyze on this machine";
-  const auto said = shell(
-      "systemd-analyze security --offline=true --no-pager " POSTRIDER_SOURCE
-      "/deploy/systemd/postrider.service");
+  const auto said =
+      shell("systemd-analyze security --offline=true --no-pager "
+            + testing::source_path("deploy/systemd/postrider.service"));
   std::smatch found;
   ASSERT_TRUE(std::regex_search(
       said.output, found,

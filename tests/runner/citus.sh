@@ -74,7 +74,7 @@ run_tests_on_citus() {
   local filter=${filter:-"^($(listed_for_citus +))"} excluded label
   excluded="^($(listed_for_citus -))"
   for label in script "(e2e|faults)" pg; do
-    run_tests release "$label" $((3 * $(nproc))) -E "$excluded"
+    run_tests ordinary release "$label" $((3 * $(nproc))) -E "$excluded"
   done
 }
 

@@ -22,7 +22,6 @@ take_interop_paths() {
 install_interop_python() {
   local list=tests/interop/$2 venv=$interop_folder/$1
   if cmp -s "$list" "$venv/installed"; then return; fi
-  deploy/prepare interop
   /usr/bin/python3 -m venv --clear "$venv"
   "$venv/bin/pip" install --quiet --disable-pip-version-check --no-deps \
     --no-compile --only-binary :all: --requirement "$list"
@@ -61,13 +60,6 @@ build_interop_mago() {
   ln -sf "$root/bin/mago" "$interop_folder/mago"
 }
 
-# install_interop_server FOLDER PACKAGE
-install_interop_server() {
-  if [ -d "$interop_folder/$1/bin" ] || ! command -v micromamba >/dev/null; then return; fi
-  micromamba create --quiet --yes --prefix "$interop_folder/$1" \
-    --override-channels --channel conda-forge "$2"
-}
-
 # install_interop_jars FOLDER
 install_interop_jars() {
   local list=tests/interop/$1/pom.xml folder=$interop_folder/$1
@@ -102,20 +94,19 @@ install_interop_packages() {
   install_interop_python sqlalchemy1 library_python_sqlalchemy1.txt
   [ "${mode-}" = --interop ] || return 0
   install_interop_python schemathesis schemathesis.txt
-  install_interop_server postgresql postgresql=18
-  install_interop_server mysql mysql-server=8.4
-  install_interop_server rabbitmq rabbitmq-server=4.2
-  install_interop_server librdkafka 'librdkafka>=2.6.1'
-  install_interop_server ../moto moto=5.1
+  install_conda_tool interop/postgresql postgresql=18
+  install_conda_tool interop/mysql mysql-server=8.4
+  install_conda_tool interop/rabbitmq rabbitmq-server=4.2
+  install_conda_tool interop/librdkafka 'librdkafka>=2.6.1'
   install_interop_jars kafka
   install_interop_jars ruler
   extract_interop_web_servers
 }
 
-run_interop_tests() (
+export_interop_paths() {
+  local assignment
   for assignment in "${interop_paths[@]}"; do export "${assignment?}"; done
-  run_tests "$1" interop "$(nproc)"
-)
+}
 
 # Replaces the shared cluster, so it comes last.
 database_tests_on_postgresql_18() {
@@ -124,21 +115,10 @@ database_tests_on_postgresql_18() {
     skip_check "database tests on PostgreSQL 18" "needs micromamba to install it"
     return
   fi
-  deploy/prepare unit
-  configure asan
-  build_tests asan pg
+  compile release pg_tests
   stop_postgres
   # shellcheck disable=SC2034 # for start_postgres
   postgres_bin=$programs
   start_postgres
-  run_tests asan pg $((6 * $(nproc)))
-}
-
-# interop_stages PRESET
-interop_stages() {
-  stage "interop packages" install_interop_packages
-  stage interop run_interop_tests "$1"
-  [ "${mode-}" = --interop ] || return 0
-  stage "long interop" run_tests "$1" long-interop "$(nproc)"
-  stage "database tests on PostgreSQL 18" database_tests_on_postgresql_18
+  run_tests postgresql-18 release pg $((6 * $(nproc)))
 }

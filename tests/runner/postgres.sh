@@ -48,6 +48,17 @@ start_postgres() {
   return 1
 }
 
+# The CPU time of the server and of all its processes, running or not.
+postgres_cpu_seconds() {
+  local postmaster
+  postmaster=$(head -n 1 "$cluster/data/postmaster.pid" 2>/dev/null) || postmaster=none
+  # A process may end between the listing and the read.
+  { cat /proc/[0-9]*/stat 2>/dev/null || true; } |
+    awk -v server="$postmaster" -v tick="$(getconf CLK_TCK)" '
+      $1 == server || $4 == server { ticks += $14 + $15 + $16 + $17 }
+      END { print int(ticks / tick) }'
+}
+
 stop_postgres() {
   local postmaster
   if [ -n "$server" ]; then

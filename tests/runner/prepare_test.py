@@ -11,7 +11,8 @@ import unittest
 from pathlib import Path
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
-TOOLS = ("awk", "bash", "dirname", "env", "grep", "mkdir", "sed", "tail")
+TOOLS = ("awk", "bash", "dirname", "env", "grep", "mkdir", "mktemp", "rm",
+         "sed", "tail")
 APT_CACHE = """
 shift
 for name; do
@@ -41,7 +42,7 @@ class Prepare(unittest.TestCase):
         self.stand_in("id", "echo 0")
         self.stand_in("dpkg-query", "echo 'ii  cmake'")
         self.stand_in("apt-cache", APT_CACHE)
-        self.stand_in("apt-get", f'[ "$1" = update ] || {install}')
+        self.stand_in("apt-get", f'[ "$1" != install ] || {install}')
 
     def installed(self):
         return (self.root / "installed").read_text().split()
@@ -104,6 +105,19 @@ class Prepare(unittest.TestCase):
         self.assertIn("libgtest-dev", self.installed())
         for name in ("chromium", "erlang-base", "mariadb-server-core"):
             self.assertNotIn(name, self.installed())
+
+    def test_the_default_suite_needs_no_other_compiler_or_runtime(self):
+        self.with_apt()
+        self.assertEqual(self.run_script("prepare", "default").returncode, 0)
+        self.assertIn("libgtest-dev", self.installed())
+        self.assertNotRegex(" ".join(self.installed()),
+                            "clang|chromium|erlang|mariadb|nodejs|php")
+
+    def test_a_suite_installs_its_own_packages(self):
+        self.with_apt()
+        self.assertEqual(self.run_script("prepare", "browser").returncode, 0)
+        self.assertIn("chromium", self.installed())
+        self.assertNotIn("erlang-base", self.installed())
 
     def test_an_unknown_section_is_refused(self):
         done = self.run_script("prepare", "biuld")

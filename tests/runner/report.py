@@ -1,13 +1,16 @@
-"""Sums up a test run: report.py FOLDER.
+"""Sums up a test run: report.py FOLDER [SUITE_LEFT_OUT...].
 
-FOLDER holds CTest's JUnit files, and the names of other checks in the files
-`passed`, `failed` and `skipped`. Names each failed and skipped test, prints the
-totals, and exits with 1 if a test failed or none passed. Writes a regular
-expression for the failed tests and checks to the file `failed-filter`.
+FOLDER holds CTest's JUnit files, named SUITE.*.xml, and the names of other
+checks in the files `passed`, `failed` and `skipped`. Each line of the file
+`cpu` has a suite and CPU seconds. Prints each suite's CPU time, names each
+failed and skipped test, prints the totals, and exits with 1 if a test failed or
+none passed. Writes a regular expression for the failed tests and checks to the
+file `failed-filter`.
 """
 
 import re
 import sys
+from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
@@ -32,7 +35,7 @@ class Totals:
     def add(self, case: ElementTree.Element) -> None:
         """Adds one CTest test, which may have run many test cases."""
         name = case.get("name", "")
-        output = case.findtext("system-out", "")
+        output = case.findtext("system-out", "").rsplit("CPU time:\n", 1)[0]
         inner = GOOGLETEST.findall(output)
         for test, text, result in inner:
             if result == "OK":
@@ -83,16 +86,32 @@ def filter_for(names: list[str]) -> str:
                     for name in names)
 
 
-def main(folder: Path) -> int:
+def print_suites(folder: Path, passed: Counter[str],
+                 left_out: list[str]) -> None:
+    seconds: dict[str, float] = {}
+    for suite, time in map(str.split, lines_of(folder / "cpu")):
+        seconds[suite] = seconds.get(suite, 0) + float(time)
+    for suite, total in seconds.items():
+        count = f" ({passed[suite]} passed)" if suite in passed else ""
+        print(f"{total:5.0f} s  of CPU time for {suite}{count}")
+    if left_out:
+        print("suites left out:", ", ".join(left_out))
+
+
+def main(folder: Path, left_out: list[str]) -> int:
     totals = Totals(len(lines_of(folder / "passed")),
                     lines_of(folder / "failed"), lines_of(folder / "skipped"))
     to_repeat = list(totals.failed)
+    passed: Counter[str] = Counter()
     for file in sorted(folder.glob("*.xml")):
+        before = totals.passed
         for case in ElementTree.parse(file).iter("testcase"):
             totals.add(case)
             if case.get("status") != "run" and not skipped_itself(case):
                 to_repeat.append(case.get("name", ""))
+        passed[file.name.partition(".")[0]] += totals.passed - before
     (folder / "failed-filter").write_text(filter_for(to_repeat))
+    print_suites(folder, passed, left_out)
     for line in totals.skipped:
         print("skipped:", line)
     for line in totals.failed:
@@ -103,4 +122,4 @@ def main(folder: Path) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1])))
+    sys.exit(main(Path(sys.argv[1]), sys.argv[2:]))

@@ -14,6 +14,8 @@ PASS = "[ RUN      ] A.Passes\n[       OK ] A.Passes (0 ms)\n"
 FAIL = "[ RUN      ] A.Fails\n[  FAILED  ] A.Fails (0 ms)\n"
 SKIP = ("[ RUN      ] A.Skips\na.cpp:1: Skipped\nneeds root\n"
         "[  SKIPPED ] A.Skips (0 ms)\n")
+BUSY = r"import time\nwhile time.process_time() < 0.8: pass"
+IDLE = r"import time\ntime.sleep(1)"
 SCRIPT = """
 import unittest
 class Servers(unittest.TestCase):
@@ -125,8 +127,31 @@ class AfterARun(unittest.TestCase):
                     f'<testcase name="t{number}" time="{number}.1"/>'
                     for number in range(first, 30, 2)) + "</testsuite>")
         listed = self.run_here(sys.executable, SLOWEST, ".").splitlines()
-        self.assertEqual([line.split() for line in listed], [
-            [str(number), "s", f"t{number}"] for number in range(29, 9, -1)])
+        self.assertEqual([line.split()[:6:5] for line in listed], [
+            [f"{number}.1", f"t{number}"] for number in range(29, 9, -1)])
+
+    def test_cpu_time_is_given_for_each_test_and_suite(self):
+        build = self.folder / "build/release"
+        build.mkdir(parents=True)
+        (build / "CTestTestfile.cmake").write_text("".join(
+            f'add_test({name} "{REPORT.with_name("with-cpu-time")}" '
+            f'"{sys.executable}" -c "{code}")\n'
+            f"set_tests_properties({name} PROPERTIES LABELS {name})\n"
+            for name, code in (("busy", BUSY), ("idle", IDLE))))
+        self.run_here("bash", "-ec", '. "$0/stages.sh"; . "$0/postgres.sh"; '
+                      "begin_run; run_tests one release busy 1; "
+                      "run_tests one release busy 1; "
+                      "run_tests two release idle 1", REPORT.parent)
+        tests = {name: float(seconds) for seconds, name in re.findall(
+            r"(\S+) s CPU +(\w+)",
+            self.run_here(sys.executable, SLOWEST, "build/results"))}
+        self.assertGreaterEqual(tests["busy"], 0.7)
+        self.assertLess(tests["idle"], 0.7)
+        self.assertRegex(
+            self.run_here(sys.executable, REPORT, "build/results", "a", "b"),
+            r" 2 s  of CPU time for one \(2 passed\)\n"
+            r" +0 s  of CPU time for two \(1 passed\)\n"
+            r"suites left out: a, b\n3 passed, 0 failed, 0 skipped\n$")
 
 
 if __name__ == "__main__":

@@ -1,9 +1,8 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2154 # set in options.sh
 # The steps of tests/run. Logs, results and times go to build/results.
 
 results=$PWD/build/results
-# The mode of the last run that ended, and a filter for the tests that failed.
-last_failures=$PWD/build/last-failures
 background=
 
 begin_run() {
@@ -33,6 +32,20 @@ configure() {
   }
 }
 
+# metered ACCOUNT COMMAND...: adds the command's CPU time, and what the shared
+# PostgreSQL spends meanwhile on tests, to a line of the summary.
+metered() (
+  local before=0 after=0 status=0
+  [ "$1" = builds ] || before=$(postgres_cpu_seconds)
+  "${@:2}" || status=$?
+  [ "$1" = builds ] || after=$(postgres_cpu_seconds)
+  times >"$results/times-$BASHPID"
+  awk -F '[ms ]+' -v account="$1" -v server=$((after - before)) \
+    'END { print account, 60 * ($1 + $3) + $2 + $4 + server }' \
+    "$results/times-$BASHPID" >>"$results/cpu"
+  return "$status"
+)
+
 # Compilers and clang-tidy run faster with jemalloc and huge pages.
 with_jemalloc() {
   LD_PRELOAD=libjemalloc.so.2 MALLOC_CONF=thp:always "$@"
@@ -40,20 +53,8 @@ with_jemalloc() {
 
 # compile PRESET [TARGET...]
 compile() {
-  NINJA_STATUS='  [%f/%t] ' with_jemalloc ninja -C "build/$1" -j "$(nproc)" "${@:2}"
-}
-
-# build_tests PRESET LABEL...: builds what the selected tests of these labels need.
-build_tests() {
-  local labels=("${@:2}") targets
-  if [ -z "${filter-}" ]; then
-    compile "$1" layers "${labels[@]/%/_tests}"
-    return
-  fi
-  targets=$(/usr/bin/python3 tests/runner/targets.py "build/$1" \
-    "$(any_of "${labels[@]}")(-program)?" "$filter")
-  # shellcheck disable=SC2086 # a list of words
-  if [ -n "$targets" ]; then compile "$1" $targets; fi
+  NINJA_STATUS='  [%f/%t] ' metered builds with_jemalloc \
+    ninja -C "build/$1" -j "$(nproc)" "${@:2}"
 }
 
 # Prints a regular expression that matches each of the words.
@@ -62,17 +63,19 @@ any_of() {
   echo "($*)"
 }
 
-# run_tests PRESET LABEL JOBS [OPTION...]: failed tests are reported by `finish`.
+# run_tests SUITE PRESET LABEL JOBS [OPTION...]: `finish` reports the failed tests.
 run_tests() {
-  local report=$results/${2//[^a-z0-9-]/}.xml no_tests=error
+  local report no_tests=error
+  report=$(mktemp "$results/$1.XXXX.xml" --dry-run)
   if [ -n "${filter-}" ]; then no_tests=ignore; fi
-  if ! ctest --test-dir "build/$1" -L "^$2\$" ${filter:+-R "$filter"} -j "$3" "${@:4}" \
-    --no-tests="$no_tests" ${fail_fast:+--stop-on-failure} \
-    --output-on-failure --output-junit "$report" \
+  if ! metered "$1" ctest --test-dir "build/$2" -L "^$3\$" ${filter:+-R "$filter"} \
+    -j "$4" --no-tests="$no_tests" ${fail_fast:+--stop-on-failure} "${@:5}" \
+    --output-on-failure --output-junit "$report" --no-label-summary \
     --test-output-size-passed 10000000 --test-output-size-failed 10000000 2>&1 |
-    sed -uE '/^ *Start +[0-9]+:/d; s/ \.{4,}/ /'; then
+    sed -uE '/^( *Start +[0-9]+:|Internal ctest|Test project|No tests were)/d; s/ \.{4,}/ /'
+  then
     touch "$results/some-failed"
-    grep -qs 'status="fail"' "$report" || echo "ctest -L $2" >>"$results/failed"
+    grep -qs 'status="fail"' "$report" || echo "ctest -L $3" >>"$results/failed"
   fi
 }
 
@@ -124,7 +127,7 @@ finish() {
   echo "== summary"
   cat "$results/times"
   printf '%5d s  total\n' "$SECONDS"
-  /usr/bin/python3 tests/runner/report.py "$results" || status=$?
-  printf '%s\n' "${mode-}" "$(<"$results/failed-filter")" >"$last_failures"
+  /usr/bin/python3 tests/runner/report.py "$results" "${left_out[@]}" || status=$?
+  printf '%s\n' "$mode" "$(<"$results/failed-filter")" "${suites[*]}" >"$last_failures"
   exit "$status"
 }

@@ -45,11 +45,12 @@ def tests_in_ctest(build: Path, programs: set[str]) -> Iterator[Test]:
     for test in json.loads(listing)["tests"]:
         labels = [label for entry in test.get("properties", [])
                   if entry["name"] == "LABELS" for label in entry["value"]]
-        if not labels:
-            continue  # stands for a program that is not built
-        program = programs & {test["name"].partition("/")[0],
-                              Path(test.get("command", [""])[0]).name}
-        yield test["name"], labels[0], list(program) or [f"{labels[0]}_tests"]
+        program = programs & {
+            test["name"].partition("/")[0],
+            *(Path(word).name for word in test.get("command", []))}
+        # The test that stands for a program that is not built has no label.
+        for label in labels:
+            yield test["name"], label, list(program) or [f"{label}_tests"]
 
 
 def main(build: Path, labels: str, pattern: str) -> None:

@@ -49,5 +49,3 @@ postrider_test(store_values_test UNITE LABEL unit
     pg/sqlstate_test.cpp
     store_values_test.cpp
   LIBRARIES postrider_store fmt::fmt PkgConfig::PQXX PkgConfig::PQ)
-target_compile_definitions(store_values_test PRIVATE
-  POSTRIDER_SOURCE_DIR="${CMAKE_SOURCE_DIR}")

@@ -25,4 +25,3 @@ add_executable(outbox_probe outbox_probe.cpp)
 target_link_libraries(outbox_probe PRIVATE postrider_flags postrider_store
   nlohmann_json::nlohmann_json)
 add_dependencies(script_tests outbox_probe)
-add_dependencies(interop_tests outbox_probe)

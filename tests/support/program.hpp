@@ -1,6 +1,7 @@
 #pragma once
 
 #include "node/process/child.hpp"
+#include "tests/support/paths.hpp"
 
 #include <cstdlib>
 #include <filesystem>
@@ -13,7 +14,7 @@ namespace postrider::testing {
 /// The command line as a user types it, run to its end.
 inline app::finished postrider(std::vector<std::string> arguments,
                                const std::string& input = "") {
-  arguments.insert(arguments.begin(), POSTRIDER_BINARY);
+  arguments.insert(arguments.begin(), testing::postrider_binary());
   return app::run({.arguments = std::move(arguments)}, input);
 }
 

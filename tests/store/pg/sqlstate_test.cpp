@@ -1,4 +1,5 @@
 #include "store/pg/sqlstate.hpp"
+#include "tests/support/paths.hpp"
 
 #include <fmt/core.h>
 #include <gtest/gtest.h>
@@ -69,7 +70,7 @@ TEST(Sqlstate, IsCountedByWhatWasWrong) {
 }
 
 TEST(Sqlstate, IsToldToUsersRuleByRule) {
-  std::ifstream in{POSTRIDER_SOURCE_DIR "/docs/operating.md"};
+  std::ifstream in{testing::source_path("docs/operating.md")};
   const std::string page{std::istreambuf_iterator<char>{in}, {}};
   for (const auto& one : sqlstate_rules()) {
     const auto row = fmt::format(
