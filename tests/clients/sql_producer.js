@@ -1,4 +1,4 @@
-// Publishes with node-postgres for tests/sql/publish_test.py.
+// Publishes with node-postgres for tests/sql/publish_nodejs_test.py.
 import { json } from "node:stream/consumers";
 import pg from "pg";
 

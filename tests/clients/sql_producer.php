@@ -1,6 +1,6 @@
 <?php
 
-// Publishes with PDO for tests/sql/publish_test.py. The argument selects
+// Publishes with PDO for tests/sql/publish_php_test.py. The argument selects
 // `native` or `emulated` prepared statements.
 $input = json_decode(stream_get_contents(STDIN));
 $pdo = new PDO(

@@ -134,19 +134,25 @@ fuzz_each_target() {
 }
 
 # run_part SUITE OPTION...: tests/CMakeLists.txt says how many job slots a test takes.
-run_part() {
+run_part() (
+  if [ "$1" = interop ]; then
+    export_interop_paths
+  else
+    # Parsing the system's CA bundle is most of a short command's CPU time.
+    # OpenSSL still finds each of its certificates in the folder beside it.
+    export SSL_CERT_FILE=/dev/null
+  fi
   run_tests "$1" "$(preset_of "$1")" "$(label_pattern_of "$1")" $((6 * cores)) "${@:2}"
-}
+)
 
 # Leaves out the timed tests.
-run_suite() (
-  if [ "$1" = interop ]; then export_interop_paths; fi
+run_suite() {
   run_part "$1" -LE timed
   if [[ $1 == bench && $mode == --sanitize ]]; then
     run_tests bench release microbench $((6 * cores))
   fi
   if [[ $1 == sanitize && -n ${POSTRIDER_LONG-} ]]; then fuzz_each_target; fi
-)
+}
 
 run_timed_tests() {
   local name
