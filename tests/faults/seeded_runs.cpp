@@ -8,6 +8,7 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <csignal>
 
 namespace postrider::testing {
@@ -75,7 +76,9 @@ std::vector<verdict> late_commit(const std::string& defect, std::string& said) {
     quick.publish(fmt::format("k{}", i));
     quick.commit();
   }
-  EXPECT_TRUE(bench.shop().wait_for(5));
+  // With the defect, the reader may already have stalled or lost one of these.
+  const bool healthy = !defect.starts_with("defect.");
+  EXPECT_TRUE(bench.shop().wait_for(5, healthy ? 30s : 10s) || !healthy);
   slow.commit();
   // With the defect the queue never drains.
   return drain_and_judge(bench, defect, 4s, said);
@@ -100,8 +103,10 @@ std::vector<verdict> crash_at_commit(const std::string& defect,
 }
 
 std::vector<verdict> stall(const std::string& defect, std::string& said) {
-  fault_bench bench{[](const arrival& got) {
-    if (got.find("User-Agent") == "n1")
+  std::atomic<int> from_new_owner{0};
+  fault_bench bench{[&](const arrival& got) {
+    // The paused requests can time out, so their retries are not paused.
+    if (got.find("User-Agent") == "n1" || ++from_new_owner > 8)
       return answer(200);
     return script{
         // Long enough for the stalled node to wake and write before.
