@@ -19,11 +19,14 @@ double difference_of(comparison compare) {
   std::vector<std::string> guesses;
   for (const std::size_t good : {0U, 8U, 16U, 31U})
     guesses.push_back(std::string(good, 'a') + std::string(32 - good, 'b'));
+  // One buffer for all guesses, since an address's alignment changes the time.
+  std::string guess = right;
   return testing::time_difference(
-      guesses.size(), 5'000, [](std::size_t) {},
-      [&](std::size_t kind) {
+      guesses.size(), 5'000,
+      [&](std::size_t kind) { guesses[kind].copy(guess.data(), guess.size()); },
+      [&](std::size_t) {
         for (int again = 0; again < 50; ++again)
-          EXPECT_FALSE(compare(right, guesses[kind]));
+          EXPECT_FALSE(compare(right, guess));
       });
 }
 
