@@ -15,6 +15,8 @@ class Strict(StrictCase):
         for number in range(4, 300):
             self.api.call("POST", "/v1/events", {
                 "tenant": self.tenant, "type": "a", "payload": {"n": number}})
+            # A node can only catch up with a producer that is slower than it.
+            time.sleep(0.01)
         self.wait_empty()
         self.assertEqual(self.numbers(), [1, *range(1, 300)])
         # On Citus, reads are too far apart to catch up with this producer.
