@@ -100,7 +100,8 @@ void node_state::leave(bool clean) {
   const auto settler = options.partition.outcomes->settler();
   if (!settler)
     return release_all(false);
-  self->request(*settler, std::chrono::seconds{1}, atom::flush_v)
+  // Unless time is up, this outlasts the settler's backoff after an outage.
+  self->request(*settler, std::chrono::seconds{clean ? 5 : 1}, atom::flush_v)
       .then([this, clean](bool) { release_all(clean); },
             [this](const caf::error&) { release_all(false); });
 }

@@ -281,26 +281,13 @@ struct root_state {
 
   // -- stopping --------------------------------------------------------------
 
+  /// All callers wait for the same shutdown.
   caf::result<bool> stop() {
+    if (stopped_cleanly)
+      return *stopped_cleanly;
     auto promise = self->make_response_promise<bool>();
-    stopping = true;
-    if (!node) {
-      flush(promise);
-      return promise;
-    }
-    self->request(*node, options.node.stop_within + seconds{15}, atom::stop_v)
-        .then(
-            [this, promise](bool clean) mutable {
-              // Unclean: time is up, and what could be written has been.
-              if (clean)
-                return flush(promise);
-              end_all();
-              promise.deliver(false);
-            },
-            [this, promise](const caf::error&) mutable {
-              end_all();
-              promise.deliver(false);
-            });
+    stop_requests.push_back(promise);
+    begin_stop();
     return promise;
   }
 
@@ -308,37 +295,51 @@ struct root_state {
   /// releases each partition once their outcomes are recorded.
   void retire() {
     end_part(part::service);
-    const auto quit = [this] { self->quit(); };
-    self->request(root_supervisor_actor{self},
-                  options.node.stop_within + seconds{30}, atom::stop_v)
-        .then([quit](bool) { quit(); }, [quit](const caf::error&) { quit(); });
+    retiring = true;
+    begin_stop();
   }
 
-  void flush(caf::typed_response_promise<bool> promise) {
-    if (!settler) {
-      end_all();
-      promise.deliver(true);
+  void begin_stop() {
+    if (std::exchange(stopping, true))
       return;
-    }
+    if (!node)
+      return flush();
+    self->request(*node, options.node.stop_within + seconds{15}, atom::stop_v)
+        .then(
+            [this](bool clean) {
+              // Unclean: time is up, and what could be written has been.
+              if (clean)
+                return flush();
+              finish_stop(false);
+            },
+            [this](const caf::error&) { finish_stop(false); });
+  }
+
+  void flush() {
+    if (!settler)
+      return finish_stop(true);
     self->request(*settler, seconds{10}, atom::flush_v)
-        .then([this, promise](bool) { flush_statistics(promise); },
-              [this, promise](const caf::error&) mutable {
-                end_all();
-                promise.deliver(false);
-              });
+        .then([this](bool) { flush_statistics(); },
+              [this](const caf::error&) { finish_stop(false); });
   }
 
   /// Best effort: losing statistics does not make a shutdown unclean.
-  void flush_statistics(caf::typed_response_promise<bool> promise) {
-    auto finish = [this, promise]() mutable {
-      end_all();
-      promise.deliver(true);
-    };
+  void flush_statistics() {
     if (!tallies)
-      return finish();
+      return finish_stop(true);
     self->request(*tallies, seconds{5}, atom::flush_v)
-        .then([finish](bool) mutable { finish(); },
-              [finish](const caf::error&) mutable { finish(); });
+        .then([this](bool) { finish_stop(true); },
+              [this](const caf::error&) { finish_stop(true); });
+  }
+
+  /// An actor that quits leaves its promises unanswered, so they come first.
+  void finish_stop(bool clean) {
+    end_all();
+    stopped_cleanly = clean;
+    for (auto& one : std::exchange(stop_requests, {}))
+      one.deliver(clean);
+    if (retiring)
+      self->quit();
   }
 
   root_ptr self;
@@ -356,6 +357,9 @@ struct root_state {
   milliseconds pause{100};
   std::string last_said;
   bool stopping = false;
+  bool retiring = false;
+  std::vector<caf::typed_response_promise<bool>> stop_requests;
+  std::optional<bool> stopped_cleanly;
 };
 
 root_supervisor_actor::behavior_type root_supervisor(root_ptr self,

@@ -1,6 +1,7 @@
 """Restores under running nodes, other clusters and stale primaries."""
 import json
 import subprocess
+import threading
 import time
 import unittest
 
@@ -98,12 +99,16 @@ class Restore(Case):
         pair, other = Pair(self), Server(self, cluster="other").start()
         with self.node(url(other.folder)) as (api, _):
             self.subscribe(api, "ann")
+        # The node still has to record this response when it is told to stop.
+        crashed = threading.Event()
+        self.receiver.respond = lambda _: crashed.wait(50) and 204
         with self.node(pair.address) as (api, admin):
             self.subscribe(api, "ann")
             self.publish(api, "ann", "old")
             self.await_arrival("old")
             pair.point_at(other)
             pair.primary.crash()
+            crashed.set()
             self.assert_refuses(api, admin, other, "cluster changed")
             postrider("history", "declare-restore", db=pair.address)
             self.await_arrival("refused")
