@@ -39,3 +39,31 @@ function(postrider_mark_cold)
     endif()
   endforeach()
 endfunction()
+
+# An object library that is compiled with the options of `target`.
+function(postrider_part_of target name sources)
+  add_library(${name} OBJECT ${sources})
+  set_target_properties(${name} PROPERTIES postrider_united ON)
+  foreach(property IN ITEMS COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
+    set_property(TARGET ${name} PROPERTY ${property}
+      "$<TARGET_PROPERTY:${target},${property}>")
+  endforeach()
+endfunction()
+
+# Returns the objects of a library's units, the hot ones first. The cold ones need
+# their own precompiled header: GCC silently takes the optimization level from it.
+function(postrider_split_hot_and_cold target hot cold out)
+  get_property(headers TARGET ${target} PROPERTY postrider_precompiled)
+  set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  set(objects "")
+  if(hot)
+    postrider_part_of(${target} ${target}_hot "${hot}")
+    postrider_precompile(${target}_hot ${headers})
+    list(APPEND objects $<TARGET_OBJECTS:${target}_hot>)
+  endif()
+  postrider_part_of(${target} ${target}_cold "${cold}")
+  target_compile_options(${target}_cold PRIVATE -Og)
+  string(REGEX REPLACE "^LIKE;.*" "\\0_cold" headers "${headers}")
+  postrider_precompile(${target}_cold ${headers})
+  set(${out} ${objects} $<TARGET_OBJECTS:${target}_cold> PARENT_SCOPE)
+endfunction()

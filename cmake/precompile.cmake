@@ -19,6 +19,7 @@ function(postrider_precompile target)
   if(NOT POSTRIDER_PRECOMPILE)
     return()
   endif()
+  set_target_properties(${target} PROPERTIES postrider_precompiled "${ARGN}")
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # In code that it inlines from a precompiled header GCC 12 sees overflows that
     # are none: what it knows of a system header is lost there. And ccache keeps
@@ -26,7 +27,9 @@ function(postrider_precompile target)
     target_compile_options(${target} PRIVATE -Wno-array-bounds
       -Wno-stringop-overflow -Wno-stringop-overread -fpch-preprocess)
   endif()
-  if(arg_LIKE)
+  if(arg_LIKE AND TARGET ${arg_LIKE}_hot) # see cold_sources.cmake
+    target_precompile_headers(${target} REUSE_FROM ${arg_LIKE}_hot)
+  elseif(arg_LIKE)
     target_precompile_headers(${target} REUSE_FROM ${arg_LIKE})
   else()
     target_precompile_headers(${target} PRIVATE
