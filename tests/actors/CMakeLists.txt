@@ -18,6 +18,7 @@ postrider_test(actors_test UNITE LABEL unit
     partition/partition_updates_test.cpp
     partition/partition_watch_test.cpp
     supervision/pulse_test.cpp
+    reader/postponed_rows_test.cpp
     reader/reader_endings_test.cpp
     reader/reader_handover_test.cpp
     reader/reader_outage_test.cpp

@@ -21,7 +21,7 @@ class Strict(StrictCase):
         self.assertEqual(self.numbers(), [1, *range(1, 300)])
         # On Citus, reads are too far apart to catch up with this producer.
         if not CITUS_WORKERS:
-            self.assertLess(self.increase(DEFERRALS), 200)
+            self.assertLess(self.increase(DEFERRALS), 80)
 
     def test_a_retry_within_one_request_timeout_keeps_the_order(self):
         self.endpoint(ordering="strict", retry="1s 1s", timeout_seconds=5,
