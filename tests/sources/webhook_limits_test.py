@@ -158,9 +158,9 @@ class WebhookLimits(WebhookCase):
         nodes = [self.node, self.start("", name="b")]
         self.put("in")
 
-        def send(delivery, hook, node=0):
+        def send(delivery, hook, node=0, source="in"):
             body = b'{"hook": %d}' % hook
-            return post(nodes[node].api.port, "/in/in", body, github(
+            return post(nodes[node].api.port, f"/in/{source}", body, github(
                 body, delivery=delivery) | {"X-GitHub-Hook-ID": hook}).json()
 
         first = [send("d", hook) for hook in (1, 2, 3)]
@@ -174,6 +174,9 @@ class WebhookLimits(WebhookCase):
             list(pool.map(lambda n: send(f"e{n // 8}", n % 2, n // 2 % 2),
                           range(80)))
         self.assertEqual(len(self.types()), 3 + 20)
+        self.put("one", id_header="X-GitHub-Delivery")
+        self.assertEqual([send("f", hook, source="one")["duplicate"]
+                          for hook in (1, 2)], [False, True])
 
 
 if __name__ == "__main__":
