@@ -68,7 +68,7 @@ run_tests() {
   local report no_tests=error
   report=$(mktemp "$results/$1.XXXX.xml" --dry-run)
   if [ -n "${filter-}" ]; then no_tests=ignore; fi
-  if ! metered "$1" /usr/bin/python3 tests/runner/adopt_orphans.py \
+  if ! metered "$1" /usr/bin/python3 "${BASH_SOURCE%/*}/adopt_orphans.py" \
     ctest --test-dir "build/$2" -L "^$3\$" ${filter:+-R "$filter"} \
     -j "$4" --no-tests="$no_tests" ${fail_fast:+--stop-on-failure} "${@:5}" \
     --output-on-failure --output-junit "$report" --no-label-summary \
