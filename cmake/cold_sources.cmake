@@ -1,5 +1,5 @@
 # The sources that do not run for each event, request or attempt. The release
-# build compiles them with -Og, in about half the time of -O2. Each word is the
+# build compiles them with -Og, in about 60 % of the time of -O2. Each word is the
 # start of a path; a source that is not listed is fully optimized.
 #
 # The linker keeps the first copy of a template or inline function, so

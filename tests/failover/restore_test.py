@@ -99,7 +99,7 @@ class Restore(Case):
         pair, other = Pair(self), Server(self, cluster="other").start()
         with self.node(url(other.folder)) as (api, _):
             self.subscribe(api, "ann")
-        # The node still has to record this response when it is told to stop.
+        # So that this response can still be unrecorded when the node stops.
         crashed = threading.Event()
         self.receiver.respond = lambda _: crashed.wait(50) and 204
         with self.node(pair.address) as (api, admin):
