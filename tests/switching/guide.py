@@ -5,10 +5,12 @@ import tempfile
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import chdir
 from pathlib import Path
 
 from harness import (API_KEY, BINARY, TIMEOUT, environment, migrated_database,
-                     node, poll)
+                     node, poll, serving)
+from ports import free_ports
 from procedures import DOCS, commands, shell
 
 
@@ -37,6 +39,23 @@ class GuideCase(unittest.TestCase):
     def follow(self, heading, index=0):
         return shell(self.block(heading, index=index), self.folder,
                      **self.variables)
+
+    def refused(self, heading: str, index: int = 0) -> str:
+        """Returns the output of a block that must end with exit code 1."""
+        return shell(f"set +e\n{self.block(heading, index=index)}[ $? = 1 ]",
+                     self.folder, **self.variables)
+
+    def try_endpoint(self, heading: str, index: int) -> str:
+        """Runs a block that starts a node, and the next one beside it."""
+        *setup, serve = self.block(heading, index=index).splitlines()
+        shell("\n".join(setup), self.folder, **self.variables)
+        api, admin = (f"127.0.0.1:{port}" for port in free_ports(2))
+        variables = self.variables | {"POSTRIDER_API__LISTEN": api,
+                                      "POSTRIDER_ADMIN__LISTEN": admin}
+        with chdir(self.folder), serving(["bash", "-c", f"exec {serve}"],
+                                         environment() | variables):
+            return shell(self.block(heading, index=index + 1), self.folder,
+                         **variables)
 
     def write_config(self, addresses):
         """Writes the guide's file with local addresses for its examples."""
