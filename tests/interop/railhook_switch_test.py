@@ -18,9 +18,13 @@ except ImportError:
 
 class RailhookSdk(import_module("railhook_test").Railhook):
     def verify(self, body, headers, secret):
-        event = railhook.construct_event(body, headers, secret)
-        self.assertEqual((event.delivery_id, event.data),
-                         (headers["webhook-id"], json.loads(body)))
+        self.assertTrue(
+            railhook.verify_signature(body, headers["X-Signature"], secret))
+        # The SDK reads only objects, though Railhook sends any JSON value.
+        if body.startswith("{"):
+            event = railhook.construct_event(body, headers, secret)
+            self.assertEqual((event.delivery_id, event.data),
+                             (headers["webhook-id"], json.loads(body)))
         self.assertTrue(railhook.verify_standard_webhook(
             body, headers, "whsec_" + b64encode(secret.encode()).decode()))
 

@@ -5,6 +5,7 @@ import json
 import os
 import uuid
 from base64 import b64encode
+from typing import Any
 
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from harness import sql
@@ -23,6 +24,7 @@ TABLES = """
       endpoint_id uuid, event_type varchar(255), ordering_enabled boolean,
       enabled boolean default true, max_attempts int default 7,
       timeout_seconds int default 30, payload_template text,
+      transformation_id uuid,
       retry_delays text default '60,300,900,3600,21600,86400',
       retryable_statuses text default '408,429,500-599', custom_headers text);
     create table events (
@@ -32,7 +34,8 @@ TABLES = """
     create table deliveries (
       event_id uuid, endpoint_id uuid, sequence_number bigint,
       id uuid primary key default gen_random_uuid(), next_retry_at timestamp,
-      status varchar(50) default 'PENDING', created_at timestamp default now());
+      status varchar(50) default 'PENDING', created_at timestamp default now(),
+      transformation_id uuid, ladder_resumed_at timestamp);
     create table ordering_cursors (
       endpoint_id uuid primary key, last_delivered_sequence bigint)"""
 
@@ -62,16 +65,44 @@ class OldRailhook:
             b64encode(nonce).decode(), endpoint, pattern, ordered)
         return endpoint
 
-    def ingest(self, key, payload):
-        event, text = str(uuid.uuid4()), json.dumps(payload)
+    def insert(self, table: str, **columns: Any) -> None:
+        sql(self.db, f"insert into {table} ({', '.join(columns)}) values %s",
+            tuple(columns.values()))
+
+    def update(self, table: str, key: str, **columns: Any) -> None:
+        """`key` is the row's id, or the endpoint's for a subscription."""
+        where = "endpoint_id" if table == "subscriptions" else "id"
+        for name, value in columns.items():
+            sql(self.db, f"update {table} set {name} = %s where {where} = %s",
+                value, key)
+
+    def add_event(self, key: str | None, text: str = "{}",
+                  event_type: str = "order.paid") -> str:
+        event = str(uuid.uuid4())
         if compressed := len(text) >= 1024:
             text = json.dumps(b64encode(gzip.compress(text.encode())).decode())
+        self.insert("events", id=event, project_id=PROJECT, payload=text,
+                    event_type=event_type, idempotency_key=key,
+                    payload_compressed=compressed)
+        return event
+
+    def add_delivery(self, event: str, endpoint: str, **columns: Any) -> str:
+        delivery = str(uuid.uuid4())
+        self.insert("deliveries", id=delivery, event_id=event,
+                    endpoint_id=endpoint, **columns)
+        return delivery
+
+    def open_deliveries(self) -> set[str]:
+        return {row[0] for row in sql(self.db, """
+            select id::text from deliveries
+            where status in ('PENDING', 'PROCESSING')""")}
+
+    def ingest(self, key, payload):
+        event = self.add_event(key, json.dumps(payload))
         counter = f"seq:endpoint:{self.ordered}"
         self.redis[counter] += 1
-        sql(self.db, """
-            insert into events values (%s, %s, 'order.paid', %s, %s, %s);
-            insert into deliveries values (%s, %s, %s), (%s, %s, null)""",
-            event, PROJECT, key, text, compressed,
+        sql(self.db,
+            "insert into deliveries values (%s, %s, %s), (%s, %s, null)",
             event, self.ordered, self.redis[counter], event, self.unordered)
 
     def work(self):
