@@ -59,6 +59,9 @@ final class GemberBridge
             return [422, 'X-Message-Type must be event or command'];
         }
         $class = $headers['x-message-name'] ?? '';
+        if ($class === 'postrider.test') {
+            return [204, '']; // `postrider endpoints test` checks the route and the secret
+        }
         if (!str_starts_with($class, trim($this->namespace, '\\') . '\\') || !class_exists($class)) {
             return [422, "X-Message-Name is not a class of $this->namespace"];
         }

@@ -33,6 +33,8 @@ class Gember(GuideCase):
         self.log.touch()
         self.variables |= {
             "APP_DATABASE_URL": self.mysql.url_of("app", "postrider"),
+            "POSTRIDER_API__LISTEN": "127.0.0.1:0",
+            "POSTRIDER_ADMIN__LISTEN": "127.0.0.1:0",
             "HANDLED": str(self.log),
             "APP": str(Path(__file__).resolve().with_name(
                 "failing_gember_app.php"))}
@@ -46,6 +48,22 @@ class Gember(GuideCase):
                          f'php -q -S {address} "$APP"', stderr=subprocess.PIPE)
         self.assertIn("started", app.stderr.readline())
         self.write_config({"https://app.internal": f"http://{address}"})
+
+    def check(self) -> None:
+        self.follow("Check")
+        self.assertEqual(self.mysql.sql(self.block("Check", "sql")), [])
+        self.assertIn("204", self.try_endpoint("Check", 1))
+
+    def check_the_query_finds_bad_rows(self) -> None:
+        bad = [("kind", "query", CLASSES[0][1], "{}"),
+               ("namespace", "event", r"App\DomainModel\Created", "{}"),
+               ("size", "event", CLASSES[0][1], json.dumps("x" * 262144))]
+        for row in bad:
+            self.mysql.sql("insert into outbox values "
+                           "(%s, %s, %s, %s, now(6), 0, null, null)", *row)
+        self.assertCountEqual(
+            [row[0] for row in self.mysql.sql(self.block("Check", "sql"))],
+            [row[0] for row in bad])
 
     def write(self, failing=False):
         key = str(uuid.uuid4())
@@ -86,13 +104,14 @@ class Gember(GuideCase):
                 return output
         self.fail(output)
 
-    def test_there_and_back(self):
+    def test_there_back_and_there_again(self):
         old_failure = self.write()
         self.mysql.sql("update outbox set dead_lettered_at = now(), "
                        "retry_count = 5")
         stop_writing = self.repeat(self.write)
         stop_processor = self.repeat(self.old_processor)
         self.prepare()
+        self.check()
         self.until_more(lambda: self.handled_by_gember)
 
         stop_processor()
@@ -114,12 +133,20 @@ class Gember(GuideCase):
         self.cron_until_processed(old_failure, failure)
         self.assertEqual(self.dead_letters(), {})
 
-        self.repeat(self.old_processor)
+        self.follow("Go back")
+        stop_processor = self.repeat(self.old_processor)
         self.until(lambda: self.column("processed_at", left_open))
+        # From here on, the bridge would log it if it were sent again.
+        (self.folder / f"fail-{left_open}").unlink()
+        self.follow("Check")
+
+        stop_processor()
+        self.until_more(lambda: self.written)
         stop_writing()
-        self.until(lambda: not self.unprocessed())
+        self.cron_until_processed(*(key for *_, key in self.unprocessed()))
         bridged = list(map(json.loads, self.log.read_text().splitlines()))
         self.assertCountEqual(bridged + self.handled_by_gember, self.written)
+        self.check_the_query_finds_bad_rows()
 
 
 if __name__ == "__main__":

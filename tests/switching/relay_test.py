@@ -6,8 +6,8 @@ from contextlib import closing
 
 import psycopg2
 from guide import GuideCase, first_arrivals
-from harness import (API_KEY, CLUSTER, MASTER_KEY, database, migrated_database,
-                     sql)
+from harness import CLUSTER, database, migrated_database, sql
+from procedures import shell
 from rabbitmq import AUTH, rabbitmq
 
 TABLE = """
@@ -36,17 +36,43 @@ class Relay(GuideCase):
             "ORDERS_DATABASE_URL":
                 f"{self.app}&user=postrider_relay&password=relay",
             "RABBITMQ_PASSWORD": AUTH["password"],
-            "POSTRIDER_STORAGE__URL": self.enterContext(migrated_database()),
-            "POSTRIDER_STORAGE__SECRET_KEY_FILE": str(MASTER_KEY),
-            "POSTRIDER_API__KEY_FILE": str(API_KEY),
             "POSTRIDER_API__LISTEN": "127.0.0.1:0",
             "POSTRIDER_ADMIN__LISTEN": "127.0.0.1:0"}
         self.written, self.messages = [], []
 
-    def insert(self, name):
+    def prepare_a_new_database(self) -> None:
+        shell(self.block("Prepare").replace(
+            "postgresql://postrider:PASSWORD@db.internal/postrider",
+            self.enterContext(migrated_database())), self.folder,
+            **self.variables)
+
+    def check_the_file_as_written(self) -> None:
+        (self.folder / "written.toml").write_text(self.block("Prepare", "toml"))
+        shell("postrider check-config written.toml --strict", self.folder,
+              **self.variables)
+
+    def check(self) -> None:
+        self.follow("Check")
+        self.assertEqual(sql(self.app, self.block("Check", "sql")), [])
+        self.broker.declare("probe", "postrider.test", "app.events")
+        self.try_endpoint("Check", 1)
+        self.assertEqual(len(self.broker.take("probe")), 1)
+
+    def check_the_query_finds_bad_rows(self) -> None:
+        bad = ["", "order placed", "order..placed", "bestellung.größe", "a+b"]
+        for name in bad:
+            self.insert(name)
+        self.insert("too.large", "x" * 262144)
+        self.assertCountEqual(
+            [row[1] for row in sql(self.app, self.block("Check", "sql"))],
+            [*bad, "too.large"])
+
+    def insert(self, name, note="Köln 📮 \"\\"):
         key = str(uuid.uuid4())
         envelope = {"event_id": key, "event_name": name, "schema_version": 1,
-                    "producer": "order", "payload": {"quantity": "2.000"}}
+                    "producer": "order", "payload": {
+                        "quantity": "2.000", "note": note, "lines": [],
+                        "options": {}, "id": 2 ** 70, "price": 0.1}}
         return sql(self.app, "insert into outbox values (%s, %s, %s, %s, now())"
                              " returning routing_key, envelope::text",
                    key, name, name, json.dumps(envelope))[0]
@@ -88,17 +114,19 @@ class Relay(GuideCase):
         self.until(lambda: sql(self.app, "select count(published_at) "
                                          "from outbox")[0][0] > count + 2)
 
-    def test_there_and_back(self):
+    def test_there_back_and_there_again(self):
         stop_orders = self.repeat(
             lambda: self.written.append(self.insert(PLACED)))
         stop_relay = self.repeat(self.old_relay)
         sql(self.app, self.block("Prepare", "sql"))
         self.write_config({"amqp://rabbit.internal:5672": self.broker.url})
-        self.follow("Prepare")
+        self.prepare_a_new_database()
+        self.check_the_file_as_written()
+        self.check()
         self.until_more(self.consumed)
 
         stop_relay()
-        self.insert("audit.without.a.queue")
+        self.insert("audit.without-a/queue:1")
         self.until_more(lambda: self.written)
         postrider = self.spawn(self.block("Switch"))
         self.until_marked()
@@ -119,11 +147,23 @@ class Relay(GuideCase):
         self.stop(postrider)
         self.assertLess(len(self.consumed()), len(self.written))
         self.accept_again()
-        self.repeat(self.old_relay)
+        stop_relay = self.repeat(self.old_relay)
+        self.until_marked()
+        self.prepare_a_new_database()
+        self.check()
+
+        stop_relay()
+        unique = len(self.consumed())
+        duplicates = len(self.messages) - unique
+        self.until_more(lambda: self.written)
+        postrider = self.spawn(self.block("Switch"))
         self.until_marked()
         stop_orders()
         self.until(lambda: self.alert() == (None, None))
+        self.stop(postrider)
         self.assertEqual(self.consumed(), self.written)
+        self.assertEqual(len(self.messages), len(self.written) + duplicates)
+        self.check_the_query_finds_bad_rows()
 
 
 if __name__ == "__main__":
