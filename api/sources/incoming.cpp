@@ -286,8 +286,15 @@ private:
                     {403, "forbidden",
                      "hub.mode must be subscribe, and hub.verify_token the "
                      "source's verify_token"});
-    if (refused)
-      return reject(source, *refused, {401, "unauthenticated"});
+    if (refused) {
+      problem response{401, "unauthenticated"};
+      // Some senders give their credentials only after this challenge.
+      if (source->settings.from == webhook::provider::basic)
+        response.headers.push_back(
+            {"WWW-Authenticate",
+             R"(Basic realm="postrider", charset="UTF-8")"});
+      return reject(source, *refused, std::move(response));
+    }
     publish_webhook(request_, source, in, now_);
   }
 

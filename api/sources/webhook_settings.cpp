@@ -45,6 +45,10 @@ std::string_view provider_name(provider from) {
   return webhook::provider_names.at(static_cast<std::size_t>(from));
 }
 
+std::vector<std::string_view> providers_of(std::string_view only_for) {
+  return webhook::tagged_values(only_for, ',', "");
+}
+
 bool signs_url(const webhook::settings& source) {
   return source.from == provider::twilio || source.from == provider::square
          || source.from == provider::hubspot
@@ -164,6 +168,14 @@ void complete_hmac(object_reader& body, webhook::settings& out) {
     body.fail("signed_content", "bad_template", std::string{error});
 }
 
+void complete_token(object_reader& body, webhook::settings& out) {
+  if (out.token_parameter.empty() && out.signature_header.empty())
+    out.signature_header = "Authorization";
+  if (!out.token_parameter.empty() && !out.signature_header.empty())
+    body.fail("token_parameter", "ambiguous",
+              "cannot be combined with signature_header");
+}
+
 void check_public_url(object_reader& body, const std::string& text) {
   const auto parsed = parse_url(text);
   if (const auto* error = std::get_if<url_fault>(&parsed))
@@ -199,7 +211,8 @@ std::vector<member> webhook_setting_members() {
                    setting.only_for.empty()
                        ? fmt::format("{}.", setting.help)
                        : fmt::format("{}. For `{}` only.", setting.help,
-                                     setting.only_for)});
+                                     fmt::join(providers_of(setting.only_for),
+                                               "` and `"))});
   return out;
 }
 
@@ -212,9 +225,12 @@ webhook::settings read_webhook_settings(object_reader& body, faults& found) {
     return out;
   out.from = *from;
   const auto restrict_to = [&](std::string_view name, std::string_view only) {
-    if (!only.empty() && only != provider_name(out.from) && body.present(name))
+    const auto allowed = providers_of(only);
+    if (!allowed.empty() && body.present(name)
+        && std::ranges::count(allowed, provider_name(out.from)) == 0)
       body.fail(name, "not_for_provider",
-                fmt::format("applies only to the provider {}", only));
+                fmt::format("applies only to the provider {}",
+                            fmt::join(allowed, " or ")));
   };
   for (const auto& setting : webhook::text_settings) {
     restrict_to(setting.name, setting.only_for);
@@ -228,6 +244,8 @@ webhook::settings read_webhook_settings(object_reader& body, faults& found) {
           .value_or(out.algorithm);
   if (out.from == provider::hmac)
     complete_hmac(body, out);
+  if (out.from == provider::token)
+    complete_token(body, out);
   if (out.from == provider::meta)
     body.require("verify_token");
   if (!out.verify_token.empty())

@@ -45,7 +45,7 @@ void read_signature_entry(std::string_view text, received_signature& out) {
       if (part.field != signature_field::signature) {
         if (out.values[part.field].empty())
           out.values[part.field] = found[part.field];
-      } else if (auto mac = out.how->decode_mac(found[part.field])) {
+      } else if (auto mac = out.how->decode_mac(trim(found[part.field]))) {
         out.macs.push_back(*std::move(mac));
       }
     }

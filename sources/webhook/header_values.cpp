@@ -19,7 +19,7 @@ tagged_values(std::string_view list, char separator, std::string_view tag) {
   while (!list.empty())
     if (const auto entry = trim(take_until(list, separator));
         entry.starts_with(tag))
-      out.push_back(entry.substr(tag.size()));
+      out.push_back(trim(entry.substr(tag.size())));
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/text_encoding.hpp"
 #include "sources/webhook/adyen.hpp"
 #include "sources/webhook/body_fields.hpp"
 #include "sources/webhook/described_signature.hpp"
@@ -60,17 +61,43 @@ std::string twilio_status(body_fields& body) {
   return {};
 }
 
+std::string content_id(std::string_view content) {
+  return encode_hex(sha256(content));
+}
+
+/// Event Streams sends a list of CloudEvents, usually of one.
+std::optional<identity> identify_event_stream(const request& in) {
+  const auto parsed = api::read_json(without_bom(in.body));
+  const auto* list = std::get_if<api::json_value>(&parsed);
+  if (!list || list->kind != api::json_kind::array)
+    return std::nullopt;
+  const auto events = api::elements_of(*list);
+  std::optional<identity> out;
+  std::string ids;
+  for (const auto& event : events) {
+    body_fields fields{event.text, false};
+    identity one{fields.get("id"), fields.get("type"), std::string{untyped}};
+    if (one.id.empty() || fields.get("specversion").empty())
+      return std::nullopt;
+    ids += sha256(one.id);
+    if (out && out->type != one.type)
+      one.type = "batch";
+    out = std::move(one);
+  }
+  if (out && events.size() > 1)
+    out->id = content_id(ids);
+  return out;
+}
+
 identity identify_twilio(const request& in, body_fields& body) {
+  if (auto streamed = identify_event_stream(in))
+    return *std::move(streamed);
   identity out{std::string{in.find("i-twilio-idempotency-token")},
                body.first_of({"EventType", "type"})};
   // WhatsApp's receipts have both, such as `read` and `READ`.
   if (out.type.empty() || !body.get("MessageStatus").empty())
     out.former_type = std::exchange(out.type, twilio_status(body));
   return out;
-}
-
-std::string content_id(std::string_view content) {
-  return encode_hex(sha256(content));
 }
 
 identity identify_adyen(const request& in, body_fields& body) {
@@ -136,6 +163,8 @@ identity identify_by_provider(provider from, const request& in,
                                     : "webhook-id")},
             common_type(body)};
   case provider::hmac:
+  case provider::basic:
+  case provider::token:
     return {"", common_type(body)};
   }
   return {};

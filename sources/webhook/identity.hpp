@@ -7,6 +7,9 @@
 
 namespace postrider::webhook {
 
+/// The event type of a request that has none.
+inline constexpr std::string_view untyped = "webhook";
+
 /// What the provider calls a webhook. Either part may be any bytes, or empty.
 struct identity {
   std::string id;

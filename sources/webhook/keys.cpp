@@ -46,6 +46,8 @@ std::string_view secret_error(provider from, std::string_view secret) {
     return "is a public key, but only HMAC signatures are supported";
   if (from == provider::standard && secret == encoded_key_prefix)
     return "must have the key after whsec_";
+  if (from == provider::basic && secret.find(':') == secret.npos)
+    return "must be the user name and the password, as USER:PASSWORD";
   if (from == provider::adyen && keys_of(from, secret).empty())
     return "must be the HMAC key in hexadecimal";
   if (from == provider::sendgrid && keys_of(from, secret).empty())

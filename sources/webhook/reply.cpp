@@ -91,6 +91,15 @@ std::string rejection_detail(provider from, rejection why) {
     return "the request has neither additionalData.hmacSignature nor the "
            "header HmacSignature; generate an HMAC key for this webhook at "
            "Adyen";
+  if (from == provider::basic || from == provider::token) {
+    if (why == rejection::missing_signature)
+      return from == provider::basic
+                 ? "the request has no basic authentication"
+                 : "the request has no token in the source's signature_header "
+                   "or token_parameter";
+    if (why == rejection::bad_signature)
+      return "the credentials match none of the source's secrets";
+  }
   std::string out{text_of(why).detail};
   if (why != rejection::bad_signature)
     return out;

@@ -26,10 +26,13 @@ enum class provider : std::uint8_t {
   sendgrid,
   hubspot,
   meta,
+  basic,
+  token,
 };
 inline constexpr auto provider_names = std::to_array<std::string_view>(
     {"github", "gitlab", "stripe", "shopify", "slack", "twilio", "standard",
-     "hmac", "square", "adyen", "sendgrid", "hubspot", "meta"});
+     "hmac", "square", "adyen", "sendgrid", "hubspot", "meta", "basic",
+     "token"});
 
 /// The default body limit of a provider's sources; 0: that of the API.
 constexpr std::size_t usual_body_limit(provider from) {
@@ -64,7 +67,7 @@ struct settings {
 
   // For `hmac`.
   digest algorithm = digest::sha256;
-  std::string signature_header = {};
+  std::string signature_header = {}; ///< also for `token`
   std::string signature_prefix = {};
   std::string timestamp_header = {};
   std::string signed_content = {}; ///< ends with `{body}`
@@ -72,17 +75,19 @@ struct settings {
   // For `hmac`, instead of the above.
   std::string signature = {};
   signature_scheme scheme = {}; ///< from `parse_incoming_scheme(signature)`
+
+  std::string token_parameter = {}; ///< for `token`, instead of a header
 };
 
 /// Drives validation, JSON, OpenAPI and CLI options.
 struct text_setting {
   std::string_view name;
   std::string settings::*value;
-  std::string_view only_for; ///< a provider's name; empty: all
+  std::string_view only_for; ///< providers' names, with commas; empty: all
   std::string_view help;
   int max_size = 255;
 };
-inline constexpr std::array<text_setting, 12> text_settings{{
+inline constexpr std::array<text_setting, 13> text_settings{{
     {"type_prefix", &settings::type_prefix, "",
      "Put in front of each event type, with a dot"},
     {"type_header", &settings::type_header, "",
@@ -99,8 +104,11 @@ inline constexpr std::array<text_setting, 12> text_settings{{
      "Token that the subscription handshake must have; kept as its SHA-256"},
     {"signature", &settings::signature, "hmac",
      "Scheme as for an endpoint, such as \"header=X-Signature stamp=s\"", 1024},
-    {"signature_header", &settings::signature_header, "hmac",
-     "Header with the hex or base64 HMAC (default X-Signature)"},
+    {"signature_header", &settings::signature_header, "hmac, token",
+     "Header with the hex or base64 HMAC (default X-Signature), or with the "
+     "token (default Authorization)"},
+    {"token_parameter", &settings::token_parameter, "token",
+     "Query parameter with the token, instead of a header"},
     {"signature_prefix", &settings::signature_prefix, "hmac",
      "Text in front of the HMAC in that header, such as v1="},
     {"timestamp_header", &settings::timestamp_header, "hmac",

@@ -6,6 +6,7 @@
 #include "core/crypto/signature.hpp"
 #include "core/timestamp.hpp"
 #include "sources/webhook/adyen.hpp"
+#include "sources/webhook/credentials.hpp"
 #include "sources/webhook/described_signature.hpp"
 #include "sources/webhook/header_values.hpp"
 #include "sources/webhook/twilio.hpp"
@@ -96,15 +97,13 @@ claim configured_claim(const settings& source, const request& in) {
   out.prefix = signed_prefix(source, in);
   if (!source.timestamp_header.empty())
     out.timestamp = in.find(source.timestamp_header);
-  const auto label =
-      std::string{digest_names.at(static_cast<std::size_t>(out.algorithm))}
-      + '=';
+  const auto label = digest_names.at(static_cast<std::size_t>(out.algorithm));
   // A prefix such as `v1,` has the list's separator in it.
   const auto& tag = source.signature_prefix;
   const char separator = tag.find(',') == tag.npos ? ',' : ' ';
   for (auto mac : tagged_values(out.signature_header, separator, tag)) {
-    if (mac.starts_with(label))
-      mac.remove_prefix(label.size());
+    if (auto rest = mac; same_header_name(trim(take_until(rest, '=')), label))
+      mac = trim(rest);
     out.add(decode_hex(mac));
     out.add(decode_base64(mac));
   }
@@ -213,11 +212,7 @@ struct verifier {
   /// A hook can have a secret token, a signing token or both.
   std::optional<rejection> check_gitlab() const {
     const auto token = in.find("x-gitlab-token");
-    // Comparing hashes hides the secret's length too.
-    const auto is_token = [given = sha256(token)](const std::string& key) {
-      return equal_in_constant_time(given, sha256(key));
-    };
-    if (!token.empty() && std::ranges::any_of(keys, is_token))
+    if (is_one_of_secrets(token, keys))
       return std::nullopt;
     const auto result = check(provider_scheme(provider::gitlab));
     return result == rejection::missing_signature && !token.empty()
@@ -312,6 +307,9 @@ std::optional<rejection> verify(const settings& source,
     return with.check_adyen();
   case provider::sendgrid:
     return with.check_sendgrid();
+  case provider::basic:
+  case provider::token:
+    return check_credentials(source, keys, in);
   case provider::hmac:
     return source.scheme.headers.empty() ? with.check_configured()
                                          : with.check(source.scheme);

@@ -110,7 +110,7 @@ std::string to_event_type(std::string_view prefix, std::string_view name) {
       type += '.';
   }
   if (type.empty())
-    type = "webhook";
+    type = untyped;
   if (!prefix.empty())
     type = std::string{prefix} + '.' + type;
   type.resize(std::min(type.size(), max_name_size));
@@ -123,11 +123,15 @@ new_event to_event(const std::string& source_id, const settings& source,
                    const request& in, std::string_view reserved_prefix) {
   const auto [id, type, former_type] = identify(source, in);
   new_event out;
-  out.type = to_event_type(source.type_prefix, type);
-  keep_original_type(
-      out, !former_type.empty() ? to_event_type(source.type_prefix, former_type)
-           : source.type_prefix.empty() ? type
-                                        : source.type_prefix + '.' + type);
+  const auto as_named =
+      source.type_prefix.empty() ? type : source.type_prefix + '.' + type;
+  // An event has two names at most, so one with a former type is not converted.
+  out.type = !former_type.empty() && is_event_type(as_named)
+                 ? as_named
+                 : to_event_type(source.type_prefix, type);
+  keep_original_type(out, former_type.empty()
+                              ? as_named
+                              : to_event_type(source.type_prefix, former_type));
   if (!id.empty()) {
     // Providers change the body of a resend, so the id alone decides.
     static const auto any_content = sha256("webhook");

@@ -13,6 +13,8 @@ PUBLIC_URL = "https://127.0.0.1/hooks"
 SENDGRID_KEY = ec.generate_private_key(ec.SECP256R1())
 SETTINGS = {
     "adyen": {"secret": SECRET.encode().hex()},
+    "basic": {"secret": f"user:{SECRET}", "id_field": "id"},
+    "token": {"id_field": "id"},
     "hubspot": {"public_url": PUBLIC_URL, "type_prefix": "order"},
     "meta": {"verify_token": "test"},
     "sendgrid": {"type_prefix": "order",
@@ -25,6 +27,8 @@ SETTINGS = {
 FIELDS = {"adyen": '"type":"{type}",', "meta": '"object":"{type}",',
           "square": '"event_id":"{name}","type":"{type}",',
           "stripe": '"id":"{name}","type":"{type}",',
+          "basic": '"id":"{name}","type":"{type}",',
+          "token": '"id":"{name}","type":"{type}",',
           "hubspot": '"attemptNumber":0,'}
 
 
@@ -58,6 +62,11 @@ def signed_headers(provider, event, body):
             guid, hook = divmod(event.position, 2)
             return github(body, SECRET, f"{event.began}-{guid}", event.type) | {
                 "X-GitHub-Hook-ID": str(hook + 1)}
+        case "basic":
+            return {"Authorization":
+                    b"Basic " + base64.b64encode(f"user:{SECRET}".encode())}
+        case "token":
+            return {"Authorization": f"Bearer {SECRET}"}
         case "stripe":
             return stripe(body)
         case "shopify":

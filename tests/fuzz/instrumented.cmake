@@ -100,6 +100,7 @@ set(sources
   sources/outbox/row_headers.cpp
   sources/webhook/adyen.cpp
   sources/webhook/body_fields.cpp
+  sources/webhook/credentials.cpp
   sources/webhook/described_signature.cpp
   sources/webhook/form.cpp
   sources/webhook/header_values.cpp

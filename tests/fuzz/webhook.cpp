@@ -18,7 +18,7 @@ void check_provider(webhook::provider from, const webhook::request& in) {
                                  .signature_header = "X-Signature",
                                  .timestamp_header = "X-Time",
                                  .signed_content = "{timestamp}.{body}"};
-  // No header value can contain it.
+  // No header value can contain it, and its base64 is too long to be guessed.
   const std::string key = "a\nsecret";
   fuzz::always(webhook::verify(source, {&key, 1}, in, {}).has_value(),
                "it is not verified");

@@ -1,6 +1,8 @@
 """Filters match an event by its type and by that of an earlier release."""
 import base64
+import hashlib
 import hmac
+import json
 import unittest
 from urllib.parse import urlencode
 
@@ -39,9 +41,10 @@ class FormerTypes(FilterCase):
         self.api.call("PUT", f"/v1/sources/{self.tenant}", {
             "tenant": self.tenant, "secret": SECRET} | fields)
 
-    def receive(self, body, headers):
+    def receive(self, body, headers, query=""):
         """Returns the event that the tenant's source made of the request."""
-        response = post(self.api.port, f"/in/{self.tenant}", body, headers)
+        response = post(self.api.port, f"/in/{self.tenant}{query}", body,
+                        headers)
         self.assertEqual(response.status, 200, response.body)
         return self.api.call(
             "GET", f"/v1/events?tenant={self.tenant}")["data"][0]
@@ -63,6 +66,33 @@ class FormerTypes(FilterCase):
         self.add_endpoints(FILTERS)
         self.assertEqual(self.twilio(RECEIPT)["type"], "message.read")
         self.assertEqual(self.receivers(), sorted(INCLUDING))
+
+    def test_twilio_event_streams(self):
+        def stream(*events):
+            body = json.dumps([{"specversion": "1.0", "id": name, "type": kind}
+                               for name, kind in events]).encode()
+            query = "?bodySHA256=" + hashlib.sha256(body).hexdigest()
+            return self.receive(body, {
+                "X-Twilio-Signature": base64.b64encode(hmac.digest(
+                    SECRET.encode(), (URL + query).encode(), "sha1")).decode()},
+                query)
+
+        kind = "com.twilio.messaging.inbound-message.received"
+        endpoints = self.add_endpoints({
+            "former": ["webhook"], "current": [kind], "other": ["batch"]})
+        for uid, types in ("former", ["webhook"]), ("current", [kind]):
+            self.api.call("PATCH", f"/v1/endpoints/{endpoints[uid]}",
+                          {"types": types})
+        self.add_source(provider="twilio", public_url=URL)
+        first = stream(("EZ1", kind))
+        self.assertEqual((first["type"], stream(("EZ1", kind))["id"]),
+                         (kind, first["id"]))
+        self.assertEqual(self.receivers(), ["current", "former"])
+        self.assertEqual(stream(("EZ1", kind), ("EZ2", "a"), ("EZ3", "a"))["type"],
+                         "batch")
+        pair = stream(("EZ1", kind), ("EZ2", kind))
+        self.assertEqual((pair["type"], stream(("EZ1", kind), ("EZ2", kind))["id"]),
+                         (kind, pair["id"]))
 
     def test_a_large_payload(self):
         self.add_endpoints(FILTERS)

@@ -159,6 +159,13 @@ class Management(WebhookCase):
             "values (gen_random_uuid(), 'old', 'api', 65)")
         self.assertEqual(self.request("PUT", "gh", BODY | {"tenant": "acme"})
                          .json()["code"], "upgrade_in_progress")
+        sql(self.db, "update postrider.node set migrations = 131, "
+            "heartbeat_at = now() where name = 'old'")
+        self.put("gh")
+        for provider in "basic", "token":
+            self.assertEqual(self.request("PUT", "new", {
+                "tenant": "acme", "provider": provider, "secret": "a:b"}
+            ).json()["code"], "upgrade_in_progress")
 
     def test_reseals_under_a_new_master_key(self):
         self.node = self.start("")

@@ -100,6 +100,10 @@ protected:
       return encode_hex(mac(prefix, out.secret));
     };
     switch (from) {
+    case provider::basic:
+    case provider::token:
+      ADD_FAILURE() << "they sign nothing";
+      break;
     case provider::square:
     case provider::adyen:
     case provider::sendgrid:

@@ -101,6 +101,80 @@ class Requests(SharedWebhookCase):
         for one in self.delivered(3):
             self.assertNotIn(SECRET, str(one.headers))
 
+    def test_spaces_around_a_signatures_label(self):
+        self.put("plain", "hmac")
+        self.put("tagged", "hmac", signature_prefix="v1=")
+        self.put("described", "hmac", signature="github")
+        self.put("gh")
+        for name, field, label in (
+                ("plain", "X-Signature", "sha256= "),
+                ("plain", "X-Signature", "SHA256 =\t"),
+                ("tagged", "X-Signature", "v1= "),
+                ("described", "X-Hub-Signature-256", "sha256= "),
+                ("gh", "X-Hub-Signature-256", "sha256= ")):
+            self.assertEqual(
+                [self.post(name, body, {field: label + hex_mac(b"1")}).status
+                 for body in (b"1", b"2")], [200, 401], (name, label))
+
+    def test_basic_authentication(self):
+        def status(login, scheme="Basic"):
+            return self.post("mail", b'{"RecordType": "Bounce"}', {
+                "Authorization":
+                f"{scheme} {base64.b64encode(login.encode()).decode()}"}).status
+
+        self.put("mail", "basic", secret="ann:pä:ss\n", type_field="RecordType")
+        challenge = self.post("mail", b"{}", {})
+        self.assertEqual(challenge.status, 401)
+        self.assertRegex(challenge.headers["WWW-Authenticate"], "^Basic realm=")
+        self.assertEqual(
+            [status("ann:pä:ss"), status("ann:pä:ss", "basic "),
+             status("ann:pä:ss", "Bearer"), status("ann:pä"), status("")],
+            [200, 200, 401, 401, 401])
+        self.put("mail", "basic", secret="ann:new", type_field="RecordType")
+        self.assertEqual([status("ann:new"), status("ann:pä:ss")], [200, 200])
+        self.assertEqual(self.types(), ["Bounce"] * 4)
+        self.assertNotIn("Authorization", self.delivered(1)[0].headers)
+
+    def test_fixed_tokens(self):
+        token = "a+b/c="
+        self.put("bearer", "token", secret=token)
+        self.put("named", "token", secret=token, signature_header="X-Key")
+        self.put("url", "token", secret=token, token_parameter="key")
+        for name, query, headers, status in (
+                ("bearer", "", {"Authorization": token}, 200),
+                ("bearer", "", {"Authorization": f"bearer {token}"}, 200),
+                ("bearer", "", {"Authorization": f"Token {token}"}, 200),
+                ("bearer", "", {"Authorization": f"Basic {token}"}, 401),
+                ("bearer", "", {"Authorization": "Bearer "}, 401),
+                ("bearer", f"?key={token}", {}, 401),
+                ("named", "", {"X-Key": token}, 200),
+                ("named", "", {"X-Key": token[:-1]}, 401),
+                ("named", "", {"Authorization": token}, 401),
+                ("url", f"?a=1&key={token}", {}, 200),
+                ("url", "?key=a%2Bb%2Fc%3D", {}, 200),
+                ("url", "?key=", {"Authorization": token}, 401)):
+            self.assertEqual(post(
+                self.node.api.port, f"/in/{self.id_of(name)}{query}", b"{}",
+                headers).status, status, (name, query, headers))
+        self.assertNotIn(token, self.node.log.read_text()
+                         + "".join(str(one.headers) for one in self.delivered(6)))
+
+    def test_settings_that_would_expose_or_ignore_credentials(self):
+        for fields, error in (
+                ({"provider": "basic"}, "USER:PASSWORD"),
+                ({"signature_header": "X-Key", "forward_headers": ["x-key"]},
+                 "never forwarded"),
+                ({"signature_header": "X-Key", "id_header": "x-key"},
+                 "must not be a credential"),
+                ({"signature_header": "X-Key", "token_parameter": "key"},
+                 "cannot be combined"),
+                ({"provider": "github", "signature_header": "X-Key"},
+                 "hmac or token")):
+            self.assertIn(error, self.node.api.request(
+                "PUT", f"/v1/sources/{self.id_of('bad')}",
+                {"tenant": self.tenant, "provider": "token",
+                 "secret": "plain"} | fields).body.decode())
+
     def test_configurable_hmac(self):
         body = b'{"event":{"name":"meeting.started"},"id":17}'
         self.put("plain", "hmac")

@@ -158,6 +158,10 @@ put_webhook_source(catalog& db, transaction& work,
     if (settings["provider"] == newer)
       require_feature(work, "integrations",
                       std::string{"the provider "} + newer);
+  for (const auto* newer : {"basic", "token"})
+    if (settings["provider"] == newer)
+      require_feature(work, "source_credentials",
+                      std::string{"the provider "} + newer);
   if (!wanted.secret && !keeps_provider)
     throw webhook_source_conflict{conflict_cause::secret_required,
                                   "secret: is required for a new source or "
