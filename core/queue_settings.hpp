@@ -29,6 +29,7 @@ struct message_mapping {
   message_selectors content_type;
   std::string payload;              ///< a JSON pointer; empty for the body
   std::vector<std::string> headers; ///< the names to forward, or `*`
+  bool unwraps_sns = false;
 
   bool operator==(const message_mapping&) const = default;
 };

@@ -119,6 +119,9 @@ struct source_settings {
   /// How long marked rows are kept; forever if absent.
   std::optional<std::chrono::milliseconds> retain;
   bool strict = false; ///< a row that cannot be published blocks later rows
+  /// In bytes; see `store::parking`. At 0, all tenants wait for the limit of
+  /// one.
+  std::size_t max_parked = std::size_t{1} << 30;
   std::chrono::milliseconds poll{200};
   std::string slot; ///< for replication, as is `publication`
   std::string publication;

@@ -20,6 +20,15 @@ enum class source_state : std::uint8_t {
 inline constexpr std::array<std::string_view, 6> source_state_names{
     "starting", "running", "throttled", "blocked", "failing", "unowned"};
 
+/// The rows that a source has set aside until their tenants may publish again.
+struct parked_status {
+  std::int64_t rows = 0;
+  std::int64_t percent = 0; ///< of `source_settings::max_parked`
+  /// The longest time for which a tenant has had such rows.
+  std::chrono::milliseconds age{0};
+  std::string reason; ///< who waits and why; empty if no tenant does
+};
+
 /// What the owner of a source reports about it.
 struct source_status {
   source_state state = source_state::unowned;
@@ -27,7 +36,8 @@ struct source_status {
   bool caught_up = false; ///< its last batch left no rows waiting
   std::chrono::milliseconds lag{0};
   std::optional<std::int64_t> retained_wal_bytes;
-  bool slot_lost = false; ///< and not acknowledged
+  bool slot_lost = false;              ///< and not acknowledged
+  std::optional<parked_status> parked; ///< unknown until it has connected
 };
 
 } // namespace postrider

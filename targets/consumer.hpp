@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/destination.hpp"
+#include "core/queue_position.hpp"
 #include "core/queue_settings.hpp"
 #include "net/http_client.hpp"
 
@@ -34,6 +35,13 @@ struct queue_message {
   std::vector<header> properties; ///< the broker's own, such as `message_id`
   std::optional<std::chrono::sys_time<std::chrono::milliseconds>> sent_at;
   receipt ticket;
+  bool is_tombstone = false; ///< a Kafka record whose value is null
+};
+
+/// Something that the broker did, which an operator should know.
+struct consumer_notice {
+  std::string text;
+  bool is_loss = false; ///< it has deleted messages that may not have been read
 };
 
 struct consumer_settings {
@@ -62,6 +70,11 @@ class consumer {
 public:
   virtual ~consumer() = default;
 
+  /// Called once, before `receive`, with what `position` last returned on any
+  /// node.
+  virtual void resume(const queue_position&) {}
+  /// Empty if the broker needs none. Record the notices first.
+  virtual queue_position position() const { return {}; }
   /// The next messages in order, or none if the queue is empty. Except on
   /// Kafka, call it only when all earlier ones are acknowledged. The messages
   /// of a partition are adjacent.
@@ -71,8 +84,13 @@ public:
   /// Checks the connection and keeps hold of the unacknowledged messages. Call
   /// it about once a second.
   virtual void keep_alive() = 0;
-  /// Describes each gap that the broker's deletions left since the last call.
-  virtual std::vector<std::string> take_losses() { return {}; }
+  /// Takes next to no messages until the next `receive`, and returns those that
+  /// had been sent already. Repeat it about once a second, after acknowledging
+  /// them. Only for brokers that take back unacknowledged messages.
+  virtual std::vector<queue_message> pause() { return {}; }
+  /// Those since the last call. Record a loss before the next call of any other
+  /// method, which may hide the gap.
+  virtual std::vector<consumer_notice> take_notices() { return {}; }
   /// Makes a blocked call on another thread throw soon.
   virtual void interrupt() = 0;
 };

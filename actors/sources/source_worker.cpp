@@ -1,6 +1,7 @@
 #include "actors/sources/source_worker.hpp"
 
 #include "sources/outbox/followed_ingest.hpp"
+#include "store/error.hpp"
 
 #include <algorithm>
 #include <condition_variable>
@@ -34,10 +35,7 @@ public:
           report_failure(error.what());
       }
       use_reader(nullptr);
-      const auto retry_at = clock::now() + backoff_;
-      while (may_continue() && clock::now() < retry_at)
-        sleep_until(retry_at, false);
-      backoff_ = std::min(2 * backoff_, max_backoff);
+      back_off();
     }
     change([&] { finished_ = true; });
   }
@@ -98,6 +96,13 @@ private:
     return reader;
   }
 
+  void back_off() {
+    const auto retry_at = clock::now() + backoff_;
+    while (may_continue() && clock::now() < retry_at)
+      sleep_until(retry_at, false);
+    backoff_ = std::min(2 * backoff_, max_backoff);
+  }
+
   void relay_until_stopped() {
     sources::ingest_port ingest{std::bind_front(&state::admit, this),
                                 std::bind_front(&state::submit, this)};
@@ -106,15 +111,33 @@ private:
     if (!may_continue())
       return;
     reader->start(options_.failures->journal());
+    while (may_continue()) {
+      try {
+        relay_from(*reader, ingest);
+      } catch (const store::error& error) {
+        // For a queue it comes from our own database. Each new connection would
+        // use up one of the deliveries that the broker allows a message.
+        if (!is_queue(options_.relay.source.kind) || !may_continue())
+          throw;
+        report_failure(error.what());
+        back_off();
+      }
+    }
+    reader->finish();
+  }
+
+  void relay_from(store::outbox_reader& reader,
+                  const sources::ingest_port& ingest) {
     connected_at_ = clock::now();
     const auto proven_at = clock::now() + probation_;
     const auto& published = options_.counts->published;
     const auto is_proven = [&, before = published.value()] {
       return clock::now() >= proven_at || published.value() > before;
     };
-    sources::relay relay{options_.relay, *reader, *options_.failures,
-                         std::move(ingest), *options_.counts};
+    sources::relay relay{options_.relay, reader, *options_.failures, ingest,
+                         *options_.counts};
     time_point next_step;
+    time_point next_turns;
     time_point next_sample;
     while (may_continue()) {
       if (take_requests()) {
@@ -124,22 +147,26 @@ private:
       if (clock::now() >= next_step) {
         auto progress = relay.step();
         next_step = clock::now() + progress.pause;
-        if (auto wait = reader->waiting(); wait && progress.caught_up) {
+        if (auto wait = reader.waiting(); wait && progress.caught_up) {
           progress.state = wait->state;
           progress.error = std::move(wait->reason);
           progress.caught_up = wait->state != source_state::running;
         }
         if (progress.state != source_state::running || is_proven())
           report(progress);
-        for (const auto& warning : reader->take_warnings())
+        for (const auto& warning : reader.take_warnings())
           log(level::warn, warning);
       }
+      if (clock::now() >= next_turns)
+        next_turns = relay.publish_parked();
       if (clock::now() >= next_sample) {
         next_sample = sample(relay);
         if (is_proven())
           backoff_ = min_backoff;
       }
-      sleep_until(std::min(next_step, next_sample), true);
+      sleep_until(std::min({next_step, next_sample,
+                            std::max(next_turns, relay.parked().next_turn())}),
+                  true);
     }
   }
 
@@ -149,7 +176,9 @@ private:
     relay.forget_deleted_rows();
     const auto backlog = relay.backlog();
     const auto now = clock::now();
+    auto parked = relay.parked().status(now);
     const std::lock_guard lock{mutex_};
+    status_.parked = std::move(parked);
     status_.lag = backlog.lag;
     status_.retained_wal_bytes = backlog.retained_wal_bytes;
     return now + std::max<clock::duration>(sample_interval, 9 * (now - began));

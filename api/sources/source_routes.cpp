@@ -52,6 +52,7 @@ void write_source(json_writer& out, const any_source& source,
   if (row.retained_wal_bytes)
     out.key("retained_wal_bytes").number(*row.retained_wal_bytes);
   out.key("failed_rows").number(row.failed_rows);
+  out.key("parked_rows").number(row.parked.rows);
   out.text_if("last_error", row.last_error);
   if (row.last_error_at)
     out.key("last_error_at").string(to_rfc3339(*row.last_error_at));
@@ -123,10 +124,16 @@ void delete_source(call_ptr request) {
     if (std::holds_alternative<store::webhook_source_row>(source)) {
       store::delete_webhook_source(db, name, of.who.tenant);
       of.on->webhooks->invalidate();
-    } else if (!store::delete_source(db, name)) {
-      return answer(of, problem{409, "wrong_state",
-                                "a node runs this source; remove it from every "
-                                "node's configuration first"});
+    } else if (const auto result = store::delete_source(db, name);
+               result != store::source_deletion::deleted) {
+      return answer(
+          of, problem{409, "wrong_state",
+                      result == store::source_deletion::has_owner
+                          ? "a node runs this source; remove it from every "
+                            "node's configuration first"
+                          : "the source has the only copy of its parked rows; "
+                            "run it until they are published, or delete them "
+                            "from postrider.source_parked"});
     }
     answer(of, net::server_response{204, {}, {}});
   });
@@ -252,7 +259,8 @@ std::vector<route> source_routes() {
        operation{.id = "delete_source",
                  .summary = "Delete a source",
                  .about = "For an outbox source, which no node may run, this "
-                          "deletes its status and failed rows.",
+                          "deletes its status, position and failed rows. It is "
+                          "refused while copies of parked rows are stored.",
                  .statuses = {204},
                  .refusals = {{409, "wrong_state"}}}},
       {"GET", "/v1/sources/{id}/failures", get_source_failures, admin, platform,

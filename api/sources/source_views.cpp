@@ -31,6 +31,9 @@ const shape& source_shown() {
         {"retained_wal_bytes", a_count,
          "WAL retained by its replication slot."},
         {"failed_rows", a_count, ""},
+        {"parked_rows", a_count,
+         "Rows that it has read, and that wait for a rate limit, a quota or a "
+         "failed row."},
         {"last_error", a_text, "The latest reason why it was not running."},
         {"last_error_at", a_time, ""},
         {"slot_loss", a_text,

@@ -31,7 +31,11 @@ message_selector parse_selector(std::string_view text) {
           std::string{trim_whitespace(text.substr(colon + 1))}};
 }
 
-std::vector<std::string_view> message_properties(source_kind kind) {
+std::vector<std::string_view> message_properties(source_kind kind,
+                                                 bool unwraps_sns) {
+  if (unwraps_sns)
+    return {"message_id", "group_id", "deduplication_id", "topic_arn",
+            "subject"};
   if (kind == source_kind::kafka)
     return {"message_id", "key", "topic", "partition"};
   if (kind == source_kind::sqs)
@@ -44,10 +48,14 @@ std::vector<std::string_view> message_properties(source_kind kind) {
 class mapping_reader {
 public:
   mapping_reader(source_fields& fields, source_kind kind)
-      : fields_{fields}, kind_{kind} {}
+      : fields_{fields},
+        kind_{kind},
+        unwraps_sns_{kind == source_kind::sqs
+                     && fields.choice("unwrap", envelopes)} {}
 
   message_mapping read() {
     message_mapping out;
+    out.unwraps_sns = unwraps_sns_;
     out.id = selectors("id", {"property:message_id"});
     out.tenant = required("tenant");
     out.type = required("type");
@@ -68,6 +76,8 @@ public:
   }
 
 private:
+  static constexpr std::array<std::string_view, 1> envelopes{"sns"};
+
   std::vector<std::string_view> default_ordering_key() const {
     if (kind_ == source_kind::rabbitmq)
       return {};
@@ -124,7 +134,7 @@ private:
       return "needs a value after the colon";
     if (from == selector_origin::json && !is_json_pointer(text))
       return "must have a JSON pointer, as in json:/order/id";
-    if (const auto known = message_properties(kind_);
+    if (const auto known = message_properties(kind_, unwraps_sns_);
         from == selector_origin::property
         && std::ranges::count(known, fold_case(text)) == 0)
       return fmt::format("names an unknown property (use one of {})",
@@ -132,7 +142,7 @@ private:
     if (key == "id"
         && (from == selector_origin::constant
             || (from == selector_origin::property
-                && fold_case(text) == "topic")))
+                && fold_case(text).starts_with("topic"))))
       return "cannot be a constant, which all messages would share (use "
              "header:NAME, property:NAME or json:/POINTER)";
     if (from == selector_origin::constant && key == "tenant" && !is_id(text))
@@ -157,6 +167,7 @@ private:
 
   source_fields& fields_;
   source_kind kind_;
+  bool unwraps_sns_;
 };
 
 } // namespace

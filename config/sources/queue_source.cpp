@@ -18,12 +18,12 @@ struct queue_kind {
   source_kind kind;
   target_kind protocol;
   const char* url_form;
-  std::array<const char*, 2> own_keys;
+  std::vector<std::string> own_keys;
   std::size_t prefetch;
   std::size_t max_prefetch;
 };
 
-constexpr std::array<queue_kind, 3> queue_kinds{{
+const std::array<queue_kind, 3> queue_kinds{{
     {source_kind::rabbitmq,
      target_kind::rabbitmq,
      "amqp[s]://HOST[/VHOST]",
@@ -39,7 +39,7 @@ constexpr std::array<queue_kind, 3> queue_kinds{{
     {source_kind::sqs,
      target_kind::sqs,
      "sqs://HOST/ACCOUNT/QUEUE",
-     {"region", "visibility_timeout"},
+     {"region", "visibility_timeout", "unwrap"},
      10,
      10},
 }};
@@ -49,14 +49,17 @@ public:
   using source_fields::source_fields;
 
   source_settings read(const queue_kind& kind) {
-    reject_unknown(body(), "",
-                   {"name", "kind", "url", "auth", "client_certificate", "id",
-                    "tenant", "type", "ordering_key", "content_type", "payload",
-                    "headers", "allow_null_payload", "strict", "prefetch",
-                    kind.own_keys[0], kind.own_keys[1]});
+    auto keys = kind.own_keys;
+    keys.insert(keys.begin(),
+                {"name", "kind", "url", "auth", "client_certificate", "id",
+                 "tenant", "type", "ordering_key", "content_type", "payload",
+                 "headers", "allow_null_payload", "strict", "max_parked",
+                 "prefetch"});
+    reject_unknown(body(), "", keys);
     out_.name = name();
     out_.kind = kind.kind;
     out_.strict = flag("strict").value_or(false);
+    out_.max_parked = size("max_parked").value_or(out_.max_parked);
     out_.mapping.allow_null_payload =
         flag("allow_null_payload").value_or(false);
     read_url(kind);

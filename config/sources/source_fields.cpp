@@ -51,6 +51,17 @@ source_fields::duration(const std::string& key, std::chrono::milliseconds least,
   return std::nullopt;
 }
 
+std::optional<std::size_t> source_fields::size(const std::string& key) {
+  if (!body_.contains(key))
+    return std::nullopt;
+  const auto given =
+      body_[key].is_string() ? text(key).value_or("") : body_[key].dump();
+  if (const auto bytes = parse_size(given == "0" ? "0B" : given))
+    return bytes;
+  fail("/" + key, R"(must be a size such as "512MiB" or "4GiB", or 0)");
+  return std::nullopt;
+}
+
 std::optional<std::size_t>
 source_fields::choice(const std::string& key,
                       std::span<const std::string_view> words) {

@@ -30,6 +30,8 @@ public:
   std::optional<std::chrono::milliseconds>
   duration(const std::string& key, std::chrono::milliseconds least,
            std::chrono::milliseconds most, std::string_view range);
+  /// A number of bytes.
+  std::optional<std::size_t> size(const std::string& key);
   std::optional<std::string> string_at(const nlohmann::json& given,
                                        const std::string& pointer);
   void reject_unknown(const nlohmann::json& object, std::string_view parent,

@@ -66,6 +66,7 @@ public:
                     "tenant",
                     "mode",
                     "strict",
+                    "max_parked",
                     "poll",
                     "slot",
                     "publication",
@@ -101,6 +102,7 @@ public:
     read_write_back(*this, out_);
     read_tenant();
     out_.strict = flag("strict").value_or(false);
+    out_.max_parked = size("max_parked").value_or(out_.max_parked);
     out_.poll = duration("poll", 10ms, 1min, R"(10ms to 1m, such as "200ms")")
                     .value_or(out_.poll);
     out_.slot = replication_name("slot");

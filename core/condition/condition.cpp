@@ -95,12 +95,15 @@ constexpr auto cause_table = [] {
        "The endpoint is paused, and its deliveries are held",
        "Resume the endpoint."},
       {position_lost, failing, "position_lost", "acknowledge",
-       "The source lost its replication slot or Kafka offset, and rows may be "
-       "missing",
+       "The source lost its replication slot or its place in a queue, and rows "
+       "may be missing",
        "Publish the missing rows again, then acknowledge the loss."},
       {failed_row, blocked, "failed_row", "retry_rows",
        "Failed rows stop the source",
        "Correct and retry the failed rows, or discard them."},
+      {parking_full, blocked, "parking_full", "raise_tenant_limit",
+       "The source has no room to park more rows",
+       "Raise the tenant's limit, or the source's max_parked. No row is lost."},
       {source_error, failing, "source_error", "fix_source",
        "The source cannot read or publish rows",
        "Fix the error. The source resumes by itself."},

@@ -53,6 +53,7 @@ enum class condition_cause : std::uint8_t {
   // Of sources.
   position_lost,
   failed_row,
+  parking_full,
   source_error,
   no_owner,
   failed_rows,
@@ -71,10 +72,11 @@ struct condition {
   static constexpr int most_counted = 10'000;
 
   condition_cause cause = condition_cause::none;
-  time since = {};          ///< when the state began
-  std::int64_t waiting = 0; ///< pending deliveries, or a source's failed rows
-  std::int64_t lost = 0;    ///< dead-lettered, dropped or rejected since then
-  bool more = false;        ///< the counts are lower bounds
+  time since = {}; ///< when the state began
+  std::int64_t waiting =
+      0; ///< pending deliveries, or a source's failed and parked rows
+  std::int64_t lost = 0; ///< dead-lettered, dropped or rejected since then
+  bool more = false;     ///< the counts are lower bounds
   /// The last failure, such as `HTTP 503` or `timeout`, or a source's error.
   /// Never part of a payload, URL or response body of an endpoint.
   std::string detail = {};

@@ -127,11 +127,18 @@ finding outbox_trouble(const outbox_facts& of) {
     return {cause::failed_row, of.now};
   if (of.state == source_state::failing)
     return {cause::source_error, of.now};
+  const bool is_throttled = of.state == source_state::throttled;
+  // At a rate limit it falls just below the bound with each published row.
+  if (is_throttled && of.parked.percent >= 99)
+    return {cause::parking_full, of.now};
   if (of.failed_rows > 0)
     return {cause::failed_rows, of.now};
+  if (is_throttled
+      && of.parked.age
+             >= std::max<std::chrono::milliseconds>(late_after, of.lag))
+    return {cause::throttled, of.now - of.parked.age};
   if (of.lag >= late_after)
-    return {of.state == source_state::throttled ? cause::throttled
-                                                : cause::source_lag,
+    return {is_throttled ? cause::throttled : cause::source_lag,
             of.now - of.lag};
   return {};
 }
@@ -205,11 +212,11 @@ condition diagnose(const outbox_facts& of, const condition& before) {
   auto out = continued(outbox_trouble(of), before);
   if (out.cause == cause::none)
     return out;
-  out.waiting = of.failed_rows;
+  out.waiting = of.failed_rows + of.parked.rows;
   // Rows that a source has not read are not counted.
   out.more = out.cause != cause::failed_rows;
   if (out.cause == cause::failed_row || out.cause == cause::source_error
-      || out.cause == cause::throttled)
+      || out.cause == cause::throttled || out.cause == cause::parking_full)
     out.detail = of.error;
   return out;
 }

@@ -69,6 +69,7 @@ struct outbox_facts {
   std::int64_t failed_rows = 0;
   std::string error;
   std::optional<time> position_lost_at; ///< until it is acknowledged
+  parked_status parked = {};
 };
 condition diagnose(const outbox_facts& of, const condition& before);
 

@@ -587,6 +587,23 @@ tests:
               summary: "Source shop has 3 failed rows"
               runbook: docs/runbook.md#source-rows-failed
 
+  - name: parked rows fill a source
+    interval: 1m
+    input_series:
+      - series: 'postrider_source_parked_ratio{job="postrider",instance="a",source="shop"}'
+        values: '0.4x10 0.6x20'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: PostriderSourceParkingFull
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: PostriderSourceParkingFull
+        exp_alerts:
+          - exp_labels: {job: postrider, severity: warning, source: shop}
+            exp_annotations:
+              summary: "Source shop uses 60% of its room for parked rows"
+              runbook: docs/runbook.md#source-parking-full
+
   - name: the slot of a source does not advance
     interval: 1m
     input_series:

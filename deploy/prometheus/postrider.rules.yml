@@ -346,6 +346,15 @@ groups:
         annotations:
           summary: "Source {{ $labels.source }} has {{ $value }} failed rows"
           runbook: docs/runbook.md#source-rows-failed
+      - alert: PostriderSourceParkingFull
+        expr: |
+            max by (job, source) (postrider_source_parked_ratio) > 0.5
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Source {{ $labels.source }} uses {{ $value | humanizePercentage }} of its room for parked rows"
+          runbook: docs/runbook.md#source-parking-full
       - alert: PostriderSourceWalRetained
         expr: |
             max by (job, source) (postrider_source_retained_wal_bytes) > 2 * 1024 * 1024 * 1024

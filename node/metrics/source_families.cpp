@@ -34,6 +34,13 @@ void add_sources(page& to, const sources& from) {
     to.gauge("postrider_source_failed_rows",
              "Rows recorded as failed; reported by the owner.",
              static_cast<double>(failed_rows), source);
+    const auto parked = status.parked.value_or(parked_status{});
+    to.gauge("postrider_source_parked_rows",
+             "Rows that were read and have to wait; reported by the owner.",
+             static_cast<double>(parked.rows), source);
+    to.gauge("postrider_source_parked_ratio",
+             "Share of max_parked that is in use; reported by the owner.",
+             static_cast<double>(parked.percent) / 100, source);
     to.gauge("postrider_source_retained_wal_bytes",
              "WAL retained by the source's slot; reported by the owner.",
              static_cast<double>(status.retained_wal_bytes.value_or(0)),
@@ -49,7 +56,8 @@ void add_sources(page& to, const sources& from) {
          {std::pair{"published", &counts->published},
           {"duplicate", &counts->duplicate},
           {"failed", &counts->failed},
-          {"discarded", &counts->discarded}})
+          {"discarded", &counts->discarded},
+          {"skipped", &counts->skipped}})
       to.counter("postrider_source_rows_total",
                  "Outbox rows handled by this node.", *value,
                  {{"source", name}, {"result", result}});

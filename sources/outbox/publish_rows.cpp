@@ -11,6 +11,7 @@ namespace {
 struct submitted_row {
   std::size_t index;
   std::string tenant;
+  bool is_tombstone;
 };
 
 void stop_at(batch_outcome& out, std::size_t index, source_state state,
@@ -18,6 +19,14 @@ void stop_at(batch_outcome& out, std::size_t index, source_state state,
   out.rows.resize(index);
   out.state = state;
   out.error = std::move(error);
+  out.limit.reset();
+}
+
+void stop_at_limit(batch_outcome& out, std::size_t index, tenant_limit limit,
+                   std::string_view name) {
+  stop_at(out, index, source_state::throttled,
+          "tenant " + limit.tenant + " has reached its " + std::string{name});
+  out.limit = std::move(limit);
 }
 
 void apply_results(std::span<const ingest_result> results,
@@ -25,20 +34,21 @@ void apply_results(std::span<const ingest_result> results,
                    batch_outcome& out) {
   using status = ingest_result::status;
   for (std::size_t i = 0; i < submitted.size(); ++i) {
-    const auto& [index, tenant] = submitted[i];
+    const auto& [index, tenant, is_tombstone] = submitted[i];
     if (results[i].what == status::over_quota)
-      return stop_at(
-          out, index, source_state::throttled,
-          "tenant " + tenant
-              + (results[i].monthly
-                     ? " has reached its monthly quota (monthly_events)"
-                     : " has reached its daily quota (daily_bytes)"));
+      return stop_at_limit(out, index, {tenant, true},
+                           results[i].monthly ? "monthly quota (monthly_events)"
+                                              : "daily quota (daily_bytes)");
     if (results[i].what == status::deferred)
       return stop_at(out, index, source_state::running, {});
     out.rows[index] = {rejection_reason(results[i], tenant),
                        results[i].what == status::duplicate,
                        results[i].what == status::accepted
                            && results[i].deliveries == 0};
+    if (is_tombstone
+        && (results[i].what == status::schema_mismatch
+            || results[i].what == status::key_conflict))
+      out.rows[index] = {.failure = {}, .skipped = true};
     if (strict && !out.rows[index].failure.empty())
       return stop_at(out, index + 1, source_state::running, {});
   }
@@ -59,17 +69,21 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
                          ? message_to_event(row, source, rules)
                          : to_event(row, source, rules);
     auto* event = std::get_if<new_event>(&converted);
-    if (!event) {
+    const bool is_tombstone = is_queue(source.kind) && !row.payload;
+    if (!event && is_tombstone) {
+      out.rows.emplace_back().skipped = true;
+    } else if (!event) {
       out.rows.push_back({std::get<std::string>(std::move(converted))});
       if (source.strict)
         break;
+    } else if (ingest.is_parked && ingest.is_parked(event->tenant)) {
+      out.rows.emplace_back().parked_for = std::move(event->tenant);
     } else if (!ingest.admit(event->tenant)) {
-      stop_at(out, out.rows.size(), source_state::throttled,
-              "tenant " + event->tenant
-                  + " has reached its rate limit (ingest_rate)");
+      stop_at_limit(out, out.rows.size(), {event->tenant, false},
+                    "rate limit (ingest_rate)");
       break;
     } else {
-      submitted.push_back({out.rows.size(), event->tenant});
+      submitted.push_back({out.rows.size(), event->tenant, is_tombstone});
       events.push_back(std::move(*event));
       out.rows.emplace_back();
     }

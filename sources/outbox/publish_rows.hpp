@@ -5,6 +5,7 @@
 #include "sources/outbox/row_event.hpp"
 
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -19,12 +20,23 @@ struct ingest_port {
   std::function<bool(const std::string& tenant)> admit;
   std::function<ingest_answer(std::vector<new_event>, const during_commit&)>
       submit;
+  /// Whether the tenant has parked rows, which its later ones must not pass.
+  std::function<bool(const std::string& tenant)> is_parked = {};
 };
 
+/// The row is published, unless it has failed, is skipped or has to be parked.
 struct row_outcome {
-  std::string failure; ///< the reason; empty if the row is published
+  std::string failure; ///< the reason
   bool duplicate = false;
-  bool unmatched = false; ///< newly published, and no endpoint receives it
+  bool unmatched = false;      ///< newly published, and no endpoint receives it
+  bool skipped = false;        ///< a tombstone that makes no valid event
+  std::string parked_for = {}; ///< its tenant, if that `is_parked`
+};
+
+/// The rate limit or quota that a row has to wait for.
+struct tenant_limit {
+  std::string tenant;
+  bool is_quota = false;
 };
 
 struct batch_outcome {
@@ -34,6 +46,7 @@ struct batch_outcome {
   /// `throttled` or `failing` if the next row has to wait.
   source_state state = source_state::running;
   std::string error = {};
+  std::optional<tenant_limit> limit = {}; ///< if that is why it is `throttled`
 };
 
 /// Publishes rows in their order, in one commit, or none if no row can be

@@ -18,6 +18,7 @@ using store::failure_request;
 constexpr std::size_t requests_per_step = 50;
 constexpr std::size_t lookups_per_call = 10;
 constexpr std::chrono::milliseconds overlap_per_step = 1s;
+constexpr std::chrono::milliseconds parked_time_slice = 50ms;
 constexpr std::chrono::milliseconds throttled_pause = 100ms;
 constexpr std::chrono::milliseconds blocked_pause = 500ms;
 
@@ -36,7 +37,9 @@ relay::relay(relay_options options, store::outbox_reader& reader,
       reader_{reader},
       log_{log},
       ingest_{std::move(ingest)},
-      counts_{counts} {
+      counts_{counts},
+      parked_{reader.parked(), options_.source, options_.now()} {
+  ingest_.is_parked = std::bind_front(&parked_tenants::contains, &parked_);
   if (is_parallel())
     options_.max_batch = targets::kafka::max_received;
   limits_.rows = options_.max_batch;
@@ -48,7 +51,21 @@ relay_progress relay::step() {
   auto progress = relay_batch();
   if (serve_requests())
     progress.pause = 0ms;
+  progress.caught_up = progress.caught_up && !parked_.has_ready_rows();
   return progress;
+}
+
+parked_tenants::time_point relay::publish_parked() {
+  const auto began = options_.now();
+  auto now = began;
+  for (; now < began + parked_time_slice; now = options_.now()) {
+    const auto turn = parked_.take_turn(now);
+    if (!turn)
+      break;
+    publish_parked(*turn);
+  }
+  // Thousands of tenants that only wait must leave time for the others.
+  return parked_.has_ready_rows() ? now : now + 2 * (now - began);
 }
 
 void relay::load_failures() {
@@ -91,6 +108,11 @@ relay_progress relay::relay_batch() {
             "the limit of " + std::to_string(options_.max_failures)
                 + " failed rows is reached: retry or discard them",
             blocked_pause};
+  if (parked_.is_full() && parked_.has_ready_rows())
+    return {};
+  if (parked_.is_full())
+    return {source_state::throttled, parked_.status(options_.now()).reason,
+            throttled_pause};
   auto rows = read_batch();
   blocked_by_.reset();
   if (options_.source.strict && !rows.empty()
@@ -116,6 +138,8 @@ relay_progress relay::relay_batch() {
     return {source_state::blocked,
             "row " + *blocked_by_ + ": " + outcome.rows[done].failure,
             blocked_pause};
+  if (start_parking(outcome))
+    return {};
   if (outcome.state != source_state::running)
     return {outcome.state, std::move(outcome.error),
             outcome.state == source_state::throttled ? throttled_pause
@@ -156,7 +180,7 @@ std::vector<store::outbox_row> relay::read_batch() {
 /// acknowledges the previous batch and reads the next. The last batch is left
 /// in `rows`, unacknowledged; no other has a failure.
 batch_outcome relay::publish_overlapped(std::vector<store::outbox_row>& rows) {
-  const auto deadline = std::chrono::steady_clock::now() + overlap_per_step;
+  const auto deadline = options_.now() + overlap_per_step;
   bool reads_ahead = had_backlog_;
   std::vector<store::outbox_row> previous;
   std::vector<row_outcome> previous_outcomes;
@@ -181,18 +205,83 @@ batch_outcome relay::publish_overlapped(std::vector<store::outbox_row>& rows) {
       return outcome;
     previous = std::exchange(rows, std::exchange(next, {}));
     previous_outcomes = std::move(outcome.rows);
-    reads_ahead = std::chrono::steady_clock::now() < deadline;
+    reads_ahead = options_.now() < deadline && !parked_.is_full();
   }
 }
 
-/// Records the failures first. Returns how many rows were acknowledged.
+/// Parked rows may fill only half of the room for failed rows, so that those of
+/// a deleted tenant do not block the source. Beyond that, a failure waits.
+void relay::publish_parked(const parked_tenants::turn& turn) {
+  const auto allowed = options_.max_failures / 2;
+  const auto room = allowed - std::min(allowed, failures_.size());
+  auto limits = limits_;
+  limits.rows = std::clamp<std::size_t>(room, 1, turn.rows);
+  auto& parking = *reader_.parked();
+  const auto size_before = parking.size_of(turn.tenant).rows;
+  const auto rows = parking.first(turn.tenant, limits);
+  auto outcome = publish_rows(rows, options_.source, options_.rules,
+                              {ingest_.admit, ingest_.submit});
+  if (rows.empty() && parking.size_of(turn.tenant).rows == size_before)
+    outcome = {{},
+               source_state::throttled,
+               "a transaction has locked the next row of tenant "
+                   + turn.tenant};
+  else if (room == 0 && !outcome.rows.empty()
+           && !outcome.rows[0].failure.empty())
+    outcome = {{},
+               source_state::blocked,
+               fmt::format("the next row of tenant {} fails, and so have too "
+                           "many others: {}",
+                           turn.tenant, outcome.rows[0].failure)};
+  std::vector<std::string> published;
+  for (std::size_t i = 0; i < outcome.rows.size(); ++i) {
+    if (!outcome.rows[i].failure.empty()) {
+      record(rows[i], outcome.rows[i].failure);
+      continue;
+    }
+    count_published(outcome.rows[i]);
+    published.push_back(rows[i].id);
+  }
+  // This marks a table's rows. A message was acknowledged when it was parked.
+  if (!published.empty() && !is_queue(options_.source.kind))
+    reader_.acknowledge(published, {});
+  parking.remove(turn.tenant, outcome.rows.size());
+  parked_.finish(turn, rows.size(), outcome, options_.now());
+}
+
+/// False unless one tenant's limit has stopped a batch, and others may go on.
+bool relay::start_parking(const batch_outcome& stopped) {
+  if (!parked_.add(stopped, options_.now()))
+    return false;
+  // Bursts reach a rate limit too often for the log.
+  if (stopped.limit && stopped.limit->is_quota && options_.on_warning)
+    options_.on_warning(stopped.error + ", so its rows are parked");
+  return true;
+}
+
+void relay::park(std::span<const store::outbox_row> rows,
+                 std::span<const row_outcome> outcomes) {
+  std::vector<store::parked_row> waiting;
+  for (std::size_t i = 0; i < outcomes.size(); ++i)
+    if (!outcomes[i].parked_for.empty())
+      waiting.push_back({outcomes[i].parked_for, &rows[i]});
+  if (!waiting.empty())
+    reader_.parked()->add(waiting);
+}
+
+/// Records the failures and parks rows first. Returns how many rows were
+/// acknowledged.
 std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
                                std::span<const row_outcome> outcomes) {
   std::vector<std::string> published;
-  std::vector<std::string> failed;
+  std::vector<std::string> unmarked;
   std::vector<std::string> duplicates;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const auto& id = rows[i].id;
+    if (!outcomes[i].parked_for.empty()) {
+      unmarked.push_back(id);
+      continue;
+    }
     if (outcomes[i].failure.empty()) {
       count_published(outcomes[i]);
       published.push_back(id);
@@ -205,7 +294,7 @@ std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
     // Even beyond the limit: later messages are published, and would be again.
     if (is_queue(options_.source.kind)) {
       record(rows[i], outcomes[i].failure);
-      failed.push_back(id);
+      unmarked.push_back(id);
       continue;
     }
     const bool has_room =
@@ -216,12 +305,14 @@ std::size_t relay::acknowledge(std::span<const store::outbox_row> rows,
       blocked_by_ = id;
     if (options_.source.strict || !has_room)
       break;
-    failed.push_back(id);
+    unmarked.push_back(id);
   }
-  if (!published.empty() || !failed.empty())
-    reader_.acknowledge(published, failed);
+  const auto done = published.size() + unmarked.size();
+  park(rows, outcomes.first(done));
+  if (done > 0)
+    reader_.acknowledge(published, unmarked);
   warn_of_duplicates(duplicates);
-  return published.size() + failed.size();
+  return done;
 }
 
 /// An operator may have cleared a row's mark, expecting it to be sent again.
@@ -267,14 +358,17 @@ bool relay::retry(const std::string& id) {
   const auto outcome =
       publish_rows({&*row, 1}, options_.source, options_.rules, ingest_);
   if (outcome.rows.empty())
-    return false;
+    return start_parking(outcome);
   if (!outcome.rows[0].failure.empty()) {
     record(*row, outcome.rows[0].failure);
     return true;
   }
-  count_published(outcome.rows[0]);
-  if (in_table)
-    reader_.acknowledge({&id, 1}, {});
+  if (outcome.rows[0].parked_for.empty()) {
+    count_published(outcome.rows[0]);
+    if (in_table)
+      reader_.acknowledge({&id, 1}, {});
+  }
+  park({&*row, 1}, outcome.rows);
   forget(id);
   return true;
 }
@@ -313,7 +407,10 @@ void relay::forget(const std::string& id) {
 }
 
 void relay::count_published(const row_outcome& outcome) {
-  (outcome.duplicate ? counts_.duplicate : counts_.published).add();
+  (outcome.skipped     ? counts_.skipped
+   : outcome.duplicate ? counts_.duplicate
+                       : counts_.published)
+      .add();
   if (outcome.unmatched)
     counts_.unmatched.add();
 }

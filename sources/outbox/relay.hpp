@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/metering.hpp"
-#include "sources/outbox/publish_rows.hpp"
+#include "sources/outbox/parked_tenants.hpp"
 #include "store/sources/failure_log.hpp"
 
 #include <chrono>
@@ -19,6 +19,7 @@ struct row_counts {
   count duplicate;
   count failed;
   count discarded;
+  count skipped;   ///< tombstones
   count unmatched; ///< those of `published` whose event has no delivery
 };
 
@@ -31,6 +32,8 @@ struct relay_options {
   std::function<void(const std::string& id, const std::string& reason)>
       on_failure = {};
   std::function<void(const std::string& text)> on_warning = {};
+  std::function<parked_tenants::time_point()> now =
+      std::chrono::steady_clock::now;
 };
 
 struct relay_progress {
@@ -41,17 +44,23 @@ struct relay_progress {
 };
 
 /// Moves the rows of one outbox or queue into the ingest pipeline. A row is
-/// acknowledged only after its event or its failure is committed. Blocking, for
-/// one thread. Any call may throw `store::error`; discard the relay and its
-/// reader then.
+/// acknowledged only after its event or its failure is committed, or it is
+/// parked. Blocking, for one thread. Any call may throw `store::error`; discard
+/// the relay then, and its reader unless that reads a queue.
 class relay {
 public:
   relay(relay_options options, store::outbox_reader& reader,
         store::failure_log& log, ingest_port ingest, row_counts& counts);
+  relay(const relay&) = delete;
+  relay& operator=(const relay&) = delete;
 
   /// Relays one batch, or a backlog for about a second. Then it retries or
   /// discards up to 50 failed rows.
   relay_progress step();
+  /// Gives the tenants with parked rows their turns, for about 50 ms. Returns
+  /// the earliest time to call it again.
+  parked_tenants::time_point publish_parked();
+  const parked_tenants& parked() const { return parked_; }
   /// Reads the failed rows again, with operators' requests.
   void load_failures();
   /// Looks up the next few failed rows, and forgets those that were deleted.
@@ -63,6 +72,10 @@ private:
   relay_progress retry_blocking_message();
   std::vector<store::outbox_row> read_batch();
   batch_outcome publish_overlapped(std::vector<store::outbox_row>& rows);
+  void publish_parked(const parked_tenants::turn& turn);
+  bool start_parking(const batch_outcome& stopped);
+  void park(std::span<const store::outbox_row> rows,
+            std::span<const row_outcome> outcomes);
   std::size_t acknowledge(std::span<const store::outbox_row> rows,
                           std::span<const row_outcome> outcomes);
   void warn_of_duplicates(std::span<const std::string> ids) const;
@@ -86,6 +99,7 @@ private:
   ingest_port ingest_;
   row_counts& counts_;
   store::outbox_limits limits_;
+  parked_tenants parked_;
   std::unordered_map<std::string, store::failed_row> failures_;
   std::vector<std::string> failed_ids_;   ///< their keys, oldest first
   std::optional<std::string> blocked_by_; ///< the first row of a strict source

@@ -9,6 +9,7 @@
 #include "core/text_encoding.hpp"
 #include "core/utf8.hpp"
 #include "sources/queue/message_row.hpp"
+#include "sources/queue/sns_envelope.hpp"
 
 #include <algorithm>
 
@@ -34,6 +35,23 @@ public:
   }
 
   /// Call it first. Returns an error, or nothing.
+  std::string unwrap_sns() {
+    auto envelope = read_sns_envelope(body_);
+    if (!envelope)
+      return {};
+    if (envelope->type != "Notification")
+      return "the SNS message is no notification; confirm the subscription if "
+             "it is pending, and discard the message";
+    body_ = own_body_ = std::move(envelope->message);
+    const auto& [headers, properties] = envelope->fields;
+    fields_.headers.insert(fields_.headers.begin(), headers.begin(),
+                           headers.end());
+    fields_.properties.insert(fields_.properties.begin(), properties.begin(),
+                              properties.end());
+    return {};
+  }
+
+  /// Call it before any lookup. Returns an error, or nothing.
   std::string decompress_body(std::size_t limit) {
     const auto declared = fold_case(
         find_header(fields_.properties, "content_encoding")
@@ -55,7 +73,7 @@ public:
                  : "the inflated body exceeds "
                        + std::to_string(std::min(limit, max_inflated_size))
                        + " bytes (api.max_body, at most 4 MiB)";
-    body_ = inflated_ = std::get<std::string>(std::move(inflated));
+    body_ = own_body_ = std::get<std::string>(std::move(inflated));
     std::erase_if(fields_.headers, [](const header& one) {
       return same_header_name(one.name, "content-encoding");
     });
@@ -99,7 +117,7 @@ private:
   }
 
   std::string_view body_;
-  std::string inflated_;
+  std::string own_body_;
   message_fields fields_;
   std::optional<api::json_value> json_;
   bool is_invalid_json_ = false;
@@ -157,6 +175,9 @@ message_to_event(const store::outbox_row& message,
                  const source_settings& source, const event_rules& rules) {
   const auto& mapping = source.queue.mapping;
   message_values values{message};
+  if (auto error = mapping.unwraps_sns ? values.unwrap_sns() : "";
+      !error.empty())
+    return error;
   if (auto error = values.decompress_body(rules.max_payload); !error.empty())
     return error;
   store::outbox_row row;

@@ -57,7 +57,8 @@ store::outbox_row to_row(targets::queue_message message,
   store::outbox_row out;
   out.id = row_id_of(message, fields);
   out.headers = std::move(fields);
-  out.payload = std::move(message.body);
+  if (!message.is_tombstone)
+    out.payload = std::move(message.body);
   const auto sent_at = message.sent_at.value_or(now);
   out.occurred_at =
       sent_at.time_since_epoch().count() > 0 ? std::min(sent_at, now) : now;

@@ -12,7 +12,8 @@ namespace postrider::sources {
 ///
 /// The row's id is `MESSAGE_ID~DIGEST`, which only a redelivery shares, or is
 /// random if the message has no id. Its `headers` are a JSON object with the
-/// objects `headers` and `properties`; a binary value is `["BASE64"]`.
+/// objects `headers` and `properties`; a binary value is `["BASE64"]`. Only a
+/// tombstone has no payload.
 store::outbox_row to_row(targets::queue_message message,
                          std::chrono::sys_time<std::chrono::milliseconds> now);
 

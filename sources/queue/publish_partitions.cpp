@@ -38,6 +38,7 @@ void append_outcome(batch_outcome& to, batch_outcome part) {
   if (to.state == source_state::running) {
     to.state = part.state;
     to.error = std::move(part.error);
+    to.limit = std::move(part.limit);
   }
 }
 

@@ -31,8 +31,8 @@ public:
                       bool keep_copy) = 0;
   virtual std::optional<outbox_row> copy_of(const std::string& id) = 0;
   virtual void remove(const std::string& id) = 0;
-  /// Where the loss of the source's slot is recorded, under the same lease.
-  virtual slot_journal* journal() { return nullptr; }
+  /// The source's other records, under the same lease.
+  virtual source_journal* journal() { return nullptr; }
 };
 
 } // namespace postrider::store

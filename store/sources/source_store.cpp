@@ -2,12 +2,11 @@
 
 #include "core/crypto/signature.hpp"
 #include "core/utf8.hpp"
-#include "store/error.hpp"
-#include "store/pg/pg.hpp"
-#include "store/sources/replication/slot_journal.hpp"
+#include "store/sources/row_copy.hpp"
+#include "store/sources/source_journal.hpp"
+#include "store/sources/stored_parking.hpp"
 
 #include <algorithm>
-#include <mutex>
 #include <utility>
 
 namespace postrider::store {
@@ -35,7 +34,10 @@ set epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
     reported_at = now(), state = excluded.state, lag_ms = excluded.lag_ms,
     retained_wal = excluded.retained_wal,
     error = coalesce(excluded.error, s.error),
-    error_at = coalesce(excluded.error_at, s.error_at)
+    error_at = coalesce(excluded.error_at, s.error_at),
+    parked_rows = coalesce($10::int8, s.parked_rows),
+    parked_percent = coalesce($11::int8, s.parked_percent),
+    parked_ms = coalesce($12::int8, s.parked_ms)
 where s.owner is null or s.owner = excluded.owner or s.expires_at <= now()
 returning epoch,
   (select count(requested) from postrider.source_failure where source = s.name),
@@ -61,7 +63,23 @@ constexpr pg::statement read_slot_position{"read_slot_position", R"(
 select slot_position from postrider.source
 where name = $1::text and slot_position is not null)"};
 
-// These four return a row only if the lease is still ours.
+constexpr pg::statement read_checkpoint{"read_checkpoint", R"(
+select stream, positions from postrider.source_position where source = $1::text)"};
+
+// The following return a row only if the lease is still ours.
+constexpr pg::statement record_source_checkpoint{"record_checkpoint", R"(
+insert into postrider.source_position (source, stream, positions)
+select name, $4::bytea, $5::int8[] from postrider.source
+where name = $1::text and owner = $2::uuid and epoch = $3::int8 for share
+on conflict (source) do update
+set stream = excluded.stream, positions = excluded.positions
+returning true)"};
+
+constexpr pg::statement record_source_warning{"record_source_warning", R"(
+update postrider.source set error = $4::text, error_at = now()
+where name = $1::text and owner = $2::uuid and epoch = $3::int8
+returning true)"};
+
 constexpr pg::statement record_slot_position{"record_slot_position", R"(
 update postrider.source set slot_position = $4::int8
 where name = $1::text and owner = $2::uuid and epoch = $3::int8
@@ -100,12 +118,6 @@ with owned as (
   where source = name and sha256(row_id) = sha256($4::bytea))
 select true from owned)"};
 
-/// In the order of the statements' columns.
-constexpr std::optional<std::string> outbox_row::*copied_values[]{
-    &outbox_row::type,         &outbox_row::payload, &outbox_row::tenant,
-    &outbox_row::ordering_key, &outbox_row::kind,    &outbox_row::headers,
-    &outbox_row::content_type};
-
 /// At most 1,000 bytes that a text column accepts. A message may quote a row or
 /// another database.
 std::string storable_message(std::string_view text) {
@@ -124,30 +136,62 @@ uuid random_owner_id() {
   return out;
 }
 
-struct shared_connection {
-  explicit shared_connection(const database& where)
-      : link{where, {.application_name = "postrider source leases"}} {}
+class stored_journal final : public source_journal {
+public:
+  explicit stored_journal(source_term term)
+      : term_{std::move(term)}, parked_{make_stored_parking(term_)} {}
 
-  pg::rows run(const pg::statement& statement, const pg::params& given) {
-    const std::lock_guard lock{mutex};
-    return link.run(statement, given);
+  std::optional<std::uint64_t> position() override {
+    const auto rows = term_.run(read_slot_position, term_.named());
+    if (rows.size() == 0)
+      return std::nullopt;
+    return static_cast<std::uint64_t>(rows.int8(0, 0));
   }
 
-  std::mutex mutex;
-  pg::connection link;
+  void record_position(std::uint64_t reached) override {
+    term_.write(record_slot_position,
+                term_.fenced().int8(static_cast<std::int64_t>(reached)));
+  }
+
+  void record_loss(const std::string& reason) override {
+    term_.write(record_slot_loss,
+                term_.fenced().bytes(storable_message(reason)));
+  }
+
+  void record_warning(const std::string& text) override {
+    term_.write(record_source_warning,
+                term_.fenced().bytes(storable_message(text)));
+  }
+
+  queue_position checkpoint() override {
+    const auto rows = term_.run(read_checkpoint, term_.named());
+    if (rows.size() == 0)
+      return {};
+    return {std::string{rows.bytes(0, 0)}, rows.int8s(0, 1)};
+  }
+
+  void record_checkpoint(const queue_position& reached) override {
+    pg::array positions{pg::type::int8};
+    for (const auto one : reached.positions)
+      positions.int8(one);
+    term_.write(record_source_checkpoint,
+                term_.fenced().bytes(reached.stream).add(positions));
+  }
+
+  parking& parked() override { return *parked_; }
+
+private:
+  source_term term_;
+  std::unique_ptr<parking> parked_;
 };
 
-class stored_failures : public failure_log, public slot_journal {
+class stored_failures final : public failure_log {
 public:
-  stored_failures(std::shared_ptr<shared_connection> connection,
-                  std::string source, const uuid& owner, std::int64_t epoch)
-      : connection_{std::move(connection)},
-        source_{std::move(source)},
-        owner_{owner},
-        epoch_{epoch} {}
+  explicit stored_failures(source_term term)
+      : term_{std::move(term)}, journal_{term_} {}
 
   std::vector<failed_row> list() override {
-    const auto rows = run(list_failures, pg::params{}.bytes(source_));
+    const auto rows = term_.run(list_failures, term_.named());
     std::vector<failed_row> out;
     out.reserve(static_cast<std::size_t>(rows.size()));
     for (int i = 0; i < rows.size(); ++i)
@@ -161,7 +205,7 @@ public:
 
   void record(const outbox_row& row, const std::string& reason,
               bool keep_copy) override {
-    auto given = fenced();
+    auto given = term_.fenced();
     given.bytes(row.id).bytes(storable_message(reason));
     for (const auto value : copied_values)
       (keep_copy && row.*value) ? given.bytes(*(row.*value)) : given.null();
@@ -169,80 +213,34 @@ public:
         ? given.int8(row.occurred_at->time_since_epoch().count())
         : given.null();
     keep_copy ? given.bytes(row.error) : given.null();
-    write(record_failure, given);
+    term_.write(record_failure, given);
   }
 
   std::optional<outbox_row> copy_of(const std::string& id) override {
-    const auto rows = run(read_failure, pg::params{}.bytes(source_).bytes(id));
+    const auto rows = term_.run(read_failure, term_.named().bytes(id));
     if (rows.size() == 0)
       return std::nullopt;
-    outbox_row out;
+    auto out = read_copy(rows, 0);
     out.id = id;
-    int column = 0;
-    for (const auto value : copied_values) {
-      if (!rows.null(0, column))
-        out.*value = rows.bytes(0, column);
-      ++column;
-    }
-    if (!rows.null(0, column))
-      out.occurred_at.emplace(std::chrono::milliseconds{rows.int8(0, column)});
-    out.error = rows.bytes(0, column + 1);
+    out.error = rows.bytes(0, after_copy);
     return out;
   }
 
   void remove(const std::string& id) override {
-    write(remove_failure, fenced().bytes(id));
+    term_.write(remove_failure, term_.fenced().bytes(id));
   }
 
-  slot_journal* journal() override { return this; }
-
-  std::optional<std::uint64_t> position() override {
-    const auto rows = run(read_slot_position, pg::params{}.bytes(source_));
-    if (rows.size() == 0)
-      return std::nullopt;
-    return static_cast<std::uint64_t>(rows.int8(0, 0));
-  }
-
-  void record_position(std::uint64_t reached) override {
-    write(record_slot_position,
-          fenced().int8(static_cast<std::int64_t>(reached)));
-  }
-
-  void record_loss(const std::string& reason) override {
-    write(record_slot_loss, fenced().bytes(storable_message(reason)));
-  }
+  source_journal* journal() override { return &journal_; }
 
 private:
-  pg::params fenced() const {
-    pg::params out;
-    out.bytes(source_).id(owner_).int8(epoch_);
-    return out;
-  }
-
-  void write(const pg::statement& statement, const pg::params& given) {
-    if (run(statement, given).size() == 0)
-      throw error{error::kind::conflict, "the source's lease was lost"};
-  }
-
-  pg::rows run(const pg::statement& statement, const pg::params& given) {
-    try {
-      return connection_->run(statement, given);
-    } catch (const error& cause) {
-      throw error{cause.what_kind(),
-                  std::string{"Postrider's database: "} + cause.what()};
-    }
-  }
-
-  std::shared_ptr<shared_connection> connection_;
-  std::string source_;
-  uuid owner_;
-  std::int64_t epoch_;
+  source_term term_;
+  stored_journal journal_;
 };
 
 } // namespace
 
 struct source_store::impl {
-  std::shared_ptr<shared_connection> connection;
+  std::shared_ptr<lease_connection> connection;
   std::string node_name;
   std::chrono::milliseconds lease;
   uuid owner = random_owner_id();
@@ -250,24 +248,35 @@ struct source_store::impl {
 
 source_store::source_store(const database& where, std::string node_name,
                            std::chrono::milliseconds lease)
-    : impl_{new impl{std::make_shared<shared_connection>(where),
+    : impl_{new impl{std::make_shared<lease_connection>(where),
                      std::move(node_name), lease}} {}
 
 source_store::~source_store() = default;
 
 std::optional<source_lease> source_store::renew(const source_settings& source,
                                                 const source_status& status) {
+  const auto& parked = status.parked;
+  // It goes on with the other tenants, but operators have to see that one
+  // waits.
+  const bool is_partly_throttled = status.state == source_state::running
+                                   && parked && !parked->reason.empty();
+  const auto state =
+      is_partly_throttled ? source_state::throttled : status.state;
   pg::params given;
   given.bytes(source.name)
       .bytes(source_kind_names.at(static_cast<std::size_t>(source.kind)))
       .id(impl_->owner)
       .bytes(impl_->node_name)
       .int8(impl_->lease.count())
-      .bytes(source_state_names.at(static_cast<std::size_t>(status.state)))
+      .bytes(source_state_names.at(static_cast<std::size_t>(state)))
       .int8(status.lag.count());
   status.retained_wal_bytes ? given.int8(*status.retained_wal_bytes)
                             : given.null();
-  given.bytes(storable_message(status.error));
+  given.bytes(
+      storable_message(is_partly_throttled ? parked->reason : status.error));
+  parked
+      ? given.int8(parked->rows).int8(parked->percent).int8(parked->age.count())
+      : given.null().null().null();
   const auto rows = impl_->connection->run(renew_source, given);
   if (rows.size() == 0)
     return std::nullopt;
@@ -282,8 +291,8 @@ void source_store::release(const std::string& source) {
 
 std::unique_ptr<failure_log> source_store::failures(const std::string& source,
                                                     std::int64_t epoch) const {
-  return std::make_unique<stored_failures>(impl_->connection, source,
-                                           impl_->owner, epoch);
+  return std::make_unique<stored_failures>(
+      source_term{impl_->connection, source, impl_->owner, epoch});
 }
 
 } // namespace postrider::store

@@ -2,10 +2,12 @@
 
 #include "targets/kafka/bearer_login.hpp"
 #include "targets/kafka/handle.hpp"
+#include "targets/kafka/offset_book.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <atomic>
-#include <map>
 #include <set>
 #include <utility>
 
@@ -58,6 +60,7 @@ queue_message read_record(const rd_kafka_message_t& record,
                           const std::string& topic) {
   queue_message out;
   out.body = copy_bytes(record.payload, record.len);
+  out.is_tombstone = record.payload == nullptr;
   out.ticket = {record.partition, record.offset};
   const auto partition = std::to_string(record.partition);
   out.properties = {{"message_id", topic + ':' + partition + ':'
@@ -82,10 +85,12 @@ queue_message read_record(const rd_kafka_message_t& record,
 
 /// Assigns itself every partition. The source's lease already selects one
 /// reader, so the group only stores offsets and no rebalance delays a takeover.
+/// Kafka expires the offsets of such a group, so `position` has them too.
 class topic_consumer final : public consumer {
 public:
   explicit topic_consumer(const consumer_settings& settings)
       : name_{settings.queue.name},
+        group_{settings.queue.group},
         connections_{settings.network.guard.for_brokers(),
                      sasl_mechanism(settings.broker), [] {}},
         login_{settings.broker.auth, token_file_of(settings), settings.network},
@@ -102,6 +107,17 @@ public:
     count_partitions();
   }
 
+  void resume(const queue_position& from) override {
+    stream_ = fmt::format("{} {} {}", cluster_id(), name_, group_);
+    if (from.stream == stream_)
+      offsets_ = offset_book{from.positions};
+    assign_new_partitions();
+  }
+
+  queue_position position() const override {
+    return {stream_, offsets_.positions()};
+  }
+
   std::vector<queue_message> receive() override {
     assign_new_partitions();
     const auto deadline = clock::now() + consumer_timeout;
@@ -115,15 +131,55 @@ public:
   }
 
   void acknowledge(std::span<const receipt> done) override {
-    const std::string action = "commit offsets";
-    std::map<std::int32_t, std::int64_t> next;
     for (const auto& one : done)
-      next[one.partition] = one.position + 1;
-    const partition_list offsets{rd_kafka_topic_partition_list_new(1)};
-    for (const auto& [partition, offset] : next)
-      rd_kafka_topic_partition_list_add(offsets.get(), name_.c_str(), partition)
+      offsets_.note_acknowledged(one.partition, one.position);
+    commit();
+  }
+
+  void keep_alive() override {
+    check_connections();
+    if (clock::now() - counted_at_ >= metadata_interval) {
+      count_partitions();
+      for (const auto& [partition, offset] :
+           group_offsets(0, offsets_.partitions()))
+        offsets_.note_group_offset(partition, offset);
+    }
+    if (notices_.empty())
+      commit();
+  }
+
+  std::vector<consumer_notice> take_notices() override {
+    read_events();
+    if (const auto vanished = offsets_.take_vanished(); !vanished.empty())
+      notices_.push_back({fmt::format(
+          "group {} has lost the offsets of {} partition(s), which Kafka "
+          "expires after offsets.retention.minutes; continuing from those in "
+          "Postrider's database, such as offset {} of partition {}",
+          group_, vanished.size(), vanished.begin()->second,
+          vanished.begin()->first)});
+    return std::exchange(notices_, {});
+  }
+
+  void interrupt() override { interrupted_ = true; }
+
+private:
+  using clock = std::chrono::steady_clock;
+  using partition_list = owned<rd_kafka_topic_partition_list_t>;
+
+  partition_list list_of(const offset_map& offsets) const {
+    partition_list out{rd_kafka_topic_partition_list_new(1)};
+    for (const auto& [partition, offset] : offsets)
+      rd_kafka_topic_partition_list_add(out.get(), name_.c_str(), partition)
           ->offset = offset;
-    require_ok(rd_kafka_commit_queue(handle_.get(), offsets.get(),
+    return out;
+  }
+
+  void commit() {
+    const auto offsets = offsets_.take_commits();
+    if (offsets.empty())
+      return;
+    const std::string action = "commit offsets";
+    require_ok(rd_kafka_commit_queue(handle_.get(), list_of(offsets).get(),
                                      commits_.get(), nullptr, nullptr),
                action);
     const auto deadline = clock::now() + consumer_timeout;
@@ -142,21 +198,39 @@ public:
     }
   }
 
-  void keep_alive() override {
-    check_connections();
-    if (clock::now() - counted_at_ >= metadata_interval)
-      count_partitions();
+  /// Of the partitions from `first` to before `end`; negative for none.
+  offset_map group_offsets(std::int32_t first, std::int32_t end) {
+    const std::string action = "read the group's offsets";
+    offset_map out;
+    for (auto partition = first; partition < end; ++partition)
+      out[partition] = RD_KAFKA_OFFSET_INVALID;
+    if (out.empty())
+      return out;
+    const auto found = list_of(out);
+    const auto deadline = clock::now() + consumer_timeout;
+    for (int wait_ms = 1000;; wait_ms = 2500) {
+      const auto code = rd_kafka_committed(handle_.get(), found.get(), wait_ms);
+      if (code == RD_KAFKA_RESP_ERR_NO_ERROR)
+        break;
+      if (code == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED)
+        require_ok(code, action);
+      keep_waiting(deadline, action);
+      std::this_thread::sleep_for(consumer_wait);
+    }
+    for (int i = 0; i < found->cnt; ++i) {
+      require_ok(found->elems[i].err, action);
+      out[found->elems[i].partition] = found->elems[i].offset;
+    }
+    return out;
   }
 
-  std::vector<std::string> take_losses() override {
-    return std::exchange(losses_, {});
+  /// From the metadata that `count_partitions` has read.
+  std::string cluster_id() {
+    char* id = rd_kafka_clusterid(handle_.get(), 1000);
+    std::string out{id ? id : ""};
+    rd_kafka_mem_free(handle_.get(), id);
+    return out;
   }
-
-  void interrupt() override { interrupted_ = true; }
-
-private:
-  using clock = std::chrono::steady_clock;
-  using partition_list = owned<rd_kafka_topic_partition_list_t>;
 
   void count_partitions() {
     const std::string action = "look up the topic";
@@ -178,15 +252,17 @@ private:
   }
 
   void assign_new_partitions() {
-    if (assigned_ >= partitions_)
+    auto starts = group_offsets(offsets_.partitions(), partitions_);
+    if (starts.empty())
       return;
-    const partition_list added{rd_kafka_topic_partition_list_new(1)};
-    for (; assigned_ < partitions_; ++assigned_) {
-      rd_kafka_topic_partition_list_add(added.get(), name_.c_str(), assigned_);
-      behind_.insert(assigned_);
+    for (auto& [partition, offset] : starts) {
+      offset = offsets_.add_partition(offset);
+      if (offset == offset_book::unknown)
+        offset = RD_KAFKA_OFFSET_BEGINNING;
+      behind_.insert(partition);
     }
     const owned<rd_kafka_error_t> error{
-        rd_kafka_incremental_assign(handle_.get(), added.get())};
+        rd_kafka_incremental_assign(handle_.get(), list_of(starts).get())};
     require_ok(rd_kafka_error_code(error.get()), "assign partitions");
   }
 
@@ -200,10 +276,12 @@ private:
         break;
       if (record->err == RD_KAFKA_RESP_ERR__PARTITION_EOF) {
         behind_.erase(record->partition);
+        offsets_.note_end(record->partition, record->offset);
         continue;
       }
       require_ok(record->err, "read the topic");
       behind_.insert(record->partition);
+      offsets_.note_received(record->partition, record->offset);
       // Growing in steps would fault in new pages each time.
       if (out.size() == small_batch)
         out.reserve(max_received);
@@ -226,12 +304,16 @@ private:
       throw consumer_error{"the cluster advertises more than "
                            + std::to_string(max_brokers) + " brokers"};
     login_.renew(handle_.get(), connections_);
-    while (const owned<rd_kafka_event_t> event{
-        rd_kafka_queue_poll(events_.get(), 0)})
-      note_event(*event);
+    read_events();
     if (const auto since = connections_.down_since();
         since && clock::now() - *since >= patience)
       throw_connection_error();
+  }
+
+  void read_events() {
+    while (const owned<rd_kafka_event_t> event{
+        rd_kafka_queue_poll(events_.get(), 0)})
+      note_event(*event);
   }
 
   void note_event(rd_kafka_event_t& event) {
@@ -243,10 +325,12 @@ private:
                               rd_kafka_event_error_string(&event));
     // librdkafka reports an automatic offset reset only in its log.
     else if (std::string_view{facility} == "OFFSET")
-      losses_.push_back(
-          std::string{"the broker no longer has the next offset, so any unread "
-                      "records there are lost; reading from the oldest one: "}
-          + text);
+      notices_.push_back(
+          {std::string{
+               "the broker no longer has the next offset, so any unread "
+               "records there are lost; reading from the oldest one: "}
+               + text,
+           true});
   }
 
   void throw_connection_error() const {
@@ -273,6 +357,8 @@ private:
   }
 
   const std::string name_;
+  const std::string group_;
+  std::string stream_;
   connections connections_;
   bearer_login login_;
   owned<rd_kafka_t> handle_;
@@ -280,10 +366,10 @@ private:
   owned<rd_kafka_queue_t> commits_;
   owned<rd_kafka_topic_t> topic_;
   std::int32_t partitions_ = 0;
-  std::int32_t assigned_ = 0;
+  offset_book offsets_;
   std::set<std::int32_t> behind_; ///< partitions that are not read to their end
   clock::time_point counted_at_;
-  std::vector<std::string> losses_;
+  std::vector<consumer_notice> notices_;
   std::atomic<bool> interrupted_ = false;
 };
 

@@ -30,7 +30,7 @@ public:
   }
 
   std::vector<queue_message> receive() override {
-    if (!std::exchange(consuming_, true))
+    if (prefetch_ != settings_.queue.prefetch)
       subscribe();
     auto out = take(consumer_wait);
     // Silence may also mean that the broker is slow.
@@ -38,6 +38,22 @@ public:
       out = take(count().ready > 0 ? 20 * consumer_wait
                                    : std::chrono::milliseconds{0});
     was_empty_ = out.empty();
+    return out;
+  }
+
+  std::vector<queue_message> pause() override {
+    // A queue with `x-expires` is deleted once it has had no consumer for that
+    // long. For a quorum queue, only consuming counts as use.
+    constexpr std::chrono::seconds visit_interval{20};
+    const bool was_consuming = prefetch_ > 0;
+    consume(0);
+    const bool is_unused = count().consumers == 0;
+    was_empty_ = false;
+    auto out = take({});
+    if (was_consuming)
+      next_visit_ = std::chrono::steady_clock::now() + visit_interval;
+    else if (is_unused && std::chrono::steady_clock::now() >= next_visit_)
+      consume(1); // until the next call
     return out;
   }
 
@@ -60,11 +76,25 @@ private:
   /// Not AMQP's exclusive flag, which quorum queues ignore and queues with a
   /// single active consumer refuse.
   void subscribe() {
-    if (settings_.queue.exclusive && count().consumers > 0)
+    consume(0);
+    // The round trip lets the broker requeue what a cancelled consumer missed.
+    const auto consumers = count().consumers;
+    // After a pause, the count may still include that consumer.
+    if (settings_.queue.exclusive && consumers > 0 && !has_subscribed_)
       throw consumer_error{
           "the queue has another consumer, which may hold earlier messages "
           "(stop it, or set exclusive = false)"};
-    loop_.later([this] { link_->consume(); });
+    consume(settings_.queue.prefetch);
+  }
+
+  /// Replaces the current consumer, or with 0 only cancels it.
+  void consume(std::size_t prefetch) {
+    if (std::exchange(prefetch_, prefetch) > 0)
+      loop_.later([this] { link_->cancel(); });
+    if (prefetch == 0)
+      return;
+    has_subscribed_ = true;
+    loop_.later([this, prefetch] { link_->consume(prefetch); });
   }
 
   subscription_inbox::queue_counts count() {
@@ -108,7 +138,9 @@ private:
   /// Its socket must be destroyed before the loop.
   const std::shared_ptr<subscription> link_ =
       std::make_shared<subscription>(settings_, inbox_);
-  bool consuming_ = false;
+  std::size_t prefetch_ = 0; ///< of the current consumer
+  std::chrono::steady_clock::time_point next_visit_;
+  bool has_subscribed_ = false;
   bool was_empty_ = false;
 };
 

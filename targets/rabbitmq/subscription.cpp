@@ -30,13 +30,14 @@ void subscription::count() {
   out_.method(consumer_channel, AMQP_QUEUE_DECLARE_METHOD, &fields);
 }
 
-void subscription::consume() {
+void subscription::consume(std::size_t prefetch) {
   amqp_basic_qos_t limit{};
-  limit.prefetch_count = static_cast<std::uint16_t>(settings_.queue.prefetch);
+  limit.prefetch_count = static_cast<std::uint16_t>(prefetch);
   out_.method(consumer_channel, AMQP_BASIC_QOS_METHOD, &limit);
   amqp_basic_consume_t fields{};
   fields.queue = amqp_cstring_bytes(settings_.queue.name.c_str());
-  fields.consumer_tag = amqp_cstring_bytes("postrider");
+  const auto tag = consumer_tag();
+  fields.consumer_tag = amqp_cstring_bytes(tag.c_str());
   // The default priority. A stream refuses this argument; it would otherwise
   // skip the messages that arrive while the source is not connected.
   amqp_table_entry_t priority{amqp_cstring_bytes("x-priority"),
@@ -44,6 +45,20 @@ void subscription::consume() {
   priority.value.value.i32 = 0;
   fields.arguments = {1, &priority};
   out_.method(consumer_channel, AMQP_BASIC_CONSUME_METHOD, &fields);
+}
+
+void subscription::cancel() {
+  const auto tag = consumer_tag();
+  amqp_basic_cancel_t fields{amqp_cstring_bytes(tag.c_str()), 0};
+  out_.method(consumer_channel, AMQP_BASIC_CANCEL_METHOD, &fields);
+  ++cancellations_;
+}
+
+/// A quorum queue remembers a cancelled consumer until its messages are
+/// settled.
+std::string subscription::consumer_tag() const {
+  return cancellations_ == 0 ? "postrider"
+                             : "postrider-" + std::to_string(cancellations_);
 }
 
 void subscription::acknowledge_up_to(std::int64_t tag) {

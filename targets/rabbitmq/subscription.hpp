@@ -38,7 +38,9 @@ public:
   /// Connects, logs in and calls `count`.
   void start(net::http_client& loop);
   void count();
-  void consume();
+  void consume(std::size_t prefetch);
+  /// Messages that were already sent stay ours until they are acknowledged.
+  void cancel();
   void acknowledge_up_to(std::int64_t tag);
   void close();
 
@@ -51,6 +53,7 @@ private:
   bool take_frame(std::uint8_t type, std::string_view payload);
   void handle(const broker_frame& frame);
   void deliver(queue_message message);
+  std::string consumer_tag() const;
   void end(const consumer_error& why);
 
   const consumer_settings& settings_;
@@ -60,6 +63,7 @@ private:
   frame_writer out_;
   delivery_reader deliveries_;
   bool tuned_ = false;
+  std::uint64_t cancellations_ = 0;
   std::chrono::steady_clock::time_point heard_at_;
   std::chrono::steady_clock::time_point beat_at_;
 };

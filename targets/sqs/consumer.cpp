@@ -5,6 +5,7 @@
 #include "targets/sqs/queue.hpp"
 #include "targets/sqs/request.hpp"
 #include "targets/sqs/response.hpp"
+#include "targets/sqs/retention_watch.hpp"
 
 #include <atomic>
 #include <future>
@@ -27,9 +28,9 @@ public:
       : settings_{std::move(settings)},
         loop_{for_receiving(settings_.network)} {
     auto json = about_queue();
-    json.key("AttributeNames").raw(R"(["QueueArn"])");
+    json.key("AttributeNames").raw(R"(["MessageRetentionPeriod"])");
     const auto response = await(call("GetQueueAttributes", json));
-    require_success(response, keys_);
+    retention_ = read_retention(response, keys_);
   }
   polling_consumer(const polling_consumer&) = delete;
   polling_consumer& operator=(const polling_consumer&) = delete;
@@ -44,20 +45,41 @@ public:
     }
   }
 
+  void resume(const queue_position& from) override {
+    if (!retention_)
+      return;
+    const bool is_known = from.stream == queue_url(settings_.broker)
+                          && from.positions.size() == 1;
+    watch_.emplace(*retention_,
+                   is_known ? retention_watch::time{std::chrono::milliseconds{
+                       from.positions[0]}}
+                            : wall_time());
+  }
+
+  queue_position position() const override {
+    if (!watch_)
+      return {};
+    return {queue_url(settings_.broker),
+            {watch_->read_until().time_since_epoch().count()}};
+  }
+
   std::vector<queue_message> receive() override {
     const auto until = clock::now() + consumer_wait;
     if (!poll_.valid())
       start_poll();
     if (was_empty_ && poll_.wait_until(until) != std::future_status::ready)
       return {};
-    auto out = read_messages(await(std::exchange(poll_, {})), keys_);
-    for (const auto& one : out)
-      held_.push_back(one.ticket);
-    hidden_at_ = clock::now();
-    was_empty_ = out.empty();
+    auto out = finish_poll();
     if (was_empty_) // an emulator may not support long polling
       std::this_thread::sleep_until(until);
     return out;
+  }
+
+  std::vector<queue_message> pause() override {
+    if (!poll_.valid()
+        || poll_.wait_for(std::chrono::seconds{0}) != std::future_status::ready)
+      return {};
+    return finish_poll();
   }
 
   void acknowledge(std::span<const receipt> done) override {
@@ -76,11 +98,38 @@ public:
         held_.size());
   }
 
+  std::vector<consumer_notice> take_notices() override {
+    check_retention();
+    return std::exchange(notices_, {});
+  }
+
   void interrupt() override { interrupted_ = true; }
 
 private:
   using clock = std::chrono::steady_clock;
   using pending_response = std::future<attempt_result>;
+
+  static retention_watch::time wall_time() {
+    return std::chrono::floor<std::chrono::milliseconds>(
+        std::chrono::system_clock::now());
+  }
+
+  void check_retention() {
+    if (auto loss = watch_ ? watch_->check(wall_time()) : std::nullopt)
+      notices_.push_back(*std::move(loss));
+  }
+
+  std::vector<queue_message> finish_poll() {
+    auto out = read_messages(await(std::exchange(poll_, {})), keys_);
+    for (const auto& one : out)
+      held_.push_back(one.ticket);
+    hidden_at_ = clock::now();
+    was_empty_ = out.empty();
+    check_retention();
+    if (watch_)
+      watch_->note_batch(out, wall_time());
+    return out;
+  }
 
   void start_poll() {
     const auto& queue = settings_.queue;
@@ -163,6 +212,9 @@ private:
   net::http_client loop_;
   std::shared_ptr<key_cache> cache_ = std::make_shared<key_cache>();
   auth_members keys_; ///< of the latest request
+  std::optional<std::chrono::seconds> retention_;
+  std::optional<retention_watch> watch_;
+  std::vector<consumer_notice> notices_;
   pending_response poll_;
   std::vector<receipt> held_;
   clock::time_point hidden_at_;

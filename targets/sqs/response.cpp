@@ -145,8 +145,16 @@ queue_message read_message(const json_value& listed) {
 
 } // namespace
 
-void require_success(const attempt_result& response, const auth_members& auth) {
-  successful_body(response, auth);
+std::optional<std::chrono::seconds>
+read_retention(const attempt_result& response, const auth_members& auth) {
+  const auto text =
+      text_field(field_of(successful_body(response, auth), "Attributes"),
+                 "MessageRetentionPeriod");
+  std::int32_t seconds = 0;
+  std::from_chars(text.data(), text.data() + text.size(), seconds);
+  if (seconds <= 0)
+    return std::nullopt;
+  return std::chrono::seconds{seconds};
 }
 
 std::vector<queue_message> read_messages(const attempt_result& response,

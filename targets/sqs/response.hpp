@@ -26,8 +26,10 @@ batch_result read_response(const attempt_result& response,
                            const std::vector<std::string>& ids,
                            const auth_members& auth);
 
-/// Throws `consumer_error` unless the response has status 200 and is JSON.
-void require_success(const attempt_result& response, const auth_members& auth);
+/// Reads the response to `GetQueueAttributes`, or throws `consumer_error`.
+/// Nothing if it has no `MessageRetentionPeriod`.
+std::optional<std::chrono::seconds>
+read_retention(const attempt_result& response, const auth_members& auth);
 
 /// Reads the response to `ReceiveMessage`, or throws `consumer_error`.
 std::vector<queue_message> read_messages(const attempt_result& response,

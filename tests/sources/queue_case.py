@@ -7,6 +7,7 @@ from contextlib import closing, contextmanager
 import harness
 import psycopg2
 from harness import poll, sql
+from parking_cases import ParkingCases
 from runtime_case import SourceCase, table
 
 GUARD = '[guard]\nbrokers = ["127.0.0.1/32"]\n'
@@ -17,7 +18,7 @@ def numbered(first, end):
     return [json.dumps({"n": n}) for n in range(first, end)]
 
 
-class QueueCase(SourceCase):
+class QueueCase(ParkingCases, SourceCase):
     """Subclasses have `connection()`, the keys for this test's queue,
     `missing()` for one that does not exist, `send` and `is_empty`."""
 
@@ -26,9 +27,15 @@ class QueueCase(SourceCase):
         self.name = self._testMethodName[5:60]
 
     def config(self, **keys):
-        return GUARD + ACME + self.endpoint("order.*") + table("source", **{
+        return self.shared_source(**keys) + ACME + self.endpoint("order.*")
+
+    def shared_source(self, **keys):
+        return GUARD + table("source", **{
             "name": "shop", "tenant": ["header:tenant", "acme"],
             "type": ["header:type", "order.paid"]} | self.connection() | keys)
+
+    def produce(self, tenant, payloads):
+        self.send(payloads, tenant=tenant)
 
     def stored(self, column="convert_from(payload, 'UTF8')"):
         return [row[0] for row in sql(

@@ -7,7 +7,7 @@ import uuid
 
 import pika
 import queue_case
-from harness import poll
+from harness import poll, sql
 from queue_case import numbered
 from rabbitmq import AUTH, rabbitmq
 
@@ -107,6 +107,19 @@ class RabbitMQSource(queue_case.QueueCase):
         with self.broker.channel() as channel:
             channel.queue_delete(self.name)
         self.await_error(node, "NOT_FOUND")
+
+    def test_errors_of_our_database_use_up_no_deliveries(self):
+        self.name += "-quorum"
+        self.broker.declare(self.name, **{"x-queue-type": "quorum",
+                                          "x-delivery-limit": 1})
+        sql(self.db, "create sequence public.tries; "
+            "alter table postrider.source_failure add constraint broken "
+            "check (nextval('public.tries') < 0)")
+        self.send(["{"])
+        node = self.start(self.config())
+        poll(lambda: sql(self.db, "select from public.tries where last_value > 3"))
+        sql(self.db, "alter table postrider.source_failure drop constraint broken")
+        self.eventually(lambda: len(node.failures()), 1)
 
     def test_a_stream_is_refused(self):
         self.broker.declare("log", **{"x-queue-type": "stream"})

@@ -5,7 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 from harness import poll, sql
-from runtime_case import DROP_SLOTS, SourceCase, StreamCase
+from runtime_case import DROP_SLOTS, OUTBOX, SourceCase, StreamCase
 
 
 class SlotCase(SourceCase):
@@ -134,6 +134,20 @@ class Slot(SlotCase, StreamCase):
         sql(self.app, "set lock_timeout = '40s'; truncate outbox")
         self.insert({"id": "new"})
         self.assertTrue(poll(lambda: "new" in self.events()))
+
+    def test_a_partition_that_is_not_replicated_is_reported(self):
+        sql(self.app, "drop table outbox;" + OUTBOX + " partition by list (id);"
+            "create table rest partition of outbox default")
+        node = self.start_stream()
+        self.insert({"id": "1"})
+        self.await_events("1")
+        sql(self.app, "create table inner_part partition of outbox "
+            "for values in ('2') partition by list (id);"
+            "create unlogged table fast partition of inner_part default")
+        self.await_state(node, "failing", "ALTER TABLE fast SET LOGGED")
+        sql(self.app, "alter table fast set logged")
+        self.insert({"id": "2"})
+        self.await_events("1", "2")
 
     def test_is_up_only_while_it_can_stream(self):
         with closing(self.server.connect()) as slow:

@@ -153,7 +153,7 @@ class Rows(SourceCase):
     def test_limits_slow_a_source_down_without_failing_rows(self):
         ids = self.insert_numbered(1, 60)
         node = self.start(table("tenant", id="acme") + self.endpoint("*")
-                          + self.source(), "api.queue_limit=10",
+                          + self.source(max_parked=0), "api.queue_limit=10",
                           "api.max_batch=10", "limits.tenant_ingest_rate=40",
                           "limits.tenant_daily_bytes=1KiB")
         self.eventually(self.events, ids)

@@ -59,6 +59,7 @@ diagnosis::outbox_facts outbox_facts_of(const source_row& row, time_ms now) {
   out.reported_at = row.reported_at;
   out.lag = std::chrono::milliseconds{row.lag_ms};
   out.failed_rows = row.failed_rows;
+  out.parked = row.parked;
   out.error = row.last_error;
   out.position_lost_at = row.slot_lost_at;
   return out;

@@ -12,6 +12,7 @@ namespace {
 
 const std::string sources_sql = R"(
 select name, kind, lag_ms, retained_wal, error,
+       parked_rows, parked_percent, parked_ms,
        case when owned then s.state else 'unowned' end as state,
        case when owned then owner_name end as owner,
        postrider.epoch_ms(reported_at) as reported_at,
@@ -74,6 +75,10 @@ std::vector<source_row> select_sources(transaction& work,
     if (!row["retained_wal"].is_null())
       one.retained_wal_bytes = row["retained_wal"].as<std::int64_t>();
     one.failed_rows = row["failed_rows"].as<std::int64_t>();
+    one.parked.rows = row["parked_rows"].as<std::int64_t>();
+    one.parked.percent = row["parked_percent"].as<std::int64_t>();
+    one.parked.age =
+        std::chrono::milliseconds{row["parked_ms"].as<std::int64_t>()};
     one.last_error = text_of(row["error"]);
     one.last_error_at = optional_time_of(row["error_at"]);
     one.slot_loss = text_of(row["slot_loss"]);
@@ -99,15 +104,21 @@ std::optional<source_row> find_source(catalog& db, const std::string& name) {
   return std::move(rows.front());
 }
 
-bool delete_source(catalog& db, const std::string& name) {
+source_deletion delete_source(catalog& db, const std::string& name) {
   return db.state().link.run([&](transaction& work) {
-    const auto deleted = work.exec_params(
-        "delete from postrider.source where name = $1 "
-        "and (owner is null or expires_at <= now()) returning true",
-        name);
-    if (!deleted.empty())
-      note(work, db.state().by, "source.deleted", name, "", {});
-    return !deleted.empty();
+    if (work.exec_params("select from postrider.source where name = $1 and "
+                         "(owner is null or expires_at <= now()) for update",
+                         name)
+            .empty())
+      return source_deletion::has_owner;
+    if (!work.exec_params("select from postrider.source_parked where source = "
+                          "$1 limit 1",
+                          name)
+             .empty())
+      return source_deletion::has_parked_rows;
+    work.exec_params("delete from postrider.source where name = $1", name);
+    note(work, db.state().by, "source.deleted", name, "", {});
+    return source_deletion::deleted;
   });
 }
 

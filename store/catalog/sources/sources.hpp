@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/condition/condition.hpp"
+#include "core/source_status.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/history.hpp"
 
@@ -22,6 +23,7 @@ struct source_row {
   std::int64_t lag_ms = 0;
   std::optional<std::int64_t> retained_wal_bytes;
   std::int64_t failed_rows = 0;
+  parked_status parked; ///< without its reason, which is `last_error`
   std::string last_error;
   std::optional<time_ms> last_error_at;
   std::string slot_loss; ///< empty once acknowledged
@@ -42,9 +44,14 @@ std::vector<source_row> list_sources(catalog& db, const std::string& after,
                                      int limit);
 std::optional<source_row> find_source(catalog& db, const std::string& name);
 
-/// Deletes a source's status and failed rows. False if it has an owner, or does
-/// not exist.
-bool delete_source(catalog& db, const std::string& name);
+enum class source_deletion : std::uint8_t {
+  deleted,
+  has_owner,
+  has_parked_rows
+};
+
+/// Deletes a source's status, position and failed rows, if it has any.
+source_deletion delete_source(catalog& db, const std::string& name);
 
 /// Ends the report of a lost replication slot. False if there is none.
 bool acknowledge_slot_loss(catalog& db, const std::string& name);

@@ -14,7 +14,8 @@
 
 namespace postrider::store {
 
-class slot_journal;
+class parking;
+class source_journal;
 
 /// A row of an application's outbox as UTF-8 text. Absent values are null or
 /// have no column. A binary id is in UUID form or hexadecimal.
@@ -62,7 +63,9 @@ public:
 
   /// Called once, first. Creates a missing publication and slot. The journal
   /// outlives the reader; without one, a lost slot goes unnoticed.
-  virtual void start(slot_journal*) {}
+  virtual void start(source_journal*) {}
+  /// Called last, unless a call has thrown. Records what is not yet recorded.
+  virtual void finish() {}
   /// The first rows that are not acknowledged, in order. Rows that were read
   /// but not acknowledged come again. A table reader leaves out the ids in
   /// `failed`. Waits at most 100 ms for rows.
@@ -84,6 +87,9 @@ public:
   virtual std::optional<outbox_row> find(const std::string& id,
                                          const outbox_limits& limits) = 0;
   virtual outbox_backlog backlog(std::span<const std::string> failed) = 0;
+  /// Where rows can wait while later ones are read; null if nowhere. Pass such
+  /// rows to `acknowledge` as `failed`.
+  virtual parking* parked() { return nullptr; }
   /// As of the last `read`.
   virtual std::optional<outbox_wait> waiting() { return std::nullopt; }
   /// Warnings for the operator since the last call; each is logged.

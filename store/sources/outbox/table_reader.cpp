@@ -1,5 +1,7 @@
 #include "store/sources/outbox/table_reader.hpp"
 
+#include "store/sources/outbox/new_row_scan.hpp"
+#include "store/sources/outbox/table_parking.hpp"
 #include "store/sources/write_back/row_purge.hpp"
 
 #include <algorithm>
@@ -19,16 +21,11 @@ using id_set = std::unordered_set<std::string_view>;
 class table_reader final : public outbox_reader {
 public:
   table_reader(outbox_table table, const source_settings& source,
-               table_scan scan_with)
+               const waiting_rows* followed)
       : table_{std::move(table)},
-        scan_{std::move(scan_with)},
+        parked_{table_},
+        scan_{table_, {&parked_.rows(), followed}, source.strict},
         warnings_{table_.warnings()} {
-    if (!scan_)
-      scan_ = [this](std::size_t count, const auto& on_row) {
-        table_.scan(count, "", [&](outbox_row row, std::string_view) {
-          on_row(std::move(row));
-        });
-      };
     if (source.retain)
       purge_.emplace(table_, *source.retain);
   }
@@ -81,6 +78,8 @@ public:
     return out;
   }
 
+  parking* parked() override { return &parked_; }
+
   std::vector<std::string> take_warnings() override {
     return std::exchange(warnings_, {});
   }
@@ -102,7 +101,7 @@ private:
     queue_.clear();
     scanned_at_ = std::chrono::system_clock::now();
     std::size_t bytes = 0;
-    scan_(read_ahead_rows + excluded.size(), [&](outbox_row row) {
+    scan_.run(read_ahead_rows + excluded.size(), [&](outbox_row row) {
       if (bytes >= read_ahead_bytes || excluded.contains(row.id))
         return;
       bytes += row.id.size();
@@ -172,7 +171,8 @@ private:
   }
 
   outbox_table table_;
-  table_scan scan_;
+  table_parking parked_;
+  new_row_scan scan_;
   std::vector<std::string> warnings_;
   std::optional<row_purge> purge_;
   std::deque<queued_row> queue_;
@@ -185,9 +185,8 @@ private:
 
 std::unique_ptr<outbox_reader> make_table_reader(outbox_table table,
                                                  const source_settings& source,
-                                                 table_scan scan) {
-  return std::make_unique<table_reader>(std::move(table), source,
-                                        std::move(scan));
+                                                 const waiting_rows* followed) {
+  return std::make_unique<table_reader>(std::move(table), source, followed);
 }
 
 } // namespace postrider::store

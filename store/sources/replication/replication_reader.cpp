@@ -55,8 +55,9 @@ public:
         text_{*database_, client_.server_encoding()},
         decoder_{table_, text_, source} {}
 
-  void start(slot_journal* journal) override {
+  void start(source_journal* journal) override {
     tracker_ = slot_tracker{journal};
+    parked_ = journal != nullptr ? &journal->parked() : nullptr;
     create_missing_publication(*database_, source_, table_.layout());
     client_.run(replication_settings, outbox_statement_timeout);
     if (const auto existing = find_slot(*database_, source_.slot)) {
@@ -135,6 +136,8 @@ public:
       out.retained_wal_bytes = slot->retained_bytes;
     return out;
   }
+
+  parking* parked() override { return parked_; }
 
   std::optional<outbox_wait> waiting() override {
     if (is_creating_slot())
@@ -327,7 +330,7 @@ private:
     confirmed_ = confirmable_ = received_ = slot.confirmed;
   }
 
-  /// The stream is silent about a table that left the publication. And while a
+  /// The stream is silent about rows that it does not replicate. And while a
   /// row blocks, only this query notices a server that is gone, or that is
   /// shutting down and waits for us to disconnect.
   void check_setup() {
@@ -336,6 +339,7 @@ private:
     if (copy_) // first, since the other queries may queue behind the waiter
       copy_->require_no_waiter();
     require_no(publication_problem(*database_, source_, table_.layout()));
+    require_no(unreplicated_part_problem(*database_, source_, table_.layout()));
     require_no(synchronous_standby_problem(*database_, client_, source_));
     if (is_creating_slot())
       blockers_ = database_
@@ -361,6 +365,7 @@ private:
   std::optional<change_stream> stream_;
   std::optional<visible_stream> visible_; ///< reads `stream_`
   slot_tracker tracker_;
+  parking* parked_ = nullptr;
   pgoutput::lsn confirmed_ = 0;
   pgoutput::lsn confirmable_ = 0; ///< every row before it is acknowledged
   pgoutput::lsn received_ = 0;

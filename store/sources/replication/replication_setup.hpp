@@ -30,6 +30,12 @@ std::string publication_problem(outbox_database& database,
                                 const source_settings& source,
                                 const table_layout& layout);
 
+/// Why rows of the table, a partition or a child would not reach the stream;
+/// empty if they all do.
+std::string unreplicated_part_problem(outbox_database& database,
+                                      const source_settings& source,
+                                      const table_layout& layout);
+
 /// One line for each reason why the table cannot be replicated.
 std::vector<std::string> replication_problems(outbox_database& database,
                                               const source_settings& source,

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "store/sources/replication/replication_setup.hpp"
-#include "store/sources/replication/slot_journal.hpp"
+#include "store/sources/source_journal.hpp"
 
 namespace postrider::store {
 
@@ -10,7 +10,8 @@ namespace postrider::store {
 class slot_tracker {
 public:
   /// Does nothing without a journal.
-  explicit slot_tracker(slot_journal* journal = nullptr) : journal_{journal} {}
+  explicit slot_tracker(source_journal* journal = nullptr)
+      : journal_{journal} {}
 
   /// Compares the slot that the server has with the record. Returns the loss
   /// that it has recorded, if any.
@@ -19,7 +20,7 @@ public:
   void allow(pgoutput::lsn position);
 
 private:
-  slot_journal* journal_;
+  source_journal* journal_;
 };
 
 } // namespace postrider::store

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "core/event_outcome.hpp"
+#include "store/sources/outbox/waiting_rows.hpp"
 #include "store/sources/write_back/outcome_columns.hpp"
 #include "store/sources/write_back/row_ledger.hpp"
-#include "store/sources/write_back/waiting_rows.hpp"
 
 #include <random>
 #include <unordered_set>

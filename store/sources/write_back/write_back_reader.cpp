@@ -14,9 +14,7 @@ write_back_reader::write_back_reader(const source_settings& source,
       ledger_{db_, source.name},
       follower_{db_, ledger_, table_, source.columns},
       watch_{ledger_, follower_},
-      scan_{table_, follower_.waiting(), source.strict},
-      rows_{make_table_reader(table_, source,
-                              std::bind_front(&new_row_scan::run, &scan_))} {
+      rows_{make_table_reader(table_, source, &follower_.waiting())} {
   db_.act_as({{}, "configuration", "source " + source.name, {}, {}});
 }
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "store/sources/write_back/new_row_scan.hpp"
 #include "store/sources/write_back/outcome_watch.hpp"
 
 #include <unordered_set>
@@ -31,6 +30,7 @@ public:
     return rows_->find(id, limits);
   }
   outbox_backlog backlog(std::span<const std::string> failed) override;
+  parking* parked() override { return rows_->parked(); }
   std::vector<std::string> take_warnings() override;
   void interrupt() override { rows_->interrupt(); }
 
@@ -44,7 +44,6 @@ private:
   row_ledger ledger_;
   row_follower follower_;
   outcome_watch watch_;
-  new_row_scan scan_;
   std::unique_ptr<outbox_reader> rows_;
   std::unordered_set<std::string> just_followed_;
   bool has_warned_ = false;

@@ -113,6 +113,16 @@ TEST(Diagnosis, AnUnacknowledgedLossOutranksARunningSource) {
   EXPECT_EQ(diagnose(of, {}), condition{});
   of.lag = 1min;
   EXPECT_EQ(diagnose(of, {}).state(), condition_state::behind);
+  of.lag = 0s;
+  of.state = source_state::throttled;
+  of.parked = {7, 1, 9s, ""};
+  EXPECT_EQ(diagnose(of, {}), condition{});
+  of.parked.age = 10s;
+  EXPECT_EQ(diagnose(of, {}).cause, condition_cause::throttled);
+  EXPECT_EQ(diagnose(of, {}).waiting, 7);
+  of.failed_rows = 1;
+  of.parked.percent = 100;
+  EXPECT_EQ(diagnose(of, {}).cause, condition_cause::parking_full);
   of.position_lost_at = of.now - 1h;
   EXPECT_EQ(diagnose(of, {}).cause, condition_cause::position_lost);
 }

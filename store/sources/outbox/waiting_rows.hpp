@@ -7,11 +7,12 @@
 
 namespace postrider::store {
 
-/// The rows that are published but still pending in their table, in about 40
-/// bytes each. If the hashes of two ids collide, one row waits for the other.
+/// Rows that are still pending in their table but must not be read again, in
+/// about 40 bytes each: those that wait for an event's deliveries, or are
+/// parked. If the hashes of two ids collide, one row waits for the other.
 class waiting_rows {
 public:
-  /// No further rows are read at this size.
+  /// No further rows are read while so many wait for deliveries.
   static constexpr std::size_t limit = 2'000'000;
 
   std::size_t size() const { return events_.size(); }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "store/sources/outbox/outbox_table.hpp"
-#include "store/sources/write_back/waiting_rows.hpp"
+#include "store/sources/outbox/waiting_rows.hpp"
 
 #include <chrono>
 
@@ -15,9 +15,12 @@ namespace postrider::store {
 /// A strict source uses full scans only, so that no row is overtaken.
 class new_row_scan {
 public:
-  new_row_scan(outbox_table& table, const waiting_rows& waiting, bool strict);
+  /// A null element of `waiting` is ignored.
+  new_row_scan(outbox_table& table, std::vector<const waiting_rows*> waiting,
+               bool strict);
 
-  /// A `table_scan` that finds nothing during a pause.
+  /// Passes on up to `count` rows in order, with only their ids. It finds none
+  /// during a pause.
   void run(std::size_t count, const std::function<void(outbox_row)>& on_row);
 
 private:
@@ -26,7 +29,7 @@ private:
   void advance_floor(std::string highest, clock::time_point began);
 
   outbox_table& table_;
-  const waiting_rows& waiting_;
+  std::vector<const waiting_rows*> waiting_;
   bool strict_;
   std::string floor_; ///< empty if there is none yet
   std::string next_floor_;

@@ -1,5 +1,6 @@
-#include "store/sources/write_back/new_row_scan.hpp"
+#include "store/sources/outbox/new_row_scan.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace postrider::store {
@@ -14,9 +15,12 @@ constexpr std::size_t surely_queued_rows = 30'000;
 
 } // namespace
 
-new_row_scan::new_row_scan(outbox_table& table, const waiting_rows& waiting,
+new_row_scan::new_row_scan(outbox_table& table,
+                           std::vector<const waiting_rows*> waiting,
                            bool strict)
-    : table_{table}, waiting_{waiting}, strict_{strict} {}
+    : table_{table}, waiting_{std::move(waiting)}, strict_{strict} {
+  std::erase(waiting_, nullptr);
+}
 
 void new_row_scan::run(std::size_t count,
                        const std::function<void(outbox_row)>& on_row) {
@@ -29,11 +33,16 @@ void new_row_scan::run(std::size_t count,
   std::string highest = is_full ? "" : floor_;
   std::string milestone;
   std::string previous_milestone;
-  table_.scan(count + waiting_.size(), is_full ? "" : floor_,
+  auto limit = count;
+  for (const auto* rows : waiting_)
+    limit += rows->size();
+  table_.scan(limit, is_full ? "" : floor_,
               [&](outbox_row row, std::string_view key) {
                 if (!strict_ && !key.empty())
                   highest = key;
-                if (!waiting_.contains(row.id)) {
+                if (std::ranges::none_of(waiting_, [&](const auto* rows) {
+                      return rows->contains(row.id);
+                    })) {
                   if (found++ < count)
                     on_row(std::move(row));
                 } else if (++passed % late_commit_rows == 0) {
