@@ -9,7 +9,7 @@ import random
 
 from settings import (AT_START, ENDPOINT_FIELDS, GRANTS, GROUP_FIELDS,
                       LARGE_BYTES, LARGE_STREAMS, PROVIDERS, RELOADABLE,
-                      SOURCES, WEBHOOKS, draw)
+                      SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
 
 SECONDS = 14
 TENANTS = 10
@@ -190,6 +190,17 @@ def tenant(rng, name, flooded, large_stream):
                 {"days": 2, "count": 4}, {"days": 3, "count": 4}])}
 
 
+def limited_tenant(rng, name):
+    """Its bursts exceed its rate limit, so the sources have to park its rows."""
+    part = tenant(rng, name, False, {})
+    for index, step in enumerate(part["steps"]):
+        if step["do"] == "publish":
+            part["steps"][index] = plain_publish(
+                rng, step["at"], rng.choice(SHARED_SOURCES),
+                step["count"]) | {"node": step["node"]}
+    return part | {"ingest_rate": 10}
+
+
 def cluster_step(rng):
     step = rng.choice([
         {"do": "join", "role": "all"}, {"do": "leave"}, {"do": "kill"},
@@ -209,5 +220,6 @@ def generate(seed):
                                 for _ in range(rng.randint(0, 5))]),
         "tenants": {f"t{number}": tenant(rng, f"t{number}", number == 0,
                                          large_streams.get(number, {}))
-                    for number in range(TENANTS)},
+                    for number in range(TENANTS)} | {
+            f"t{TENANTS}": limited_tenant(rng, f"t{TENANTS}")},
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}

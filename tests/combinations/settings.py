@@ -4,9 +4,10 @@ TYPES = ["order.line-item", "order.paid", "users/create"]
 MIN_TIMEOUT, MAX_TIMEOUT = 2, 3
 WEBHOOKS = ["gzip", "provider"]
 # The ways to publish besides the API and SQL.
-SOURCES = ["outbox", "write_back", "replication", "queue", *WEBHOOKS]
-PROVIDERS = ["github"] * 4 + ["stripe", "shopify", "twilio", "square", "adyen",
-                              "sendgrid", "hubspot", "meta"]
+SHARED_SOURCES = ["outbox", "write_back", "replication", "queue"]
+SOURCES = [*SHARED_SOURCES, *WEBHOOKS]
+PROVIDERS = ["github", "github", "basic", "token", "stripe", "shopify", "twilio",
+             "square", "adyen", "sendgrid", "hubspot", "meta"]
 # Where a tenant's SQS endpoints get their keys.
 GRANTS = ["web_identity", "assume_role", "file"]
 

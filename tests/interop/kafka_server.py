@@ -113,10 +113,10 @@ def require_kafka() -> None:
 
 
 @contextmanager
-def kafka(partitions: int) -> Iterator[Kafka]:
+def kafka(partitions: int, settings: str = "") -> Iterator[Kafka]:
     """One broker, which creates topics on demand."""
     with tempfile.TemporaryDirectory() as folder:
-        server = Kafka(Path(folder), f"num.partitions={partitions}",
+        server = Kafka(Path(folder), f"num.partitions={partitions}\n{settings}",
                        free_ports(1))
         try:
             server.start()

@@ -112,6 +112,16 @@ class KafkaSource(queue_case.QueueCase):
                       self.check(self.config(url=url.replace("s3cret",
                                                              "wrong"))))
 
+    def test_tombstones_that_make_no_event_are_skipped(self):
+        self.send(['a|{"to": "acme"}', "a|", "a|", 'a|{"to": "acme", "n": 2}'],
+                  ["-p0", "-K|", "-Z"])
+        self.send(["a|"], ["-p0", "-K|"])  # an empty value is no tombstone
+        node = self.start(self.config(tenant="json:/to", strict=True))
+        self.await_error(node, "no tenant")
+        self.assertEqual((len(self.stored()), len(node.failures())), (2, 1))
+        self.assertEqual(
+            node.metric("rows_total", 'source="shop",result="skipped"'), 2)
+
     def test_endpoint_writes_to_another_topic(self):
         self.assertTrue(poll(lambda: ensure_topic(self.broker.address, "copy")))
         self.send(["1", "2"])

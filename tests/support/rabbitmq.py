@@ -105,9 +105,12 @@ log.console = true
 
 
 @contextmanager
-def rabbitmq(settings: str = "") -> Iterator[RabbitMQ]:
+def rabbitmq(settings: str = "", programs: Path = PROGRAMS,
+             erlang_arguments: str = "") -> Iterator[RabbitMQ]:
     with tempfile.TemporaryDirectory() as folder:
-        server = RabbitMQ(Path(folder), settings)
+        server = RabbitMQ(Path(folder), settings, programs)
+        server.environment["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] += (
+            " " + erlang_arguments)
         with (subprocess.Popen(["epmd"], env=server.environment) as epmd,
               ExitStack() as cleanup):
             cleanup.callback(epmd.kill)
