@@ -94,6 +94,7 @@ function Failures({ source }: { source: OutboxSource }): VNode {
 
 export function Outbox({ source }: { source: OutboxSource }): VNode {
   const { lag_seconds: lag, retained_wal_bytes: wal, last_error } = source;
+  const parked = source.parked_rows;
   return (
     <>
       <Card title="Status">
@@ -101,6 +102,7 @@ export function Outbox({ source }: { source: OutboxSource }): VNode {
           items={[
             ["Lag", lag !== undefined && formatSeconds(lag)],
             ["Failed rows", formatCount(source.failed_rows ?? 0)],
+            ["Parked rows", !!parked && formatCount(parked)],
             ["Retained WAL", wal !== undefined && formatBytes(wal)],
             [
               "Lost position",

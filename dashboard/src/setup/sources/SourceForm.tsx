@@ -77,6 +77,22 @@ const signsUrl = ({ provider = "", signature = "" }: Values): boolean =>
   ["twilio", "square", "hubspot"].includes(provider) ||
   (provider === "hmac" && signature.includes("${url}"));
 
+const secretHints: Record<string, string> = {
+  sendgrid: "The verification key of the signed Event Webhook.",
+  basic: "The user name and the password, as user:password.",
+  token: "The token that the provider sends with each request.",
+};
+
+const tokenFields = (values: Values): Field[] => [
+  ...when(
+    !values.token_parameter,
+    shortField("signature_header", "Header with the token", {
+      placeholder: "Authorization",
+    }),
+  ),
+  shortField("token_parameter", "Or query parameter", { placeholder: "None" }),
+];
+
 const providerFields = (values: Values, stored?: string): Field[] => [
   { name: "provider", label: "Provider", kind: "cards", options: providers },
   ...when(values.provider !== stored, {
@@ -85,9 +101,8 @@ const providerFields = (values: Values, stored?: string): Field[] => [
     kind: "secret",
     required: true,
     hint:
-      values.provider === "sendgrid"
-        ? "The verification key of the signed Event Webhook."
-        : "The one that the provider signs with. It is encrypted and never shown again.",
+      secretHints[values.provider ?? ""] ??
+      "The one that the provider signs with. It is encrypted and never shown again.",
   }),
   ...when(values.provider === "meta", {
     name: "verify_token",
@@ -101,6 +116,7 @@ const providerFields = (values: Values, stored?: string): Field[] => [
     hint: "Optional, as for an endpoint: header=X-Signature stamp=s. It replaces the separate settings.",
   }),
   ...when(values.provider === "hmac" && !values.signature, ...hmacFields),
+  ...when(values.provider === "token", ...tokenFields(values)),
   ...when(signsUrl(values), {
     name: "public_url",
     label: "Public URL",

@@ -28,6 +28,7 @@ export interface OutboxSource {
   lag_seconds?: number;
   retained_wal_bytes?: number;
   failed_rows?: number;
+  parked_rows?: number;
   last_error?: string;
   last_error_at?: string;
   slot_loss?: string;
@@ -60,6 +61,8 @@ export const providers: Record<string, string> = {
   meta: "Meta",
   standard: "Standard Webhooks",
   hmac: "Other HMAC",
+  basic: "Basic authentication",
+  token: "Fixed token",
 };
 
 const describeProvider = (provider: string) =>
