@@ -43,6 +43,14 @@ void daily_intake::add(const std::string& tenant, std::int64_t bytes) {
     today_.erase(tenant);
 }
 
+/// The database can report the next day before `take` has seen this one end.
+void daily_intake::note_day_end(time_point end) {
+  if (day_ends_ && end - *day_ends_ > std::chrono::hours{12})
+    for (auto& entry : today_)
+      entry.second.all = 0;
+  day_ends_ = end;
+}
+
 daily_intake::answer daily_intake::take(const std::string& tenant,
                                         std::int64_t bytes, time_point now) {
   if (!limited_)
@@ -99,7 +107,7 @@ void daily_intake::end_exchange(const report& told, const totals& heard,
   exchanging_ = false;
   if (told.day != day_)
     return;
-  day_ends_ = now + heard.left;
+  note_day_end(now + heard.left);
   for (const auto& [tenant, bytes] : told.fresh) {
     const auto known = today_.find(tenant);
     if (known == today_.end())
@@ -117,7 +125,7 @@ void daily_intake::load(const totals& stored, time_point now) {
   const std::lock_guard lock{mutex_};
   if (exchanging_) // the sums may or may not include its report
     return;
-  day_ends_ = now + stored.left;
+  note_day_end(now + stored.left);
   for (const auto& [tenant, sum] : stored.bytes) {
     today_[tenant].all = sum;
     add(tenant, 0);

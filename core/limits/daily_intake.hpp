@@ -71,6 +71,7 @@ private:
   };
 
   std::int64_t limit_of(const std::string& tenant) const;
+  void note_day_end(time_point end);
   void add(const std::string& tenant, std::int64_t bytes);
 
   std::atomic<bool> limited_{false};

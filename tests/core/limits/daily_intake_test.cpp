@@ -135,5 +135,18 @@ TEST(DailyIntake, ReportsWhatWasReturnedDuringAnExchange) {
   EXPECT_TRUE(days.take("acme", 100, morning + 9s).granted);
 }
 
+TEST(DailyIntake, StartsANewDayThatTheDatabaseReportsFirst) {
+  daily_intake days;
+  days.configure(100);
+  other_side database{{}, 3s};
+  EXPECT_TRUE(days.take("spent", 100, morning).granted);
+  database.exchange(days, morning);
+  EXPECT_TRUE(days.take("busy", 1, morning + 2s).granted);
+  EXPECT_FALSE(days.take("spent", 1, morning + 2s).granted);
+  database = {{}, 24h};
+  database.exchange(days, morning + 2500ms);
+  EXPECT_TRUE(days.take("spent", 100, morning + 4s).granted);
+}
+
 } // namespace
 } // namespace postrider
