@@ -30,23 +30,36 @@ intake_limits::answer ingest_pipeline::admit(const std::string& tenant) {
   return rates_.take(tenant, now);
 }
 
-/// In the background, and only while events arrive.
-void ingest_pipeline::refresh_limits(intake_limits::time_point now) {
+bool ingest_pipeline::knows_limits(intake_limits::time_point since) {
+  const bool is_known = !query_ || usage_read_at_.load() >= since;
+  refresh_limits(intake_limits::time_point::clock::now(), !is_known);
+  return is_known;
+}
+
+/// In the background, and only while events arrive or a source runs.
+void ingest_pipeline::refresh_limits(intake_limits::time_point now,
+                                     bool with_usage) {
   constexpr std::chrono::seconds interval{5};
-  if (!query_ || now < refresh_at_.load() || refreshing_.exchange(true))
+  if (!query_ || (now < refresh_at_.load() && !with_usage)
+      || refreshing_.exchange(true))
     return;
   refresh_at_ = now + interval;
   const auto self = shared_from_this();
   query_(
       {.tenant = "", .first = true},
-      [self](store::catalog& db) {
-        auto own = store::read_intake_limits(db);
+      [self, now, with_usage](store::catalog& db) {
+        auto own = store::read_intake_limits(db, with_usage);
         self->rates_.override(std::move(own.ingest_rates));
         self->days_.override(std::move(own.daily_bytes));
         self->days_.correct(own.recreated);
         self->months_.load(own.events_this_month,
                            intake_limits::time_point::clock::now());
         self->months_.override(std::move(own.monthly_events));
+        if (with_usage) {
+          self->days_.load(own.bytes_today,
+                           intake_limits::time_point::clock::now());
+          self->usage_read_at_ = now;
+        }
         self->refreshing_ = false;
       },
       // The previous limits stay in effect.

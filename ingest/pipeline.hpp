@@ -34,6 +34,11 @@ public:
   /// so that each source can push back in its own way.
   intake_limits::answer admit(const std::string& tenant);
 
+  /// Whether the tenants' limits and all their usage have been read since that
+  /// time; if not, it has them read. A source asks before it starts, or its
+  /// first batch would pass any quota. Asking also keeps the limits current.
+  bool knows_limits(intake_limits::time_point since);
+
   /// Commits the events that pass the checks. A rejected one gets `over_quota`
   /// or `schema_mismatch` in its position among the results.
   void submit(std::vector<new_event> events, ingest_callback done);
@@ -53,7 +58,7 @@ public:
   void share_counts();
 
 private:
-  void refresh_limits(intake_limits::time_point now);
+  void refresh_limits(intake_limits::time_point now, bool with_usage = false);
 
   query_fn query_;
   std::shared_ptr<tracing::tracer> tracer_; ///< null: tracing is off
@@ -62,6 +67,8 @@ private:
   daily_intake days_;
   daily_intake months_; ///< counts events
   std::atomic<intake_limits::time_point> refresh_at_{
+      intake_limits::time_point::min()};
+  std::atomic<intake_limits::time_point> usage_read_at_{
       intake_limits::time_point::min()};
   std::atomic<bool> refreshing_{false};
 };

@@ -27,6 +27,9 @@ public:
   }
 
   void run() {
+    for (milliseconds pause{5}; may_continue() && !knows_limits();
+         pause = std::min(2 * pause, sample_interval))
+      sleep_until(clock::now() + pause, false);
     while (may_continue()) {
       try {
         relay_until_stopped();
@@ -82,6 +85,8 @@ private:
   static constexpr milliseconds min_backoff{100};
   static constexpr milliseconds max_backoff{5'000};
   static constexpr milliseconds sample_interval{1'000};
+  static constexpr milliseconds long_wait{10'000};
+  static constexpr std::chrono::hours wait_warning_interval{1};
   /// An error that takes longer to recur counts as a new one.
   static constexpr milliseconds max_time_to_recur{60'000};
 
@@ -161,6 +166,8 @@ private:
         next_turns = relay.publish_parked();
       if (clock::now() >= next_sample) {
         next_sample = sample(relay);
+        warn_of_long_wait(status());
+        knows_limits(); // a quota may be set while the source is idle
         if (is_proven())
           backoff_ = min_backoff;
       }
@@ -182,6 +189,24 @@ private:
     status_.lag = backlog.lag;
     status_.retained_wal_bytes = backlog.retained_wal_bytes;
     return now + std::max<clock::duration>(sample_interval, 9 * (now - began));
+  }
+
+  bool knows_limits() {
+    const std::lock_guard lock{node_mutex_};
+    return !options_.ingest || options_.ingest->knows_limits(started_at_);
+  }
+
+  /// Bursts reach a limit too often to log each wait.
+  void warn_of_long_wait(const source_status& now) {
+    const auto parked = now.parked.value_or(parked_status{});
+    const bool is_stopped = now.state == source_state::throttled;
+    const auto& reason = is_stopped ? now.error : parked.reason;
+    const auto waited = is_stopped ? std::max(now.lag, parked.age) : parked.age;
+    auto& next = is_stopped ? next_stop_warning_ : next_parking_warning_;
+    if (reason.empty() || waited < long_wait || clock::now() < next)
+      return;
+    next = clock::now() + wait_warning_interval;
+    log(level::warn, "waiting: " + reason);
   }
 
   bool admit(const std::string& tenant) {
@@ -277,6 +302,9 @@ private:
 
   std::mutex node_mutex_; ///< guards `options_.ingest` and `options_.log`
   options options_;
+  const time_point started_at_ = clock::now();
+  time_point next_stop_warning_;
+  time_point next_parking_warning_;
   milliseconds backoff_ = min_backoff;
   std::optional<time_point> connected_at_;
   std::string ended_by_; ///< the error of the last connection that opened

@@ -32,7 +32,8 @@ int list_sources(const list_options& options) {
                      {"PROVIDER", "provider"},
                      {"TENANT", "tenant"},
                      {"SLOT LOST", "slot_lost_at"},
-                     {"CONDITION", "condition.state"}});
+                     {"CONDITION", "condition.state"},
+                     {"PARKED", "parked_rows"}});
 }
 
 int list_source_failures(const failure_list_options& options) {

@@ -1,5 +1,6 @@
 #include "config/sources/source_fields.hpp"
 
+#include "config/advice.hpp"
 #include "config/nearest.hpp"
 #include "config/size.hpp"
 #include "core/json/faults.hpp"
@@ -58,7 +59,8 @@ std::optional<std::size_t> source_fields::size(const std::string& key) {
       body_[key].is_string() ? text(key).value_or("") : body_[key].dump();
   if (const auto bytes = parse_size(given == "0" ? "0B" : given))
     return bytes;
-  fail("/" + key, R"(must be a size such as "512MiB" or "4GiB", or 0)");
+  fail("/" + key, "must be 0 or a size in B, KiB, MiB or GiB (write "
+                      + advise_size(given) + ")");
   return std::nullopt;
 }
 

@@ -100,9 +100,9 @@ parked_status parked_tenants::status(time_point now) const {
     out.rows = static_cast<std::int64_t>(rows_->total().rows);
   if (tenants_.empty())
     return out;
-  out.percent =
-      is_full() ? 100
-                : static_cast<std::int64_t>(100 * parked_bytes() / max_bytes_);
+  if (max_bytes_ > 0)
+    out.percent = static_cast<std::int64_t>(
+        std::min<std::size_t>(100, 100 * parked_bytes() / max_bytes_));
   const auto* largest = &*tenants_.begin();
   store::parked_size most;
   for (const auto& one : tenants_) {
@@ -122,8 +122,10 @@ parked_status parked_tenants::status(time_point now) const {
                   tenants_.size() > 1 ? fmt::format(
                       ", as are rows of {} more tenant(s)", tenants_.size() - 1)
                                       : "",
-                  is_full() ? "all tenants wait because max_parked is reached"
-                            : "other tenants' rows are published");
+                  max_bytes_ == 0 ? "all tenants wait, since the source's "
+                                    "settings no longer allow parking"
+                  : is_full() ? "all tenants wait because max_parked is reached"
+                              : "other tenants' rows are published");
   return out;
 }
 

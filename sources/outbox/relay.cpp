@@ -138,7 +138,7 @@ relay_progress relay::relay_batch() {
     return {source_state::blocked,
             "row " + *blocked_by_ + ": " + outcome.rows[done].failure,
             blocked_pause};
-  if (start_parking(outcome))
+  if (parked_.add(outcome, options_.now()))
     return {};
   if (outcome.state != source_state::running)
     return {outcome.state, std::move(outcome.error),
@@ -249,16 +249,6 @@ void relay::publish_parked(const parked_tenants::turn& turn) {
   parked_.finish(turn, rows.size(), outcome, options_.now());
 }
 
-/// False unless one tenant's limit has stopped a batch, and others may go on.
-bool relay::start_parking(const batch_outcome& stopped) {
-  if (!parked_.add(stopped, options_.now()))
-    return false;
-  // Bursts reach a rate limit too often for the log.
-  if (stopped.limit && stopped.limit->is_quota && options_.on_warning)
-    options_.on_warning(stopped.error + ", so its rows are parked");
-  return true;
-}
-
 void relay::park(std::span<const store::outbox_row> rows,
                  std::span<const row_outcome> outcomes) {
   std::vector<store::parked_row> waiting;
@@ -358,7 +348,7 @@ bool relay::retry(const std::string& id) {
   const auto outcome =
       publish_rows({&*row, 1}, options_.source, options_.rules, ingest_);
   if (outcome.rows.empty())
-    return start_parking(outcome);
+    return parked_.add(outcome, options_.now());
   if (!outcome.rows[0].failure.empty()) {
     record(*row, outcome.rows[0].failure);
     return true;

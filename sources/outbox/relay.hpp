@@ -73,7 +73,6 @@ private:
   std::vector<store::outbox_row> read_batch();
   batch_outcome publish_overlapped(std::vector<store::outbox_row>& rows);
   void publish_parked(const parked_tenants::turn& turn);
-  bool start_parking(const batch_outcome& stopped);
   void park(std::span<const store::outbox_row> rows,
             std::span<const row_outcome> outcomes);
   std::size_t acknowledge(std::span<const store::outbox_row> rows,

@@ -191,7 +191,7 @@ def tenant(rng, name, flooded, large_stream):
 
 
 def limited_tenant(rng, name):
-    """Its bursts exceed its rate limit, so the sources have to park its rows."""
+    """Its bursts exceed its rate limit, so the sources park its rows."""
     part = tenant(rng, name, False, {})
     for index, step in enumerate(part["steps"]):
         if step["do"] == "publish":

@@ -143,8 +143,9 @@ def set_up(script, cluster, *peers):
     for name, part in script["tenants"].items():
         tenant = Tenant(name, cluster, *peers)
         if "ingest_rate" in part:
-            call, response = cluster.request(0, "PATCH", f"/v1/tenants/{name}",
-                                             {"ingest_rate": part["ingest_rate"]})
+            call, response = cluster.request(
+                0, "PATCH", f"/v1/tenants/{name}",
+                {"ingest_rate": part["ingest_rate"]})
             assert call.status == 200, response.body
         for endpoint, fields in part["endpoints"].items():
             tenant.create(endpoint, fields)

@@ -6,8 +6,8 @@ WEBHOOKS = ["gzip", "provider"]
 # The ways to publish besides the API and SQL.
 SHARED_SOURCES = ["outbox", "write_back", "replication", "queue"]
 SOURCES = [*SHARED_SOURCES, *WEBHOOKS]
-PROVIDERS = ["github", "github", "basic", "token", "stripe", "shopify", "twilio",
-             "square", "adyen", "sendgrid", "hubspot", "meta"]
+PROVIDERS = ["github", "github", "basic", "token", "stripe", "shopify",
+             "twilio", "square", "adyen", "sendgrid", "hubspot", "meta"]
 # Where a tenant's SQS endpoints get their keys.
 GRANTS = ["web_identity", "assume_role", "file"]
 

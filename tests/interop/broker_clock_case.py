@@ -1,4 +1,4 @@
-"""Sources that wait for longer than their broker's timeouts and expiry times."""
+"""Sources that outwait their broker's timeouts and expiry times."""
 import signal
 import sys
 import time
@@ -7,7 +7,8 @@ from pathlib import Path
 from harness import poll, sql
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "sources"))
-from parking_cases import LARGE, QUOTA, SHORT_LEASE, TENANTS, numbers  # noqa: E402
+from parking_cases import (LARGE, QUOTA, SHORT_LEASE, TENANTS,  # noqa: E402
+                           numbers)
 from queue_case import GUARD  # noqa: E402
 from runtime_case import SourceCase, table  # noqa: E402
 
@@ -40,12 +41,13 @@ class BrokerClockCase(SourceCase):
         return GUARD + TENANTS + "".join(
             table("endpoint", tenant=tenant, uid="hook", types=["*"],
                   url=self.origin + "/hook") for tenant in ("acme", "free")
-        ) + "".join(table("source", **keys)
-                    for name, keys in self.sources.items() if name not in without)
+        ) + "".join(table("source", **keys) for name, keys
+                    in self.sources.items() if name not in without)
 
     def published(self, name, tenant):
         return [row[0] for row in sql(
-            self.db, "select convert_from(payload, 'UTF8') from postrider.event "
+            self.db,
+            "select convert_from(payload, 'UTF8') from postrider.event "
             "where type = %s and tenant = %s order by first_delivery",
             name, tenant)]
 
@@ -90,7 +92,8 @@ class BrokerClockCase(SourceCase):
         self.await_published("throttled", "acme")
         time.sleep(self.patience)
         for name, cause in {"throttled": "throttled", "full": "parking_full",
-                            "strict": "throttled", "blocked": "failed_row"}.items():
+                            "strict": "throttled",
+                            "blocked": "failed_row"}.items():
             self.eventually(
                 lambda name=name: second.status(name)["condition"].get("cause"),
                 cause)

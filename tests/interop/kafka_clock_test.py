@@ -25,10 +25,12 @@ class KafkaClocks(BrokerClockCase):
     def create(self, name, retention_ms=-1):
         body = (struct.pack(">i", 1) + sized(name.encode(), 2)
                 + struct.pack(">ihii", 1, 1, 0, 1) + sized(b"retention.ms", 2)
-                + sized(b"%d" % retention_ms, 2) + struct.pack(">i?", 10_000, False))
+                + sized(b"%d" % retention_ms, 2)
+                + struct.pack(">i?", 10_000, False))
         with socket.create_connection(
                 tuple(self.broker.address.split(":")), TIMEOUT) as peer:
-            peer.sendall(sized(struct.pack(">hhih", CREATE_TOPICS, 2, 0, 0) + body))
+            peer.sendall(
+                sized(struct.pack(">hhih", CREATE_TOPICS, 2, 0, 0) + body))
             self.assertEqual(read_frame(peer)[14 + len(name):][:2], bytes(2))
         return {"kind": "kafka", "url": f"kafka://{self.broker.address}/{name}",
                 "group": name}
@@ -36,7 +38,8 @@ class KafkaClocks(BrokerClockCase):
     def kcat(self, *arguments, text=""):
         return subprocess.run(
             ["kcat", "-q", "-b", self.broker.address, *arguments], input=text,
-            text=True, stdout=subprocess.PIPE, timeout=TIMEOUT, check=True).stdout
+            text=True, stdout=subprocess.PIPE, timeout=TIMEOUT,
+            check=True).stdout
 
     def send(self, name, tenant, bodies):
         options = ["-Xtransactional.id=shop"] * (name == "transactional")
@@ -61,7 +64,8 @@ class KafkaClocks(BrokerClockCase):
         self.produce("inherited", "acme", ["3"])
 
         node = self.wait_and_move()
-        self.assertIn("has lost the offsets", node.status("stopped")["last_error"])
+        self.assertIn("has lost the offsets",
+                      node.status("stopped")["last_error"])
         self.assertNotIn("last_error", node.status("idle"))
         self.assertIn("group inherited has lost the offsets",
                       (self.folder / "a.log").read_text())

@@ -1,7 +1,7 @@
 """Sources on RabbitMQ 4, with a short consumer_timeout.
 
-Together the two nodes wait for longer than the timeout times the default delivery
-limit of 20.
+Together the two nodes wait for longer than the timeout times the default
+delivery limit of 20.
 """
 import unittest
 
@@ -31,13 +31,15 @@ class RabbitMQClocks(BrokerClockCase):
             channel.confirm_delivery()
             for body in bodies:
                 channel.basic_publish(name, "", body, pika.BasicProperties(
-                    delivery_mode=2, headers={"tenant": tenant}), mandatory=True)
+                    delivery_mode=2, headers={"tenant": tenant}),
+                    mandatory=True)
 
     def test_nothing_is_lost_or_repeated(self):
         self.broker = self.stack.enter_context(
             rabbitmq(SETTINGS, PROGRAMS, TICK))
         self.wait_and_move()
-        self.assertNotIn("timed out", (self.broker.folder / "output").read_text())
+        self.assertNotIn("timed out",
+                         (self.broker.folder / "output").read_text())
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Sources on moto's SQS, with a short visibility timeout and a redrive policy."""
+"""Sources on moto's SQS, with short timeouts and a redrive policy."""
 import json
 import unittest
 import uuid
@@ -29,7 +29,8 @@ class SqsClocks(BrokerClockCase):
     def send(self, name, tenant, bodies):
         for body in bodies:
             self.aws("SendMessage", QueueUrl=self.urls[name], MessageBody=body,
-                     MessageGroupId="g", MessageDeduplicationId=str(uuid.uuid4()),
+                     MessageGroupId="g",
+                     MessageDeduplicationId=str(uuid.uuid4()),
                      MessageAttributes={"tenant": {"DataType": "String",
                                                    "StringValue": tenant}})
 
@@ -41,7 +42,8 @@ class SqsClocks(BrokerClockCase):
         self.produce("expired", "acme", ["1"])
         self.stopped.add("expired")
         node = self.wait_and_move()
-        self.assertEqual(self.attributes("dead")["ApproximateNumberOfMessages"], "0")
+        self.assertEqual(
+            self.attributes("dead")["ApproximateNumberOfMessages"], "0")
         self.assertIn("MessageRetentionPeriod",
                       poll(lambda: node.status("expired").get("slot_loss")))
 

@@ -88,11 +88,10 @@ class FormerTypes(FilterCase):
         self.assertEqual((first["type"], stream(("EZ1", kind))["id"]),
                          (kind, first["id"]))
         self.assertEqual(self.receivers(), ["current", "former"])
-        self.assertEqual(stream(("EZ1", kind), ("EZ2", "a"), ("EZ3", "a"))["type"],
-                         "batch")
-        pair = stream(("EZ1", kind), ("EZ2", kind))
-        self.assertEqual((pair["type"], stream(("EZ1", kind), ("EZ2", kind))["id"]),
-                         (kind, pair["id"]))
+        mixed = stream(("EZ1", kind), ("EZ2", "a"), ("EZ3", "a"))
+        self.assertEqual(mixed["type"], "batch")
+        pair, again = (stream(("EZ1", kind), ("EZ2", kind)) for _ in range(2))
+        self.assertEqual((pair["type"], again["id"]), (kind, pair["id"]))
 
     def test_a_large_payload(self):
         self.add_endpoints(FILTERS)

@@ -12,8 +12,8 @@ class Parking(ParkingCases, SourceCase):
     def setUp(self):
         super().setUp()
         self.mysql = self.stack.enter_context(MariaDB())
-        self.mysql.sql("create table outbox (id int auto_increment primary key, "
-                       "tenant char(20), payload text)")
+        self.mysql.sql("create table outbox (id int auto_increment "
+                       "primary key, tenant char(20), payload text)")
 
     def shared_source(self):
         return self.source(
@@ -22,8 +22,8 @@ class Parking(ParkingCases, SourceCase):
 
     def produce(self, tenant, payloads):
         for payload in payloads:
-            self.mysql.sql("insert into outbox (tenant, payload) values (%s, %s)",
-                           tenant, payload)
+            self.mysql.sql("insert into outbox (tenant, payload) "
+                           "values (%s, %s)", tenant, payload)
 
     def check_while_parked(self, node):
         self.eventually(lambda: len(self.mysql.sql("select id from outbox")), 6)

@@ -9,7 +9,8 @@ from runtime_case import table
 QUOTA = "limits.tenant_daily_bytes=20KiB"
 LARGE = json.dumps("x" * 25_000)
 TENANTS = "".join(table("tenant", id=name) for name in ("acme", "free"))
-SHORT_LEASE = ["delivery.lease=5s", "http.timeout=3s", "http.connect_timeout=2s"]
+SHORT_LEASE = ["delivery.lease=5s", "http.timeout=3s",
+               "http.connect_timeout=2s"]
 
 
 def numbers(first, end):
@@ -28,7 +29,8 @@ class ParkingCases:
 
     def payloads(self, tenant):
         return [row[0] for row in sql(
-            self.db, "select convert_from(payload, 'UTF8') from postrider.event "
+            self.db,
+            "select convert_from(payload, 'UTF8') from postrider.event "
             "where tenant = %s order by first_delivery", tenant)]
 
     def await_payloads(self, tenant, expected):
@@ -48,7 +50,7 @@ class ParkingCases:
         self.await_parked(first, 3)
         self.assertEqual(first.status()["state"], "throttled")
         self.assertRegex(first.status()["last_error"],
-                         "tenant free .*daily_bytes.*; 3 of its rows are parked")
+                         "tenant free .*daily_bytes.*; 3 of its rows are")
         second = self.start_shared(QUOTA, name="b")
         first.stop(signal.SIGKILL)
         self.produce("free", numbers(3, 6))

@@ -28,11 +28,29 @@ class TableCases(ParkingCases):
         self.await_payloads("free", numbers(0, 60))
         self.eventually(self.pending, [])
         tenants = [row[0] for row in sql(
-            self.db, "select tenant from postrider.event order by first_delivery")]
+            self.db,
+            "select tenant from postrider.event order by first_delivery")]
         self.assertLess(tenants.index("acme"), 60)
 
 
 class Polled(TableCases, SourceCase):
+    def test_a_new_owner_knows_which_quotas_are_used_up(self):
+        limits = {"month": {"monthly_events": 2}, "day": {"daily_bytes": 2}}
+        node = self.start("")
+        for tenant, limit in limits.items():
+            node.api.call("PUT", f"/v1/tenants/{tenant}", limit)
+            self.produce(tenant, numbers(0, 5))
+        node.reload(self.source())
+        self.await_parked(node, 6)
+        self.eventually(lambda: sql(
+            self.db, "select events from postrider.monthly_events union all "
+            "select bytes from postrider.daily_bytes"), [(2,), (2,)])
+        self.assertEqual(node.stop(), 0)
+        node = self.start(self.source())
+        self.produce("acme", ["1"])
+        self.await_payloads("acme", ["1"])
+        self.assertEqual(list(map(self.payloads, limits)), [["0", "1"]] * 2)
+
     def test_the_rows_stay_the_applications(self):
         self.produce("free", [LARGE, "1", "2", "3"])
         node = self.start_shared(QUOTA)
@@ -74,6 +92,21 @@ class Replicated(TableCases, StreamCase):
     settings = {"kind": "postgresql-replication", "mode": "mark",
                 "columns": {"tenant": "tenant", "order": "position"}}
     test_at_the_bound_all_wait_and_nothing_is_dropped = None
+
+    def test_a_strict_source_first_publishes_what_was_parked(self):
+        self.produce("free", [LARGE])
+        node = self.start_shared(QUOTA)
+        self.await_parked(node, 1)
+        self.assertEqual(node.stop(), 0)
+        self.produce("acme", ["1"])
+        node = self.start_shared(QUOTA, strict=True)
+        poll(lambda: "no longer allow parking" in node.log.read_text())
+        self.eventually(lambda: node.status()["condition"].get("cause"),
+                        "throttled")
+        self.assertEqual(self.payloads("acme"), [])
+        node.api.call("PATCH", "/v1/tenants/free", {"daily_bytes": 10**6})
+        self.await_payloads("acme", ["1"])
+        self.assertEqual(self.payloads("free"), [LARGE])
 
     def test_copies_wait_for_older_nodes_and_protect_their_source(self):
         sql(self.db, "insert into postrider.node (id, name, role, migrations, "

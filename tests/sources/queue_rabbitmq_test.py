@@ -117,8 +117,10 @@ class RabbitMQSource(queue_case.QueueCase):
             "check (nextval('public.tries') < 0)")
         self.send(["{"])
         node = self.start(self.config())
-        poll(lambda: sql(self.db, "select from public.tries where last_value > 3"))
-        sql(self.db, "alter table postrider.source_failure drop constraint broken")
+        poll(lambda: sql(self.db,
+                         "select from public.tries where last_value > 3"))
+        sql(self.db,
+            "alter table postrider.source_failure drop constraint broken")
         self.eventually(lambda: len(node.failures()), 1)
 
     def test_a_stream_is_refused(self):

@@ -75,9 +75,11 @@ class SqsSource(queue_case.QueueCase):
                 "TopicArn": "arn:aws:sns:eu-west-1:1:orders",
                 "Message": message, "MessageAttributes": {
                     "Shop": {"Type": "Number", "Value": "17"},
-                    "tenant": {"Type": "Binary", "Value": "YWNtZQ=="}}} | fields)
+                    "tenant": {"Type": "Binary", "Value": "YWNtZQ=="}}
+            } | fields)
 
-        first = envelope('{"data": {"name": "é \\"x\\""}}', Subject="order.sent")
+        first = envelope('{"data": {"name": "é \\"x\\""}}',
+                         Subject="order.sent")
         self.send([first, first, envelope("Confirm", Token="t0ken",
                                           Type="SubscriptionConfirmation")],
                   tenant="nobody")

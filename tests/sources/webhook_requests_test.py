@@ -156,8 +156,8 @@ class Requests(SharedWebhookCase):
             self.assertEqual(post(
                 self.node.api.port, f"/in/{self.id_of(name)}{query}", b"{}",
                 headers).status, status, (name, query, headers))
-        self.assertNotIn(token, self.node.log.read_text()
-                         + "".join(str(one.headers) for one in self.delivered(6)))
+        self.assertNotIn(token, self.node.log.read_text() + "".join(
+            str(one.headers) for one in self.delivered(6)))
 
     def test_settings_that_would_expose_or_ignore_credentials(self):
         for fields, error in (

@@ -16,6 +16,10 @@ left join postrider.daily_bytes d
 where u.first_event >= postrider.uuid_at(date_trunc('day', now(), 'UTC'))
    or u.cached_until > now())";
 
+constexpr const char* daily_usage_sql = R"(
+select tenant, bytes from postrider.daily_bytes
+where day = (now() at time zone 'UTC')::date)";
+
 // In one order for all nodes, so that two which write the same sums never wait
 // in a circle.
 constexpr const char* add_bytes_sql = R"(
@@ -77,7 +81,7 @@ daily_intake::totals add_usage(catalog& db, const char* adding_sql,
 
 } // namespace
 
-own_limits read_intake_limits(catalog& db) {
+own_limits read_intake_limits(catalog& db, bool with_daily_usage) {
   return db.state().link.run([&](transaction& work) {
     own_limits out;
     for (const auto& row : work.exec(own_sql)) {
@@ -92,6 +96,12 @@ own_limits read_intake_limits(catalog& db) {
       out.monthly_events.emplace(text_of(row[0]), row[1].as<std::int64_t>());
       out.events_this_month.bytes.emplace(text_of(row[0]),
                                           row[2].as<std::int64_t>());
+    }
+    if (with_daily_usage) {
+      for (const auto& row : work.exec(daily_usage_sql))
+        out.bytes_today.bytes.emplace(text_of(row[0]),
+                                      row[1].as<std::int64_t>());
+      out.bytes_today.left = rest_of_period(work, "day");
     }
     if (!out.monthly_events.empty())
       out.events_this_month.left = rest_of_period(work, "month");

@@ -90,9 +90,10 @@ struct own_limits {
   daily_intake::counts recreated;
   daily_intake::counts monthly_events;
   daily_intake::totals events_this_month;
+  daily_intake::totals bytes_today; ///< of all tenants; only on request
 };
 /// What the tenants may send that have a limit of their own.
-own_limits read_intake_limits(catalog& db);
+own_limits read_intake_limits(catalog& db, bool with_daily_usage = false);
 /// Adds the bytes that each tenant has sent to this node to those of the
 /// present day, and tells what all nodes together have.
 daily_intake::totals add_daily_bytes(catalog& db,
