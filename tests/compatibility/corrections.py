@@ -68,4 +68,7 @@ CORRECTIONS = (
                r'^svix_fields: PUT .*"uid": "other"', RESPONSE),
     Correction("0.2.0", "can change or remove an application's `uid`",
                r'^svix_fields: PUT .*"uid": "other"', RESPONSE),
+    Correction("0.3.0", "The error for an unknown `provider` also lists",
+               r'PUT /v1/sources/.*"provider": "x"', "/body/(errors/0/)?detail",
+               appends=True),
 )
