@@ -129,7 +129,9 @@ class Slot(SlotCase, StreamCase):
     def test_a_throttled_copy_gives_way_to_a_migration(self):
         sql(self.app, "insert into outbox (id, type, payload) select n, 'a.b', "
             "repeat('1', 100000) from generate_series(1, 400) as n")
-        node = self.start_stream("a", "limits.tenant_ingest_rate=1")
+        node = self.start(
+            self.source(kind="postgresql-replication", max_parked=0),
+            "limits.tenant_ingest_rate=1")
         self.eventually(lambda: node.status().get("state"), "throttled")
         sql(self.app, "set lock_timeout = '40s'; truncate outbox")
         self.insert({"id": "new"})

@@ -25,7 +25,7 @@ class Rows(SourceCase):
             "rows_total", 'source="shop",result="published"'), 30)
         self.eventually(lambda: node.cli("sources", "--plain").stdout.split(),
                         ["shop", "postgresql-outbox", "a", "running", "0", "0",
-                         "-", "-", "-", "-", "ok"])
+                         "-", "-", "-", "-", "ok", "0"])
 
     def test_the_messages_preset_maps_class_names_and_skips_dead_letters(self):
         sql(self.app, r"""
