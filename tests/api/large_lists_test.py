@@ -1,5 +1,6 @@
 """Lists and counts that select a few rows from a large history."""
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import psycopg2
@@ -91,6 +92,22 @@ class LargeLists(unittest.TestCase):
                          ["large"] * 30)
         self.assertFalse(page["has_more"])
         self.assertLess(self.attempts_read() - before, 20_000)
+
+    def test_a_slow_database_does_not_split_a_short_list(self):
+        sql(self.db, DELIVERIES.format(count=3, endpoint=1001, failed="true"))
+        # Ids jump after each restore.
+        sql(self.db, "update postrider.attempt set delivery = delivery * 1e9")
+        with (self.serve() as (api, _), ThreadPoolExecutor() as pool,
+              closing(psycopg2.connect(self.db)) as blocker):
+            blocker.cursor().execute("lock table postrider.replayed")
+            page = pool.submit(api.call, "GET", "/v1/dead-letters")
+            poll(lambda: sql(self.db, """
+                select from pg_locks
+                where relation = 'postrider.replayed'::regclass
+                  and waitstart < now() - interval '0.5 s'"""))
+            blocker.rollback()
+            self.assertEqual(len(page.result()["data"]), 3)
+            self.assertFalse(page.result()["has_more"])
 
     def test_a_retry_today_hides_no_newer_delivery_of_yesterday(self):
         sql(self.db, DELIVERIES.format(

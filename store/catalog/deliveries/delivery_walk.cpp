@@ -19,6 +19,9 @@ using clock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds patience{250};
 // Twice as many each time: ids of what is long gone cost nothing.
 constexpr std::int64_t first_range = 4'000;
+// Up to this range the time does not count, so that a busy server does not
+// split a short list into pages.
+constexpr std::int64_t last_untimed_range = 4 * first_range;
 // Ids and the times of events rise together, but for what was written at the
 // same time, and by clocks that differ.
 constexpr std::chrono::minutes disorder{10};
@@ -62,14 +65,14 @@ public:
               && !is_replay(*top)))
         return std::move(out_);
       before_ = top->id.id + 1;
-      if (look(std::max<std::int64_t>(before_ - range, 1)))
-        return std::move(out_);
-      if (std::exchange(may_skip, false) && out_.rows.empty()) {
-        before_ = above_tenants_newest();
-      } else if (before_ > 1 && clock::now() >= end) {
+      if (range > last_untimed_range && clock::now() >= end) {
         out_.next = before_;
         return std::move(out_);
       }
+      if (look(std::max<std::int64_t>(before_ - range, 1)))
+        return std::move(out_);
+      if (std::exchange(may_skip, false) && out_.rows.empty())
+        before_ = above_tenants_newest();
     }
   }
 
