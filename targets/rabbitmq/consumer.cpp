@@ -30,7 +30,7 @@ public:
   }
 
   std::vector<queue_message> receive() override {
-    if (prefetch_ != settings_.queue.prefetch)
+    if (!is_receiving_)
       subscribe();
     auto out = take(consumer_wait);
     // Silence may also mean that the broker is slow.
@@ -42,18 +42,11 @@ public:
   }
 
   std::vector<queue_message> pause() override {
-    // A queue with `x-expires` is deleted once it has had no consumer for that
-    // long. For a quorum queue, only consuming counts as use.
-    constexpr std::chrono::seconds visit_interval{20};
-    const bool was_consuming = prefetch_ > 0;
-    consume(0);
-    const bool is_unused = count().consumers == 0;
+    if (!is_classic_)
+      is_classic_ = finds_classic_queue();
+    auto out = *is_classic_ ? pause_classic() : pause_quorum();
+    is_receiving_ = false;
     was_empty_ = false;
-    auto out = take({});
-    if (was_consuming)
-      next_visit_ = std::chrono::steady_clock::now() + visit_interval;
-    else if (is_unused && std::chrono::steady_clock::now() >= next_visit_)
-      consume(1); // until the next call
     return out;
   }
 
@@ -73,28 +66,77 @@ public:
   }
 
 private:
+  /// AMQP does not tell the type of a queue, but RabbitMQ names it when it
+  /// refuses an argument. That ends a connection, so another one is used.
+  bool finds_classic_queue() const {
+    try {
+      amqp_consumer probe{settings_};
+      probe.connect();
+      probe.loop_.later([&probe] { probe.link_->consume_as_stream(); });
+      probe.count();
+    } catch (const consumer_error& error) {
+      return std::string_view{error.what()}.ends_with("rabbit_classic_queue");
+    }
+    return false;
+  }
+
+  /// An auto-delete queue is deleted with its last consumer, so one stays. Its
+  /// message is returned before `consumer_timeout` can pass: a classic queue
+  /// has no delivery limit, and puts it back in its place.
+  std::vector<queue_message> pause_classic() {
+    if (is_receiving_) {
+      consume(1);
+      return take({});
+    }
+    count(); // renews `x-expires`, also before the first `receive`
+    for (const auto& one : take({}))
+      loop_.later([this, tag = one.ticket.position] { link_->requeue(tag); });
+    return {};
+  }
+
+  /// A queue with `x-expires` is deleted once it has had no consumer for that
+  /// long. For a quorum queue, only consuming counts as use.
+  std::vector<queue_message> pause_quorum() {
+    constexpr std::chrono::seconds visit_interval{20};
+    const bool was_consuming = consumer_.has_value();
+    consume(0);
+    const bool is_unused = count().consumers == 0;
+    auto out = take({});
+    if (was_consuming)
+      next_visit_ = std::chrono::steady_clock::now() + visit_interval;
+    else if (is_unused && std::chrono::steady_clock::now() >= next_visit_)
+      consume(1); // until the next call
+    return out;
+  }
+
   /// Not AMQP's exclusive flag, which quorum queues ignore and queues with a
   /// single active consumer refuse.
   void subscribe() {
-    consume(0);
-    // The round trip lets the broker requeue what a cancelled consumer missed.
+    if (!is_classic_.value_or(false))
+      consume(0);
+    // The round trip lets a quorum queue requeue what that consumer missed.
     const auto consumers = count().consumers;
     // After a pause, the count may still include that consumer.
-    if (settings_.queue.exclusive && consumers > 0 && !has_subscribed_)
+    if (settings_.queue.exclusive && consumers > 0 && consumers_added_ == 0)
       throw consumer_error{
           "the queue has another consumer, which may hold earlier messages "
           "(stop it, or set exclusive = false)"};
     consume(settings_.queue.prefetch);
+    is_receiving_ = true;
   }
 
-  /// Replaces the current consumer, or with 0 only cancels it.
+  /// Adds a consumer, unless `prefetch` is 0, and then cancels the current one.
+  /// On return, the inbox has all that the cancelled one will get.
   void consume(std::size_t prefetch) {
-    if (std::exchange(prefetch_, prefetch) > 0)
-      loop_.later([this] { link_->cancel(); });
-    if (prefetch == 0)
-      return;
-    has_subscribed_ = true;
-    loop_.later([this, prefetch] { link_->consume(prefetch); });
+    const auto previous = std::exchange(consumer_, std::nullopt);
+    if (prefetch > 0) {
+      consumer_ = ++consumers_added_;
+      loop_.later([this, added = *consumer_, prefetch] {
+        link_->consume(added, prefetch);
+      });
+    }
+    if (previous)
+      counts_after([this, previous] { link_->cancel(*previous); });
   }
 
   subscription_inbox::queue_counts count() {
@@ -138,9 +180,11 @@ private:
   /// Its socket must be destroyed before the loop.
   const std::shared_ptr<subscription> link_ =
       std::make_shared<subscription>(settings_, inbox_);
-  std::size_t prefetch_ = 0; ///< of the current consumer
+  std::optional<bool> is_classic_; ///< known from the first pause
+  std::optional<std::uint64_t> consumer_;
+  std::uint64_t consumers_added_ = 0;
   std::chrono::steady_clock::time_point next_visit_;
-  bool has_subscribed_ = false;
+  bool is_receiving_ = false; ///< `consumer_` has the full prefetch
   bool was_empty_ = false;
 };
 

@@ -15,6 +15,10 @@ constexpr std::uint16_t consumer_channel = 1;
 // Short, because the next owner waits until the broker has dropped a dead one.
 constexpr std::chrono::seconds consumer_heartbeat{5};
 
+std::string consumer_tag(std::uint64_t number) {
+  return number <= 1 ? "postrider" : "postrider-" + std::to_string(number);
+}
+
 } // namespace
 
 void subscription::start(net::http_client& loop) {
@@ -30,35 +34,44 @@ void subscription::count() {
   out_.method(consumer_channel, AMQP_QUEUE_DECLARE_METHOD, &fields);
 }
 
-void subscription::consume(std::size_t prefetch) {
+// 0 is the default priority. A stream refuses this argument; it would otherwise
+// skip the messages that arrive while the source is not connected.
+void subscription::consume(std::uint64_t number, std::size_t prefetch) {
+  consume_with(number, prefetch, "x-priority");
+}
+
+void subscription::consume_as_stream() {
+  consume_with(0, 1, "x-stream-offset");
+}
+
+/// The argument's value is 0.
+void subscription::consume_with(std::uint64_t number, std::size_t prefetch,
+                                const char* argument) {
   amqp_basic_qos_t limit{};
   limit.prefetch_count = static_cast<std::uint16_t>(prefetch);
   out_.method(consumer_channel, AMQP_BASIC_QOS_METHOD, &limit);
   amqp_basic_consume_t fields{};
   fields.queue = amqp_cstring_bytes(settings_.queue.name.c_str());
-  const auto tag = consumer_tag();
+  const auto tag = consumer_tag(number);
   fields.consumer_tag = amqp_cstring_bytes(tag.c_str());
-  // The default priority. A stream refuses this argument; it would otherwise
-  // skip the messages that arrive while the source is not connected.
-  amqp_table_entry_t priority{amqp_cstring_bytes("x-priority"),
-                              {AMQP_FIELD_KIND_I32, {}}};
-  priority.value.value.i32 = 0;
-  fields.arguments = {1, &priority};
+  amqp_table_entry_t entry{amqp_cstring_bytes(argument),
+                           {AMQP_FIELD_KIND_I32, {}}};
+  entry.value.value.i32 = 0;
+  fields.arguments = {1, &entry};
   out_.method(consumer_channel, AMQP_BASIC_CONSUME_METHOD, &fields);
 }
 
-void subscription::cancel() {
-  const auto tag = consumer_tag();
+void subscription::cancel(std::uint64_t number) {
+  const auto tag = consumer_tag(number);
   amqp_basic_cancel_t fields{amqp_cstring_bytes(tag.c_str()), 0};
   out_.method(consumer_channel, AMQP_BASIC_CANCEL_METHOD, &fields);
-  ++cancellations_;
 }
 
-/// A quorum queue remembers a cancelled consumer until its messages are
-/// settled.
-std::string subscription::consumer_tag() const {
-  return cancellations_ == 0 ? "postrider"
-                             : "postrider-" + std::to_string(cancellations_);
+void subscription::requeue(std::int64_t tag) {
+  amqp_basic_nack_t fields{.delivery_tag = static_cast<std::uint64_t>(tag),
+                           .multiple = 0,
+                           .requeue = 1};
+  out_.method(consumer_channel, AMQP_BASIC_NACK_METHOD, &fields);
 }
 
 void subscription::acknowledge_up_to(std::int64_t tag) {
@@ -103,6 +116,8 @@ bool subscription::take_frame(std::uint8_t type, std::string_view payload) {
                          "the queue was deleted or is unavailable"};
   if (method == AMQP_CONNECTION_CLOSE_OK_METHOD)
     throw consumer_error{"the connection is closed"};
+  if (method == AMQP_BASIC_CANCEL_OK_METHOD)
+    count();
   if (method != AMQP_QUEUE_DECLARE_OK_METHOD)
     return false;
   in.short_text();

@@ -38,10 +38,16 @@ public:
   /// Connects, logs in and calls `count`.
   void start(net::http_client& loop);
   void count();
-  void consume(std::size_t prefetch);
+  /// Adds a consumer. Each needs a new number, since a quorum queue remembers a
+  /// cancelled one until its messages are settled.
+  void consume(std::uint64_t number, std::size_t prefetch);
   /// Messages that were already sent stay ours until they are acknowledged.
-  void cancel();
+  /// Calls `count` after the last of them.
+  void cancel(std::uint64_t number);
+  /// Ends the connection with an error that names the queue's type.
+  void consume_as_stream();
   void acknowledge_up_to(std::int64_t tag);
+  void requeue(std::int64_t tag);
   void close();
 
   void on_connected() override;
@@ -53,7 +59,8 @@ private:
   bool take_frame(std::uint8_t type, std::string_view payload);
   void handle(const broker_frame& frame);
   void deliver(queue_message message);
-  std::string consumer_tag() const;
+  void consume_with(std::uint64_t number, std::size_t prefetch,
+                    const char* argument);
   void end(const consumer_error& why);
 
   const consumer_settings& settings_;
@@ -63,7 +70,6 @@ private:
   frame_writer out_;
   delivery_reader deliveries_;
   bool tuned_ = false;
-  std::uint64_t cancellations_ = 0;
   std::chrono::steady_clock::time_point heard_at_;
   std::chrono::steady_clock::time_point beat_at_;
 };

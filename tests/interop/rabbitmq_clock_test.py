@@ -6,7 +6,7 @@ delivery limit of 20.
 import unittest
 
 import pika
-from broker_clock_case import BrokerClockCase
+from broker_clock_case import LARGE, BrokerClockCase, numbers
 from rabbitmq import AUTH, rabbitmq
 from svix_sdk import TOOLS, skip
 
@@ -22,7 +22,8 @@ class RabbitMQClocks(BrokerClockCase):
     def create(self, name):
         # The broker would delete the queue if it seemed unused.
         expiry = {"x-expires": 30_000} if name == "blocked" else {}
-        self.broker.declare(name, **{"x-queue-type": "quorum"}, **expiry)
+        kind = "classic" if name == "classic" else "quorum"
+        self.broker.declare(name, **{"x-queue-type": kind}, **expiry)
         return {"kind": "rabbitmq", "url": self.broker.url, "queue": name,
                 "auth": AUTH}
 
@@ -34,9 +35,13 @@ class RabbitMQClocks(BrokerClockCase):
                     delivery_mode=2, headers={"tenant": tenant}),
                     mandatory=True)
 
+    def while_stopped(self):
+        self.produce("classic", "free", [LARGE, *numbers(0, 600)])
+
     def test_nothing_is_lost_or_repeated(self):
         self.broker = self.stack.enter_context(
             rabbitmq(SETTINGS, PROGRAMS, TICK))
+        self.add_source("classic", strict=True, **self.create("classic"))
         self.wait_and_move()
         self.assertNotIn("timed out",
                          (self.broker.folder / "output").read_text())

@@ -8,6 +8,7 @@ import uuid
 import pika
 import queue_case
 from harness import poll, sql
+from parking_cases import LARGE, QUOTA, numbers
 from queue_case import numbered
 from rabbitmq import AUTH, rabbitmq
 
@@ -122,6 +123,24 @@ class RabbitMQSource(queue_case.QueueCase):
         sql(self.db,
             "alter table postrider.source_failure drop constraint broken")
         self.eventually(lambda: len(node.failures()), 1)
+
+    def test_an_auto_delete_queue_outlasts_a_wait(self):
+        with self.broker.channel() as channel:
+            channel.queue_delete(self.name)
+            channel.queue_declare(self.name, durable=True, auto_delete=True)
+            channel.queue_bind(self.name, self.name, "#")
+        self.produce("free", [LARGE, *numbers(1, 20)])
+        node = self.start_shared(QUOTA, strict=True, prefetch=5)
+        self.await_parked(node, 6)
+        for _ in range(3):
+            before = node.status()["reported_at"]
+            poll(lambda old=before: node.status()["reported_at"] != old)
+        self.assertEqual(node.status()["parked_rows"], 6)
+        self.assertEqual(self.counts()[1], 1)
+        node.api.call("PATCH", "/v1/tenants/free", {"daily_bytes": 10**6})
+        self.await_payloads("free", [LARGE, *numbers(1, 20)])
+        self.assertEqual(
+            node.metric("rows_total", 'source="shop",result="duplicate"'), 0)
 
     def test_a_stream_is_refused(self):
         self.broker.declare("log", **{"x-queue-type": "stream"})
