@@ -146,10 +146,20 @@ class Slot(SlotCase, StreamCase):
         sql(self.app, "create table inner_part partition of outbox "
             "for values in ('2') partition by list (id);"
             "create unlogged table fast partition of inner_part default")
-        self.await_state(node, "failing", "ALTER TABLE fast SET LOGGED")
-        sql(self.app, "alter table fast set logged")
-        self.insert({"id": "2"})
-        self.await_events("1", "2")
+        self.await_state(node, "running", "ALTER TABLE fast SET LOGGED")
+        self.insert({"id": "3"})
+        self.await_events("1", "3")
+        self.assertEqual(node.stop(), 0)
+        node = self.start_stream()
+        self.insert({"id": "4"})
+        self.await_events("1", "3", "4")
+        self.assertIn("fast SET LOGGED", node.log.read_text())
+
+    def test_a_new_inheritance_child_is_reported(self):
+        node = self.start_stream()
+        self.await_stream()
+        sql(self.app, "create table child () inherits (outbox)")
+        self.await_state(node, "running", "child is an inheritance child")
 
     def test_is_up_only_while_it_can_stream(self):
         with closing(self.server.connect()) as slow:

@@ -57,7 +57,7 @@ public:
 
   void start(source_journal* journal) override {
     tracker_ = slot_tracker{journal};
-    parked_ = journal != nullptr ? &journal->parked() : nullptr;
+    journal_ = journal;
     create_missing_publication(*database_, source_, table_.layout());
     client_.run(replication_settings, outbox_statement_timeout);
     if (const auto existing = find_slot(*database_, source_.slot)) {
@@ -137,7 +137,9 @@ public:
     return out;
   }
 
-  parking* parked() override { return parked_; }
+  parking* parked() override {
+    return journal_ != nullptr ? &journal_->parked() : nullptr;
+  }
 
   std::optional<outbox_wait> waiting() override {
     if (is_creating_slot())
@@ -339,7 +341,7 @@ private:
     if (copy_) // first, since the other queries may queue behind the waiter
       copy_->require_no_waiter();
     require_no(publication_problem(*database_, source_, table_.layout()));
-    require_no(unreplicated_part_problem(*database_, source_, table_.layout()));
+    warn_of_unreplicated_parts();
     require_no(synchronous_standby_problem(*database_, client_, source_));
     if (is_creating_slot())
       blockers_ = database_
@@ -355,6 +357,20 @@ private:
     next_setup_check_ = steady_clock::now() + setup_check_interval;
   }
 
+  /// The other partitions go on, since such a part may be only an archive.
+  void warn_of_unreplicated_parts() {
+    auto text = fmt::format(
+        "{}",
+        fmt::join(unreplicated_parts(*database_, source_, table_.layout()),
+                  ". "));
+    if (!text.empty() && text != unreplicated_) {
+      if (journal_ != nullptr)
+        journal_->record_warning(text);
+      warnings_.push_back(text);
+    }
+    unreplicated_ = std::move(text);
+  }
+
   source_settings source_;
   std::shared_ptr<outbox_database> database_;
   outbox_table table_;
@@ -365,7 +381,7 @@ private:
   std::optional<change_stream> stream_;
   std::optional<visible_stream> visible_; ///< reads `stream_`
   slot_tracker tracker_;
-  parking* parked_ = nullptr;
+  source_journal* journal_ = nullptr;
   pgoutput::lsn confirmed_ = 0;
   pgoutput::lsn confirmable_ = 0; ///< every row before it is acknowledged
   pgoutput::lsn received_ = 0;
@@ -379,6 +395,7 @@ private:
   steady_clock::time_point next_setup_check_;
   std::string blockers_; ///< of the slot's creation
   std::string absent_standbys_;
+  std::string unreplicated_; ///< the last warning
   system_clock::time_point standbys_seen_at_ = opened_at_;
   std::vector<std::string> warnings_;
 };

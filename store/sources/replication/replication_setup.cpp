@@ -150,35 +150,32 @@ std::string publication_problem(outbox_database& database,
   return "";
 }
 
-std::string unreplicated_part_problem(outbox_database& database,
-                                      const source_settings& source,
-                                      const table_layout& layout) {
-  // Not `pg_partition_tree`, which locks every partition.
+std::vector<std::string> unreplicated_parts(outbox_database& database,
+                                            const source_settings& source,
+                                            const table_layout& layout) {
+  // Not `pg_partition_tree`, which locks every partition. None is foreign,
+  // since the table has a unique index.
   const auto parts = database.select_all(fmt::format(
       "with recursive tree as (select {}::regclass::oid as part, 0 as depth "
       "union all select inhrelid, depth + 1 from pg_inherits "
       "join tree on inhparent = part) "
-      "select part::regclass, relkind = 'f', depth > 0 and not relispartition "
+      "select part::regclass, relispartition "
       "from tree join pg_class c on c.oid = part "
-      "where relkind = 'f' or relkind = 'r' and relpersistence <> 'p' "
-      "or depth > 0 and not relispartition order by depth limit 1",
+      "where depth > 0 and (not relispartition "
+      "or relkind = 'r' and relpersistence <> 'p') order by 1 limit 5",
       database.text_literal(layout.table)));
-  if (parts.empty())
-    return "";
-  const auto& part = parts.front();
-  if (part[2] == "t")
-    return fmt::format("table {} has inheritance children, whose rows would be "
-                       "missed; poll it instead",
-                       layout.table);
-  if (part[1] == "t")
-    return fmt::format("{} is a foreign table, whose rows would be missed; "
-                       "poll {} instead",
-                       part[0], layout.table);
-  return fmt::format(
-      "table {0} is unlogged, so its rows are not replicated; "
-      "run: ALTER TABLE {0} SET LOGGED, and drop slot \"{1}\" if "
-      "it exists, so that the rows it missed are copied",
-      part[0], source.slot);
+  std::vector<std::string> out;
+  for (const auto& part : parts)
+    out.push_back(
+        part[1] == "t"
+            ? fmt::format("{0} is unlogged, so its rows are not published; "
+                          "run: ALTER TABLE {0} SET LOGGED. To copy the rows "
+                          "it missed, stop the source and drop slot \"{1}\"",
+                          part[0], source.slot)
+            : fmt::format("{} is an inheritance child, so its rows are not "
+                          "published; poll {} instead",
+                          part[0], layout.table));
+  return out;
 }
 
 std::vector<std::string> replication_problems(outbox_database& database,
@@ -200,7 +197,8 @@ std::vector<std::string> replication_problems(outbox_database& database,
               "current_setting('max_replication_slots')::int "
               "- (select count(*) from pg_replication_slots), "
               "has_database_privilege(current_database(), 'create') "
-              "and pg_has_role(relowner, 'usage') "
+              "and pg_has_role(relowner, 'usage'), relkind = 'r' and exists "
+              "(select from pg_inherits where inhparent = c.oid) "
               "from pg_class c where oid = {}::regclass",
               database.text_literal(layout.table)))
           .at(0);
@@ -217,7 +215,10 @@ std::vector<std::string> replication_problems(outbox_database& database,
                     "and restart the server",
                     server[1]));
   add(connection_problem(database, source, layout));
-  add(unreplicated_part_problem(database, source, layout));
+  if (server[4] == "t")
+    add(fmt::format("table {} has inheritance children, whose rows would be "
+                    "missed; poll it instead",
+                    layout.table));
   auto needed = selecting_columns(source, layout);
   needed.push_back({"id", layout.find(source.columns.id)});
   needed.push_back({"published_at", layout.find(source.columns.published_at)});

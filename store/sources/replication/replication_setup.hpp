@@ -30,11 +30,11 @@ std::string publication_problem(outbox_database& database,
                                 const source_settings& source,
                                 const table_layout& layout);
 
-/// Why rows of the table, a partition or a child would not reach the stream;
-/// empty if they all do.
-std::string unreplicated_part_problem(outbox_database& database,
-                                      const source_settings& source,
-                                      const table_layout& layout);
+/// A line for each of the first few partitions or children of the table whose
+/// rows do not reach the stream.
+std::vector<std::string> unreplicated_parts(outbox_database& database,
+                                            const source_settings& source,
+                                            const table_layout& layout);
 
 /// One line for each reason why the table cannot be replicated.
 std::vector<std::string> replication_problems(outbox_database& database,
