@@ -60,10 +60,21 @@ void ingest_pipeline::refresh_limits(intake_limits::time_point now,
                            intake_limits::time_point::clock::now());
           self->usage_read_at_ = now;
         }
-        self->refreshing_ = false;
+        self->end_refresh({});
       },
       // The previous limits stay in effect.
-      [self](const store::error&) { self->refreshing_ = false; });
+      [self](const store::error& error) { self->end_refresh(error.what()); });
+}
+
+void ingest_pipeline::end_refresh(std::string error) {
+  const std::lock_guard lock{limits_error_mutex_};
+  limits_error_ = std::move(error);
+  refreshing_ = false;
+}
+
+std::string ingest_pipeline::limits_error() {
+  const std::lock_guard lock{limits_error_mutex_};
+  return limits_error_;
 }
 
 } // namespace postrider

@@ -9,6 +9,7 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,8 @@ public:
   /// time; if not, it has them read. A source asks before it starts, or its
   /// first batch would pass any quota. Asking also keeps the limits current.
   bool knows_limits(intake_limits::time_point since);
+  /// Why the last reading of the limits failed, or empty.
+  std::string limits_error();
 
   /// Commits the events that pass the checks. A rejected one gets `over_quota`
   /// or `schema_mismatch` in its position among the results.
@@ -59,6 +62,7 @@ public:
 
 private:
   void refresh_limits(intake_limits::time_point now, bool with_usage = false);
+  void end_refresh(std::string error);
 
   query_fn query_;
   std::shared_ptr<tracing::tracer> tracer_; ///< null: tracing is off
@@ -71,6 +75,8 @@ private:
   std::atomic<intake_limits::time_point> usage_read_at_{
       intake_limits::time_point::min()};
   std::atomic<bool> refreshing_{false};
+  std::mutex limits_error_mutex_;
+  std::string limits_error_;
 };
 
 } // namespace postrider

@@ -27,9 +27,7 @@ public:
   }
 
   void run() {
-    for (milliseconds pause{5}; may_continue() && !knows_limits();
-         pause = std::min(2 * pause, sample_interval))
-      sleep_until(clock::now() + pause, false);
+    await_limits();
     while (may_continue()) {
       try {
         relay_until_stopped();
@@ -194,6 +192,21 @@ private:
   bool knows_limits() {
     const std::lock_guard lock{node_mutex_};
     return !options_.ingest || options_.ingest->knows_limits(started_at_);
+  }
+
+  std::string limits_error() {
+    const std::lock_guard lock{node_mutex_};
+    return options_.ingest ? options_.ingest->limits_error() : "";
+  }
+
+  void await_limits() {
+    for (milliseconds pause{5}; may_continue() && !knows_limits();
+         pause = std::min(2 * pause, sample_interval)) {
+      if (const auto error = limits_error();
+          pause == sample_interval && !error.empty())
+        report_failure("the tenants' limits cannot be read: " + error);
+      sleep_until(clock::now() + pause, false);
+    }
   }
 
   /// Bursts reach a limit too often to log each wait.

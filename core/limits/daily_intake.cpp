@@ -123,11 +123,12 @@ void daily_intake::end_exchange(const report& told, const totals& heard,
 
 void daily_intake::load(const totals& stored, time_point now) {
   const std::lock_guard lock{mutex_};
-  if (exchanging_) // the sums may or may not include its report
-    return;
   note_day_end(now + stored.left);
   for (const auto& [tenant, sum] : stored.bytes) {
-    today_[tenant].all = sum;
+    auto& of = today_[tenant];
+    // The sum may or may not include a report that is under way.
+    if (!exchanging_ || of.fresh == 0)
+      of.all = sum;
     add(tenant, 0);
   }
 }

@@ -51,6 +51,17 @@ class Polled(TableCases, SourceCase):
         self.await_payloads("acme", ["1"])
         self.assertEqual(list(map(self.payloads, limits)), [["0", "1"]] * 2)
 
+    def test_limits_that_cannot_be_read_are_reported(self):
+        node = self.start("")
+        sql(self.db, "alter table postrider.daily_bytes rename bytes to other")
+        self.produce("acme", ["1"])
+        node.reload(self.source())
+        self.eventually(lambda: node.status().get("state"), "failing")
+        self.assertRegex(node.status()["last_error"], "limits.*bytes does not")
+        self.assertEqual(self.payloads("acme"), [])
+        sql(self.db, "alter table postrider.daily_bytes rename other to bytes")
+        self.await_payloads("acme", ["1"])
+
     def test_the_rows_stay_the_applications(self):
         self.produce("free", [LARGE, "1", "2", "3"])
         node = self.start_shared(QUOTA)

@@ -135,6 +135,16 @@ TEST(DailyIntake, ReportsWhatWasReturnedDuringAnExchange) {
   EXPECT_TRUE(days.take("acme", 100, morning + 9s).granted);
 }
 
+TEST(DailyIntake, LoadsOtherTenantsDuringAnExchange) {
+  daily_intake days;
+  days.configure(100);
+  EXPECT_TRUE(days.take("busy", 40, morning).granted);
+  ASSERT_TRUE(days.begin_exchange(morning));
+  days.load({{{"busy", 40}, {"spent", 100}}, 1h}, morning);
+  EXPECT_FALSE(days.take("spent", 1, morning).granted);
+  EXPECT_TRUE(days.take("busy", 60, morning).granted);
+}
+
 TEST(DailyIntake, StartsANewDayThatTheDatabaseReportsFirst) {
   daily_intake days;
   days.configure(100);
