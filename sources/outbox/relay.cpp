@@ -215,24 +215,26 @@ void relay::publish_parked(const parked_tenants::turn& turn) {
   const auto allowed = options_.max_failures / 2;
   const auto room = allowed - std::min(allowed, failures_.size());
   auto limits = limits_;
-  limits.rows = std::clamp<std::size_t>(room, 1, turn.rows);
+  limits.rows = std::clamp<std::size_t>(allowed, 1, turn.rows);
   auto& parking = *reader_.parked();
   const auto size_before = parking.size_of(turn.tenant).rows;
   const auto rows = parking.first(turn.tenant, limits);
-  auto outcome = publish_rows(rows, options_.source, options_.rules,
+  auto source = options_.source;
+  source.strict = source.strict || rows.size() > room; // at most one failure
+  auto outcome = publish_rows(rows, source, options_.rules,
                               {ingest_.admit, ingest_.submit});
-  if (rows.empty() && parking.size_of(turn.tenant).rows == size_before)
-    outcome = {{},
-               source_state::throttled,
-               "a transaction has locked the next row of tenant "
-                   + turn.tenant};
-  else if (room == 0 && !outcome.rows.empty()
-           && !outcome.rows[0].failure.empty())
-    outcome = {{},
-               source_state::blocked,
-               fmt::format("the next row of tenant {} fails, and so have too "
-                           "many others: {}",
-                           turn.tenant, outcome.rows[0].failure)};
+  if (rows.empty() && parking.size_of(turn.tenant).rows == size_before) {
+    outcome.state = source_state::throttled;
+    outcome.error =
+        "a transaction has locked the next row of tenant " + turn.tenant;
+  } else if (room == 0 && !outcome.rows.empty()
+             && !outcome.rows.back().failure.empty()) {
+    outcome.state = source_state::blocked;
+    outcome.error = fmt::format(
+        "the next row of tenant {} fails, and so have too many others: {}",
+        turn.tenant, outcome.rows.back().failure);
+    outcome.rows.pop_back();
+  }
   std::vector<std::string> published;
   for (std::size_t i = 0; i < outcome.rows.size(); ++i) {
     if (!outcome.rows[i].failure.empty()) {

@@ -56,11 +56,15 @@ from (select *, sum(size) over (order by number) - size as bytes_before
             order by number limit $4::int8) as oldest) as sized
 where bytes_before < $5::int8 order by number)"};
 
-// Needs no fence: each of these rows has its event or its failure.
+// Needs no fence: each of these rows has its event or its failure. Returns the
+// number of the next row.
 constexpr pg::statement remove_parked{"remove_parked", R"(
-delete from postrider.source_parked
-where source = $1::text and tenant = $2::text
-  and number between $3::int8 and $4::int8)"};
+with removed as (
+  delete from postrider.source_parked
+  where source = $1::text and tenant = $2::text
+    and number between $3::int8 and $4::int8)
+select coalesce(min(number), 0) from postrider.source_parked
+where source = $1::text and tenant = $2::text and number > $4::int8)"};
 
 database with_default_timeouts(database where) {
   const database defaults{where.url};
@@ -139,8 +143,11 @@ public:
                       .int8(static_cast<std::int64_t>(limits.rows))
                       .int8(static_cast<std::int64_t>(limits.bytes)),
                   &link_);
-    if (rows.size() == 0) // an operator has deleted them
-      count_out(tenant, found->second.size);
+    if (rows.size() == 0
+        || rows.int8(0, after_copy + 1) != found->second.first_number) {
+      is_loaded_ = false; // an operator has deleted rows
+      return first(tenant, limits);
+    }
     std::vector<outbox_row> out;
     for (int i = 0; i < rows.size(); ++i) {
       out.emplace_back(read_copy(rows, i)).id = rows.bytes(i, after_copy);
@@ -156,13 +163,13 @@ public:
       return;
     const auto removed = std::span{handed_out_}.first(count);
     change([&] {
-      term_.run(remove_parked,
-                term_.named()
-                    .bytes(tenant)
-                    .int8(removed.front().number)
-                    .int8(removed.back().number),
-                &link_);
-      queues_.at(tenant).first_number = removed.back().number + 1;
+      const auto next = term_.run(remove_parked,
+                                  term_.named()
+                                      .bytes(tenant)
+                                      .int8(removed.front().number)
+                                      .int8(removed.back().number),
+                                  &link_);
+      queues_.at(tenant).first_number = next.int8(0, 0);
       parked_size size{count, 0};
       for (const auto& one : removed)
         size.bytes += one.bytes;

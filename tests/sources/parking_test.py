@@ -93,6 +93,17 @@ class Polled(TableCases, SourceCase):
         self.assertEqual((node.status()["failed_rows"],
                           node.status()["parked_rows"]), (500, 600))
 
+        # The failed rows leave no room, but valid rows still go in batches.
+        self.produce("free", [LARGE, *numbers(0, 302)])
+        self.await_parked(node, 903)
+        sql(self.app, "update outbox set payload = '{' "
+            "where tenant = 'free' and payload = '300'")
+        node.api.call("PATCH", "/v1/tenants/free", {"daily_bytes": 10**6})
+        self.await_parked(node, 602)
+        self.assertEqual(self.payloads("free"), [LARGE, *numbers(0, 300)])
+        self.assertLess(sql(self.db, "select count(distinct xmin::text) from "
+                            "postrider.event where tenant = 'free'")[0][0], 20)
+
 
 class WrittenBack(TableCases, SourceCase):
     settings = {"mark_when": "delivered"}
@@ -118,6 +129,15 @@ class Replicated(TableCases, StreamCase):
         node.api.call("PATCH", "/v1/tenants/free", {"daily_bytes": 10**6})
         self.await_payloads("acme", ["1"])
         self.assertEqual(self.payloads("free"), [LARGE])
+
+    def test_rows_that_an_operator_deletes_make_room(self):
+        self.produce("free", [LARGE, "1", LARGE, "2"])
+        node = self.start_shared(QUOTA)
+        self.await_parked(node, 4)
+        sql(self.db, "delete from postrider.source_parked where number <= 2")
+        self.await_parked(node, 2)
+        node.api.call("PATCH", "/v1/tenants/free", {"daily_bytes": 10**6})
+        self.await_payloads("free", [LARGE, "2"])
 
     def test_copies_wait_for_older_nodes_and_protect_their_source(self):
         sql(self.db, "insert into postrider.node (id, name, role, migrations, "
