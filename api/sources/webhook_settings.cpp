@@ -169,6 +169,15 @@ void complete_hmac(object_reader& body, webhook::settings& out) {
 }
 
 void complete_token(object_reader& body, webhook::settings& out) {
+  // People copy `?key=` from the URL.
+  auto& name = out.token_parameter;
+  if (name.size() > 1 && (name.front() == '?' || name.front() == '&'))
+    name.erase(0, 1);
+  if (name.size() > 1 && name.back() == '=')
+    name.pop_back();
+  if (name.find_first_of("?&=#") != name.npos)
+    body.fail("token_parameter", "bad_text",
+              "must be only the parameter's name, such as key");
   if (out.token_parameter.empty() && out.signature_header.empty())
     out.signature_header = "Authorization";
   if (!out.token_parameter.empty() && !out.signature_header.empty())

@@ -139,7 +139,7 @@ class Requests(SharedWebhookCase):
         token = "a+b/c="
         self.put("bearer", "token", secret=token)
         self.put("named", "token", secret=token, signature_header="X-Key")
-        self.put("url", "token", secret=token, token_parameter="key")
+        self.put("url", "token", secret=token, token_parameter="?key=")
         for name, query, headers, status in (
                 ("bearer", "", {"Authorization": token}, 200),
                 ("bearer", "", {"Authorization": f"bearer {token}"}, 200),
@@ -166,6 +166,7 @@ class Requests(SharedWebhookCase):
                  "never forwarded"),
                 ({"signature_header": "X-Key", "id_header": "x-key"},
                  "must not be a credential"),
+                ({"token_parameter": "key=TOKEN"}, "only the parameter's name"),
                 ({"signature_header": "X-Key", "token_parameter": "key"},
                  "cannot be combined"),
                 ({"provider": "github", "signature_header": "X-Key"},
