@@ -22,6 +22,7 @@ class BrokerClockCase(SourceCase):
     """
 
     patience = 0
+    restarts = 0  # of the first node, while the sources wait
 
     def setUp(self):
         super().setUp()
@@ -84,6 +85,11 @@ class BrokerClockCase(SourceCase):
         self.send("blocked", "acme", ["{"])
         self.send_more(3)
         self.await_published("throttled", "acme")
+        for _ in range(self.restarts):
+            time.sleep(3)
+            self.assertEqual(first.stop(), 0)
+            first = self.start(self.config(without=self.stopped), QUOTA,
+                               *SHORT_LEASE)
         time.sleep(self.patience)
 
         second = self.start(self.config(without=self.stopped), QUOTA, name="b")

@@ -10,6 +10,7 @@ from sqs_server import AUTH, require_moto, sqs_server
 
 class SqsClocks(BrokerClockCase):
     patience = 12
+    restarts = 2  # enough to exceed maxReceiveCount
 
     def create(self, name, **attributes):
         if name != "dead":
