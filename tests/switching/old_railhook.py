@@ -41,6 +41,8 @@ TABLES = """
 
 
 def secret_for(path):
+    if path == "/whsec":
+        return "whsec_" + b64encode(bytes(range(32))).decode()
     return f"url-safe_token_of_the_endpoint-{path[1:]}"
 
 

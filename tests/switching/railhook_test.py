@@ -141,6 +141,7 @@ class Railhook(GuideCase):
                     for given, expected in STATUSES.items()}
         exact = [self.subscribe(**columns) for columns in EXACT]
         inexact = [self.subscribe(**columns) for columns in INEXACT]
+        inexact.append(self.subscribe("/whsec"))
         self.old.update("endpoints", exact[0], rate_limit_per_second=0,
                         description="two\nlines " + "語" * 490)
         output = self.follow("Import the endpoints")
