@@ -185,11 +185,12 @@ TEST_F(CatalogFilters, ScanNoTable) {
       EXPECT_EQ(plan.find("Seq Scan on event"), std::string::npos) << plan;
       EXPECT_EQ(plan.find("Bitmap"), std::string::npos) << plan;
     }
-  // Filters without an index stop at the time limit, with a cursor.
+  // Filters without an index stop at the time limit, with a cursor, after the
+  // first 28,000 ids.
   for (std::size_t i = 6; i <= 9; ++i) {
     const auto page =
         delayed([&] { return store::list_deliveries(calm, all[i], {}); });
-    EXPECT_EQ(page.next, 56'001) << i;
+    EXPECT_EQ(page.next, 32'001) << i;
   }
 }
 
