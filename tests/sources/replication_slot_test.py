@@ -153,7 +153,7 @@ class Slot(SlotCase, StreamCase):
         node = self.start_stream()
         self.insert({"id": "4"})
         self.await_events("1", "3", "4")
-        self.assertIn("fast SET LOGGED", node.log.read_text())
+        poll(lambda: "fast SET LOGGED" in node.log.read_text())
 
     def test_a_new_inheritance_child_is_reported(self):
         node = self.start_stream()

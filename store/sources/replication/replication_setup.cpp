@@ -165,6 +165,7 @@ std::vector<std::string> unreplicated_parts(outbox_database& database,
       "or relkind = 'r' and relpersistence <> 'p') order by 1 limit 5",
       database.text_literal(layout.table)));
   std::vector<std::string> out;
+  out.reserve(parts.size());
   for (const auto& part : parts)
     out.push_back(
         part[1] == "t"
