@@ -269,10 +269,12 @@ def check(test: TestCase, db: str, stored: dict[str, Any]) -> None:
             api.call("POST", f"{paths[name]}/resume", {})
         poll(lambda: api.request("GET", paths["draining"]).status == 404)
         poll(lambda: sql(db, "select from outbox where published_at notnull"))
+        # Citus cannot join the view with the endpoints.
+        [(endpoints,)] = sql(db, "select array_agg(id) from postrider.endpoint "
+                                 "where tenant = %s", TENANT)
         poll(lambda: "incidents" in received and not sql(db, """
-            select from postrider.delivery_status as s
-            join postrider.endpoint as e on e.id = s.endpoint
-            where e.tenant = %s and s.state <> 'succeeded'""", TENANT),
+            select from postrider.delivery_status
+            where endpoint = any(%s) and state <> 'succeeded'""", endpoints),
              lambda: sorted(received))
         api.call("DELETE", f"/v1/endpoints/{watcher}")
         plain = api.call("PATCH", paths["declared"], {"profile": None})
