@@ -154,6 +154,9 @@ class Slot(SlotCase, StreamCase):
         self.insert({"id": "4"})
         self.await_events("1", "3", "4")
         poll(lambda: "fast SET LOGGED" in node.log.read_text())
+        sql(self.app, "alter table fast set logged")
+        self.insert({"id": "2"})
+        self.await_events("1", "3", "4", "2")
 
     def test_a_new_inheritance_child_is_reported(self):
         node = self.start_stream()
