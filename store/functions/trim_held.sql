@@ -1,7 +1,0 @@
--- For nodes of earlier releases.
-create or replace function postrider.trim_held(chunk int) returns int
-language sql as $$
-  select cardinality(postrider.end_deliveries(array_agg(s.home), array_agg(s.id),
-                                              array_agg(s.reason)))
-  from postrider.surplus_deliveries(null, $1) as s
-$$;

@@ -1,0 +1,104 @@
+create or replace function postrider.routes(tenants text[], types text[])
+returns table (tenant text, type text, endpoint bigint, partition smallint,
+               by_event boolean, max_age interval, intake text,
+               predicate jsonpath)
+language plpgsql stable rows 500
+set enable_nestloop = on
+set enable_hashjoin = off
+set enable_mergejoin = off
+set enable_memoize = off as $$
+#variable_conflict use_column
+begin
+  -- A tenant without subscribers has one row of nulls; an unknown one has none.
+  return query
+    with pair as materialized (
+      select distinct t.id as tenant, u.type collate "C" as type
+      from unnest(tenants, types) as u(tenant, type)
+      cross join lateral (
+        select t.id from tenant as t
+        where t.id = u.tenant collate "C" offset 0) as t)
+    select pair.tenant, pair.type, r.*
+    from pair left join lateral event_routes(pair.tenant, pair.type) as r
+      on true;
+end $$;
+
+-- `names` is a type as for `patterns_of`. For an event with chosen endpoints it
+-- ends with two spaces, `@` and their keys: `order.paid  @{4,7}`. Events with the
+-- same tenant and `names` therefore have the same routes.
+create or replace function postrider.event_routes(tenant text, names text)
+returns table (endpoint bigint, partition smallint, by_event boolean,
+               max_age interval, intake text, predicate jsonpath)
+language sql stable rows 1 as $$
+  select * from postrider.routes_of($1, $2) where strpos($2, '@') = 0
+  union all
+  select * from postrider.directed_routes($1, split_part($2, '@', 2))
+  where strpos($2, '@') > 0
+$$;
+
+-- As `routes_of`, for the endpoints that a producer chose. No filter applies.
+create or replace function postrider.directed_routes(tenant text, keys text)
+returns table (endpoint bigint, partition smallint, by_event boolean,
+               max_age interval, intake text, predicate jsonpath)
+language plpgsql stable rows 1 as $$
+begin
+  return query
+    select e.id, e.partition,
+           case e.ordering_key when 'event' then true when 'endpoint' then false end,
+           e.max_age,
+           coalesce((select h.intake from postrider.endpoint_health as h
+                     where h.endpoint = e.id), 'queued'),
+           null::jsonpath
+    from unnest($2::bigint[]) as chosen(id)
+    cross join lateral (
+      select * from postrider.endpoint as e where e.id = chosen.id offset 0) as e
+    where e.tenant = $1 collate "C" and e.deleted_at is null
+      and e.draining_since is null;
+end $$;
+
+-- The subscribers of each event of a batch that is its own leader, in the order
+-- of events and endpoints. An unknown tenant has one route without an endpoint.
+-- It relies on the settings of `ingest`, since its own would cost every call.
+create or replace function postrider.batch_routes(
+  tenants text[], types text[], leaders int[],
+  out owners int[], out endpoints bigint[], out partitions smallint[],
+  out key_sources text[], out deadlines timestamptz[], out intakes text[],
+  out cancel_reasons text[], out predicates jsonpath[], out filtered boolean)
+language plpgsql as $$
+#variable_conflict use_column
+begin
+  select array_agg(o), array_agg(endpoint), array_agg(partition),
+         array_agg(case when by_event then 'event'
+                        when by_event is null
+                        then (select e.ordering_key from endpoint as e
+                              where e.id = route.endpoint) end),
+         array_agg(now() + max_age), array_agg(intake),
+         array_agg(case intake when 'cancelled' then cancel_reason(endpoint) end),
+         array_agg(predicate), count(predicate) > 0
+  into owners, endpoints, partitions, key_sources, deadlines, intakes,
+       cancel_reasons, predicates, filtered
+  from (select o, r.*
+        from generate_subscripts(leaders, 1) as o
+        left join lateral event_routes(tenants[o] collate "C",
+                                       types[o] collate "C") as r on true
+        where leaders[o] = o
+          and (r.endpoint is not null
+               or not exists (select from tenant as t
+                              where t.id = tenants[o] collate "C" offset 0))
+        order by o, r.endpoint) as route;
+end $$;
+
+create or replace function postrider.receivers(tenants text[], types text[])
+returns table (tenant text, type text, endpoint bigint, partition smallint,
+               by_event boolean, max_age interval, intake text)
+language sql stable rows 500 as $$
+  select tenant, type, endpoint, partition, by_event, max_age, intake
+  from postrider.routes($1, $2)
+$$;
+
+create or replace function postrider.receivers_of(tenant text, type text)
+returns table (endpoint bigint, partition smallint, by_event boolean,
+               max_age interval, intake text)
+language sql stable rows 1 as $$
+  select endpoint, partition, by_event, max_age, intake
+  from postrider.routes_of($1, $2)
+$$;

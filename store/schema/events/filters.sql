@@ -1,0 +1,193 @@
+-- The endpoints whose filters do not match an event. A null predicate matches.
+-- `type` is as for `patterns_of`.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea, kind text) returns bigint[]
+language plpgsql stable as $$
+declare
+  body jsonb := postrider.filter_payload(payload);
+  variables jsonb := postrider.filter_variables(type, headers)
+                     || jsonb_build_object('kind', coalesce(kind, 'event'));
+  predicate jsonpath;
+  matches boolean;
+  i int := 0;
+  rejected bigint[] := '{}';
+begin
+  -- Only a large payload or a former type needs filter_matches.
+  if octet_length(payload) <= 12288 and not variables ? 'former_type' then
+    foreach predicate in array predicates loop
+      i := i + 1;
+      if predicate is not null
+         and jsonb_path_match(body, predicate, variables, true) is not true then
+        rejected := array_append(rejected, endpoints[i]);
+      end if;
+    end loop;
+    return rejected;
+  end if;
+  foreach predicate in array predicates loop
+    i := i + 1;
+    continue when predicate is null;
+    select postrider.filter_matches(predicate, cost, body, variables) into matches
+    from (select cost from /*citus: postrider.coordinator, */
+                           postrider.filter_cost_of(endpoints[i]) as cost
+          offset 0) as stored;
+    if matches is null then
+      raise warning 'postrider: an event of type % has too many values for an '
+                    'endpoint''s filter, and is not delivered to it',
+                    variables ->> 'type';
+    end if;
+    if matches is not true then
+      rejected := array_append(rejected, endpoints[i]);
+    end if;
+  end loop;
+  return rejected;
+end $$;
+
+-- For nodes of 0.2.0, while no filter can name the kind.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea) returns bigint[]
+language sql stable as $$
+  select postrider.filtered_out($1, $2, $3, $4, $5, null)
+$$;
+
+-- Evaluates a compiled filter. Null if that would take over two million
+-- comparisons: PostgreSQL keeps memory for each one until the last is done.
+--
+-- If an event's type and its former type give different results, the filter
+-- names one of them, to include or to exclude it. That name decides, so the
+-- result is the opposite of that for a type which the filter does not name.
+create or replace function postrider.filter_matches(
+  predicate jsonpath, cost jsonb, body jsonb, variables jsonb) returns boolean
+language plpgsql immutable as $$
+declare
+  path text;
+  per_value jsonb;
+  total numeric := 0;
+  matches boolean;
+begin
+  for path, per_value in select * from jsonb_each(cost) loop
+    total := total + per_value::numeric * jsonb_array_length(
+      jsonb_path_query_array(body, (path || '.size()')::jsonpath, variables));
+    if total > 2000000 then
+      return null;
+    end if;
+  end loop;
+  matches := jsonb_path_match(body, predicate, variables, true) is true;
+  if not variables ? 'former_type' then
+    return matches;
+  end if;
+  variables := jsonb_set(variables, '{type}', variables -> 'former_type');
+  if matches = (jsonb_path_match(body, predicate, variables, true) is true) then
+    return matches;
+  end if;
+  variables := jsonb_set(variables, '{type}', '" "');
+  return jsonb_path_match(body, predicate, variables, true) is not true;
+exception when others then
+  return null;
+end $$;
+
+-- `$type` and `$headers` of a filter's predicate. Header names are lowercase,
+-- and svix-channels is an array. `type` is as for `patterns_of`.
+create or replace function postrider.filter_variables(type text, headers jsonb)
+returns jsonb
+language plpgsql immutable as $$
+declare
+  by_name jsonb;
+begin
+  if jsonb_typeof(headers) = 'array' then
+    select jsonb_object_agg(
+             name, case name when 'svix-channels'
+                        then to_jsonb(regexp_split_to_array(value, ' *, *'))
+                        else to_jsonb(value) end)
+    into by_name
+    from jsonb_array_elements(headers) as item(h),
+         lateral (select lower((h ->> 'name') collate "C") as name,
+                         h ->> 'value' as value) as one
+    where name is not null;
+  end if;
+  if strpos(type, ' ') > 0 then
+    return postrider.type_variables(type)
+           || jsonb_build_object('headers', coalesce(by_name, '{}'));
+  end if;
+  return jsonb_build_object('type', type, 'headers', coalesce(by_name, '{}'));
+end $$;
+
+-- A filter's `$type` for a type that is followed by its original name. Filters
+-- ignore a name whose punctuation a source has merely converted. Any other name
+-- is the type that an earlier release gave such events, and is `former_type`.
+create or replace function postrider.type_variables(names text) returns jsonb
+language plpgsql immutable strict as $$
+declare
+  type text := split_part(names, ' ', 1);
+  original text := split_part(names, ' ', 2);
+begin
+  if translate(type, '._-/:', '') = translate(original, '._-/:', '') then
+    return jsonb_build_object('type', type);
+  end if;
+  return jsonb_build_object('type', type, 'former_type', original);
+end $$;
+
+-- A payload as filters see it: `{}` unless it is JSON. It never fails.
+create or replace function postrider.filter_payload(payload bytea) returns jsonb
+language plpgsql immutable as $$
+begin
+  return convert_from(payload, 'UTF8')::jsonb;
+exception when others then
+  return postrider.repaired_json(payload);
+end $$;
+
+-- Parses JSON that `jsonb` rejects, or returns `{}`. It drops a byte order mark,
+-- replaces \u0000 and unpaired surrogates with U+FFFD, and clamps exponents.
+create or replace function postrider.repaired_json(payload bytea) returns jsonb
+language plpgsql immutable
+set standard_conforming_strings = on as $$
+declare
+  body text collate "C";
+begin
+  if substr(payload, 1, 3) = '\xefbbbf' then
+    payload := substr(payload, 4);
+  end if;
+  -- After this, every backslash starts an escape. \U marks surrogate pairs.
+  body := replace(convert_from(payload, 'UTF8'), '\\', '\u005c');
+  body := regexp_replace(body, '\\u([dD][89abAB]..)\\u([dD][c-fC-F]..)',
+                         '\\U\1\\U\2', 'g');
+  body := regexp_replace(body, '\\u(?:0000|[dD][89a-fA-F]..)', '\\ufffd', 'g');
+  body := replace(body, '\U', '\u');
+  begin
+    return body::jsonb;
+  exception when numeric_value_out_of_range then
+    return regexp_replace(body, '([0-9][eE][+-]?)[0-9]{5,}(\s*(?:[],}]|$))',
+                          '\19999\2', 'g')::jsonb;
+  end;
+exception when others then
+  return '{}';
+end $$;
+
+create or replace function postrider.filter_cost_of(endpoint bigint)
+returns setof jsonb
+language sql stable rows 1 as $$
+  select e.filter_cost from postrider.endpoint as e where e.id = $1
+$$;
+
+-- Whether an event's headers name this Svix channel. The text search spares most
+-- events the exact test.
+create or replace function postrider.has_channel(headers jsonb, channel text)
+returns boolean
+language sql immutable as $$
+  select case when strpos(headers::text, channel) > 0
+              then coalesce(postrider.filter_variables('', headers)
+                              #> '{headers,svix-channels}' ? channel, false)
+              else false end
+$$;
+
+-- For queries on deliveries and attempts, which Citus cannot join with events.
+create or replace function postrider.event_has_channel(event uuid, channel text)
+returns boolean
+language plpgsql as $$
+declare
+  stored jsonb;
+begin
+  select e.headers into stored from postrider.event as e where e.id = $1;
+  return postrider.has_channel(stored, channel);
+end $$;
