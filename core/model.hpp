@@ -211,7 +211,7 @@ struct delivery {
   /// The partition in its public id and its row's key.
   std::uint16_t home() const { return moved_from.value_or(partition); }
   /// Its place in its stream. The room between two ids is for late commits that
-  /// are numbered after a higher id; SQL uses the same expression.
+  /// are numbered after a higher id; SQL has `stream_position`.
   std::int64_t position() const {
     return stream_order != 0 ? stream_order : id * 16'384;
   }

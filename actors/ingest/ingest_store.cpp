@@ -93,7 +93,7 @@ struct ingest_store_state {
     for (std::size_t i = 0; i < events.size(); ++i) {
       const auto& result = got.results[i];
       bytes += events[i].payload.size();
-      if (bytes <= most_bytes && result.deliveries > 0
+      if (bytes <= most_bytes && result.deliveries > 0 && !events[i].deliver_at
           && result.what == ingest_result::status::accepted)
         to.events.push_back(
             content_of(std::move(events[i]), result, last_delivery));

@@ -8,7 +8,7 @@
 #include <string_view>
 
 // An endpoint's filter is compiled here and evaluated only by PostgreSQL, in
-// store/functions/filter_matches.sql.
+// store/schema/events/filters.sql.
 namespace postrider::filter {
 
 inline constexpr std::size_t max_bytes = 32768; ///< without white space

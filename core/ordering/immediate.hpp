@@ -5,8 +5,8 @@
 namespace postrider {
 
 /// Whether the delivery's first attempt passes its endpoint's backlog. The SQL
-/// function `pass_queue` makes such a row due at once, like a retry, in a
-/// stream of its own.
+/// function `ingest_events` writes such a row as due at once, like a retry, in
+/// a stream of its own.
 inline bool is_immediate(const delivery& row) {
   return row.due != 0 && row.stream == -row.id && row.attempts == 0;
 }

@@ -79,7 +79,8 @@ insert into postrider.delivery (endpoint, stream, deadline, event, size,
                                 partition, state, attempts, blocked_at, due_at)
 select e.id, n, now() + e.max_age, gen_random_uuid(), 0, e.partition,
        'retrying', head::int, case when not head then now() end,
-       now() + case when head then interval '1 day' else '43800000 h' end
+       case when head then now() + interval '1 day'
+            else postrider.blocked_due_at(now()) end
 from generate_series(1, $2::bigint) as n
 join postrider.endpoint as e
   on e.id = ($1::bigint[])[1 + n % cardinality($1::bigint[])]

@@ -2,6 +2,7 @@
 
 #include "store/pg/header_json.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace postrider::store {
@@ -31,21 +32,15 @@ array texts(std::span<const new_event> batch, Field field,
   return out;
 }
 
-// In the form that the SQL function `patterns_of` takes.
-array type_names_of(std::span<const new_event> batch) {
-  std::size_t bytes = 0;
-  for (const auto& each : batch)
-    bytes += each.type.size();
-  array out{type::text};
-  out.reserve(batch.size(), bytes);
-  for (const auto& each : batch)
-    if (each.type.empty())
-      out.null();
-    else if (each.original_type.empty())
-      out.bytes(each.type);
-    else
-      out.bytes(each.type + ' ' + each.original_type);
-  return out;
+// Null instead of an array if no event has the field.
+template <class Field>
+void add_rare(pg::params& to, std::span<const new_event> batch,
+              Field new_event::*field, auto column) {
+  if (std::ranges::all_of(
+          batch, [&](const auto& each) { return each.*field == Field{}; }))
+    to.null();
+  else
+    to.add(column(field));
 }
 
 // An empty one is a payload like others.
@@ -62,7 +57,7 @@ array payloads_of(std::span<const new_event> batch) {
 
 } // namespace
 
-pg::params ingest_parameters(std::span<const new_event> batch) {
+pg::params ingest_parameters(std::span<const new_event> batch, bool tell) {
   array kinds{type::text};
   array headers{type::jsonb};
   array occurred{type::timestamptz};
@@ -78,7 +73,7 @@ pg::params ingest_parameters(std::span<const new_event> batch) {
     return texts(batch, field, element);
   };
   pg::params out;
-  out.add(column(&new_event::tenant)).add(type_names_of(batch));
+  out.add(column(&new_event::tenant)).add(column(&new_event::type));
   out.add(std::move(kinds)).add(payloads_of(batch));
   out.add(column(&new_event::key));
   out.add(column(&new_event::fingerprint, type::bytea));
@@ -88,25 +83,26 @@ pg::params ingest_parameters(std::span<const new_event> batch) {
   out.add(column(&new_event::producer));
   out.add(column(&new_event::schema_version));
   out.add(column(&new_event::traceparent)).add(std::move(occurred));
+  add_rare(out.boolean(tell), batch, &new_event::original_type, column);
   return out;
 }
 
-void add_schedule_parameters(pg::params& to, std::span<const new_event> batch) {
-  for (const auto field : {&new_event::deliver_at, &new_event::expires_at}) {
-    array times{type::timestamptz};
-    for (const auto& each : batch) {
-      const auto& time = each.*field;
-      time ? times.micros(micros_of(*time)) : times.null();
-    }
-    to.add(std::move(times));
-  }
-}
-
-void add_routing_parameters(pg::params& to, std::span<const new_event> batch) {
-  array immediates{type::boolean};
-  for (const auto& each : batch)
-    immediates.boolean(each.immediate);
-  to.add(texts(batch, &new_event::endpoint_ids)).add(std::move(immediates));
+void add_delivery_options(pg::params& to, std::span<const new_event> batch) {
+  for (const auto time : {&new_event::deliver_at, &new_event::expires_at})
+    add_rare(to, batch, time, [&](auto field) {
+      array times{type::timestamptz};
+      for (const auto& each : batch)
+        each.*field ? times.micros(micros_of(*(each.*field))) : times.null();
+      return times;
+    });
+  add_rare(to, batch, &new_event::endpoint_ids,
+           [&](auto field) { return texts(batch, field); });
+  add_rare(to, batch, &new_event::immediate, [&](auto field) {
+    array flags{type::boolean};
+    for (const auto& each : batch)
+      flags.boolean(each.*field);
+    return flags;
+  });
 }
 
 } // namespace postrider::store

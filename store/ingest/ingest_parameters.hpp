@@ -7,14 +7,12 @@
 
 namespace postrider::store {
 
-/// What `postrider.ingest` takes for a batch: an array for each column, in the
-/// order of its parameters.
-pg::params ingest_parameters(std::span<const new_event> batch);
+/// The first parameters of `postrider.ingest_events`, up to `original_types`.
+/// `ingest_one` and `ingest_rows` start with the same.
+pg::params ingest_parameters(std::span<const new_event> batch,
+                             bool tell = false);
 
-/// Appends `deliver_ats` and `expires_ats`, for `postrider.ingest_scheduled`.
-void add_schedule_parameters(pg::params& to, std::span<const new_event> batch);
-
-/// Appends `endpoint_ids` and `immediates`, for `postrider.ingest_directed`.
-void add_routing_parameters(pg::params& to, std::span<const new_event> batch);
+/// Appends `deliver_ats`, `expires_ats`, `endpoint_ids` and `immediates`.
+void add_delivery_options(pg::params& to, std::span<const new_event> batch);
 
 } // namespace postrider::store

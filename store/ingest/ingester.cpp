@@ -20,46 +20,29 @@ namespace {
   "(select coalesce(max(version), 0) from postrider.endpoint) /*end*/"
 
 constexpr pg::statement ingest_batch{"ingest", POSTRIDER_INGESTED R"(
-       from postrider.ingest(
+       from postrider.ingest_events(
          $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
-         $15::bool)
+         $15::bool, $16::text[], $17::timestamptz[], $18::timestamptz[],
+         $19::text[], $20::bool[])
        order by ordinal)"};
 
-// The same parameters, and the lighter function for a lone event.
+// The lighter function for a lone event without delivery options.
 constexpr pg::statement ingest_one{"ingest_one", POSTRIDER_INGESTED R"(
        from postrider.ingest_one(
          ($1::text[])[1], ($2::text[])[1], ($3::text[])[1], ($4::bytea[])[1],
          ($5::text[])[1], ($6::bytea[])[1], ($7::text[])[1], ($8::jsonb[])[1],
          ($9::text[])[1], ($10::text[])[1], ($11::text[])[1],
          ($12::text[])[1], ($13::text[])[1], ($14::timestamptz[])[1],
-         $15::bool))"};
+         $15::bool, ($16::text[])[1]))"};
 
 constexpr pg::statement ingest_rows{"ingest_rows", POSTRIDER_INGESTED R"(
        from postrider.ingest_rows(
          $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
-         $15::bool, $16::bool)
-       order by ordinal)"};
-
-constexpr pg::statement ingest_scheduled{"ingest_scheduled",
-                                         POSTRIDER_INGESTED R"(
-       from postrider.ingest_scheduled(
-         $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
-         $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
-         $11::text[], $12::text[], $13::text[], $14::timestamptz[],
-         $15::timestamptz[], $16::timestamptz[])
-       order by ordinal)"};
-
-constexpr pg::statement ingest_directed{"ingest_directed",
-                                        POSTRIDER_INGESTED R"(
-       from postrider.ingest_directed(
-         $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
-         $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
-         $11::text[], $12::text[], $13::text[], $14::timestamptz[],
-         $15::timestamptz[], $16::timestamptz[], $17::text[], $18::bool[])
+         $15::bool, $16::text[], $17::bool)
        order by ordinal)"};
 
 #undef POSTRIDER_INGESTED
@@ -67,12 +50,9 @@ constexpr pg::statement ingest_directed{"ingest_directed",
 constexpr int made_column = 3;
 constexpr int version_column = 4;
 
-bool has_schedule(const new_event& event) {
-  return event.deliver_at || event.expires_at;
-}
-
-bool is_directed(const new_event& event) {
-  return !event.endpoint_ids.empty() || event.immediate;
+bool has_delivery_options(const new_event& event) {
+  return event.deliver_at || event.expires_at || !event.endpoint_ids.empty()
+         || event.immediate;
 }
 
 ingest_result::status status_of(std::string_view word) {
@@ -90,10 +70,10 @@ ingest_result::status status_of(std::string_view word) {
     if (name == word)
       return value;
   throw error{error::kind::broken,
-              fmt::format("postrider.ingest returned `{}`", word)};
+              fmt::format("postrider.ingest_events returned `{}`", word)};
 }
 
-/// What `ingest` tells of a delivery: the place of its event in the batch from
+/// What `ingest_events` tells of a delivery: the place of its event in the batch from
 /// 1, its id, its endpoint or 0, its partition, its stream, milliseconds left.
 constexpr std::size_t told_of_one = 6;
 
@@ -142,7 +122,7 @@ public:
     if (rows.size() != static_cast<int>(batch.size()))
       throw error{
           error::kind::broken,
-          fmt::format("postrider.ingest returned results for {} of {} events",
+          fmt::format("postrider.ingest_events returned results for {} of {} events",
                       rows.size(), batch.size())};
     ingested all;
     all.distributed = distributed;
@@ -179,22 +159,16 @@ public:
 
 private:
   pg::rows write(std::span<const new_event> batch, bool tell) {
-    auto given = ingest_parameters(batch);
+    auto given = ingest_parameters(batch, tell);
     if (const auto rule = batch.front().rule; rule != batch_rule::independent)
-      return run_batch(ingest_rows,
-                       given.boolean(tell).boolean(rule == batch_rule::strict));
-    if (std::ranges::any_of(batch, is_directed)) {
-      add_schedule_parameters(given, batch);
-      add_routing_parameters(given, batch);
-      return link_.run(ingest_directed, given);
-    }
-    if (std::ranges::any_of(batch, has_schedule)) {
-      add_schedule_parameters(given, batch);
-      return link_.run(ingest_scheduled, given);
-    }
-    given.boolean(tell);
-    return batch.size() == 1 ? link_.run(ingest_one, given)
-                             : run_batch(ingest_batch, given);
+      return run_batch(ingest_rows, given.boolean(rule == batch_rule::strict));
+    const bool has_options = std::ranges::any_of(batch, has_delivery_options);
+    if (batch.size() == 1 && !has_options)
+      return link_.run(ingest_one, given);
+    add_delivery_options(given, batch);
+    // Citus workers have no endpoints and no scheduled deliveries.
+    return has_options ? link_.run(ingest_batch, given)
+                       : run_batch(ingest_batch, given);
   }
 
   pg::rows run_batch(const pg::statement& what, const pg::params& given) {

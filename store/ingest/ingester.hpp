@@ -20,7 +20,7 @@ struct ingested {
   bool distributed = false; ///< the database is on Citus
 };
 
-/// Accepts events through `postrider.ingest`, the function behind
+/// Accepts events through `postrider.ingest_events`, the function behind
 /// `postrider.publish`: one transaction for the batch, one answer for each
 /// event; a refused event does not touch its neighbours. Throws `error`
 /// (`transient`: whether the batch was committed is unknown); not

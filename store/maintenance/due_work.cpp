@@ -41,7 +41,7 @@ with pass as (
          or d.state = 'held' and (h.releasing or h.state <> 'healthy')
          or $3::bool and d.blocked_at is not null
             and postrider.blocker_of(d.endpoint, d.stream,
-                  coalesce(d.stream_order, d.id * 16384)) is null)
+                  postrider.stream_position(d.stream_order, d.id)) is null)
     and (h.paused or h.not_before > now()
          or h.trial_at > case when h.cause = 'trial' then now()
                               else (select began from pass) end) is not true

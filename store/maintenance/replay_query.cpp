@@ -188,9 +188,8 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   if (of.tenant)
     wanted += " and tenant = " + bind(*of.tenant);
   if (of.type)
-    wanted += fmt::format(
-        " and {} = any(postrider.patterns_of(split_part(type, ' ', 1)))",
-        bind(*of.type));
+    wanted += fmt::format(" and {} = any(postrider.patterns_of(names[1]))",
+                          bind(*of.type));
   if (of.which == replay_choice::missing)
     missing = R"(
     and not exists (select from postrider.event_deliveries(
@@ -208,49 +207,52 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
   const auto route =
       of.event && order.endpoints
           ? fmt::format(
-              "select t.tenant, t.type, e.id as endpoint, true as wanted, "
-              "null::jsonpath as predicate "
-              "from (select distinct tenant, "
-              "type from asked) t join postrider.endpoint e "
+              "select t.tenant, t.names, e.id as endpoint, true as wanted, "
+              "null::jsonpath as predicate from asked t "
+              "join postrider.endpoint e "
               "on e.tenant = t.tenant and e.id = any({})",
               endpoints)
           : fmt::format(
-              "select tenant, type, endpoint, {} as wanted, predicate "
-              "from postrider.routes((select array_agg(tenant) from asked), "
-              "(select array_agg(type) from asked)) "
-              "where endpoint is not null",
+              R"(
+select tenant, names, endpoint, {} as wanted, predicate
+from postrider.find_routes(array(select tenant from asked order by place),
+                           array(select names[1] from asked order by place),
+                           array(select names[2] from asked order by place),
+                           array(select names[3] from asked order by place)) f,
+     unnest(f.owners, f.endpoints, f.predicates) as r(place, endpoint, predicate)
+     join asked using (place)
+where endpoint is not null)",
               order.endpoints ? "endpoint = any(" + endpoints + ")" : "true");
   parts_ = fmt::format(
       R"(
 with looked as materialized (
   select v.id, {} as tenant, v.kind, v.ordering_key, v.expires_at,
-         v.type || coalesce(' ' || v.original_type, '')
-           || coalesce('  @' || v.chosen_endpoints, '') as type,
+         array[v.type, v.original_type, v.chosen_endpoints] as names,
          octet_length(v.payload) as size, v.first_delivery, v.last_delivery
   from postrider.event v
   where v.id > {}::uuid and v.erased_at is null
     and (v.deliver_at > now()) is not true {}
   order by v.id limit {}
 ), asked as materialized (
-  select distinct tenant, type from looked where true {}
+  select tenant, names, row_number() over () as place
+  from looked where true {} group by tenant, names
 ), route as materialized ({}
 ), reach as (
-  select tenant, type, count(*) filter (where wanted) as n,
+  select tenant, names, count(*) filter (where wanted) as n,
          count(*) as subscribers,
          array_agg(endpoint) filter (where predicate is not null) as filtered,
          array_agg(predicate) filter (where predicate is not null) as predicates
-  from route group by tenant, type having bool_or(wanted)
+  from route group by tenant, names having bool_or(wanted)
 ), called as materialized (
   select l.id, l.kind, n, sum(n) over (order by l.id) as upto,
          subscribers, filtered, predicates
-  from looked l join reach using (tenant, type)
+  from looked l join reach using (tenant, names)
 ), matched as materialized (
   select id, kind, subscribers,
          case when filtered is null then array[]::int8[]
               else (select postrider.filtered_out(
-                             filtered, predicates,
-                             k.type || coalesce(' ' || k.original_type, ''),
-                             k.headers, k.payload, k.kind)
+                             filtered, predicates, k.type, k.headers,
+                             k.payload, k.kind, k.original_type)
                     from postrider.event_by_id(c.id) k) end as skipped
   from called c where c.upto - c.n < {}
 ), chosen as materialized (
@@ -258,7 +260,7 @@ with looked as materialized (
          v.id as event, r.endpoint, {}
   from matched c
   join looked v on v.id = c.id
-  join route r on r.tenant = v.tenant and r.type = v.type
+  join route r on r.tenant = v.tenant and r.names = v.names
   join postrider.endpoint e on e.id = r.endpoint
   left join postrider.endpoint_health h on h.endpoint = e.id
   where r.wanted and r.endpoint <> all (skipped)

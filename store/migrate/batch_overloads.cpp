@@ -20,8 +20,8 @@ with overload as (
   from pg_proc as p join pg_namespace as n on n.oid = p.pronamespace
   where n.nspname = 'postrider' and p.proname = 'publish_batch'))";
 
-// Yields what store/functions/publish_batch.sql has. The functions run as their
-// owner, who must not become whoever switches the form.
+// Yields the overloads in store/schema/events/publish_many.sql. They run as
+// their owner, who must not become whoever switches the form.
 constexpr const char* forwarders_sql = R"(
 select format($f$create function postrider.publish_batch(%1$s) returns %2$s
 language plpgsql security definer rows 500

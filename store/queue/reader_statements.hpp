@@ -153,7 +153,7 @@ union all /*end*/
    and d.due_at < 'infinity'
    and coalesce(d.moved_to, d.partition) = any($1::int2[])
    and (d.endpoint not in (select unnest($3::int8[]))
-        or d.stream = -d.id and d.attempts = 0)
+        or d.stream = postrider.immediate_stream(d.id) and d.attempts = 0)
  order by d.due_at limit $4::int4))"};
 
 /// Due retries of single endpoints. The time is as in `read_due`.
@@ -203,10 +203,10 @@ union all
          where b.partition = $1::int2 and -b.endpoint = -d.endpoint
            and b.stream = d.stream and b.due_at is not null
            and b.overtaken is null
-           and coalesce(b.stream_order, b.id * 16384)
-               < coalesce(d.stream_order, d.id * 16384)) */
+           and postrider.stream_position(b.stream_order, b.id)
+               < postrider.stream_position(d.stream_order, d.id)) */
        and postrider.blocker_of(d.endpoint, d.stream,
-                                coalesce(d.stream_order, d.id * 16384)) is null
+                                postrider.stream_position(d.stream_order, d.id)) is null
  order by d.id))",
     committed("d", 5));
 inline const pg::statement sweep{"sweep", sweep_sql.c_str()};

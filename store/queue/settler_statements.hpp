@@ -187,7 +187,8 @@ with given as materialized (
                     where e.id = g.target) end as new_owner,
          g.response is not null and exists (
            select from postrider.endpoint e
-           where e.id = g.target and -g.delivery = any(e.withdrawn) offset 0)
+           where e.id = g.target
+             and postrider.erasure_entry(g.delivery) = any(e.withdrawn) offset 0)
            as erased,
          now() as moment
   from )" + all_outcomes + R"(
@@ -207,14 +208,13 @@ with given as materialized (
                    then 'held' else 'retrying' end,
       attempts = d.attempts + g.sent::int,
       max_attempts = case when g.sent and g.outside_schedule
-                          then coalesce(d.max_attempts, 0) - 1
+                          then postrider.with_uncounted_attempts(d.max_attempts, 1)
                           else d.max_attempts end,
       auth_retried = d.auth_retried or g.status in (401, 403) is true,
       due_at = case when g.held and (g.hold or d.state = 'queued')
                     then 'infinity' else coalesce(
                  g.retry_at,
-                 timezone('UTC', timezone('UTC', coalesce(d.blocked_at, g.moment))
-                                 + interval '43800000 h')) end,
+                 postrider.blocked_due_at(coalesce(d.blocked_at, g.moment))) end,
       blocked_at = case when g.step in ('block', 'block_held')
                         then coalesce(d.blocked_at, g.moment)
                         when not g.sent then d.blocked_at end,
@@ -227,7 +227,7 @@ with given as materialized (
     and (g.sent or g.held or not g.hold)
     and (g.step <> 'forward' or d.state <> 'held')
   returning d.endpoint, d.event, d.stream, d.sequence,
-            coalesce(d.stream_order, d.id * 16384), g.*
+            postrider.stream_position(d.stream_order, d.id), g.*
 ), hit as (
   select * from ended union all select * from later
 ), noted as (

@@ -42,10 +42,10 @@ inline const std::string blockers_sql = fmt::format(
 select w.id, b.place, b.id, b.due_at <= now()
 from {}
 cross join lateral (
-  select coalesce(d.stream_order, d.id * 16384) as place, d.id, d.due_at
+  select postrider.stream_position(d.stream_order, d.id) as place, d.id, d.due_at
   from postrider.delivery d
   where -d.endpoint = -w.endpoint and d.stream = w.stream
-    and coalesce(d.stream_order, d.id * 16384) < w.place
+    and postrider.stream_position(d.stream_order, d.id) < w.place
     and d.due_at is not null and d.overtaken is null {}
   order by 1 desc limit 1) b)",
     citus::per_endpoint(blockers_from, "w"), citus::at_home("d", "w"));

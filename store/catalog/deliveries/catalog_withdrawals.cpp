@@ -69,7 +69,7 @@ select delivery, endpoint from postrider.replayed where event = $1::uuid)";
 // One negative entry is enough for that.
 constexpr const char* mark_sql = R"(
 update postrider.endpoint
-set withdrawn = case when 0 > any(withdrawn) then withdrawn
+set withdrawn = case when postrider.has_erasure(withdrawn) then withdrawn
                      else $2::int8 || withdrawn end
 where id = $1::int8)";
 

@@ -30,7 +30,9 @@ inline std::string due_in_order(const std::string& ids, const std::string& id) {
 inline std::string put_back(std::string_view which, bool reset = false,
                             const std::string& due = "statement_timestamp()") {
   const std::string limit =
-      reset ? "-greatest(a.number + 1, 1)" : "greatest(a.number + 1, 1) + 3";
+      reset
+          ? "postrider.with_uncounted_attempts(null, greatest(a.number + 1, 1))"
+          : "greatest(a.number + 1, 1) + 3";
   const std::string highest = reset ? "32667" : "32764";
   return R"(
 with older as materialized (

@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* released_row_sql = R"(
 select delivery, partition, event from postrider.replayed
-where scheduled_as = $1::int8 * 256 + $2::int8 and $2::int8 < 256)";
+where scheduled_as = postrider.scheduled_as($1::int8, $2::int8) and $2::int8 < 256)";
 
 constexpr const char* scheduled_row_sql = R"(
 select event from postrider.scheduled_delivery

@@ -15,7 +15,7 @@ where partition = any($1::int2[]) and id = any($2::int8[]))";
 // Those that have ended are taken out once there are many.
 constexpr const char* tell_sql = R"(
 with listed as materialized (
-  select abs(unnest(withdrawn)) as id from postrider.endpoint
+  select postrider.withdrawn_id(unnest(withdrawn)) as id from postrider.endpoint
   where id = $1::int8 and cardinality(withdrawn) >= 500
 ), ended as materialized (
   select id from listed
@@ -25,7 +25,7 @@ with listed as materialized (
 )
 update postrider.endpoint
 set withdrawn = $2::int8[] || array(select w from unnest(withdrawn) as w
-                                    where abs(w) not in (table ended))
+                                    where postrider.withdrawn_id(w) not in (table ended))
 where id = $1::int8 returning cardinality(withdrawn))";
 constexpr int most_told = 1'000;
 // Enough for a bulk erasure to outlast an owner that has crashed.

@@ -70,8 +70,8 @@ select k.id as endpoint, s.*
 from unnest($1::int8[]) as k(id)
 cross join lateral (
   select -postrider.ms_until(w.blocked_at) as wait_ms, b.event,
-         coalesce(b.scheduled_as / 256, b.id) as id,
-         coalesce(b.scheduled_as % 256, b.home) as partition,
+         postrider.public_number(b.scheduled_as, b.id) as id,
+         postrider.public_partition(b.scheduled_as, b.home) as partition,
          b.state = 'held' as is_held, b.blocks
   from (select d.stream, min(d.blocked_at) as blocked_at
         from (select * from postrider.retrying_deliveries(k.id, '6000-01-01', 1000)

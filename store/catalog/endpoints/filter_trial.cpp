@@ -9,9 +9,7 @@ namespace {
 constexpr const char* try_filter_sql = R"(
 select postrider.filter_matches(
          $1::jsonpath, $2::jsonb, postrider.filter_payload(payload),
-         postrider.filter_variables(type || coalesce(' ' || original_type, ''),
-                                    headers)
-         || jsonb_build_object('kind', kind))
+         postrider.event_variables(type, original_type, kind, headers))
 from postrider.event where id = $3::uuid and erased_at is null)";
 
 } // namespace

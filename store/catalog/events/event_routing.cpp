@@ -14,7 +14,7 @@ namespace {
 constexpr std::chrono::milliseconds routing_time_limit{500};
 
 constexpr const char* routing_names_sql = R"(
-select type || coalesce(' ' || original_type, ''), chosen_endpoints
+select type, chosen_endpoints, original_type
 from postrider.event where id = $1::uuid)";
 
 constexpr const char* routing_endpoints_sql = R"(
@@ -23,7 +23,8 @@ select e.id, e.public_id, e.url, e.description, e.filter,
        postrider.epoch_ms(e.updated_at) > $4 as changed,
        (postrider.epoch_ms(e.draining_since) <= $4) is true as draining,
        e.id = any($6::int8[]) as chosen,
-       (select bool_or(s.pattern = any(postrider.patterns_of($5::text)))
+       (select bool_or(s.pattern = any(postrider.patterns_of($5::text)
+                                       || postrider.patterns_of($8::text)))
         from postrider.subscription s where s.endpoint = e.id) is true as subscribed
 from postrider.endpoint e
 where e.tenant = $1 and e.deleted_at is null and e.id < $2::int8
@@ -76,7 +77,8 @@ routing_page explain_routing(catalog& db, const event_row& event,
                          : std::numeric_limits<std::int64_t>::max(),
         limit + 1, number_of(event.accepted_at), text_of(names[0][0]),
         optional_text_of(names[0][1]),
-        only ? std::optional{to_string(*only)} : std::nullopt);
+        only ? std::optional{to_string(*only)} : std::nullopt,
+        optional_text_of(names[0][2]));
   });
   std::vector<std::int64_t> keys;
   for (const auto& row : endpoints)

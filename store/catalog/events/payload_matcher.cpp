@@ -27,9 +27,8 @@ when octet_length(payload) <= 12288 and original_type is null then
 else coalesce(postrider.filter_matches($2, $3::jsonb,
                                        postrider.filter_payload(payload), {1})::int, 2))",
     payload_has_text("payload", "$1"),
-    "case when $4::boolean then postrider.filter_variables("
-    "type || coalesce(' ' || original_type, ''), headers) "
-    "|| jsonb_build_object('kind', kind) else '{}' end");
+    "case when $4::boolean then postrider.event_variables("
+    "type, original_type, kind, headers) else '{}' end");
 
 // The clock bounds the work of an expensive filter without losing any of it.
 const std::string stored_verdicts_sql = fmt::format(

@@ -35,29 +35,15 @@ language sql stable rows 1 as $$
   where strpos($2, '@') > 0
 $$;
 
--- As `routes_of`, for the endpoints that a producer chose. No filter applies.
-create or replace function postrider.directed_routes(tenant text, keys text)
+create or replace function postrider.routes_of(tenant text, type text)
 returns table (endpoint bigint, partition smallint, by_event boolean,
                max_age interval, intake text, predicate jsonpath)
-language plpgsql stable rows 1 as $$
-begin
-  return query
-    select e.id, e.partition,
-           case e.ordering_key when 'event' then true when 'endpoint' then false end,
-           e.max_age,
-           coalesce((select h.intake from postrider.endpoint_health as h
-                     where h.endpoint = e.id), 'queued'),
-           null::jsonpath
-    from unnest($2::bigint[]) as chosen(id)
-    cross join lateral (
-      select * from postrider.endpoint as e where e.id = chosen.id offset 0) as e
-    where e.tenant = $1 collate "C" and e.deleted_at is null
-      and e.draining_since is null;
-end $$;
+language sql stable rows 1 as $$
+  select * from postrider.subscribers($1, $2, null)
+$$;
 
 -- The subscribers of each event of a batch that is its own leader, in the order
 -- of events and endpoints. An unknown tenant has one route without an endpoint.
--- It relies on the settings of `ingest`, since its own would cost every call.
 create or replace function postrider.batch_routes(
   tenants text[], types text[], leaders int[],
   out owners int[], out endpoints bigint[], out partitions smallint[],
@@ -101,4 +87,19 @@ returns table (endpoint bigint, partition smallint, by_event boolean,
 language sql stable rows 1 as $$
   select endpoint, partition, by_event, max_age, intake
   from postrider.routes_of($1, $2)
+$$;
+
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea, kind text) returns bigint[]
+language sql stable as $$
+  select postrider.filtered_out($1, $2, $3, $4, $5, $6, null)
+$$;
+
+-- For nodes of 0.2.0, while no filter can name the kind.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea) returns bigint[]
+language sql stable as $$
+  select postrider.filtered_out($1, $2, $3, $4, $5, null)
 $$;

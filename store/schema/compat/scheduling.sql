@@ -41,10 +41,7 @@ begin
     update delivery as d
     set expires = true,
         deadline = least(d.deadline,
-                         /*plain*/
-                         (select e.expires_at from event as e where e.id = d.event)
-                         /*end*/
-                         /*citus: expires_ats[array_position(events, d.event)] */)
+                         expires_ats[array_position(events, d.event)])
     where d.partition = any(array(select generate_series(0, 255)::smallint))
       and d.id between first and last
       and (d.event in (select unnest(expiring))) is true;
@@ -61,9 +58,7 @@ begin
     returning d.id, d.endpoint, d.event, d.partition
   ), moved as (
     insert into scheduled_delivery (id, endpoint, event, partition, due_at)
-    select q.*,
-           /*plain*/ (select e.deliver_at from event as e where e.id = q.event) /*end*/
-           /*citus: deliver_ats[array_position(events, q.event)] */
+    select q.*, deliver_ats[array_position(events, q.event)]
     from queued as q
     returning 1)
   select refusals - count(*) into refusals from moved;
@@ -75,9 +70,7 @@ begin
         and (a.event in (select unnest(later))) is true
       returning a.delivery, a.endpoint, a.event, a.partition)
     insert into scheduled_delivery (id, endpoint, event, partition, due_at)
-    select r.*,
-           /*plain*/ (select e.deliver_at from event as e where e.id = r.event) /*end*/
-           /*citus: deliver_ats[array_position(events, r.event)] */
+    select r.*, deliver_ats[array_position(events, r.event)]
     from refused as r;
     delete from uncounted_outcome as u
     where u.at = now() and (u.event in (select unnest(later))) is true;

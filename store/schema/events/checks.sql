@@ -176,7 +176,7 @@ end $$;
 create or replace function postrider.raise_refusal(
   label text, status text, tenant text, type text, key text, receivers int)
 returns void
-language plpgsql immutable as $$
+language plpgsql stable as $$
 begin
   case status
   when 'unknown_tenant' then
@@ -197,5 +197,9 @@ begin
       using errcode = 'check_violation',
             hint = 'a command must match exactly one endpoint: check the '
                    'subscriptions, or publish an event';
+  when 'older_node' then
+    raise 'postrider: deliver_at and expires_at cannot be used until node % has '
+          'been upgraded or stopped', quote_literal(older_node('scheduling'))
+      using errcode = 'object_not_in_prerequisite_state';
   end case;
 end $$;

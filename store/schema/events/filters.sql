@@ -1,13 +1,11 @@
 -- The endpoints whose filters do not match an event. A null predicate matches.
--- `type` is as for `patterns_of`.
 create or replace function postrider.filtered_out(
   endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
-  payload bytea, kind text) returns bigint[]
+  payload bytea, kind text, original_type text) returns bigint[]
 language plpgsql stable as $$
 declare
   body jsonb := postrider.filter_payload(payload);
-  variables jsonb := postrider.filter_variables(type, headers)
-                     || jsonb_build_object('kind', coalesce(kind, 'event'));
+  variables jsonb := postrider.event_variables(type, original_type, kind, headers);
   predicate jsonpath;
   matches boolean;
   i int := 0;
@@ -42,14 +40,6 @@ begin
   end loop;
   return rejected;
 end $$;
-
--- For nodes of 0.2.0, while no filter can name the kind.
-create or replace function postrider.filtered_out(
-  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
-  payload bytea) returns bigint[]
-language sql stable as $$
-  select postrider.filtered_out($1, $2, $3, $4, $5, null)
-$$;
 
 -- Evaluates a compiled filter. Null if that would take over two million
 -- comparisons: PostgreSQL keeps memory for each one until the last is done.
@@ -87,8 +77,20 @@ exception when others then
   return null;
 end $$;
 
+-- The variables of a filter's predicate. Filters ignore an original type whose
+-- punctuation a source has merely converted. Any other is the type that an
+-- earlier release gave such events, and is `former_type`.
+create or replace function postrider.event_variables(
+  type text, original_type text, kind text, headers jsonb) returns jsonb
+language sql stable as $$
+  select postrider.filter_variables($1, $4)
+         || case when translate($1, '._-/:', '') <> translate($2, '._-/:', '')
+                 then jsonb_build_object('kind', coalesce($3, 'event'), 'former_type', $2)
+                 else jsonb_build_object('kind', coalesce($3, 'event')) end
+$$;
+
 -- `$type` and `$headers` of a filter's predicate. Header names are lowercase,
--- and svix-channels is an array. `type` is as for `patterns_of`.
+-- and svix-channels is an array.
 create or replace function postrider.filter_variables(type text, headers jsonb)
 returns jsonb
 language plpgsql immutable as $$
@@ -106,26 +108,7 @@ begin
                          h ->> 'value' as value) as one
     where name is not null;
   end if;
-  if strpos(type, ' ') > 0 then
-    return postrider.type_variables(type)
-           || jsonb_build_object('headers', coalesce(by_name, '{}'));
-  end if;
   return jsonb_build_object('type', type, 'headers', coalesce(by_name, '{}'));
-end $$;
-
--- A filter's `$type` for a type that is followed by its original name. Filters
--- ignore a name whose punctuation a source has merely converted. Any other name
--- is the type that an earlier release gave such events, and is `former_type`.
-create or replace function postrider.type_variables(names text) returns jsonb
-language plpgsql immutable strict as $$
-declare
-  type text := split_part(names, ' ', 1);
-  original text := split_part(names, ' ', 2);
-begin
-  if translate(type, '._-/:', '') = translate(original, '._-/:', '') then
-    return jsonb_build_object('type', type);
-  end if;
-  return jsonb_build_object('type', type, 'former_type', original);
 end $$;
 
 -- A payload as filters see it: `{}` unless it is JSON. It never fails.

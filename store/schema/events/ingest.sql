@@ -1,10 +1,23 @@
--- A type may be followed by its original name and endpoints; see `event_routes`.
-create or replace function postrider.ingest(
-  tenants text[], types text[], kinds text[], payloads bytea[], keys text[],
-  fingerprints bytea[], content_types text[], headers jsonb[],
-  ordering_keys text[], correlation_ids text[], producers text[],
-  schema_versions text[], traceparents text[], occurred_ats timestamptz[],
-  tell boolean default false)
+-- Publishes a batch, for nodes and SQL producers alike. Each array has an element
+-- for each event, or is null. The caller has checked their form.
+--
+-- It routes, then writes. A caller that passes `routes` skips the first step.
+-- An event's `endpoint_ids` are ids or uids, separated by commas.
+--
+-- ../README.md describes the statuses. With `tell`, the first row's `made` lists
+-- the new deliveries, so that the node need not read them; see
+-- store/ingest/ingester.cpp.
+create or replace function postrider.ingest_events(
+  tenants text[], types text[], kinds text[], payloads bytea[],
+  keys text[] default null, fingerprints bytea[] default null,
+  content_types text[] default null, headers jsonb[] default null,
+  ordering_keys text[] default null, correlation_ids text[] default null,
+  producers text[] default null, schema_versions text[] default null,
+  traceparents text[] default null, occurred_ats timestamptz[] default null,
+  tell boolean default false, original_types text[] default null,
+  deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null,
+  endpoint_ids text[] default null, immediates boolean[] default null,
+  routes postrider.batch_route default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -28,24 +41,23 @@ declare
   millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
                       12, '0');
   seed bytea := uuid_send(gen_random_uuid());
-  -- By event. Its leader is the first event with the same tenant and type.
+  -- By event.
   leaders int[];
   first_routes int[];
   last_routes int[];
-  original_types text[];
   chosen text[];
+  sizes int[];
   verdicts text[];
   ids uuid[];
   counts int[];
   first_deliveries bigint[];
   last_deliveries bigint[];
-  -- By route: the subscribers of each leader in turn.
-  routes record;
+  -- By route. Local copies of arrays are faster to subscript.
   owners int[];
   endpoints bigint[];
   partitions smallint[];
   key_sources text[];
-  deadlines timestamptz[];
+  max_ages interval[];
   intakes text[];
   cancel_reasons text[];
   predicates jsonpath[];
@@ -54,8 +66,10 @@ declare
   route_of int[];
   delivery_ids bigint[];
   streams bigint[];
+  states text[]; -- those of `delivery`, 'scheduled' or 'cancelled'
   total int := 0;
 
+  published_at timestamptz;
   next_route int := 1;
   next_skipped int;
   lo int;
@@ -70,8 +84,7 @@ declare
   /*citus: drawn bigint[];
   -- A producer's read outside a transaction block leaves no trace. On a worker
   -- the caller is a node, which has at most tried this batch before.
-  may_have_read boolean := citus_is_coordinator() or has_used_shards();
-  sizes int[] := array(select octet_length(unnest(payloads))); */
+  may_have_read boolean := citus_is_coordinator() or has_used_shards(); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the
   -- work is split into small statements, and those not needed are skipped.
@@ -82,29 +95,33 @@ begin
     perform make_partition('attempt', today::date);
   end if;
 
-  select array_agg(leader order by o) into leaders
-  from (select o, min(o) over (partition by tenants[o] collate "C",
-                                            types[o] collate "C") as leader
-        from generate_series(1, n) as o) as item;
-
-  /*plain*/ routes := batch_routes(tenants, types, leaders); /*end*/
-  /*citus: select r.* into routes
-  from coordinator, batch_routes(tenants, types, leaders) as r; */
+  if routes.leaders is null then
+    routes := route_events(tenants, types, original_types, endpoint_ids);
+  end if;
+  leaders := routes.leaders;
+  chosen := routes.chosen;
   owners := routes.owners;
   endpoints := routes.endpoints;
   partitions := routes.partitions;
   key_sources := routes.key_sources;
-  deadlines := routes.deadlines;
+  max_ages := routes.max_ages;
   intakes := routes.intakes;
   cancel_reasons := routes.cancel_reasons;
   predicates := routes.predicates;
   filtered := routes.filtered;
+  published_at := coalesce(routes.published_at, now());
 
-  if strpos(array_to_string(types, '') collate "C", ' ') > 0 then
-    for i in 1 .. n loop
-      original_types[i] := nullif(split_part(types[i], ' ', 2), '');
-      chosen[i] := nullif(split_part(types[i], '@', 2), '');
-      types[i] := split_part(types[i], ' ', 1);
+  if num_nonnulls(deliver_ats, expires_ats, chosen, immediates) > 0 then
+    for i in
+      select o from generate_series(1, n) as o
+      where coalesce(deliver_ats[o], expires_ats[o]) is not null
+            and (select older_node('scheduling')) is not null
+         or (chosen[o] is not null or immediates[o])
+            and (select older_node('directed_events')) is not null
+    loop
+      verdicts[i] := 'older_node';
+      counts[i] := 0;
+      keys[i] := null;
     end loop;
   end if;
 
@@ -116,6 +133,7 @@ begin
       end loop;
       last_routes[i] := next_route - 1;
     end if;
+    continue when verdicts[i] is not null;
     lo := first_routes[leaders[i]];
     hi := last_routes[leaders[i]];
     if lo = hi and endpoints[lo] is null then
@@ -133,20 +151,22 @@ begin
         filters := array_append(filters, predicates[r]);
       end loop;
       skipped := case when cardinality(asked) = 0 then '{}'
-                      else filtered_out(
-                             asked, filters,
-                             types[i] || coalesce(' ' || original_types[i], ''),
-                             headers[i], payloads[i], kinds[i]) end;
+                      else filtered_out(asked, filters, types[i], headers[i],
+                                        payloads[i], kinds[i],
+                                        original_types[i]) end;
     end if;
     counts[i] := hi - lo + 1 - cardinality(skipped);
     if kinds[i] = 'command' and counts[i] <> 1 or chosen[i] = '{}' then
-      verdicts[i] := 'not_one_receiver';
+      verdicts[i] := case when routes.unknown[i] is null then 'not_one_receiver'
+                          else 'unknown_endpoint' end;
+      counts[i] := coalesce(routes.unknown[i], counts[i]);
       continue;
     end if;
     verdicts[i] := 'accepted';
     ids[i] := (millis || '7' || substr(to_hex(4096 + (i & 4095)), 2) || '8'
                || substr(encode(sha256(seed || int4send(i)), 'hex'), 1, 15)
               )::uuid;
+    sizes[i] := octet_length(payloads[i]);
     next_skipped := 1; -- `skipped` is in the order of the routes
     for r in lo .. hi loop
       if endpoints[r] = skipped[next_skipped] then
@@ -155,6 +175,7 @@ begin
         total := total + 1;
         event_of[total] := i;
         route_of[total] := r;
+        states[total] := intakes[r];
         if key_sources[r] = 'event' then
           streams[total] := hashtextextended(ordering_keys[i], 0);
         elsif key_sources[r] is not null then
@@ -211,48 +232,68 @@ begin
     last_deliveries[i] := delivery_ids[d];
   end loop;
 
-  if 'cancelled' = any (intakes) then
+  if num_nonnulls(deliver_ats, immediates) > 0 then
+    moment := clock_timestamp();
+    for d in 1 .. total loop
+      continue when delivery_ids[d] is null;
+      -- Even for an endpoint that takes nothing now, since it may recover in time.
+      if deliver_ats[event_of[d]] > moment then
+        states[d] := 'scheduled';
+      elsif immediates[event_of[d]] and states[d] = 'queued' then
+        -- An endpoint that promises an order is left out.
+        perform from endpoint as e
+        where e.id = endpoints[route_of[d]] and e.ordering <> 'strict'
+          and not e.commit_order and not e.stream_sequence;
+        continue when not found;
+        states[d] := 'retrying';
+        streams[d] := immediate_stream(delivery_ids[d]);
+        tell := false; -- the reader has to look for due rows
+      end if;
+    end loop;
+  end if;
+
+  if 'scheduled' = any (states) then
+    insert into scheduled_delivery (id, endpoint, event, partition, due_at)
+    select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
+           partitions[route_of[d]], deliver_ats[event_of[d]]
+    from generate_series(1, total) as d where states[d] = 'scheduled';
+  end if;
+
+  if 'cancelled' = any (states) then
     insert into attempt (delivery, endpoint, event, duration_ms, partition,
                          number, sent, final, outcome, reason, started_at)
     select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
            partitions[route_of[d]], 0, false, true, 'cancelled',
            cancel_reasons[route_of[d]], now()
     from generate_series(1, total) as d
-    where delivery_ids[d] is not null and intakes[route_of[d]] = 'cancelled';
+    where delivery_ids[d] is not null and states[d] = 'cancelled';
   end if;
 
-  insert into delivery (id, endpoint, stream, deadline, event, size, partition,
-                        state, due_at)
+  insert into delivery (id, endpoint, stream, event, size, partition, state,
+                        due_at, deadline, expires)
   select delivery_ids[d], endpoints[route_of[d]], coalesce(streams[d], 0),
-         deadlines[route_of[d]], ids[event_of[d]],
-         /*plain*/ octet_length(payloads[event_of[d]]) /*end*/
-         /*citus: sizes[event_of[d]] */, partitions[route_of[d]],
-         intakes[route_of[d]],
-         case intakes[route_of[d]] when 'held' then 'infinity'::timestamptz end
+         ids[event_of[d]], sizes[event_of[d]], partitions[route_of[d]], states[d],
+         case states[d] when 'held' then 'infinity' when 'retrying' then moment end,
+         least(published_at + max_ages[route_of[d]], expires_ats[event_of[d]]),
+         nullif(expires_ats[event_of[d]] is not null, false)
   from generate_series(1, total) as d
-  where delivery_ids[d] is not null and intakes[route_of[d]] <> 'cancelled';
+  where delivery_ids[d] is not null and states[d] not in ('scheduled', 'cancelled');
 
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
     first_delivery, last_delivery, deliveries, payload, original_type,
-    chosen_endpoints)
+    chosen_endpoints, deliver_at, expires_at)
   select ids[o], tenant, coalesce(kind, 'event'), type, key,
          coalesce(content_type, 'application/json'), headers[o], ordering_key,
          correlation_id, producer, schema_version, traceparent, occurred_ats[o],
          first_deliveries[o], last_deliveries[o], counts[o], payload,
-         original_types[o], chosen[o]
-  /*plain*/
-  from (select o, tenants[o], kinds[o], types[o], keys[o], content_types[o],
-               ordering_keys[o], correlation_ids[o], producers[o],
-               schema_versions[o], traceparents[o], payloads[o]
-        from generate_series(1, n) as o) /*end*/
+         original_types[o], chosen[o], deliver_ats[o], expires_ats[o]
   -- On Citus, a subscript of these arrays would walk them from the start.
-  /*citus:
   from (select generate_series(1, n), unnest(tenants), unnest(kinds),
                unnest(types), unnest(keys), unnest(content_types),
                unnest(ordering_keys), unnest(correlation_ids), unnest(producers),
-               unnest(schema_versions), unnest(traceparents), unnest(payloads)) */
+               unnest(schema_versions), unnest(traceparents), unnest(payloads))
     as given(o, tenant, kind, type, key, content_type, ordering_key,
              correlation_id, producer, schema_version, traceparent, payload)
   where ids[o] is not null;
@@ -260,11 +301,11 @@ begin
 
   if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
     select array_agg(array[event_of[d], delivery_ids[d],
-                           case intakes[route_of[d]]
-                             when 'queued' then endpoints[route_of[d]]
-                             else 0 end,
+                           case states[d] when 'queued' then endpoints[route_of[d]]
+                                          else 0 end,
                            partitions[route_of[d]], coalesce(streams[d], 0),
-                           millis_left(deadlines[route_of[d]])])
+                           millis_left(least(published_at + max_ages[route_of[d]],
+                                             expires_ats[event_of[d]]))])
     into told
     from generate_series(1, total) as d where delivery_ids[d] is not null;
   end if;
@@ -296,7 +337,11 @@ begin
                                   headers[o], payloads[o])
                 then 'duplicate' else 'key_conflict' end,
            coalesce(winner.event, ids[o]),
-           coalesce(first.deliveries, counts[o]), case o when 1 then told end
+           coalesce(first.deliveries,
+                    case when winner.event is not null
+                          and verdicts[o] = 'unknown_endpoint' then 0 end,
+                    counts[o]),
+           case o when 1 then told end
     from generate_series(1, n) as o
     left join lateral (
       select k.* from event_by_key(tenants[o], keys[o]) as k
@@ -310,15 +355,15 @@ begin
       where winner.event is not null offset 0) as first on true;
 end $$;
 
--- `ingest` for the rows of an outbox. A key that belongs to an event with the
--- same type and payload is a duplicate, however that event was published. With
+-- `ingest_events` for the rows of an outbox. A key that belongs to an event with
+-- the same type and payload is a duplicate, however that event was published. With
 -- `stop_at_rejection`, the rows after the first rejected one are `deferred`.
 create or replace function postrider.ingest_rows(
   tenants text[], types text[], kinds text[], payloads bytea[], keys text[],
   fingerprints bytea[], content_types text[], headers jsonb[],
   ordering_keys text[], correlation_ids text[], producers text[],
   schema_versions text[], traceparents text[], occurred_ats timestamptz[],
-  tell boolean, stop_at_rejection boolean)
+  tell boolean, original_types text[], stop_at_rejection boolean)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -337,15 +382,14 @@ begin
     begin
       select array_agg(status), array_agg(event), array_agg(deliveries), max(made)
       into statuses, ids, counts, told
-      from (select * from ingest(
+      from (select * from ingest_events(
               tenants[:n], types[:n], kinds, payloads, keys, fingerprints,
               content_types, headers, ordering_keys, correlation_ids, producers,
-              schema_versions, traceparents, occurred_ats, tell)
+              schema_versions, traceparents, occurred_ats, tell, original_types)
             order by ordinal) as result;
       foreach o in array array_positions(statuses, 'key_conflict') loop
         if exists (select 1 from event as e
-                   where e.id = ids[o]
-                     and e.type = split_part(types[o], ' ', 1)
+                   where e.id = ids[o] and e.type = types[o]
                      and same_payload(e.payload, payloads[o])) then
           statuses[o] := 'duplicate';
         end if;

@@ -1,4 +1,5 @@
--- The type may be followed by its original name, as for `patterns_of`.
+-- The fast path: `ingest_events` for one event that has no schedule, no chosen
+-- endpoints and is not immediate.
 --
 -- PostgreSQL initializes the whole plan of a statement on every call, but an
 -- expression only once it is reached. So the statements here are small, and
@@ -7,7 +8,7 @@ create or replace function postrider.ingest_one(
   tenant text, type text, kind text, payload bytea, key text,
   fingerprint bytea, content_type text, headers jsonb, ordering_key text,
   correlation_id text, producer text, schema_version text, traceparent text,
-  occurred_at timestamptz, tell boolean default false,
+  occurred_at timestamptz, tell boolean, original_type text,
   out status text, out event uuid, out deliveries int, out made bigint[])
 language plpgsql
 set search_path = postrider, pg_temp
@@ -17,11 +18,10 @@ set enable_memoize = off
 set jit = off as $$
 #variable_conflict use_variable
 declare
-  before xid8 := pg_current_xact_id(); -- as in `ingest`, ahead of delivery ids
+  before xid8 := pg_current_xact_id(); -- see `ingest_events`
   moment timestamp := clock_timestamp() at time zone 'UTC';
   id uuid := lpad(to_hex(floor(date_part('epoch', moment) * 1000)::bigint), 12, '0')
              || '7' || substr(gen_random_uuid()::text, 16);
-  names text := type;
   route record;
   routes int := 0;
   -- By route. One that its filter rejects has no intake.
@@ -41,14 +41,15 @@ declare
   last bigint;
   known bytea;
 begin
-  type := split_part(names, ' ', 1);
   if to_regclass(to_char(moment, '"event_"YYYYMMDD')) is null then
     perform make_partition('event', moment::date);
   end if;
 
   -- Once for all that follows, so that a command has the one receiver that it
   -- was counted to have.
-  for route in select * from routes_of(tenant, names) order by endpoint loop
+  for route in
+    select * from subscribers(tenant, type, original_type) order by endpoint
+  loop
     routes := routes + 1;
     endpoints[routes] := route.endpoint;
     partitions[routes] := route.partition;
@@ -66,8 +67,8 @@ begin
       status := 'unknown_tenant';
     end if;
   elsif filtered is not null then
-    foreach skipped in array filtered_out(filtered, predicates, names, headers,
-                                          payload, kind) loop
+    foreach skipped in array filtered_out(filtered, predicates, type, headers,
+                                          payload, kind, original_type) loop
       intakes[array_position(endpoints, skipped)] := null;
       deliveries := deliveries - 1;
     end loop;
@@ -123,7 +124,7 @@ begin
                      route.partition, stream, millis_left(deadlines[1])]];
     end if;
   elsif deliveries > 0 then
-    /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest`
+    /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest_events`
     /*citus: perform declare_writes(partitions); */
     for r in 1 .. routes loop
       continue when intakes[r] is null;
@@ -170,8 +171,7 @@ begin
   values (id, tenant, coalesce(kind, 'event'), type, key,
           coalesce(content_type, 'application/json'), headers, ordering_key,
           correlation_id, producer, schema_version, traceparent, occurred_at,
-          first, last, deliveries, payload,
-          nullif(split_part(names, ' ', 2), ''));
+          first, last, deliveries, payload, original_type);
   /*citus: perform finish_publishing(); */
   status := 'accepted';
   event := id;

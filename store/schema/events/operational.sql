@@ -5,7 +5,7 @@ begin
   perform ingest_one('postrider', type, 'event',
                      convert_to(about::text, 'UTF8'), null, null,
                      'application/json', null, null, null, 'postrider', '1',
-                     null, now());
+                     null, now(), false, null);
 end $$;
 
 create or replace function postrider.tell_health(
@@ -65,7 +65,7 @@ begin
     order by g.delivery);
   n := cardinality(payloads);
   if n > 0 then
-    perform ingest(
+    perform ingest_events(
       array_fill('postrider'::text, array[n]),
       array_fill('delivery.exhausted'::text, array[n]),
       array_fill('event'::text, array[n]), payloads, null, null,

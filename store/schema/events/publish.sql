@@ -36,7 +36,8 @@ begin
   end if;
   result := ingest_one(tenant collate "default", type, kind, payload, key, null,
                        content_type, stored, ordering_key, correlation_id,
-                       producer, schema_version, traceparent, occurred_at);
+                       producer, schema_version, traceparent, occurred_at, false,
+                       null);
   event := result.event;
   duplicate := result.status = 'duplicate';
   deliveries := result.deliveries;
@@ -225,11 +226,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type::text, payload_bytes(payload), key,
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1, $2, payload_bytes($3), $4, $5, $6,
+                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -246,11 +244,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type::text, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1, $2, payload_bytes($3), key_text($4), $5, $6,
+                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -267,11 +262,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type::text, payload_bytes(payload), key,
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -288,11 +280,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type::text, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -309,11 +298,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type::text, payload_bytes(payload), key,
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -330,11 +316,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type::text, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -351,9 +334,6 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type::text, payload_bytes(payload), key,
-               kind, ordering_key, headers::jsonb, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
-  perform schedule_published(array[case when not duplicate then event end],
-                             array[deliver_at], array[expires_at]);
+  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                     $7::jsonb, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;

@@ -1,13 +1,13 @@
--- See publish.sql for the settings and `collate`.
-create or replace function postrider.publish_many(
-  tenants text[], types text[], payloads bytea[], keys text[] default null,
-  kinds text[] default null, ordering_keys text[] default null,
-  headers jsonb[] default null, content_types text[] default null,
-  correlation_ids text[] default null, producers text[] default null,
-  schema_versions text[] default null, traceparents text[] default null,
-  occurred_ats timestamptz[] default null)
+-- Checks and publishes the events of `publish_many`. See publish.sql for the
+-- settings and `collate`.
+create or replace function postrider.publish_events(
+  tenants text[], types text[], payloads bytea[], keys text[], kinds text[],
+  ordering_keys text[], headers jsonb[], content_types text[],
+  correlation_ids text[], producers text[], schema_versions text[],
+  traceparents text[], occurred_ats timestamptz[], deliver_ats timestamptz[],
+  expires_ats timestamptz[])
 returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
-language plpgsql security definer rows 500
+language plpgsql rows 500
 set search_path = postrider, pg_temp
 set standard_conforming_strings = on
 set timezone = 'UTC' as $$
@@ -28,7 +28,9 @@ begin
        coalesce(cardinality(producers), n),
        coalesce(cardinality(schema_versions), n),
        coalesce(cardinality(traceparents), n),
-       coalesce(cardinality(occurred_ats), n)]) then
+       coalesce(cardinality(occurred_ats), n),
+       coalesce(cardinality(deliver_ats), n),
+       coalesce(cardinality(expires_ats), n)]) then
     perform refuse('arrays', 'of different lengths',
                    format('give %s elements in each, or null', n));
   end if;
@@ -45,6 +47,8 @@ begin
   schema_versions := one_based('schema_versions', schema_versions);
   traceparents := one_based('traceparents', traceparents);
   occurred_ats := one_based('occurred_ats', occurred_ats);
+  deliver_ats := one_based('deliver_ats', deliver_ats);
+  expires_ats := one_based('expires_ats', expires_ats);
   for i in 1 .. n loop
     perform check_event(
       format('event %s: ', i) collate "default", tenants[i], types[i],
@@ -53,6 +57,10 @@ begin
       producers[i], schema_versions[i], traceparents[i]);
     if headers[i] is not null then
       stored[i] := checked_headers(format('event %s: ', i), headers[i]);
+    end if;
+    if coalesce(deliver_ats[i], expires_ats[i]) is not null then
+      perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
+                             deliver_ats[i], expires_ats[i]);
     end if;
   end loop;
   for judged in
@@ -68,10 +76,11 @@ begin
       coalesce(content_types[judged.place], 'application/json'));
   end loop;
   for answer in
-    select * from ingest(tenants collate "default", types, kinds, payloads,
-                         keys, null, content_types, stored, ordering_keys,
-                         correlation_ids, producers, schema_versions,
-                         traceparents, occurred_ats)
+    select * from ingest_events(
+      tenants collate "default", types, kinds, payloads, keys, null,
+      content_types, stored, ordering_keys, correlation_ids, producers,
+      schema_versions, traceparents, occurred_ats, deliver_ats => deliver_ats,
+      expires_ats => expires_ats)
   loop
     ordinal := answer.ordinal;
     event := answer.event;
@@ -84,6 +93,21 @@ begin
     end if;
     return next;
   end loop;
+end $$;
+
+create or replace function postrider.publish_many(
+  tenants text[], types text[], payloads bytea[], keys text[] default null,
+  kinds text[] default null, ordering_keys text[] default null,
+  headers jsonb[] default null, content_types text[] default null,
+  correlation_ids text[] default null, producers text[] default null,
+  schema_versions text[] default null, traceparents text[] default null,
+  occurred_ats timestamptz[] default null)
+returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
+language plpgsql security definer rows 500
+set search_path = postrider, pg_temp as $$
+begin
+  return query select * from publish_events(
+    $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, null, null);
 end $$;
 
 -- Takes an untyped `payloads` as an unparsed array literal. A `text[]` overload
@@ -100,22 +124,12 @@ create or replace function postrider.publish_many(
 returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
-declare
-  events uuid[] := '{}';
 begin
-  for ordinal, event, duplicate, deliveries in
-    select * from publish_many(
-      tenants, types, payload_array(payloads), keys, kinds, ordering_keys,
-      headers, content_types, correlation_ids, producers, schema_versions,
-      traceparents, occurred_ats)
-  loop
-    events := events || case when not duplicate then event end;
-    return next;
-  end loop;
-  perform schedule_published(events, deliver_ats, expires_ats);
+  return query select * from publish_events(
+    $1, $2, payload_array($3), $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
--- Takes every other combination of types; see create_casts.sql.
+-- Takes every other combination of types; see `create_casts`.
 create or replace function postrider.publish_many(
   tenants postrider.argument[], types text[], payloads anycompatible,
   keys postrider.argument[] default null, kinds text[] default null,
@@ -130,24 +144,14 @@ create or replace function postrider.publish_many(
 returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
-declare
-  events uuid[] := '{}';
 begin
-  for ordinal, event, duplicate, deliveries in
-    select * from publish_many(
-      tenants::text[], types, payload_array(payloads), keys::text[], kinds,
-      ordering_keys::text[], headers::jsonb[], content_types,
-      correlation_ids::text[], producers, schema_versions::text[], traceparents,
-      occurred_ats)
-  loop
-    events := events || case when not duplicate then event end;
-    return next;
-  end loop;
-  perform schedule_published(events, deliver_ats, expires_ats);
+  return query select * from publish_events(
+    $1::text[], $2, payload_array($3), $4::text[], $5, $6::text[], $7::jsonb[], $8,
+    $9::text[], $10, $11::text[], $12, $13, $14, $15);
 end $$;
 
 -- These only forward to publish_many. A database with release 0.1.0's form has
--- just the first; store/schema/batch_overloads drops and recreates the others.
+-- just the first; store/migrate/batch_overloads drops and recreates the others.
 create or replace function postrider.publish_batch(
   tenants text[], types text[], payloads bytea[], keys text[] default null,
   kinds text[] default null, ordering_keys text[] default null,

@@ -1,5 +1,153 @@
--- The patterns that match a type. If a source has converted it, `type` may be
--- followed by a space and the original name, whose patterns are included.
+-- Where the events of a batch go. It depends on no payload, so it also holds for
+-- later events with the same tenants, types and chosen endpoints.
+create type postrider.batch_route as (
+  -- By event.
+  leaders        int[],  -- itself, or an earlier event with the same routes
+  chosen         text[], -- as `event.chosen_endpoints`; empty if one is unknown
+  unknown        int[],  -- the place of that one in its `endpoint_ids`, from 1
+  -- By route, in the order of leaders and endpoints. An unknown tenant has one
+  -- route without an endpoint.
+  owners         int[],  -- the leader
+  endpoints      bigint[],
+  partitions     smallint[],
+  key_sources    text[], -- the endpoint's `ordering_key`; null for `endpoint`
+  max_ages       interval[],
+  intakes        text[],
+  cancel_reasons text[],
+  predicates     jsonpath[],
+  filtered       boolean,     -- some route has a predicate
+  published_at   timestamptz); -- where `max_ages` start; null means now()
+
+-- The first step of `ingest_events`, which describes the arguments.
+create or replace function postrider.route_events(
+  tenants text[], types text[], original_types text[] default null,
+  endpoint_ids text[] default null) returns postrider.batch_route
+language plpgsql as $$
+declare
+  leaders int[];
+  chosen text[];
+  unknown int[];
+  keys bigint[];
+  routes postrider.batch_route;
+begin
+  for i in 1 .. coalesce(cardinality(endpoint_ids), 0) loop
+    continue when endpoint_ids[i] is null;
+    keys := array(select postrider.endpoint_key(tenants[i], name)
+                  from unnest(string_to_array(endpoint_ids[i], ',')) as name);
+    unknown[i] := array_position(keys, null);
+    chosen[i] := array(select distinct k from unnest(keys) as k
+                       where unknown[i] is null order by k);
+  end loop;
+  select array_agg(leader order by o) into leaders
+  from (select o, min(o) over (partition by tenants[o] collate "C",
+                                            types[o] collate "C",
+                                            original_types[o] collate "C",
+                                            chosen[o] collate "C") as leader
+        from generate_series(1, cardinality(types)) as o) as item;
+  select r.* into routes
+  from /*citus: postrider.coordinator, */ postrider.find_routes(
+         tenants, types, original_types, chosen, leaders) as r;
+  routes.leaders := leaders;
+  routes.chosen := chosen;
+  routes.unknown := unknown;
+  return routes;
+end $$;
+
+-- The fields of `batch_route` that come from the endpoints. Without `leaders`,
+-- each event is its own.
+create or replace function postrider.find_routes(
+  tenants text[], types text[], original_types text[], chosen text[],
+  leaders int[] default null) returns postrider.batch_route
+language plpgsql
+set plan_cache_mode = force_generic_plan
+set enable_hashjoin = off
+set enable_mergejoin = off
+set enable_memoize = off
+set enable_seqscan = off
+set jit = off as $$
+#variable_conflict use_column
+declare
+  routes postrider.batch_route;
+begin
+  select null, null, null, array_agg(o), array_agg(endpoint), array_agg(partition),
+         array_agg(case when by_event then 'event'
+                        when by_event is null
+                        then (select e.ordering_key from postrider.endpoint as e
+                              where e.id = route.endpoint) end),
+         array_agg(max_age), array_agg(intake),
+         array_agg(case intake when 'cancelled'
+                               then postrider.cancel_reason(endpoint) end),
+         array_agg(predicate), count(predicate) > 0, now()
+  into routes
+  from (select o, r.*
+        from generate_subscripts(types, 1) as o
+        left join lateral (
+          select * from postrider.subscribers(
+            tenants[o] collate "C", types[o] collate "C", original_types[o])
+          where chosen[o] is null
+          union all
+          select * from postrider.directed_routes(tenants[o], chosen[o])
+          where chosen[o] is not null) as r on true
+        where coalesce(leaders[o], o) = o
+          and (r.endpoint is not null
+               or not exists (select from postrider.tenant as t
+                              where t.id = tenants[o] collate "C" offset 0))
+        order by o, r.endpoint) as route;
+  return routes;
+end $$;
+
+-- The endpoints that subscribe to either name of a type, before their filters
+-- are applied.
+create or replace function postrider.subscribers(
+  tenant text, type text, original_type text)
+returns table (endpoint bigint, partition smallint, by_event boolean,
+               max_age interval, intake text, predicate jsonpath)
+language sql stable rows 1 as $$
+  select wanted.endpoint, e.partition, -- already sorted, unlike `e.id`
+         -- Null if the key is in a header or the payload.
+         case e.ordering_key when 'event' then true when 'endpoint' then false end,
+         e.max_age, coalesce(h.intake, 'queued'), e.filter_predicate
+  -- Distinct, since an endpoint that matches by several patterns is one.
+  from (select distinct s.endpoint
+        from (select unnest(postrider.patterns_of($2)
+                            || postrider.patterns_of($3))) as asked(pattern)
+        cross join lateral (
+          select s.endpoint from postrider.subscription as s
+          where s.tenant = $1 and s.pattern = asked.pattern offset 0) as s
+       ) as wanted
+  cross join lateral (
+    select e.partition, e.ordering_key, e.max_age, e.filter_predicate,
+           e.deleted_at, e.draining_since
+    from postrider.endpoint as e
+    where e.id = wanted.endpoint offset 0) as e
+  left join lateral (
+    select h.intake from postrider.endpoint_health as h
+    where h.endpoint = wanted.endpoint offset 0) as h on true
+  where e.deleted_at is null and e.draining_since is null
+$$;
+
+-- As `subscribers`, for the endpoints that a producer chose. No filter applies.
+create or replace function postrider.directed_routes(tenant text, keys text)
+returns table (endpoint bigint, partition smallint, by_event boolean,
+               max_age interval, intake text, predicate jsonpath)
+language plpgsql stable rows 1 as $$
+begin
+  return query
+    select e.id, e.partition,
+           case e.ordering_key when 'event' then true when 'endpoint' then false end,
+           e.max_age,
+           coalesce((select h.intake from postrider.endpoint_health as h
+                     where h.endpoint = e.id), 'queued'),
+           null::jsonpath
+    from unnest($2::bigint[]) as chosen(id)
+    cross join lateral (
+      select * from postrider.endpoint as e where e.id = chosen.id offset 0) as e
+    where e.tenant = $1 collate "C" and e.deleted_at is null
+      and e.draining_since is null;
+end $$;
+
+-- The patterns that match a type. Nodes of 0.3.0 may append a space and its
+-- original name, whose patterns are then included.
 create or replace function postrider.patterns_of(type text) returns text[]
 language plpgsql immutable strict parallel safe as $$
 declare
@@ -15,33 +163,6 @@ begin
   end loop;
   return patterns;
 end $$;
-
--- The endpoints that subscribe to a type, before their filters are applied.
-create or replace function postrider.routes_of(tenant text, type text)
-returns table (endpoint bigint, partition smallint, by_event boolean,
-               max_age interval, intake text, predicate jsonpath)
-language sql stable rows 1 as $$
-  select wanted.endpoint, e.partition, -- already sorted, unlike `e.id`
-         -- Null if the key is in a header or the payload.
-         case e.ordering_key when 'event' then true when 'endpoint' then false end,
-         e.max_age, coalesce(h.intake, 'queued'), e.filter_predicate
-  -- Distinct, since an endpoint that matches by several patterns is one.
-  from (select distinct s.endpoint
-        from (select unnest(postrider.patterns_of($2))) as asked(pattern)
-        cross join lateral (
-          select s.endpoint from postrider.subscription as s
-          where s.tenant = $1 and s.pattern = asked.pattern offset 0) as s
-       ) as wanted
-  cross join lateral (
-    select e.partition, e.ordering_key, e.max_age, e.filter_predicate,
-           e.deleted_at, e.draining_since
-    from postrider.endpoint as e
-    where e.id = wanted.endpoint offset 0) as e
-  left join lateral (
-    select h.intake from postrider.endpoint_health as h
-    where h.endpoint = wanted.endpoint offset 0) as h on true
-  where e.deleted_at is null and e.draining_since is null
-$$;
 
 -- The key of the tenant's endpoint with this `ep_…` id, or else this uid. Null if
 -- there is none, or it takes no more events.

@@ -13,7 +13,7 @@ begin
     select s.delivery, s.event, s.endpoint, s.partition, s.state, s.reason,
            s.attempts, s.due_at, s.ended_at, s.delivery_id, s.endpoint_id
     from delivery_status_by_block as s
-    where s.block = $1 >> 12 and s.delivery = $1;
+    where s.block = block_of($1) and s.delivery = $1;
 end $$;
 
 -- An event's open and ended deliveries to one endpoint, with ids from `first` to
@@ -27,8 +27,8 @@ language sql stable rows 1 as $$
     /*citus: and d.partition = any(homes) */
   union all
   select d.deliveries[array_position(d.events, $2)] from postrider.success as d
-  where d.endpoint = $1 and d.block between $3 >> 12 and $4 >> 12
-    and $2 = any(d.events)
+  where d.endpoint = $1 and $2 = any(d.events)
+    and d.block between postrider.block_of($3) and postrider.block_of($4)
     /*citus: and d.partition = any(homes) */
   union all
   select d.id from postrider.delivery as d

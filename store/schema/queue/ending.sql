@@ -126,8 +126,8 @@ begin
   perform tell_exhausted(
     array_agg(d.id),
     array_agg(delivery_public_id(
-      coalesce(d.scheduled_as / 256, d.id),
-      coalesce(d.scheduled_as % 256, d.partition)::int, d.event)),
+      public_number(d.scheduled_as, d.id),
+      public_partition(d.scheduled_as, d.partition), d.event)),
     array_agg(d.endpoint), array_agg(d.event), array_agg('expired'::text))
   from unnest(asked) as d
   where d.id in (select g.id from unnest(queued.ids, queued.reasons) as g(id, reason)
@@ -170,11 +170,11 @@ begin
   where e.id = endpoint;
 
   if target.reason is null then
-    withdrawn_ids := array(select abs(w) from unnest(target.withdrawn) as w);
+    withdrawn_ids := array(select withdrawn_id(unnest(target.withdrawn)));
     return query
       select d.partition, d.id,
-             case when -d.id = any(target.withdrawn) then 'payload_erased'
-                  else 'withdrawn' end
+             case when erasure_entry(d.id) = any(target.withdrawn)
+                  then 'payload_erased' else 'withdrawn' end
       from delivery as d
       where d.endpoint = endpoint and d.id + 0 = any(withdrawn_ids)
         and d.id + 0 > after /*citus: and d.partition = any(homes) */
@@ -258,10 +258,7 @@ begin
     return query
       select o.partition, o.id,
              case when o.deadline <= now() then 'expired' else 'evicted' end
-      from (select d.partition, d.id, d.deadline from delivery as d
-            where d.endpoint = one.endpoint and d.due_at = 'infinity'
-              /*citus: and d.partition = any(homes) */
-            order by (d.id + 0) limit most) as o
+      from held_deliveries(one.endpoint, most) as o
       where o.deadline <= now() or o.id <= surplus;
     get diagnostics many = row_count;
     total := total + many;

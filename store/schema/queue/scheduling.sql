@@ -18,7 +18,7 @@ begin
   if not pg_try_advisory_xact_lock(7305452060) then
     return 0;
   end if;
-  -- As in ingest: the transaction's id comes before the deliveries' ids.
+  -- As in `ingest_events`: the transaction's id comes before the deliveries' ids.
   perform pg_current_xact_id();
   with taken as (
     -- A locked row is being cancelled.
@@ -53,12 +53,12 @@ begin
                           state, due_at, scheduled_as, scheduled_for, expires)
     select new_id, endpoint, stream, deadline, event, size, new_partition,
            intake, case when intake = 'held' then 'infinity'::timestamptz end,
-           id * 256 + partition, due_at,
+           scheduled_as(id, partition), due_at,
            case when expires_at is not null then true end
     from numbered
   ), noted as (
     insert into replayed (event, endpoint, delivery, partition, scheduled_as)
-    select event, endpoint, new_id, new_partition, id * 256 + partition
+    select event, endpoint, new_id, new_partition, scheduled_as(id, partition)
     from numbered
   ), refused as (
     insert into attempt (delivery, endpoint, event, duration_ms, partition,

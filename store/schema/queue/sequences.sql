@@ -47,8 +47,8 @@ begin
                       (select f.sequence from stream_floor as f
                        where f.scope = a.scope))
                + total_offset + row_number() over line as sequence,
-             greatest(a.id * 16384, c.stream_order + row_number() over line)
-               as place
+             greatest(stream_position(null, a.id),
+                      c.stream_order + row_number() over line) as place
       from asked as a
       cross join lateral (
         select * from stream_counter as c
@@ -57,7 +57,8 @@ begin
       window line as (partition by a.scope, a.stream order by a.id)
     ), stored as (
       update delivery as d
-      set sequence = n.sequence, stream_order = nullif(n.place, n.id * 16384)
+      set sequence = n.sequence,
+          stream_order = nullif(n.place, stream_position(null, n.id))
       from numbered as n
       where d.partition = any(array[n.partition]) and d.id = n.id
     ), counted as (

@@ -57,7 +57,7 @@ returns table (home smallint, id bigint, event uuid, state text,
                place bigint)
 language sql stable as $$
   select d.partition, d.id, d.event, d.state, d.scheduled_as, d.due_at,
-         d.blocked_at, coalesce(d.stream_order, d.id * 16384)
+         d.blocked_at, postrider.stream_position(d.stream_order, d.id)
   from postrider.delivery as d
   where -d.endpoint = -$1 and d.stream = $2
     and d.due_at is not null and d.overtaken is null
@@ -81,9 +81,9 @@ begin
   loop
     select d.id into blocker from postrider.delivery as d
     where -d.endpoint = -member and d.stream = stream
-      and coalesce(d.stream_order, d.id * 16384) < place
+      and postrider.stream_position(d.stream_order, d.id) < place
       and d.due_at is not null and d.overtaken is null
-    order by coalesce(d.stream_order, d.id * 16384) desc limit 1;
+    order by postrider.stream_position(d.stream_order, d.id) desc limit 1;
     exit when found;
   end loop;
   return blocker;
@@ -98,12 +98,12 @@ set enable_seqscan = off
 set enable_bitmapscan = off as $$
   with followers as materialized (
     select d.partition, d.id, coalesce(d.blocked_at, now()) as blocked_at,
-           coalesce(d.blocked_at, now()) + interval '43800000 h' as due_at
+           postrider.blocked_due_at(coalesce(d.blocked_at, now())) as due_at
     from postrider.delivery as d
     where -d.endpoint = -$1 and d.stream = $2
-      and coalesce(d.stream_order, d.id * 16384) > $3
+      and postrider.stream_position(d.stream_order, d.id) > $3
       and d.due_at is not null and d.overtaken is null
-    order by coalesce(d.stream_order, d.id * 16384) limit 1000
+    order by postrider.stream_position(d.stream_order, d.id) limit 1000
     /*plain*/ for no key update skip locked /*end*/
   ), blocked as (
     update postrider.delivery as d
@@ -165,7 +165,7 @@ begin
                   and d.due_at is not null and d.overtaken is null
                   and d.blocked_at is not null and d.state = 'retrying'
                   and d.due_at > moment
-                order by coalesce(d.stream_order, d.id * 16384)
+                order by stream_position(d.stream_order, d.id)
                 limit batch) as d) as w
     where d.partition = any(array[w.partition]) and d.id = w.id
       and d.state = 'retrying';
@@ -252,7 +252,7 @@ begin
         and d.due_at is not null and d.overtaken is null
         and d.blocked_at is not null and d.state = 'retrying'
         and d.due_at > now()
-      order by d.stream, coalesce(d.stream_order, d.id * 16384) limit 1
+      order by d.stream, stream_position(d.stream_order, d.id) limit 1
       /*plain*/ for no key update skip locked /*end*/;
       exit when not found;
       moment := clock_timestamp();
