@@ -6,6 +6,9 @@ cmake_minimum_required(VERSION 3.25)
 # Lowest first. Folders of one layer may not include each other.
 set(layers "core" "net store config" "ingest targets" "sources" "api actors"
   "node" "bench/load" "cli" "app")
+# The same for the folders of store/, above the files that are directly in it.
+set(store_layers "pg" "citus history secrets" "bench ingest migrate queue"
+  "catalog" "maintenance notifications sources")
 # <pattern of the header>=<folder that owns it>
 set(owners "caf/=actors" "pqxx|libpq=store" "boost/asio|boost/beast|ares=net"
   "nghttp2/=net/client/http2" "prometheus/=node/metrics" "toml=config" "CLI/=cli"
@@ -39,4 +42,23 @@ foreach(layer IN LISTS layers)
     endforeach()
   endforeach()
   list(APPEND below ${layer})
+endforeach()
+
+file(GLOB_RECURSE names RELATIVE "${ROOT}" "${ROOT}/store/*.[ch]pp")
+foreach(name IN LISTS names)
+  # A file that is in no layer may include no folder.
+  set(allowed "none")
+  set(below "")
+  foreach(layer IN LISTS store_layers)
+    string(REPLACE " " "|" layer "${layer}")
+    if(name MATCHES "^store/(${layer})/")
+      set(allowed "${below}${CMAKE_MATCH_1}")
+    endif()
+    string(APPEND below "${layer}|")
+  endforeach()
+  file(STRINGS "${ROOT}/${name}" lines REGEX "^#include \"store/[a-z_]+/")
+  list(FILTER lines EXCLUDE REGEX "\"store/(${allowed})/")
+  foreach(line IN LISTS lines)
+    message(SEND_ERROR "${name}: include crosses a layer: ${line}")
+  endforeach()
 endforeach()

@@ -20,8 +20,9 @@ set(postrider_hot_sources
   api/sources/webhook_directory api/svix/app_directory api/svix/body_fields
   api/svix/publish_routes
   bench/load/producer/ bench/load/receiver/
+  store/bench/producer
   store/catalog/events/payload_matcher store/catalog/events/text_pattern
-  store/citus/dialect store/citus/workers store/sources/mysql/mysql_client
+  store/citus/workers store/sources/mysql/mysql_client
   store/sources/outbox/postgresql_client store/sources/outbox/row_
   store/sources/outbox/table_reader store/sources/replication/change_stream
   store/sources/replication/insert_decoder store/sources/replication/pgoutput

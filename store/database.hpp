@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/pg/known_server.hpp"
+#include "store/known_server.hpp"
 
 #include <chrono>
 #include <concepts>
@@ -10,7 +10,7 @@
 
 namespace postrider::store {
 
-class history_watch;
+class history_guard;
 
 /// A database and how long it may take. Every wait for it ends: the server
 /// ends a statement at the two timeouts, and when it is silent beyond them the
@@ -30,7 +30,7 @@ struct database {
   /// Shared by those who want the same server.
   std::shared_ptr<known_server> known = known_server::of(url);
   /// If set, connections work only in the history that it watches.
-  std::shared_ptr<history_watch> history;
+  std::shared_ptr<history_guard> history;
   /// They also work in later histories. For statements that identify their rows
   /// by more than a number.
   bool outlives_history = false;

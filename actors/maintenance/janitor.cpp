@@ -78,7 +78,7 @@ struct janitor_state {
 
   bool check() {
     schema().check();
-    if (const auto& history = options.database.history)
+    if (const auto history = store::history_watch::of(options.database))
       history->join(options.database);
     next_upkeep = now() + maintain_schema();
     check_secrets();

@@ -2,7 +2,7 @@
 
 #include "actors/store_watch.hpp"
 #include "actors/supervision/metered.hpp"
-#include "store/queue/scheduler.hpp"
+#include "store/maintenance/scheduler.hpp"
 
 #include <caf/actor_system.hpp>
 

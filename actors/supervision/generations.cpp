@@ -55,7 +55,7 @@ void generations::spawn() {
           witness_, options.store.node, options.store.lease_time,
           [this] { replace(); },
           [this](const store::history& change) { report(change); }},
-      store_.database.history);
+      store::history_watch::of(store_.database));
   store_ = options.store;
   root_ = spawn_root_supervisor(*system_, std::move(options));
   entrance_ = fresh;
@@ -122,10 +122,11 @@ std::optional<root_supervisor_actor> generations::root() const {
 history_status generations::status() const {
   const std::lock_guard lock{mutex_};
   const auto& database = store_.database;
-  if (!database.history)
+  const auto watch = store::history_watch::of(database);
+  if (!watch)
     return {};
-  return {database.history->generation(), database.history->current(),
-          database.known->refusal(), intact_, lossy_};
+  return {watch->generation(), watch->current(), database.known->refusal(),
+          intact_, lossy_};
 }
 
 } // namespace postrider::actors

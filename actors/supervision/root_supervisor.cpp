@@ -108,7 +108,7 @@ struct root_state {
     reading.health = health;
     reading.flights = options.node.partition.flights;
     if (store.database.history)
-      reading.history = store.database.history;
+      reading.history = store::history_watch::of(store.database);
     reader = watch(spawn_reader(system, std::move(reading),
                                 watch(spawn_read_store(system, store))));
     outcomes().read_by(*reader);

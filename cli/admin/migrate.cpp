@@ -3,8 +3,8 @@
 #include "cli/options.hpp"
 #include "core/json/json_writer.hpp"
 #include "node/process/exit_code.hpp"
-#include "store/citus/distribute.hpp"
 #include "store/error.hpp"
+#include "store/migrate/distribute.hpp"
 #include "store/migrate/migrator.hpp"
 
 #include <CLI/CLI.hpp>

@@ -10,7 +10,7 @@
 #include "core/retry/retry.hpp"
 #include "core/text/text_decoder.hpp"
 #include "node/engine_settings.hpp"
-#include "store/catalog/endpoints/health_rules.hpp"
+#include "store/pg/health_rules.hpp"
 
 #include <array>
 

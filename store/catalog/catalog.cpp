@@ -1,9 +1,9 @@
 #include "store/catalog/catalog.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
-#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
 #include "store/history/history_watch.hpp"
+#include "store/pg/dialect.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -85,7 +85,7 @@ catalog::catalog(database where)
 catalog::~catalog() = default;
 
 std::uint64_t catalog::history_generation() const {
-  const auto& history = impl_->where.history;
+  const auto history = history_watch::of(impl_->where);
   return history ? history->generation() : 0;
 }
 

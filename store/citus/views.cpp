@@ -1,7 +1,7 @@
 #include "store/citus/views.hpp"
 
-#include "store/citus/dialect.hpp"
 #include "store/citus/script.hpp"
+#include "store/pg/dialect.hpp"
 
 #include <map>
 

@@ -41,11 +41,6 @@ select seen_at, {} from marked, postrider.decide_history() h)";
 
 } // namespace
 
-error history_changed_error() {
-  return {error::kind::transient,
-          "the database was promoted or restored; the node is reconnecting"};
-}
-
 history_watch::history_watch(options with,
                              std::shared_ptr<history_watch> predecessor)
     : options_{std::move(with)},

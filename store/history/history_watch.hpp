@@ -2,8 +2,8 @@
 
 #include "core/model.hpp"
 #include "core/uuid.hpp"
-#include "store/error.hpp"
 #include "store/history/history.hpp"
+#include "store/history_guard.hpp"
 
 #include <atomic>
 #include <chrono>
@@ -20,14 +20,11 @@ namespace postrider::store {
 
 class session;
 
-/// What a connection throws once the history that it belongs to has ended.
-error history_changed_error();
-
 /// Ties a node's connections, and so everything that it has cached, to one
 /// history of the database. The history ends when the server was promoted or
 /// restored, or no longer has what the node saw. The node then needs a new
 /// watch and new state. Thread-safe.
-class history_watch {
+class history_watch final : public history_guard {
 public:
   struct options {
     uuid witness; ///< the process; the same in all its watches
@@ -42,13 +39,17 @@ public:
   explicit history_watch(options with,
                          std::shared_ptr<history_watch> predecessor = {});
 
+  /// Null if its connections are not watched.
+  static std::shared_ptr<history_watch> of(const database& where) {
+    return std::dynamic_pointer_cast<history_watch>(where.history);
+  }
+
   /// Adopts the database's current history, reporting what the predecessor saw.
   /// Until then every connection passes. Throws `error`.
   void join(const database& where);
-  /// For a new connection; `finds_row` runs a query on it. Throws
-  /// `history_changed_error()`.
-  void verify(const server_identity& server,
-              const std::function<bool(const std::string&)>& finds_row);
+  void
+  verify(const server_identity& server,
+         const std::function<bool(const std::string&)>& finds_row) override;
   /// For each heartbeat. Checks the history and commits a marker, whose
   /// presence later proves that all earlier commits are there too. Throws
   /// `error`.
@@ -66,7 +67,7 @@ public:
 
   /// 1 for the first watch of a process, and one more for each successor.
   std::uint64_t generation() const noexcept { return generation_; }
-  bool has_ended() const noexcept { return ended_; }
+  bool has_ended() const noexcept override { return ended_; }
   /// Nothing may be sent before the sequence offset is decided.
   bool is_decided() const noexcept { return decided_; }
   std::int64_t sequence_offset() const noexcept { return sequence_offset_; }

@@ -145,7 +145,7 @@ public:
       if (distributed)
         workers_.run_on_each(confirm);
     }
-    if (const auto& history = link_.where().history)
+    if (const auto history = history_watch::of(link_.where()))
       for (const auto& one : out)
         if (one.what == ingest_result::status::accepted) {
           history->note_event(one.id);

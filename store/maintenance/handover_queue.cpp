@@ -1,10 +1,10 @@
 #include "store/maintenance/handover_queue.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
-#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
+#include "store/maintenance/scheduler.hpp"
+#include "store/pg/dialect.hpp"
 #include "store/pg/session.hpp"
-#include "store/queue/scheduler.hpp"
 
 #include <fmt/core.h>
 

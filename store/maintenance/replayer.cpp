@@ -4,11 +4,11 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/dead_letter_chunk.hpp"
 #include "store/catalog/deliveries/missed_query.hpp"
+#include "store/catalog/deliveries/replay_query.hpp"
 #include "store/catalog/events/erase_event.hpp"
+#include "store/catalog/retention_lock.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/maintenance/replay_missed.hpp"
-#include "store/maintenance/replay_query.hpp"
-#include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
 
 #include <algorithm>

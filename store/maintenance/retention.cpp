@@ -2,9 +2,9 @@
 
 #include "core/failpoint.hpp"
 #include "store/catalog/kept_answer.hpp"
+#include "store/catalog/retention_lock.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/partition_detacher.hpp"
-#include "store/maintenance/retention_lock.hpp"
 #include "store/pg/session.hpp"
 #include "store/pg/session_description.hpp"
 

@@ -1,6 +1,5 @@
 #include "store/migrate/migrator.hpp"
 
-#include "store/citus/dialect.hpp"
 #include "store/citus/functions.hpp"
 #include "store/citus/preconditions.hpp"
 #include "store/citus/script.hpp"
@@ -9,6 +8,7 @@
 #include "store/migrate/ddl_runner.hpp"
 #include "store/migrate/grants.hpp"
 #include "store/migrations.hpp"
+#include "store/pg/dialect.hpp"
 #include "store/pg/session.hpp"
 #include "store/pg/sqlstate.hpp"
 

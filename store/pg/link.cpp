@@ -1,7 +1,7 @@
 #include "store/pg/link.hpp"
 
 #include "store/error.hpp"
-#include "store/history/history_watch.hpp"
+#include "store/history_guard.hpp"
 #include "store/pg/exchange.hpp"
 #include "store/pg/hosts.hpp"
 #include "store/pg/pooler.hpp"

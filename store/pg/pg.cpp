@@ -1,8 +1,8 @@
 #include "store/pg/pg.hpp"
 
 #include "core/failpoint.hpp"
-#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
+#include "store/pg/dialect.hpp"
 #include "store/pg/exchange.hpp"
 #include "store/pg/sqlstate.hpp"
 

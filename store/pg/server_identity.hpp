@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/pg/known_server.hpp"
+#include "store/known_server.hpp"
 
 #include <cstdint>
 #include <libpq-fe.h>

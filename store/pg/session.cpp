@@ -1,8 +1,8 @@
 #include "store/pg/session.hpp"
 
-#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
 #include "store/pg/adopted.hpp"
+#include "store/pg/dialect.hpp"
 #include "store/pg/link.hpp"
 #include "store/pg/socket_guard.hpp"
 #include "store/pg/sqlstate.hpp"

@@ -1,6 +1,6 @@
 #include "store/pg/transaction.hpp"
 
-#include "store/citus/dialect.hpp"
+#include "store/pg/dialect.hpp"
 
 namespace postrider::store {
 

@@ -10,7 +10,7 @@
 namespace postrider::store {
 
 /// A libpqxx transaction that sends each statement in the form that its
-/// database needs (store/citus/dialect.hpp). The `exec` functions are those of
+/// database needs (store/pg/dialect.hpp). The `exec` functions are those of
 /// `pqxx::work`. Rolls back unless committed.
 class transaction {
 public:

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/citus/dialect.hpp"
+#include "store/pg/dialect.hpp"
 #include "store/pg/pg.hpp"
 
 #include <fmt/core.h>

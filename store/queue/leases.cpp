@@ -184,7 +184,7 @@ class leases::impl {
 public:
   impl(database where, uuid id, std::string called, milliseconds span,
        std::string release, std::string part)
-      : history{where.history},
+      : history{history_watch::of(where)},
         server{where.known},
         link{in_time(std::move(where), span), "postrider leases"},
         node{to_string(id)},

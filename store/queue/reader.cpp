@@ -1,9 +1,9 @@
 #include "store/queue/reader.hpp"
 
 #include "store/error.hpp"
-#include "store/pg/snapshot.hpp"
 #include "store/queue/reader_impl.hpp"
 #include "store/queue/reader_statements.hpp"
+#include "store/queue/snapshot.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -32,7 +32,8 @@ void number(pg::connection& link, std::span<const stream_row> rows,
   const auto found = link.run(statements::number_deliveries, given);
   for (int row = 0; row < found.size(); ++row)
     out[found.int8(row, 0)] = {found.int8(row, 1), found.int8(row, 2)};
-  if (const auto& history = link.where().history; history && found.size() > 0)
+  if (const auto history = history_watch::of(link.where());
+      history && found.size() > 0)
     for (const auto& one : rows)
       if (one.row.id == found.int8(0, 0))
         history->note_number(one.scope, one.row.stream, found.int8(0, 1));

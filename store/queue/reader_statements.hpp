@@ -1,7 +1,7 @@
 #pragma once
 
-#include "store/catalog/endpoints/endpoint_columns.hpp"
-#include "store/citus/dialect.hpp"
+#include "store/pg/dialect.hpp"
+#include "store/pg/endpoint_columns.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/health_rows.hpp"
 

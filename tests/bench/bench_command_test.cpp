@@ -1,6 +1,6 @@
+#include "store/bench/producer.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/tenants/tenants.hpp"
-#include "store/ingest/producer.hpp"
 #include "tests/bench/bench_run.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/paths.hpp"

@@ -1,6 +1,6 @@
 #include "tests/citus/cluster.hpp"
 
-#include "store/citus/distribute.hpp"
+#include "store/migrate/distribute.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/proxy_process.hpp"
 

@@ -1,7 +1,7 @@
 // Splitting a script and expanding its Citus markers only ever remove text.
-#include "store/citus/dialect.hpp"
 #include "store/citus/script.hpp"
 #include "store/error.hpp"
+#include "store/pg/dialect.hpp"
 #include "tests/fuzz/pieces.hpp"
 
 using namespace postrider;

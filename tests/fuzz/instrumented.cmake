@@ -110,7 +110,7 @@ set(sources
   sources/webhook/twilio.cpp
   sources/webhook/verify.cpp
   sources/webhook/webhook_event.cpp
-  store/citus/dialect.cpp
+  store/pg/dialect.cpp
   store/citus/script.cpp
   store/sources/mysql/mysql_url.cpp
   store/sources/replication/pgoutput.cpp

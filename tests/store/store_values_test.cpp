@@ -1,8 +1,8 @@
 #include "store/error.hpp"
 #include "store/pg/exchange.hpp"
 #include "store/pg/header_json.hpp"
-#include "store/pg/snapshot.hpp"
 #include "store/queue/response_text.hpp"
+#include "store/queue/snapshot.hpp"
 
 #include <gtest/gtest.h>
 

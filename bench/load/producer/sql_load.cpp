@@ -1,6 +1,6 @@
 #include "bench/load/producer/load_maker.hpp"
+#include "store/bench/producer.hpp"
 #include "store/error.hpp"
-#include "store/ingest/producer.hpp"
 
 namespace postrider::app {
 

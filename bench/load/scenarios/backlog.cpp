@@ -2,7 +2,7 @@
 
 #include "bench/load/producer/payload.hpp"
 #include "bench/load/report/progress.hpp"
-#include "store/ingest/producer.hpp"
+#include "store/bench/producer.hpp"
 
 #include <vector>
 

@@ -1,10 +1,10 @@
 #include "core/public_id.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/deliveries/operation_start.hpp"
+#include "store/catalog/deliveries/replay_query.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/error.hpp"
-#include "store/maintenance/replay_query.hpp"
 
 #include <fmt/core.h>
 

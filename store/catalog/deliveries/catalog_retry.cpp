@@ -3,7 +3,7 @@
 #include "store/catalog/deliveries/put_back.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/older_node.hpp"
-#include "store/maintenance/retention_lock.hpp"
+#include "store/catalog/retention_lock.hpp"
 #include "store/queue/packs.hpp"
 
 namespace postrider::store {

@@ -3,7 +3,7 @@
 #include "store/catalog/deliveries/dead_letter_query.hpp"
 #include "store/catalog/deliveries/put_back.hpp"
 #include "store/catalog/older_node.hpp"
-#include "store/maintenance/retention_lock.hpp"
+#include "store/catalog/retention_lock.hpp"
 
 #include <fmt/core.h>
 

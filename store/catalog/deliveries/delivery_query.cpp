@@ -2,8 +2,8 @@
 
 #include "core/retry/outcome.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
-#include "store/citus/dialect.hpp"
 #include "store/error.hpp"
+#include "store/pg/dialect.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>

@@ -1,12 +1,12 @@
 #include "core/uuid.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
+#include "store/catalog/endpoints/endpoint_access.hpp"
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
 #include "store/catalog/endpoints/stored_columns.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
-#include "store/secrets/endpoint_access.hpp"
 
 #include <fmt/core.h>
 

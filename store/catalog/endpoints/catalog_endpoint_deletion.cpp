@@ -4,8 +4,8 @@
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/foreign.hpp"
+#include "store/catalog/retention_lock.hpp"
 #include "store/error.hpp"
-#include "store/maintenance/retention_lock.hpp"
 #include "store/queue/endings.hpp"
 
 #include <string>

@@ -2,11 +2,11 @@
 
 #include "core/public_id.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
-#include "store/catalog/endpoints/endpoint_columns.hpp"
 #include "store/catalog/endpoints/endpoint_filter.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/problems/problem_rows.hpp"
 #include "store/error.hpp"
+#include "store/pg/endpoint_columns.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/pg/member_json.hpp"
 

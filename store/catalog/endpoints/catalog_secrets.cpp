@@ -2,8 +2,8 @@
 
 #include "core/public_id.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
+#include "store/catalog/endpoints/endpoint_access.hpp"
 #include "store/catalog/foreign.hpp"
-#include "store/secrets/endpoint_access.hpp"
 
 #include <fmt/core.h>
 

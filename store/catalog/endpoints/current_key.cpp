@@ -5,7 +5,7 @@
 #include "core/crypto/signature_scheme.hpp"
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/endpoints/catalog_secrets.hpp"
-#include "store/secrets/endpoint_access.hpp"
+#include "store/catalog/endpoints/endpoint_access.hpp"
 
 #include <algorithm>
 #include <cstring>

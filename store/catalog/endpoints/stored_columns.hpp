@@ -1,6 +1,6 @@
 #pragma once
 
-#include "store/secrets/endpoint_access.hpp"
+#include "store/catalog/endpoints/endpoint_access.hpp"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 #include "store/bench/workbench.hpp"
 
+#include "store/bench/producer.hpp"
 #include "store/error.hpp"
-#include "store/ingest/producer.hpp"
 #include "tests/store/tenancy.hpp"
 #include "tests/support/postgres.hpp"
 

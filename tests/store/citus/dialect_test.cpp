@@ -1,4 +1,4 @@
-#include "store/citus/dialect.hpp"
+#include "store/pg/dialect.hpp"
 
 #include "store/error.hpp"
 #include "store/migrations.hpp"

@@ -22,7 +22,7 @@ protected:
     db("create table postrider.written ();"
        "create function public.write() returns void language plpgsql "
        "as 'begin insert into postrider.written default values; end'");
-    where.history->join(where);
+    store::history_watch::of(where)->join(where);
     ASSERT_EQ(write(), "");
   }
 

@@ -1,4 +1,4 @@
-#include "store/maintenance/replay_query.hpp"
+#include "store/catalog/deliveries/replay_query.hpp"
 
 #include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/queue/packs.hpp"

@@ -1,4 +1,4 @@
-#include "store/queue/scheduler.hpp"
+#include "store/maintenance/scheduler.hpp"
 
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/pg/session.hpp"

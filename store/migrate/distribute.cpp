@@ -1,12 +1,12 @@
-#include "store/citus/distribute.hpp"
+#include "store/migrate/distribute.hpp"
 
-#include "store/citus/dialect.hpp"
 #include "store/citus/functions.hpp"
 #include "store/citus/layout.hpp"
 #include "store/citus/preconditions.hpp"
 #include "store/citus/script.hpp"
 #include "store/citus/views.hpp"
 #include "store/error.hpp"
+#include "store/pg/dialect.hpp"
 
 #include <fmt/format.h>
 

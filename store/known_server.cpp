@@ -1,4 +1,4 @@
-#include "store/pg/known_server.hpp"
+#include "store/known_server.hpp"
 
 #include <fmt/core.h>
 

@@ -1,4 +1,4 @@
-#include "store/catalog/endpoints/health_rules.hpp"
+#include "store/pg/health_rules.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -1,4 +1,4 @@
-#include "store/pg/snapshot.hpp"
+#include "store/queue/snapshot.hpp"
 
 #include "store/error.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/crypto/signature_scheme.hpp"
-#include "store/secrets/endpoint_access.hpp"
+#include "store/catalog/endpoints/endpoint_access.hpp"
 
 namespace postrider::store {
 

@@ -1,4 +1,4 @@
-#include "store/secrets/signature_change.hpp"
+#include "store/catalog/endpoints/signature_change.hpp"
 
 #include "store/catalog/older_node.hpp"
 #include "store/secrets/unsuitable_secret.hpp"

@@ -1,13 +1,13 @@
-#include "store/secrets/endpoint_access.hpp"
+#include "store/catalog/endpoints/endpoint_access.hpp"
 
 #include "core/crypto/base64.hpp"
 #include "core/http/header_names.hpp"
 #include "core/template/header_values.hpp"
+#include "store/catalog/endpoints/signature_change.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/error.hpp"
 #include "store/pg/member_json.hpp"
 #include "store/pg/session.hpp"
-#include "store/secrets/signature_change.hpp"
 
 #include <algorithm>
 #include <ranges>

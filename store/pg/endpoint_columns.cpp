@@ -1,4 +1,4 @@
-#include "store/catalog/endpoints/endpoint_columns.hpp"
+#include "store/pg/endpoint_columns.hpp"
 
 #include "core/batch_limits.hpp"
 #include "core/endpoint_field_table.hpp"

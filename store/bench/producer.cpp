@@ -1,4 +1,4 @@
-#include "store/ingest/producer.hpp"
+#include "store/bench/producer.hpp"
 
 #include "store/pg/pg.hpp"
 
