@@ -8,7 +8,18 @@ add_custom_command(OUTPUT "${embedded}"
   DEPENDS ${migrations} "${CMAKE_SOURCE_DIR}/cmake/embed_migrations.cmake"
   COMMENT "Embedding the migrations" VERBATIM)
 
-postrider_library(postrider_store "${embedded}")
+set(citus_scripts "${CMAKE_CURRENT_BINARY_DIR}/citus_scripts.cpp")
+set(definitions "#include \"store/citus/layout.hpp\"\n")
+foreach(name IN ITEMS prepare functions finish)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS schema/citus/${name}.sql)
+  file(READ schema/citus/${name}.sql text)
+  string(APPEND definitions "const std::string_view "
+    "postrider::store::citus::${name}_sql = R\"sql(${text})sql\";\n")
+endforeach()
+file(CONFIGURE OUTPUT "${citus_scripts}" CONTENT "@definitions@" @ONLY)
+set_source_files_properties("${citus_scripts}" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+postrider_library(postrider_store "${embedded}" "${citus_scripts}")
 target_link_libraries(postrider_store
   PUBLIC postrider_flags postrider_core
   PRIVATE fmt::fmt PkgConfig::PQXX PkgConfig::PQ PkgConfig::MARIADB)

@@ -1,6 +1,5 @@
 #include "store/migrate/distribute.hpp"
 
-#include "store/citus/functions.hpp"
 #include "store/citus/layout.hpp"
 #include "store/citus/preconditions.hpp"
 #include "store/citus/script.hpp"

@@ -1,6 +1,6 @@
 #include "store/migrate/migrator.hpp"
 
-#include "store/citus/functions.hpp"
+#include "store/citus/layout.hpp"
 #include "store/citus/preconditions.hpp"
 #include "store/citus/script.hpp"
 #include "store/error.hpp"

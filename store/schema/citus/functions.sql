@@ -1,10 +1,7 @@
-#pragma once
+-- The functions that only a distributed database has. This runs in `migrate
+-- distribute` and after each later migration, so it must also work on the schema
+-- of 0.2.0 and cannot use newer functions such as `has_erasure`.
 
-namespace postrider::store::citus {
-
-/// The functions that only a distributed database has, or has in another form.
-/// Runs in `migrate distribute` and with every later migration.
-inline constexpr const char* functions_sql = R"sql(
 -- This runs on the coordinator, where the settings of its caller do not apply.
 alter function postrider.batch_routes
   set search_path = postrider, pg_temp
@@ -14,10 +11,6 @@ alter function postrider.batch_routes
   set enable_memoize = off
   set enable_seqscan = off
   set jit = off;
-
--- Parsing a payload starts a subtransaction, which Citus repeats on every server
--- that has joined the transaction. So none joins before the first write.
-alter function postrider.ingest set citus.select_opens_transaction_block = off;
 
 -- Waits for the transactions that Citus has prepared on this server.
 create or replace function postrider.await_commits() returns void
@@ -388,9 +381,12 @@ begin
                     set citus.enable_deadlock_prevention = off
                     set citus.max_adaptive_executor_pool_size = 1
                     set citus.allow_nested_distributed_execution = on', f.signature);
+    -- Parsing a payload starts a subtransaction, which Citus repeats on every
+    -- server that has joined the transaction. So none joins before the first write.
+    if f.proname in ('ingest', 'ingest_events') then
+      execute format('alter function %s set citus.select_opens_transaction_block = off',
+                     f.signature);
+    end if;
   end loop;
 end $adapt$;
 revoke execute on all functions in schema postrider from public;
-)sql";
-
-} // namespace postrider::store::citus
