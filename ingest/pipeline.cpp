@@ -1,11 +1,11 @@
 #include "ingest/pipeline.hpp"
 
+#include "ingest/daily_bytes.hpp"
+#include "ingest/ingest_spans.hpp"
 #include "store/catalog/tenants/tenants.hpp"
 
 #include <chrono>
 #include <utility>
-
-// `submit` and `share_counts` are in daily_bytes.cpp.
 
 namespace postrider {
 
@@ -75,6 +75,51 @@ void ingest_pipeline::end_refresh(std::string error) {
 std::string ingest_pipeline::limits_error() {
   const std::lock_guard lock{limits_error_mutex_};
   return limits_error_;
+}
+
+void ingest_pipeline::submit(std::vector<new_event> events,
+                             ingest_callback done) {
+  refresh_limits(intake_limits::time_point::clock::now());
+  if (tracer_)
+    done = trace_ingest(tracer_, events, std::move(done));
+  if (!days_.limited() && !months_.limited())
+    return validated_.submit(std::move(events), std::move(done));
+  auto all = quota_use::count_all(days_, months_, std::move(events));
+  if (all.taken.empty())
+    return done({ingest_status::stored, std::move(all.results)});
+  auto taken = std::move(all.taken);
+  validated_.submit(
+      std::move(taken), [of = shared_from_this(), all = std::move(all),
+                         done = std::move(done)](ingest_answer said) mutable {
+        quota_use::give_back(of->days_, of->months_, all.portions, said);
+        if (said.what == ingest_status::stored) {
+          quota_use::merge(all.results, std::move(said.results));
+          said.results = std::move(all.results);
+        }
+        done(std::move(said));
+      });
+}
+
+void ingest_pipeline::share_counts() {
+  using clock = daily_intake::time_point::clock;
+  // Also while idle: a stale quota would turn a client away until midnight.
+  if (days_.limited() || months_.limited())
+    refresh_limits(clock::now());
+  const auto exchange = [this](daily_intake& quota, auto add_to_sums) {
+    auto told = quota.begin_exchange(clock::now());
+    if (!told || !query_)
+      return;
+    const std::shared_ptr<daily_intake> of{shared_from_this(), &quota};
+    query_(
+        {.tenant = "", .first = true},
+        [of, add_to_sums, told = *std::move(told)](store::catalog& db) {
+          const auto heard = add_to_sums(db, told.fresh);
+          of->end_exchange(told, heard, clock::now());
+        },
+        [of](const store::error&) { of->miss_exchange(); });
+  };
+  exchange(days_, store::add_daily_bytes);
+  exchange(months_, store::add_monthly_events);
 }
 
 } // namespace postrider
