@@ -143,7 +143,8 @@ $$;
 
 create or replace function postrider.find_routes(
   tenants text[], types text[], original_types text[], chosen text[],
-  leaders int[] default null) returns postrider.batch_route
+  leaders int[] default null, unknown int[] default null)
+returns postrider.batch_route
 language plpgsql
 set plan_cache_mode = force_generic_plan
 set enable_hashjoin = off
@@ -155,7 +156,8 @@ set jit = off as $$
 declare
   routes postrider.batch_route;
 begin
-  select null, null, null, array_agg(o), array_agg(endpoint), array_agg(partition),
+  select leaders, chosen, unknown,
+         array_agg(o), array_agg(endpoint), array_agg(partition),
          array_agg(case when by_event then 'event'
                         when by_event is null
                         then (select e.ordering_key from postrider.endpoint as e
@@ -202,18 +204,17 @@ begin
                        where unknown[i] is null order by k);
   end loop;
   select array_agg(leader order by o) into leaders
-  from (select o, min(o) over (partition by tenants[o] collate "C",
-                                            types[o] collate "C",
-                                            original_types[o] collate "C",
-                                            chosen[o] collate "C") as leader
+  from (select o, min(o) over (
+                    partition by tenants[o] collate "C", types[o] collate "C",
+                      coalesce(chosen[o], original_types[o]) collate "C") as leader
         from generate_series(1, cardinality(types)) as o) as item;
+  /*citus: -- Only the coordinator has the endpoints.
   select r.* into routes
-  from /*citus: postrider.coordinator, */ postrider.find_routes(
-         tenants, types, original_types, chosen, leaders) as r;
-  routes.leaders := leaders;
-  routes.chosen := chosen;
-  routes.unknown := unknown;
-  return routes;
+  from postrider.coordinator, postrider.find_routes(
+         tenants, types, original_types, chosen, leaders, unknown) as r;
+  return routes; */
+  return postrider.find_routes(tenants, types, original_types, chosen, leaders,
+                               unknown);
 end $$;
 
 create or replace function postrider.ingest_events(
@@ -245,8 +246,6 @@ declare
   before xid8 := pg_current_xact_id();
   n int := coalesce(cardinality(types), 0);
   moment timestamptz := clock_timestamp();
-  day text := to_char(moment at time zone 'UTC', 'YYYYMMDD');
-  today text := to_char(now() at time zone 'UTC', 'YYYYMMDD');
   millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
                       12, '0');
   seed bytea := uuid_send(gen_random_uuid());
@@ -255,7 +254,6 @@ declare
   first_routes int[];
   last_routes int[];
   chosen text[];
-  sizes int[];
   verdicts text[];
   ids uuid[];
   counts int[];
@@ -284,7 +282,6 @@ declare
   lo int;
   hi int;
   i int;
-  filtered boolean;
   asked bigint[];
   filters jsonpath[];
   skipped bigint[] := '{}';
@@ -293,15 +290,16 @@ declare
   /*citus: drawn bigint[];
   -- A producer's read outside a transaction block leaves no trace. On a worker
   -- the caller is a node, which has at most tried this batch before.
-  may_have_read boolean := citus_is_coordinator() or has_used_shards(); */
+  may_have_read boolean := citus_is_coordinator() or has_used_shards();
+  sizes int[] := array(select octet_length(unnest(payloads))); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the
   -- work is split into small statements, and those not needed are skipped.
-  if to_regclass('event_' || day) is null then
-    perform make_partition('event', day::date);
+  if to_regclass(to_char(moment at time zone 'UTC', '"event_"YYYYMMDD')) is null then
+    perform make_partition('event', (moment at time zone 'UTC')::date);
   end if;
-  if to_regclass('attempt_' || today) is null then
-    perform make_partition('attempt', today::date);
+  if to_regclass(to_char(now() at time zone 'UTC', '"attempt_"YYYYMMDD')) is null then
+    perform make_partition('attempt', utc_day());
   end if;
 
   if routes.leaders is null then
@@ -315,9 +313,7 @@ begin
   key_sources := routes.key_sources;
   max_ages := routes.max_ages;
   intakes := routes.intakes;
-  cancel_reasons := routes.cancel_reasons;
   predicates := routes.predicates;
-  filtered := routes.filtered;
   published_at := coalesce(routes.published_at, now());
 
   if num_nonnulls(deliver_ats, expires_ats, chosen, immediates) > 0 then
@@ -329,7 +325,6 @@ begin
             and (select older_node('directed_events')) is not null
     loop
       verdicts[i] := 'older_node';
-      counts[i] := 0;
       keys[i] := null;
     end loop;
   end if;
@@ -342,15 +337,14 @@ begin
       end loop;
       last_routes[i] := next_route - 1;
     end if;
-    continue when verdicts[i] is not null;
     lo := first_routes[leaders[i]];
     hi := last_routes[leaders[i]];
-    if lo = hi and endpoints[lo] is null then
-      verdicts[i] := 'unknown_tenant';
+    if lo = hi and endpoints[lo] is null or verdicts[i] = 'older_node' then
+      verdicts[i] := coalesce(verdicts[i], 'unknown_tenant');
       counts[i] := 0;
       continue;
     end if;
-    if filtered then
+    if routes.filtered then
       -- Not slices: taking one copies the whole array.
       asked := '{}';
       filters := '{}';
@@ -375,7 +369,6 @@ begin
     ids[i] := (millis || '7' || substr(to_hex(4096 + (i & 4095)), 2) || '8'
                || substr(encode(sha256(seed || int4send(i)), 'hex'), 1, 15)
               )::uuid;
-    sizes[i] := octet_length(payloads[i]);
     next_skipped := 1; -- `skipped` is in the order of the routes
     for r in lo .. hi loop
       if endpoints[r] = skipped[next_skipped] then
@@ -459,34 +452,36 @@ begin
         tell := false; -- the reader has to look for due rows
       end if;
     end loop;
-  end if;
-
-  if 'scheduled' = any (states) then
-    insert into scheduled_delivery (id, endpoint, event, partition, due_at)
-    select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
-           partitions[route_of[d]], deliver_ats[event_of[d]]
-    from generate_series(1, total) as d where states[d] = 'scheduled';
+    if 'scheduled' = any (states) then
+      insert into scheduled_delivery (id, endpoint, event, partition, due_at)
+      select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
+             partitions[route_of[d]], deliver_ats[event_of[d]]
+      from unnest(states) with ordinality as given(state, d) where state = 'scheduled';
+    end if;
   end if;
 
   if 'cancelled' = any (states) then
+    cancel_reasons := routes.cancel_reasons;
     insert into attempt (delivery, endpoint, event, duration_ms, partition,
                          number, sent, final, outcome, reason, started_at)
     select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
            partitions[route_of[d]], 0, false, true, 'cancelled',
            cancel_reasons[route_of[d]], now()
-    from generate_series(1, total) as d
-    where delivery_ids[d] is not null and states[d] = 'cancelled';
+    from unnest(states) with ordinality as given(state, d)
+    where delivery_ids[d] is not null and state = 'cancelled';
   end if;
 
   insert into delivery (id, endpoint, stream, event, size, partition, state,
                         due_at, deadline, expires)
   select delivery_ids[d], endpoints[route_of[d]], coalesce(streams[d], 0),
-         ids[event_of[d]], sizes[event_of[d]], partitions[route_of[d]], states[d],
-         case states[d] when 'held' then 'infinity' when 'retrying' then moment end,
+         ids[event_of[d]],
+         /*plain*/ octet_length(payloads[event_of[d]]) /*end*/ /*citus: sizes[event_of[d]] */,
+         partitions[route_of[d]], state,
+         case state when 'held' then 'infinity' when 'retrying' then moment end,
          least(published_at + max_ages[route_of[d]], expires_ats[event_of[d]]),
          nullif(expires_ats[event_of[d]] is not null, false)
-  from generate_series(1, total) as d
-  where delivery_ids[d] is not null and states[d] not in ('scheduled', 'cancelled');
+  from unnest(states) with ordinality as given(state, d)
+  where delivery_ids[d] is not null and state not in ('scheduled', 'cancelled');
 
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
@@ -510,13 +505,14 @@ begin
 
   if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
     select array_agg(array[event_of[d], delivery_ids[d],
-                           case states[d] when 'queued' then endpoints[route_of[d]]
-                                          else 0 end,
+                           case state when 'queued' then endpoints[route_of[d]]
+                                      else 0 end,
                            partitions[route_of[d]], coalesce(streams[d], 0),
                            millis_left(least(published_at + max_ages[route_of[d]],
                                              expires_ats[event_of[d]]))])
     into told
-    from generate_series(1, total) as d where delivery_ids[d] is not null;
+    from unnest(states) with ordinality as given(state, d)
+    where delivery_ids[d] is not null;
   end if;
 
   if losers is null then

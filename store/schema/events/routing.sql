@@ -39,25 +39,25 @@ begin
                        where unknown[i] is null order by k);
   end loop;
   select array_agg(leader order by o) into leaders
-  from (select o, min(o) over (partition by tenants[o] collate "C",
-                                            types[o] collate "C",
-                                            original_types[o] collate "C",
-                                            chosen[o] collate "C") as leader
+  from (select o, min(o) over (
+                    partition by tenants[o] collate "C", types[o] collate "C",
+                      coalesce(chosen[o], original_types[o]) collate "C") as leader
         from generate_series(1, cardinality(types)) as o) as item;
+  /*citus: -- Only the coordinator has the endpoints.
   select r.* into routes
-  from /*citus: postrider.coordinator, */ postrider.find_routes(
-         tenants, types, original_types, chosen, leaders) as r;
-  routes.leaders := leaders;
-  routes.chosen := chosen;
-  routes.unknown := unknown;
-  return routes;
+  from postrider.coordinator, postrider.find_routes(
+         tenants, types, original_types, chosen, leaders, unknown) as r;
+  return routes; */
+  return postrider.find_routes(tenants, types, original_types, chosen, leaders,
+                               unknown);
 end $$;
 
--- The fields of `batch_route` that come from the endpoints. Without `leaders`,
--- each event is its own.
+-- Completes a `batch_route` from the endpoints. Without `leaders`, it finds the
+-- routes of every event.
 create or replace function postrider.find_routes(
   tenants text[], types text[], original_types text[], chosen text[],
-  leaders int[] default null) returns postrider.batch_route
+  leaders int[] default null, unknown int[] default null)
+returns postrider.batch_route
 language plpgsql
 set plan_cache_mode = force_generic_plan
 set enable_hashjoin = off
@@ -69,7 +69,8 @@ set jit = off as $$
 declare
   routes postrider.batch_route;
 begin
-  select null, null, null, array_agg(o), array_agg(endpoint), array_agg(partition),
+  select leaders, chosen, unknown,
+         array_agg(o), array_agg(endpoint), array_agg(partition),
          array_agg(case when by_event then 'event'
                         when by_event is null
                         then (select e.ordering_key from postrider.endpoint as e
