@@ -40,13 +40,13 @@ STATEMENTS = {
     "publish": (1, f"""
         select from postrider.publish('1', 'order.paid', '{PAYLOAD}', $1)"""),
     "group_commit": (BATCH, f"""
-        select from postrider.ingest(
+        select from postrider.ingest_events(
           array(select generate_series(1, {BATCH})::text),
           array_fill('order.paid'::text, '{{{BATCH}}}'), null,
           array_fill('{PAYLOAD}'::bytea, '{{{BATCH}}}'),
           array_fill($1, '{{{BATCH}}}'),
           array_fill('fingerprint'::bytea, '{{{BATCH}}}'),
-          null, null, null, null, null, null, null, null, true)"""),
+          tell => true)"""),
 }
 
 

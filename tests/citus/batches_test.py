@@ -13,8 +13,7 @@ TENANTS = [f"t{number}" for number in range(40)]
 PUBLISH = """select event::text from postrider.publish_many(
                %s::text[], %s::text[], %s::text[], keys => %s::text[])
              order by ordinal"""
-INGEST = ("select deliveries from postrider.ingest(%s, %s, null, %s, %s"
-          + ", null" * 9 + ")")
+INGEST = "select deliveries from postrider.ingest_events(%s, %s, null, %s, %s)"
 
 
 def publish(cursor, keyed):
@@ -86,7 +85,7 @@ class Batches(unittest.TestCase):
         cursor.execute(
             INGEST, [["t0"] * 3, ["a"] * 3, [b'{"k":1}'] * 3, list("xyz")])
         self.assertEqual(cursor.fetchall(), [(1,)] * 3)
-        self.assertIn("batch_routes", "".join(commands))
+        self.assertIn("find_routes", "".join(commands))
         self.assertEqual([one for one in commands if "SAVEPOINT" in one], [])
 
     def test_deletion_once_drained_waits_for_a_batch_on_a_worker(self):

@@ -23,11 +23,11 @@ void drop_predicate(const std::string& url) {
   pqxx::connection link{url};
   pqxx::work in{link};
   auto text =
-      in.exec1("select pg_get_functiondef('postrider.routes_of'::regproc)")[0]
+      in.exec1("select pg_get_functiondef('postrider.subscribers'::regproc)")[0]
           .as<std::string>();
   const auto at = text.find(predicate);
   if (at == std::string::npos)
-    throw std::logic_error{"routes_of has no tenant to drop any more"};
+    throw std::logic_error{"subscribers has no tenant to drop any more"};
   in.exec(text.erase(at, predicate.size()));
   in.commit();
 }

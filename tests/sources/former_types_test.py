@@ -103,11 +103,10 @@ class FormerTypes(FilterCase):
                             for uid in ("former", "current", "but_former")})
         # A node's call, since requests share a batch only by chance.
         sql(self.db, """
-            select from postrider.ingest(
-              %s, %s, null, %s::bytea[], '{plain,receipt,last}', null, null,
-              null, null, null, null, null, null, null)""",
-            3 * [self.tenant],
-            ["message.read", "message.read READ", "message.read"], 3 * [b"{}"])
+            select from postrider.ingest_events(
+              %s, %s, null, %s::bytea[], '{plain,receipt,last}',
+              original_types => '{null,READ,null}')""",
+            3 * [self.tenant], 3 * ["message.read"], 3 * [b"{}"])
         self.assertEqual(
             {key: set(uids) for key, uids in self.routed().items()},
             {"plain": {"current", "but_former"},

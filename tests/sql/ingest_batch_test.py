@@ -80,12 +80,13 @@ class IngestBatch(unittest.TestCase):
         for size in 1, 2, 3, 5, 120, 40, 2, 60:
             events = [make_event(dice, next(numbers)) for _ in range(size)]
             expected = [
-                sql(self.single, f"{RESULT} postrider.ingest_one({ONE})",
+                sql(self.single,
+                    f"{RESULT} postrider.ingest_one({ONE}, false, null)",
                     *event)[0]
                 for event in events]
             results = sql(
                 self.batched,
-                f"{RESULT} postrider.ingest({MANY}) order by ordinal",
+                f"{RESULT} postrider.ingest_events({MANY}) order by ordinal",
                 *map(list, zip(*events, strict=True)))
             self.assertEqual(results, expected)
             statuses.update(status for status, _, _ in results)
@@ -117,9 +118,25 @@ class IngestBatch(unittest.TestCase):
             event = ["one", "lone", None, b'{"n": 1}', f"key{number}", None,
                      None, None, ordering_key, f"{number:04}", *[None] * 4]
             self.assertEqual(
-                sql(self.single, f"{told}ingest_one({ONE}, true)", *event),
-                sql(self.batched, f"{told}ingest({MANY}, true)",
+                sql(self.single, f"{told}ingest_one({ONE}, true, null)", *event),
+                sql(self.batched, f"{told}ingest_events({MANY}, true)",
                     *([value] for value in event)))
+        self.expect_same_rows()
+
+    def test_routes_that_were_found_earlier_replace_the_lookup(self):
+        dice = random.Random(3)
+        events = [make_event(dice, number) for number in range(80)]
+        columns = list(map(list, zip(*events, strict=True)))
+        (routes,), = sql(self.batched,
+                         "select postrider.route_events(%s, %s)::text",
+                         *columns[:2])
+        sql(self.batched, "delete from postrider.subscription")
+        self.assertEqual(
+            sql(self.batched,
+                f"{RESULT} postrider.ingest_events({MANY}, routes => %s)",
+                *columns, routes),
+            sql(self.single, f"{RESULT} postrider.ingest_events({MANY})",
+                *columns))
         self.expect_same_rows()
 
     def expect_same_rows(self):

@@ -47,7 +47,7 @@ class FilterCase(NodeCase):
         values = [json.dumps(one) for one in payloads], self.tenant, made["uid"]
         rows = sql(self.db, """
             select postrider.filtered_out(array[id], array[filter_predicate],
-                     'a', null, convert_to(payload, 'UTF8'), 'event') = '{}'
+                     'a', null, convert_to(payload, 'UTF8'), null, null) = '{}'
             from postrider.endpoint,
                  unnest(%s::text[]) with ordinality as given(payload, n)
             where tenant = %s and uid = %s and deleted_at is null

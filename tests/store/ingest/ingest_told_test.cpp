@@ -102,6 +102,28 @@ TEST_F(IngestTold, NamesEachIdThatWasDrawnAlsoOfWhatIsNotToBeSent) {
   EXPECT_EQ(count("delivery where due_at = 'infinity'"), "4");
 }
 
+TEST_F(IngestTold, IncludesBatchesWithScheduledAndExpiringEvents) {
+  endpoint({"a"});
+  const auto now = std::chrono::floor<std::chrono::milliseconds>(
+      std::chrono::system_clock::now());
+  std::vector batch(3, make("a"));
+  batch[1].expires_at = now + 10min;
+  batch[2].deliver_at = now + 1h;
+  const auto made = told(batch);
+  ASSERT_EQ(made.size(), 3u);
+  EXPECT_LT(made[1].row.remaining, 11min);
+  EXPECT_FALSE(made[2].queued);
+  expect_as_read(made);
+}
+
+TEST_F(IngestTold, IsNothingIfADeliveryPassesTheQueue) {
+  endpoint({"a"});
+  std::vector batch(2, make("a"));
+  batch[1].immediate = true;
+  EXPECT_TRUE(told(batch).empty());
+  EXPECT_EQ(count("delivery where state = 'retrying'"), "1");
+}
+
 TEST_F(IngestTold, IsNothingForWhatWasStoredBeforeOrRefused) {
   endpoint({"a"});
   auto keyed = make("a");
