@@ -13,10 +13,8 @@ create type postrider.batch_route as (
   filtered       boolean,
   published_at   timestamptz);
 
-create or replace function postrider.immediate_stream(id bigint)
-returns bigint language sql immutable parallel safe as $$
-  select -$1
-$$;
+create or replace function postrider.immediate_stream(id bigint) returns bigint
+language sql immutable parallel safe as $$ select -$1 $$;
 
 create or replace function postrider.event_variables(
   type text, original_type text, kind text, headers jsonb) returns jsonb
@@ -883,6 +881,19 @@ language sql stable rows 1 as $$
   select * from postrider.subscribers($1, $2, null)
 $$;
 
+create or replace function postrider.batch_routes(
+  tenants text[], types text[], leaders int[],
+  out owners int[], out endpoints bigint[], out partitions smallint[],
+  out key_sources text[], out deadlines timestamptz[], out intakes text[],
+  out cancel_reasons text[], out predicates jsonpath[], out filtered boolean)
+language sql as $$
+  select owners, endpoints, partitions, key_sources,
+         nullif(array(select now() + unnest(max_ages)), '{}'), intakes,
+         cancel_reasons, predicates, filtered
+  from postrider.find_routes($1, postrider.type_names($2, 1),
+                             postrider.type_names($2, 2), null, $3)
+$$;
+
 create or replace function postrider.apply_schedule(
   events uuid[], deliver_ats timestamptz[], expires_ats timestamptz[])
 returns void
@@ -1170,9 +1181,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
-               headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1187,9 +1197,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
-               headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1204,9 +1213,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
-               headers::jsonb, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), $4, $5, $6,
+               $7::jsonb, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1221,9 +1229,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key_text(key), kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), key_text($4), $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1238,9 +1245,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key, kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1255,9 +1261,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1272,9 +1277,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key, kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -1289,9 +1293,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(

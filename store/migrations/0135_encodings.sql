@@ -1,58 +1,43 @@
 -- Not in 0132, because a call that was running then may still have needed it.
 drop function postrider.pass_queue;
 
-create or replace function postrider.blocked_due_at(blocked_at timestamptz)
-returns timestamptz language sql immutable parallel safe as $$
+create or replace function postrider.blocked_due_at(
+  blocked_at timestamptz) returns timestamptz
+language sql immutable parallel safe as $$
   select timezone('UTC', timezone('UTC', $1) + interval '43800000 h')
 $$;
 
 create or replace function postrider.stream_position(
-  stream_order bigint, id bigint)
-returns bigint language sql immutable parallel safe as $$
-  select coalesce($1, $2 * 16384)
-$$;
+  stream_order bigint, id bigint) returns bigint
+language sql immutable parallel safe as $$ select coalesce($1, $2 * 16384) $$;
 
-create or replace function postrider.scheduled_as(id bigint, partition bigint)
-returns bigint language sql immutable parallel safe as $$
-  select $1 * 256 + $2
-$$;
+create or replace function postrider.scheduled_as(
+  id bigint, partition bigint) returns bigint
+language sql immutable parallel safe as $$ select $1 * 256 + $2 $$;
 
-create or replace function postrider.public_number(scheduled_as bigint, id bigint)
-returns bigint language sql immutable parallel safe as $$
-  select coalesce($1 / 256, $2)
-$$;
+create or replace function postrider.public_number(
+  scheduled_as bigint, id bigint) returns bigint
+language sql immutable parallel safe as $$ select coalesce($1 / 256, $2) $$;
 
 create or replace function postrider.public_partition(
-  scheduled_as bigint, partition smallint)
-returns int language sql immutable parallel safe as $$
-  select coalesce($1 % 256, $2)::int
-$$;
+  scheduled_as bigint, partition smallint) returns int
+language sql immutable parallel safe as $$ select coalesce($1 % 256, $2)::int $$;
 
 create or replace function postrider.with_uncounted_attempts(
-  max_attempts smallint, attempts int)
-returns int language sql immutable parallel safe as $$
-  select coalesce($1, 0) - $2
-$$;
+  max_attempts smallint, attempts int) returns int
+language sql immutable parallel safe as $$ select coalesce($1, 0) - $2 $$;
 
-create or replace function postrider.withdrawn_id(entry bigint)
-returns bigint language sql immutable parallel safe as $$
-  select abs($1)
-$$;
+create or replace function postrider.withdrawn_id(entry bigint) returns bigint
+language sql immutable parallel safe as $$ select abs($1) $$;
 
-create or replace function postrider.erasure_entry(id bigint)
-returns bigint language sql immutable parallel safe as $$
-  select -$1
-$$;
+create or replace function postrider.erasure_entry(id bigint) returns bigint
+language sql immutable parallel safe as $$ select -$1 $$;
 
-create or replace function postrider.has_erasure(withdrawn bigint[])
-returns boolean language sql immutable parallel safe as $$
-  select 0 > any($1)
-$$;
+create or replace function postrider.has_erasure(withdrawn bigint[]) returns boolean
+language sql immutable parallel safe as $$ select 0 > any($1) $$;
 
-create or replace function postrider.block_of(id bigint)
-returns bigint language sql immutable parallel safe as $$
-  select $1 >> 12
-$$;
+create or replace function postrider.block_of(id bigint) returns bigint
+language sql immutable parallel safe as $$ select $1 >> 12 $$;
 
 create or replace function postrider.stream_blockers(
   endpoint bigint, stream bigint, most int)
@@ -670,5 +655,15 @@ begin
     from delivery_status_by_block as s
     where s.block = block_of($1) and s.delivery = $1;
 end $$;
+
+create or replace function postrider.queue_estimates(
+  out open bigint, out due bigint, out held bigint)
+language sql as $$
+  select greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0),
+         greatest(due.reltuples, 0)::int8, greatest(held.reltuples, 0)::int8
+  from pg_class as due, pg_class as held
+  where due.oid = 'postrider.delivery_due'::regclass
+    and held.oid = 'postrider.delivery_held'::regclass
+$$;
 
 revoke execute on all functions in schema postrider from public;

@@ -13,13 +13,10 @@ namespace postrider::store::statements {
 /// entries each of the indexes of retries and of what is held. It takes no lock
 /// and what it says is old when it is read.
 inline constexpr pg::statement backlog_summary{"backlog_summary", R"(
-select /*plain*/ greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0)
-       /*end*/ /*citus: estimates.open */,
+select estimates.open,
        (select count(*) from (select 1 from postrider.delivery
                               where due_at < 'infinity' limit 10001) r),
-       /*plain*/ (select greatest(reltuples, 0)::int8 from pg_class
-                  where oid = 'postrider.delivery_due'::regclass) /*end*/
-       /*citus: estimates.due */,
+       estimates.due,
        (select due_at from postrider.delivery
         where due_at > $1::timestamptz and due_at < 'infinity'
         order by due_at limit 1),
@@ -34,9 +31,7 @@ select /*plain*/ greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass
         where i.inhparent = 'postrider.attempt'::regclass),
        (select count(*) from (select 1 from postrider.delivery
                               where due_at = 'infinity' limit 10001) h),
-       /*plain*/ (select greatest(reltuples, 0)::int8 from pg_class
-                  where oid = 'postrider.delivery_held'::regclass) /*end*/
-       /*citus: estimates.held */,
+       estimates.held,
        sick.degraded, sick.suspended, sick.disabled, sick.paused,
        (select coalesce(max(pg_current_wal_lsn() - restart_lsn), 0)::int8
         from pg_replication_slots),
@@ -48,8 +43,8 @@ from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where state = 'suspended') as suspended,
              count(*) filter (where state = 'disabled') as disabled,
              count(*) filter (where paused) as paused
-      from postrider.endpoint_health) as sick
-     /*citus: , postrider.queue_estimates() as estimates */)"};
+      from postrider.endpoint_health) as sick,
+     postrider.queue_estimates() as estimates)"};
 
 // A delivery's `start` is its event's id, or for one that was scheduled an id
 // with its due time: it is not late before that.

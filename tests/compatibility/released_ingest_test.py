@@ -189,6 +189,21 @@ class ReleasedIngest(unittest.TestCase):
                          [[event[name] for event in events] for name in names])
         self.assertEqual(self.seen, {False, True, "23503", "23505", "23514"})
 
+    def test_routes(self):
+        tenants = ["many", "one", "many", "none", "unknown", "many"]
+        types = ["a.b", "a.b", "a.b a/b", "c", "c", "a.b"]
+        self.compare("""
+            set search_path = postrider;
+            select (to_jsonb(r) - 'deadlines')::text,
+                   array(select unnest(deadlines) - now())
+            from batch_routes(%s, %s, '{1,2,3,4,5,1}') as r""",
+                     [tenants, types])
+        self.compare("""
+            set search_path = postrider;
+            select r::text from routes(%s, %s) as r order by 1""",
+                     [tenants, types])
+        self.assertGreater(len(self.seen), 20)
+
     def test_a_schedule_that_is_applied_afterwards(self):
         for event in (self.event() for _ in range(12)):
             self.compare("""

@@ -1,6 +1,6 @@
--- The functions that only a distributed database has. This runs in `migrate
--- distribute` and after each later migration, so it must also work on the schema
--- of 0.2.0 and cannot use newer functions such as `has_erasure`.
+-- The functions that only a distributed database has, or has in another form.
+-- This runs in `migrate distribute` and after each later migration, so it must
+-- also work on the schema of 0.2.0, which lacks functions such as `has_erasure`.
 
 -- This runs on the coordinator, where the settings of its caller do not apply.
 alter function postrider.batch_routes

@@ -83,9 +83,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
-               headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -100,9 +99,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
-               headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -117,9 +115,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key, kind, ordering_key,
-               headers::jsonb, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), $4, $5, $6,
+               $7::jsonb, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -134,9 +131,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant, type, payload_bytes(payload), key_text(key), kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1, $2, payload_bytes($3), key_text($4), $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -151,9 +147,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key, kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -168,9 +163,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -185,9 +179,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key, kind,
-               ordering_key, headers, content_type, correlation_id, producer,
-               schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), $4, $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 create or replace function postrider.publish(
@@ -202,9 +195,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish(tenant::text, type, payload_bytes(payload), key_text(key),
-               kind, ordering_key, headers, content_type, correlation_id,
-               producer, schema_version, traceparent, occurred_at);
+  from publish($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+               $7, $8, $9, $10, $11, $12, $13);
 end $$;
 
 -- The overloads below add `deliver_at` and `expires_at`. Their `type` is of a

@@ -66,3 +66,14 @@ language sql immutable strict parallel safe as $$
               ('x' || right(replace(event::text, '-', ''), 16))::bit(64)) as bits,
        generate_series(1, 126, 5) as i
 $$;
+
+-- The statistics of `delivery` and two of its indexes. citus/ replaces it.
+create or replace function postrider.queue_estimates(
+  out open bigint, out due bigint, out held bigint)
+language sql as $$
+  select greatest(pg_stat_get_live_tuples('postrider.delivery'::regclass), 0),
+         greatest(due.reltuples, 0)::int8, greatest(held.reltuples, 0)::int8
+  from pg_class as due, pg_class as held
+  where due.oid = 'postrider.delivery_due'::regclass
+    and held.oid = 'postrider.delivery_held'::regclass
+$$;
