@@ -219,8 +219,12 @@ from postrider.find_routes(array(select tenant from asked order by place),
                            array(select names[1] from asked order by place),
                            array(select names[2] from asked order by place),
                            array(select names[3] from asked order by place)) f,
-     unnest(f.owners, f.endpoints, f.predicates) as r(place, endpoint, predicate)
-     join asked using (place)
+     -- The first column makes the planner expect 1,000 rows instead of 10, so
+     -- that it hashes the joins below even without statistics.
+     rows from (generate_subscripts(f.owners, 1), unnest(f.owners),
+                unnest(f.endpoints), unnest(f.predicates))
+       as r(number, place, endpoint, predicate)
+     left join asked using (place)
 where endpoint is not null)",
               order.endpoints ? "endpoint = any(" + endpoints + ")" : "true");
   parts_ = fmt::format(
