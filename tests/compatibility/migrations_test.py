@@ -59,8 +59,8 @@ class NewMigration(unittest.TestCase):
             self.assertEqual(self.run_script(arguments), 2, arguments)
         self.assertEqual(self.migrations(), before)
 
-    def test_a_function_stands_once_in_the_unreleased_migrations(self):
-        for arguments in "next c b", "next a", "other a b c":
+    def test_the_named_migration_is_rewritten_or_created(self):
+        for arguments in "open b", "next c a", "next a":
             self.assertEqual(self.run_script(arguments), 0, arguments)
         self.assertEqual(self.migrations(), {
             "0088_released": function("a", "old"),
@@ -68,6 +68,12 @@ class NewMigration(unittest.TestCase):
             + "create table t ();\n" + REVOKE,
             "0090_next": function("c", "new;") + function("a", "new;")
             + REVOKE})
+
+    def test_a_function_may_move_only_to_a_later_migration(self):
+        before = self.migrations()["0089_open"]
+        self.assertEqual(self.run_script("next b"), 0)
+        self.assertEqual(self.run_script("open b"), 2)
+        self.assertEqual(self.migrations()["0089_open"], before)
 
 
 if __name__ == "__main__":
