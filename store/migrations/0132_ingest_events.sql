@@ -302,6 +302,9 @@ begin
 
   if routes.leaders is null then
     routes := route_events(tenants, types, original_types, endpoint_ids);
+  elsif cardinality(routes.leaders) <> n or endpoint_ids is not null then
+    perform refuse('routes', 'are for another batch, or given with endpoint_ids',
+                   'pass the result of route_events for these events');
   end if;
   leaders := routes.leaders;
   chosen := routes.chosen;
@@ -1071,13 +1074,22 @@ begin
   end if;
   perform check_event('' collate "default", $1, $2, $3, $4, $5, $6, $8, $9, $10,
                       $11, $12);
+  if cardinality(endpoint_ids) not between 1 and 100 then
+    perform refuse('endpoint_ids',
+                   format('has %s elements', cardinality(endpoint_ids)),
+                   'pass 1 to 100; postrider.publish reaches all subscribers');
+  end if;
+  perform refuse('endpoint_ids',
+                 quote_nullable(left(name, 64)) || ' is not an id or uid',
+                 'pass one ep_ id or uid in each element')
+  from unnest(endpoint_ids) as name
+  where (name collate "C" ~ '^[A-Za-z0-9_.:-]+$') is not true;
   perform check_schema('' collate "default", type, t.validate, t.rules, payload,
                        content_type)
   from event_type as t where t.name = type collate "C" and t.validate <> 'off';
   if headers is not null then
     headers := checked_headers('', headers);
   end if;
-  perform check_schedule('', deliver_at, expires_at);
   select i.status, i.event, i.deliveries into status, event, deliveries
   from ingest_events(
     array[tenant] collate "default", array[type], array[kind], array[payload],
@@ -1087,7 +1099,8 @@ begin
       || convert_to(list, 'UTF8')) end],
     array[content_type], array[headers], array[ordering_key],
     array[correlation_id], array[producer], array[schema_version],
-    array[traceparent], array[occurred_at], deliver_ats => array[deliver_at],
+    array[traceparent], array[occurred_at],
+    deliver_ats => array[nullif(deliver_at, 'infinity')], -- refused below
     expires_ats => array[expires_at], endpoint_ids => array[list]) as i;
   duplicate := status = 'duplicate';
   if status = 'unknown_endpoint' then
@@ -1102,6 +1115,7 @@ begin
   elsif status not in ('accepted', 'duplicate') then
     perform raise_refusal('', status, tenant, type, key, deliveries);
   end if;
+  perform check_schedule('', deliver_at, expires_at);
 end $$;
 
 create or replace function postrider.publish(
@@ -1434,21 +1448,12 @@ create or replace function postrider.publish_to(
   expires_at timestamptz default null,
   out event uuid, out duplicate boolean, out deliveries int)
 language plpgsql security definer
-set search_path = postrider, pg_temp
-set standard_conforming_strings = on as $$
+set search_path = postrider, pg_temp as $$
 declare
   names text[] collate "C" := array(
     select distinct btrim(name, E' \t\r\n') collate "C"
     from unnest(endpoint_ids) as name order by 1);
 begin
-  if cardinality(names) not between 1 and 100 then
-    perform refuse('endpoint_ids', format('has %s elements', cardinality(names)),
-                   'pass 1 to 100; postrider.publish reaches all subscribers');
-  end if;
-  perform refuse('endpoint_ids',
-                 quote_nullable(left(name, 64)) || ' is not an id or uid',
-                 'pass one ep_ id or uid in each element')
-  from unnest(names) as name where (name ~ '^[A-Za-z0-9_.:-]+$') is not true;
   select * into event, duplicate, deliveries
   from publish_event($1 collate "default", $3, payload_bytes($4), $5, $6, $7, $8,
                      $9, $10, $11, $12, $13, $14, $15, $16, names);
@@ -1512,10 +1517,6 @@ begin
     if headers[i] is not null then
       stored[i] := checked_headers(format('event %s: ', i), headers[i]);
     end if;
-    if coalesce(deliver_ats[i], expires_ats[i]) is not null then
-      perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
-                             deliver_ats[i], expires_ats[i]);
-    end if;
   end loop;
   for judged in
     select given.place, t.validate, t.rules
@@ -1533,8 +1534,8 @@ begin
     select * from ingest_events(
       tenants collate "default", types, kinds, payloads, keys, null,
       content_types, stored, ordering_keys, correlation_ids, producers,
-      schema_versions, traceparents, occurred_ats, deliver_ats => deliver_ats,
-      expires_ats => expires_ats)
+      schema_versions, traceparents, occurred_ats, expires_ats => expires_ats,
+      deliver_ats => array_replace(deliver_ats, 'infinity', null)) -- refused below
   loop
     ordinal := answer.ordinal;
     event := answer.event;
@@ -1547,6 +1548,12 @@ begin
     end if;
     return next;
   end loop;
+  if num_nonnulls(deliver_ats, expires_ats) > 0 then
+    perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
+                           deliver_ats[i], expires_ats[i])
+    from generate_series(1, n) as i
+    where coalesce(deliver_ats[i], expires_ats[i]) is not null;
+  end if;
 end $$;
 
 create or replace function postrider.publish_many(

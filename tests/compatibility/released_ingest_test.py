@@ -88,7 +88,7 @@ class ReleasedIngest(unittest.TestCase):
 
     def event(self, types=("a.b", "a.b a/b", "c")):
         pick = self.dice.choice
-        hours = pick([None, None, -2, 5]), pick([None, None, 6, 300])
+        hours = pick([None, None, -2, 5]), pick([None, None, 6, 300, 4])
         return {
             "tenant": pick(["one", "many", "many", "many", "none", "unknown"]),
             "type": pick(types), "kind": pick(4 * ["event"] + ["command"]),
@@ -159,7 +159,8 @@ class ReleasedIngest(unittest.TestCase):
             self.ingest("ingest_directed", 18)
             for _ in range(15):
                 self.publish(self.event(["a.b"]) | {
-                    "tenant": "many", "kind": "event", "key": None})
+                    "tenant": "many", "kind": "event", "key": None,
+                    "expires_at": None})
         self.assertLessEqual({"older_node", "55000", False}, self.seen)
 
     def publish(self, event):
@@ -187,7 +188,17 @@ class ReleasedIngest(unittest.TestCase):
             events = [self.event(["a.b", "c"]) for _ in range(size)]
             self.compare(f"{PUBLISHED}publish_many({arguments})",
                          [[event[name] for event in events] for name in names])
-        self.assertEqual(self.seen, {False, True, "23503", "23505", "23514"})
+        self.assertEqual(self.seen, {False, True, "22023", "23503", "23505",
+                                     "23514"})
+
+    def test_times_that_are_out_of_range(self):
+        for name in "deliver_at", "expires_at":
+            for time in "infinity", "-infinity", "294000-01-01":
+                for call in (f"publish('many', 'a.b', '1', {name} => %s)",
+                             "publish_many('{many}', '{a.b}', '{1}', "
+                             f"{name}s => array[%s::timestamptz])"):
+                    self.compare(PUBLISHED + call, [time])
+        self.assertEqual(self.seen, {"22023"})
 
     def test_routes(self):
         tenants = ["many", "one", "many", "none", "unknown", "many"]
@@ -205,7 +216,7 @@ class ReleasedIngest(unittest.TestCase):
         self.assertGreater(len(self.seen), 20)
 
     def test_a_schedule_that_is_applied_afterwards(self):
-        for event in (self.event() for _ in range(12)):
+        for event in (self.event() for _ in range(20)):
             self.compare("""
                 select postrider.schedule_published(
                   array[event], array[%s::timestamptz], array[%s::timestamptz])
@@ -213,7 +224,7 @@ class ReleasedIngest(unittest.TestCase):
                                        correlation_id => %s)
                 """, [event[name] for name in
                       ("deliver_at", "expires_at", "correlation_id")])
-        self.assertEqual(self.seen, {""})
+        self.assertEqual(self.seen, {"", "22023"})
 
 
 if __name__ == "__main__":

@@ -4,6 +4,8 @@ import json
 import random
 import unittest
 
+import psycopg2
+
 from harness import migrated_database, sql
 
 TYPES = ["a", "a.b", "a.b.c", "d", "unwanted"]
@@ -118,7 +120,8 @@ class IngestBatch(unittest.TestCase):
             event = ["one", "lone", None, b'{"n": 1}', f"key{number}", None,
                      None, None, ordering_key, f"{number:04}", *[None] * 4]
             self.assertEqual(
-                sql(self.single, f"{told}ingest_one({ONE}, true, null)", *event),
+                sql(self.single, f"{told}ingest_one({ONE}, true, null)",
+                    *event),
                 sql(self.batched, f"{told}ingest_events({MANY}, true)",
                     *([value] for value in event)))
         self.expect_same_rows()
@@ -138,6 +141,14 @@ class IngestBatch(unittest.TestCase):
             sql(self.single, f"{RESULT} postrider.ingest_events({MANY})",
                 *columns))
         self.expect_same_rows()
+        # Ignoring `endpoint_ids` would send an event to all subscribers.
+        for size, endpoint_ids in (80, ["e"] * 80), (79, None):
+            with self.assertRaisesRegex(psycopg2.Error, "routes: "):
+                sql(self.batched, f"""
+                    {RESULT} postrider.ingest_events(
+                      {MANY}, routes => %s, endpoint_ids => %s)""",
+                    *(column[:size] for column in columns), routes,
+                    endpoint_ids)
 
     def expect_same_rows(self):
         for query in STORED:

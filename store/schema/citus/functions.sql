@@ -2,7 +2,8 @@
 -- This runs in `migrate distribute` and after each later migration, so it must
 -- also work on the schema of 0.2.0, which lacks functions such as `has_erasure`.
 
--- This runs on the coordinator, where the settings of its caller do not apply.
+-- Until migration 0132, `ingest` calls this on the coordinator, where its own
+-- settings do not apply.
 alter function postrider.batch_routes
   set search_path = postrider, pg_temp
   set plan_cache_mode = force_generic_plan

@@ -208,7 +208,7 @@ create table postrider.endpoint_health (
                    check (origin in ('engine', 'receiver', 'operator')),
   note             text not null default '',
 
-  -- The number of failed probes, which is its step in the cooldown schedule.
+  -- Its step in the cooldown schedule.
   rung             smallint not null default 0 check (rung >= 0),
   -- When the next probe may be sent.
   trial_at         timestamptz,

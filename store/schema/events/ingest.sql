@@ -94,6 +94,9 @@ begin
 
   if routes.leaders is null then
     routes := route_events(tenants, types, original_types, endpoint_ids);
+  elsif cardinality(routes.leaders) <> n or endpoint_ids is not null then
+    perform refuse('routes', 'are for another batch, or given with endpoint_ids',
+                   'pass the result of route_events for these events');
   end if;
   leaders := routes.leaders;
   chosen := routes.chosen;

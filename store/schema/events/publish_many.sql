@@ -58,10 +58,6 @@ begin
     if headers[i] is not null then
       stored[i] := checked_headers(format('event %s: ', i), headers[i]);
     end if;
-    if coalesce(deliver_ats[i], expires_ats[i]) is not null then
-      perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
-                             deliver_ats[i], expires_ats[i]);
-    end if;
   end loop;
   for judged in
     select given.place, t.validate, t.rules
@@ -79,8 +75,8 @@ begin
     select * from ingest_events(
       tenants collate "default", types, kinds, payloads, keys, null,
       content_types, stored, ordering_keys, correlation_ids, producers,
-      schema_versions, traceparents, occurred_ats, deliver_ats => deliver_ats,
-      expires_ats => expires_ats)
+      schema_versions, traceparents, occurred_ats, expires_ats => expires_ats,
+      deliver_ats => array_replace(deliver_ats, 'infinity', null)) -- refused below
   loop
     ordinal := answer.ordinal;
     event := answer.event;
@@ -93,6 +89,12 @@ begin
     end if;
     return next;
   end loop;
+  if num_nonnulls(deliver_ats, expires_ats) > 0 then
+    perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
+                           deliver_ats[i], expires_ats[i])
+    from generate_series(1, n) as i
+    where coalesce(deliver_ats[i], expires_ats[i]) is not null;
+  end if;
 end $$;
 
 create or replace function postrider.publish_many(

@@ -10,21 +10,12 @@ create or replace function postrider.publish_to(
   expires_at timestamptz default null,
   out event uuid, out duplicate boolean, out deliveries int)
 language plpgsql security definer
-set search_path = postrider, pg_temp
-set standard_conforming_strings = on as $$
+set search_path = postrider, pg_temp as $$
 declare
   names text[] collate "C" := array(
     select distinct btrim(name, E' \t\r\n') collate "C"
     from unnest(endpoint_ids) as name order by 1);
 begin
-  if cardinality(names) not between 1 and 100 then
-    perform refuse('endpoint_ids', format('has %s elements', cardinality(names)),
-                   'pass 1 to 100; postrider.publish reaches all subscribers');
-  end if;
-  perform refuse('endpoint_ids',
-                 quote_nullable(left(name, 64)) || ' is not an id or uid',
-                 'pass one ep_ id or uid in each element')
-  from unnest(names) as name where (name ~ '^[A-Za-z0-9_.:-]+$') is not true;
   select * into event, duplicate, deliveries
   from publish_event($1 collate "default", $3, payload_bytes($4), $5, $6, $7, $8,
                      $9, $10, $11, $12, $13, $14, $15, $16, names);
@@ -54,13 +45,22 @@ begin
   end if;
   perform check_event('' collate "default", $1, $2, $3, $4, $5, $6, $8, $9, $10,
                       $11, $12);
+  if cardinality(endpoint_ids) not between 1 and 100 then
+    perform refuse('endpoint_ids',
+                   format('has %s elements', cardinality(endpoint_ids)),
+                   'pass 1 to 100; postrider.publish reaches all subscribers');
+  end if;
+  perform refuse('endpoint_ids',
+                 quote_nullable(left(name, 64)) || ' is not an id or uid',
+                 'pass one ep_ id or uid in each element')
+  from unnest(endpoint_ids) as name
+  where (name collate "C" ~ '^[A-Za-z0-9_.:-]+$') is not true;
   perform check_schema('' collate "default", type, t.validate, t.rules, payload,
                        content_type)
   from event_type as t where t.name = type collate "C" and t.validate <> 'off';
   if headers is not null then
     headers := checked_headers('', headers);
   end if;
-  perform check_schedule('', deliver_at, expires_at);
   select i.status, i.event, i.deliveries into status, event, deliveries
   from ingest_events(
     array[tenant] collate "default", array[type], array[kind], array[payload],
@@ -70,7 +70,8 @@ begin
       || convert_to(list, 'UTF8')) end],
     array[content_type], array[headers], array[ordering_key],
     array[correlation_id], array[producer], array[schema_version],
-    array[traceparent], array[occurred_at], deliver_ats => array[deliver_at],
+    array[traceparent], array[occurred_at],
+    deliver_ats => array[nullif(deliver_at, 'infinity')], -- refused below
     expires_ats => array[expires_at], endpoint_ids => array[list]) as i;
   duplicate := status = 'duplicate';
   if status = 'unknown_endpoint' then
@@ -85,4 +86,5 @@ begin
   elsif status not in ('accepted', 'duplicate') then
     perform raise_refusal('', status, tenant, type, key, deliveries);
   end if;
+  perform check_schedule('', deliver_at, expires_at);
 end $$;

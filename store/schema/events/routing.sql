@@ -1,5 +1,5 @@
 -- Where the events of a batch go. It depends on no payload, so it also holds for
--- later events with the same tenants, types and chosen endpoints.
+-- a later batch with the same arguments of `route_events`, in the same order.
 create type postrider.batch_route as (
   -- By event.
   leaders        int[],  -- itself, or an earlier event with the same routes

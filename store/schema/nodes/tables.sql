@@ -11,7 +11,8 @@ create table postrider.node (
   role           text not null default 'all'
                  check (role in ('all', 'api', 'worker')),
   -- `leaving` while it shuts down. `stalled` if a part of it makes no progress,
-  -- so that it lets its leases expire. Only a working node gets a share.
+  -- so that it releases its leases or lets them expire. Only a working node
+  -- gets a share.
   standing       text not null default 'working'
                  check (standing in ('working', 'leaving', 'stalled')),
   -- An operator has told it to release its leases and take no more.
@@ -25,8 +26,9 @@ create table postrider.node (
   -- It is a `postrider process`. That registers with the role `api`, so that
   -- nodes of every release leave it no share.
   processor      boolean not null default false,
-  -- What it cannot do for lack of database connections. It gives up its leases
-  -- or its readiness only if another node is better off.
+  -- `delivery` if it cannot deliver for lack of database connections, `partly`
+  -- if it lacks another. It gives up its leases or its readiness only if another
+  -- node is better off.
   impaired       text not null default 'no'
                  check (impaired in ('no', 'partly', 'delivery'))
 ) with (fillfactor = 20,

@@ -254,7 +254,7 @@ create table postrider.imported_application (
 );
 
 -- The uid that a Svix client has given an application. Without a row, the uid
--- is the tenant's id.
+-- is the tenant's id, unless that was generated (`app_…`) or is an imported id.
 create table postrider.application_uid (
   tenant text collate "C" primary key
          references postrider.tenant on delete cascade,
@@ -281,6 +281,7 @@ create table postrider.config_definition (
 -- What a node's file declared when it was last applied. The latest 256 rows are
 -- kept.
 create table postrider.config_source (
+  -- The node's name, a colon and the file's absolute path.
   name     text collate "C" primary key,
   -- Hashes as in `config_definition`.
   declared bigint[] not null,
