@@ -1052,7 +1052,7 @@ begin
   end case;
 end $$;
 
-create or replace function postrider.publish_event(
+create or replace function postrider.submit_event(
   tenant text, type text, payload bytea, key text, kind text, ordering_key text,
   headers jsonb, content_type text, correlation_id text, producer text,
   schema_version text, traceparent text, occurred_at timestamptz,
@@ -1325,8 +1325,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1, $2, payload_bytes($3), $4, $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1, $2, payload_bytes($3), $4, $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -1343,8 +1343,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1, $2, payload_bytes($3), key_text($4), $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1, $2, payload_bytes($3), key_text($4), $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -1361,8 +1361,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -1379,8 +1379,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -1397,8 +1397,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -1415,8 +1415,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -1433,8 +1433,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
-                     $7::jsonb, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                    $7::jsonb, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish_to(
@@ -1455,11 +1455,11 @@ declare
     from unnest(endpoint_ids) as name order by 1);
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1 collate "default", $3, payload_bytes($4), $5, $6, $7, $8,
-                     $9, $10, $11, $12, $13, $14, $15, $16, names);
+  from submit_event($1 collate "default", $3, payload_bytes($4), $5, $6, $7, $8,
+                    $9, $10, $11, $12, $13, $14, $15, $16, names);
 end $$;
 
-create or replace function postrider.publish_events(
+create or replace function postrider.submit_events(
   tenants text[], types text[], payloads bytea[], keys text[], kinds text[],
   ordering_keys text[], headers jsonb[], content_types text[],
   correlation_ids text[], producers text[], schema_versions text[],
@@ -1567,7 +1567,7 @@ returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
 begin
-  return query select * from publish_events(
+  return query select * from submit_events(
     $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, null, null);
 end $$;
 
@@ -1583,7 +1583,7 @@ returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
 begin
-  return query select * from publish_events(
+  return query select * from submit_events(
     $1, $2, payload_array($3), $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
@@ -1602,7 +1602,7 @@ returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
 begin
-  return query select * from publish_events(
+  return query select * from submit_events(
     $1::text[], $2, payload_array($3), $4::text[], $5, $6::text[], $7::jsonb[], $8,
     $9::text[], $10, $11::text[], $12, $13, $14, $15);
 end $$;

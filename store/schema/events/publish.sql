@@ -218,8 +218,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1, $2, payload_bytes($3), $4, $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1, $2, payload_bytes($3), $4, $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -236,8 +236,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1, $2, payload_bytes($3), key_text($4), $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1, $2, payload_bytes($3), key_text($4), $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -254,8 +254,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -272,8 +272,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -290,8 +290,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -308,8 +308,8 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
-                     $7, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), key_text($4), $5, $6,
+                    $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
 create or replace function postrider.publish(
@@ -326,6 +326,6 @@ language plpgsql security definer
 set search_path = postrider, pg_temp as $$
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1::text, $2, payload_bytes($3), $4, $5, $6,
-                     $7::jsonb, $8, $9, $10, $11, $12, $13, $14, $15);
+  from submit_event($1::text, $2, payload_bytes($3), $4, $5, $6,
+                    $7::jsonb, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;

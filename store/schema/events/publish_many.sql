@@ -1,6 +1,6 @@
 -- Checks and publishes the events of `publish_many`. See publish.sql for the
 -- settings and `collate`.
-create or replace function postrider.publish_events(
+create or replace function postrider.submit_events(
   tenants text[], types text[], payloads bytea[], keys text[], kinds text[],
   ordering_keys text[], headers jsonb[], content_types text[],
   correlation_ids text[], producers text[], schema_versions text[],
@@ -108,7 +108,7 @@ returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
 begin
-  return query select * from publish_events(
+  return query select * from submit_events(
     $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, null, null);
 end $$;
 
@@ -127,7 +127,7 @@ returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
 begin
-  return query select * from publish_events(
+  return query select * from submit_events(
     $1, $2, payload_array($3), $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15);
 end $$;
 
@@ -147,7 +147,7 @@ returns table (ordinal int, event uuid, duplicate boolean, deliveries int)
 language plpgsql security definer rows 500
 set search_path = postrider, pg_temp as $$
 begin
-  return query select * from publish_events(
+  return query select * from submit_events(
     $1::text[], $2, payload_array($3), $4::text[], $5, $6::text[], $7::jsonb[], $8,
     $9::text[], $10, $11::text[], $12, $13, $14, $15);
 end $$;

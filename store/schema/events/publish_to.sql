@@ -17,13 +17,13 @@ declare
     from unnest(endpoint_ids) as name order by 1);
 begin
   select * into event, duplicate, deliveries
-  from publish_event($1 collate "default", $3, payload_bytes($4), $5, $6, $7, $8,
-                     $9, $10, $11, $12, $13, $14, $15, $16, names);
+  from submit_event($1 collate "default", $3, payload_bytes($4), $5, $6, $7, $8,
+                    $9, $10, $11, $12, $13, $14, $15, $16, names);
 end $$;
 
 -- Checks and publishes an event that may have times or chosen endpoints. See
 -- publish.sql for the settings and `collate`.
-create or replace function postrider.publish_event(
+create or replace function postrider.submit_event(
   tenant text, type text, payload bytea, key text, kind text, ordering_key text,
   headers jsonb, content_type text, correlation_id text, producer text,
   schema_version text, traceparent text, occurred_at timestamptz,
