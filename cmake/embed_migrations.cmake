@@ -13,6 +13,8 @@ foreach(file IN LISTS FILES)
 endforeach()
 file(WRITE "${OUTPUT}" "#include \"store/migrations.hpp\"
 
+#pragma GCC diagnostic ignored \"-Woverlength-strings\"
+
 namespace postrider::store {
 
 namespace {

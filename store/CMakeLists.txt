@@ -9,7 +9,8 @@ add_custom_command(OUTPUT "${embedded}"
   COMMENT "Embedding the migrations" VERBATIM)
 
 set(citus_scripts "${CMAKE_CURRENT_BINARY_DIR}/citus_scripts.cpp")
-set(definitions "#include \"store/citus/layout.hpp\"\n")
+set(definitions "#include \"store/citus/layout.hpp\"
+#pragma GCC diagnostic ignored \"-Woverlength-strings\"\n")
 foreach(name IN ITEMS prepare functions finish)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS schema/citus/${name}.sql)
   file(READ schema/citus/${name}.sql text)
