@@ -35,11 +35,43 @@ void age(delivery& row, time_point since, time_point now) {
 void postponed_rows::add(const delivery& row, time_point since,
                          std::int64_t predecessor) {
   rows_.insert_or_assign(row.id, entry{row, since, predecessor});
+  if (const auto ids = unnumbered_.find(row.endpoint); ids != unnumbered_.end())
+    ids->second.erase(row.id);
 }
 
 void postponed_rows::give_back(std::int64_t id) {
   if (const auto node = rows_.extract(id); node && window_.contains(id))
     window_.give_back(node.mapped().row);
+}
+
+void postponed_rows::note_numbering(const std::vector<endpoint_ptr>& loaded) {
+  std::set<std::int64_t> starting;
+  for (const auto& to : loaded)
+    if (const auto was = cache_.find(to->id);
+        to->stream_sequence && !(was && was->stream_sequence))
+      starting.insert(to->id);
+  if (starting.empty())
+    return;
+  for (auto& [endpoint, ids] : window_.ids_of(starting)) {
+    std::erase_if(ids, [this](std::int64_t id) { return contains(id); });
+    unnumbered_.insert_or_assign(endpoint, std::move(ids));
+  }
+}
+
+bool postponed_rows::follows_unnumbered(const delivery& row) const {
+  const auto ids = unnumbered_.find(row.endpoint);
+  return ids != unnumbered_.end() && !ids->second.empty()
+         && *ids->second.begin() < row.id;
+}
+
+/// Only each endpoint's lowest id has to be current.
+void postponed_rows::prune_unnumbered() {
+  for (auto next = unnumbered_.begin(); next != unnumbered_.end();) {
+    auto& ids = next->second;
+    while (!ids.empty() && !window_.contains(*ids.begin()))
+      ids.erase(ids.begin());
+    next = ids.empty() ? unnumbered_.erase(next) : std::next(next);
+  }
 }
 
 /// Every earlier delivery that the endpoint's must follow has been read, for
@@ -102,6 +134,7 @@ bool postponed_rows::may_pass(const delivery& row, const endpoint& to,
     upto->second = safe_upto(to, unavailable);
   const std::pair stream{to.scope(), row.stream};
   if (row.id <= upto->second && !is_rewound(row)
+      && !(unnumbered && follows_unnumbered(row))
       && !screen.stopped.contains(stream))
     return true;
   screen.stopped.insert(stream);
@@ -115,6 +148,7 @@ bool postponed_rows::is_rewound(const delivery& row) const {
 std::vector<delivery>
 postponed_rows::take_passable(const unavailable_members& unavailable,
                               time_point now) {
+  prune_unnumbered();
   std::vector<delivery> out;
   stream_screen screen;
   for (auto next = rows_.begin(); next != rows_.end();) {

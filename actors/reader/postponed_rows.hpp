@@ -24,8 +24,9 @@ struct stream_screen {
 };
 
 /// Rows that may not be sent as soon as they are read: an earlier delivery of
-/// their order group or strict stream is still unread, or may still be
-/// committed. They stay in the prefetch buffer meanwhile.
+/// their order group or strict stream is still unread, may still be committed,
+/// or is being sent without a number. They stay in the prefetch buffer
+/// meanwhile.
 class postponed_rows {
 public:
   postponed_rows(read_window& window, const endpoint_cache& cache)
@@ -37,6 +38,9 @@ public:
   void add(const delivery& row, time_point since, std::int64_t predecessor = 0);
   /// If it is here, it leaves the prefetch buffer, to be read again.
   void give_back(std::int64_t id);
+  /// Notes which of these endpoints begin to number their deliveries. Call it
+  /// before the cache gets them.
+  void note_numbering(const std::vector<endpoint_ptr>& loaded);
 
   /// Removes and returns the rows that need not wait any longer.
   std::vector<delivery> take_passable(const unavailable_members& unavailable,
@@ -68,10 +72,16 @@ private:
                 const unavailable_members& unavailable) const;
   /// Its endpoint is being read again from an earlier id.
   bool is_rewound(const delivery& row) const;
+  bool follows_unnumbered(const delivery& row) const;
+  void prune_unnumbered();
 
   read_window& window_;
   const endpoint_cache& cache_;
   std::map<std::int64_t, entry> rows_; ///< by id
+  /// By endpoint: the ids that went to a partition actor before it began to
+  /// number. No later row is numbered until they have left the prefetch buffer,
+  /// since one that failed or was read again would count as a late commit.
+  std::map<std::int64_t, std::set<std::int64_t>> unnumbered_;
 };
 
 } // namespace postrider::actors

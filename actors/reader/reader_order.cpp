@@ -174,7 +174,7 @@ void reader_state::fetch(delivery_list rows, std::size_t screened,
       .then(
           [this, rows, screened, here, read_at = now()](contents got) {
             answered();
-            note_moves(got.endpoints);
+            note_changes(got.endpoints);
             cache.add(got.endpoints);
             got.events.insert(here.events.begin(), here.events.end());
             distribute(rows, screened, got, read_at);

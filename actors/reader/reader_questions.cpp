@@ -277,7 +277,7 @@ void reader_state::tell_clock(const notice_list& due) {
       .then(
           [this, due](const contents& got) {
             answered();
-            note_moves(got.endpoints);
+            note_changes(got.endpoints);
             cache.add(got.endpoints);
             std::map<std::uint16_t, clock_list> shares;
             for (const auto& one : due)
@@ -354,14 +354,16 @@ void reader_state::take_changes(const endpoint_changes& got) {
       clock_at = {};
     endings.search_soon();
   }
-  note_moves(got.changed);
+  note_changes(got.changed);
   for (auto& [partition, changed] : cache.refresh(got))
     if (const auto to = drivers.find(partition); to != drivers.end())
       self->send(to->second, atom::endpoints_v, std::move(changed));
 }
 
-/// Endpoints that have joined an order group are in another partition now.
-void reader_state::note_moves(const std::vector<endpoint_ptr>& loaded) {
+/// Compares endpoints with their cached versions, before they replace those.
+void reader_state::note_changes(const std::vector<endpoint_ptr>& loaded) {
+  postponed.note_numbering(loaded);
+  // Those that have joined an order group are in another partition now.
   for (const auto& to : loaded) {
     const auto was = cache.find(to->id);
     if (!was || to->group == 0 || was->partition == to->partition)

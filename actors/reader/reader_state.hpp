@@ -131,7 +131,7 @@ struct reader_state {
   void doubt();
   void gauge();
   void sleep();
-  void note_moves(const std::vector<endpoint_ptr>& loaded);
+  void note_changes(const std::vector<endpoint_ptr>& loaded);
 
   reader_ptr self;
   reader_options options;

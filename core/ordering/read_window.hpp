@@ -11,6 +11,7 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <unordered_map>
 #include <unordered_set>
@@ -201,6 +202,9 @@ public:
         of.asked = true;
   }
   bool contains(std::int64_t id) const { return rows_.contains(id); }
+  /// The ids of these endpoints' rows, by endpoint. It scans the whole window.
+  std::map<std::int64_t, std::set<std::int64_t>>
+  ids_of(const std::set<std::int64_t>& endpoints) const;
 
   /// A delivery was settled, or nobody drives it any more.
   void leave(std::int64_t id);

@@ -94,6 +94,15 @@ std::map<std::uint16_t, std::vector<std::int64_t>> read_window::lingering() {
   return out;
 }
 
+std::map<std::int64_t, std::set<std::int64_t>>
+read_window::ids_of(const std::set<std::int64_t>& endpoints) const {
+  std::map<std::int64_t, std::set<std::int64_t>> out;
+  for (const auto& [id, row] : rows_)
+    if (endpoints.contains(row.endpoint))
+      out[row.endpoint].insert(id);
+  return out;
+}
+
 void read_window::disowned(std::int64_t id) {
   const auto place = rows_.find(id);
   if (place == rows_.end() || !place->second.lingering)
