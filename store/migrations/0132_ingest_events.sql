@@ -145,8 +145,6 @@ create or replace function postrider.find_routes(
 returns postrider.batch_route
 language plpgsql
 set plan_cache_mode = force_generic_plan
-set enable_hashjoin = off
-set enable_mergejoin = off
 set enable_memoize = off
 set enable_seqscan = off
 set jit = off as $$
@@ -166,7 +164,7 @@ begin
          array_agg(predicate), count(predicate) > 0, now()
   into routes
   from (select o, r.*
-        from generate_subscripts(types, 1) as o
+        from (select generate_subscripts(types, 1)) as given(o)
         left join lateral (
           select * from postrider.subscribers(
             tenants[o] collate "C", types[o] collate "C", original_types[o])
@@ -201,11 +199,10 @@ begin
     chosen[i] := array(select distinct k from unnest(keys) as k
                        where unknown[i] is null order by k);
   end loop;
-  select array_agg(leader order by o) into leaders
-  from (select o, min(o) over (
-                    partition by tenants[o] collate "C", types[o] collate "C",
-                      coalesce(chosen[o], original_types[o]) collate "C") as leader
-        from generate_series(1, cardinality(types)) as o) as item;
+  leaders := array(
+    select min(o) over (partition by tenants[o] collate "C", types[o] collate "C",
+                          coalesce(chosen[o], original_types[o]) collate "C")
+    from (select generate_series(1, cardinality(types))) as given(o) order by o);
   /*citus: -- Only the coordinator has the endpoints.
   select r.* into routes
   from postrider.coordinator, postrider.find_routes(
@@ -292,7 +289,8 @@ declare
   sizes int[] := array(select octet_length(unnest(payloads))); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the
-  -- work is split into small statements, and those not needed are skipped.
+  -- work is split into small statements, and those not needed are skipped. A
+  -- function in a select list starts faster than one in FROM.
   if to_regclass(to_char(moment at time zone 'UTC', '"event_"YYYYMMDD')) is null then
     perform make_partition('event', (moment at time zone 'UTC')::date);
   end if;
@@ -307,7 +305,6 @@ begin
                    'pass the result of route_events for these events');
   end if;
   leaders := routes.leaders;
-  chosen := routes.chosen;
   owners := routes.owners;
   endpoints := routes.endpoints;
   partitions := routes.partitions;
@@ -317,7 +314,8 @@ begin
   predicates := routes.predicates;
   published_at := coalesce(routes.published_at, now());
 
-  if num_nonnulls(deliver_ats, expires_ats, chosen, immediates) > 0 then
+  if num_nonnulls(deliver_ats, expires_ats, routes.chosen, immediates) > 0 then
+    chosen := routes.chosen;
     for i in
       select o from generate_series(1, n) as o
       where coalesce(deliver_ats[o], expires_ats[o]) is not null
@@ -403,15 +401,16 @@ begin
              coalesce(fingerprints[o],
                       fingerprint(types[o], kinds[o], content_types[o],
                                   ordering_keys[o], headers[o], payloads[o]))
-      from generate_series(1, n) as o
+      from (select generate_series(1, n)) as given(o)
       where keys[o] is not null and ids[o] is not null
       order by 1, 2, o
       /*plain*/ on conflict do nothing returning event /*end*/
       /*citus: ) as claimed(t, k, e, f) */)
-    select array_agg(o) into losers
-    from generate_series(1, n) as o
-    where keys[o] is not null
-      and (ids[o] is null or ids[o] not in (select event from keyed));
+    select nullif(array(
+      select o from (select generate_series(1, n)) as given(o)
+      where keys[o] is not null
+        and (ids[o] is null or ids[o] not in (select event from keyed))), '{}')
+    into losers;
     foreach i in array coalesce(losers, '{}') loop
       if ids[i] is not null then
         verdicts[i] := 'repeat';
@@ -481,7 +480,7 @@ begin
          case state when 'held' then 'infinity' when 'retrying' then moment end,
          least(published_at + max_ages[route_of[d]], expires_ats[event_of[d]]),
          nullif(expires_ats[event_of[d]] is not null, false)
-  from unnest(states) with ordinality as given(state, d)
+  from (select unnest(states), generate_series(1, total)) as given(state, d)
   where delivery_ids[d] is not null and state not in ('scheduled', 'cancelled');
 
   insert into event (
@@ -505,21 +504,20 @@ begin
   /*citus: perform finish_publishing(); */
 
   if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
-    select array_agg(array[event_of[d], delivery_ids[d],
-                           case state when 'queued' then endpoints[route_of[d]]
-                                      else 0 end,
-                           partitions[route_of[d]], coalesce(streams[d], 0),
-                           millis_left(least(published_at + max_ages[route_of[d]],
-                                             expires_ats[event_of[d]]))])
-    into told
-    from unnest(states) with ordinality as given(state, d)
-    where delivery_ids[d] is not null;
+    told := nullif(array(
+      select array[event_of[d], delivery_ids[d],
+                   case state when 'queued' then endpoints[route_of[d]] else 0 end,
+                   partitions[route_of[d]], coalesce(streams[d], 0),
+                   millis_left(least(published_at + max_ages[route_of[d]],
+                                     expires_ats[event_of[d]]))]
+      from (select unnest(states), generate_series(1, total)) as given(state, d)
+      where delivery_ids[d] is not null), '{}');
   end if;
 
   if losers is null then
     return query
       select o, verdicts[o], ids[o], counts[o], case o when 1 then told end
-      from generate_series(1, n) as o;
+      from (select generate_series(1, n)) as given(o);
     return;
   end if;
 
@@ -561,14 +559,25 @@ begin
       where winner.event is not null offset 0) as first on true;
 end $$;
 
-create or replace function postrider.type_names(types text[], part int)
-returns text[] language plpgsql as $$
+create or replace function postrider.decode_types(
+  tenants text[], inout types text[], out original_types text[],
+  out chosen text[], out routes postrider.batch_route)
+language plpgsql as $$
 begin
-  -- Only a call of the released `ingest_directed` that was running during the
-  -- migration appends endpoints. Ignoring them would send to all subscribers.
-  return array(select case when strpos(t, '@') > 0 then postrider.run_again()
-                           else nullif(split_part(t, ' ', part), '') end
-               from unnest(types) as t);
+  if strpos(array_to_string(types, '') collate "C", ' ') = 0 then
+    return;
+  end if;
+  for i in 1 .. coalesce(cardinality(types), 0) loop
+    original_types[i] := nullif(split_part(types[i], ' ', 2), '');
+    chosen[i] := nullif(split_part(types[i], '@', 2), '');
+    types[i] := split_part(types[i], ' ', 1);
+  end loop;
+  if num_nonnulls(variadic chosen) > 0 then
+    select r.* into routes
+    from /*citus: postrider.coordinator, */ postrider.find_routes(
+           tenants, types, original_types, chosen,
+           array(select generate_subscripts(types, 1))) as r;
+  end if;
 end $$;
 
 create or replace function postrider.ingest_one(
@@ -762,7 +771,8 @@ create or replace function postrider.ingest_rows(
   fingerprints bytea[], content_types text[], headers jsonb[],
   ordering_keys text[], correlation_ids text[], producers text[],
   schema_versions text[], traceparents text[], occurred_ats timestamptz[],
-  tell boolean, original_types text[], stop_at_rejection boolean)
+  tell boolean, original_types text[], stop_at_rejection boolean,
+  routes postrider.batch_route default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -784,7 +794,8 @@ begin
       from (select * from ingest_events(
               tenants[:n], types[:n], kinds, payloads, keys, fingerprints,
               content_types, headers, ordering_keys, correlation_ids, producers,
-              schema_versions, traceparents, occurred_ats, tell, original_types)
+              schema_versions, traceparents, occurred_ats, tell, original_types,
+              routes => routes)
             order by ordinal) as result;
       foreach o in array array_positions(statuses, 'key_conflict') loop
         if exists (select 1 from event as e
@@ -800,6 +811,7 @@ begin
       exit when rejected is null or rejected = n;
       -- Rolls this block back; the next pass ends at the rejected row.
       n := rejected;
+      routes.leaders := (routes.leaders)[:n];
       raise sqlstate 'PR900';
     exception when sqlstate 'PR900' then
       null;
@@ -822,10 +834,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_rows(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    $15, type_names($2, 2), $16);
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    $15, t.original_types, $16, t.routes);
 end $$;
 
 create or replace function postrider.ingest(
@@ -838,10 +852,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_events(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    $15, type_names($2, 2));
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    $15, t.original_types, routes => t.routes);
 end $$;
 
 create or replace function postrider.ingest_scheduled(
@@ -854,10 +870,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_events(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    false, type_names($2, 2), $15, $16);
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    false, t.original_types, $15, $16, routes => t.routes);
 end $$;
 
 create or replace function postrider.ingest_directed(
@@ -871,10 +889,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_events(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    false, type_names($2, 2), $15, $16, $17, $18);
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    false, t.original_types, $15, $16, $17, $18, t.routes);
 end $$;
 
 create or replace function postrider.routes_of(tenant text, type text)
@@ -893,8 +913,9 @@ language sql as $$
   select owners, endpoints, partitions, key_sources,
          nullif(array(select now() + unnest(max_ages)), '{}'), intakes,
          cancel_reasons, predicates, filtered
-  from postrider.find_routes($1, postrider.type_names($2, 1),
-                             postrider.type_names($2, 2), null, $3)
+  from (select t.types, t.original_types, t.chosen
+        from postrider.decode_types($1, $2) as t) as t,
+       postrider.find_routes($1, t.types, t.original_types, t.chosen, $3)
 $$;
 
 create or replace function postrider.apply_schedule(
@@ -1474,7 +1495,6 @@ set timezone = 'UTC' as $$
 declare
   n int := coalesce(cardinality(tenants), 0);
   stored jsonb[];
-  answer record;
   judged record;
 begin
   if not n = all (array[
@@ -1530,24 +1550,18 @@ begin
       judged.validate, judged.rules, payloads[judged.place],
       coalesce(content_types[judged.place], 'application/json'));
   end loop;
-  for answer in
-    select * from ingest_events(
+  return query
+    select r.ordinal, r.event, r.status = 'duplicate', r.deliveries
+    from ingest_events(
       tenants collate "default", types, kinds, payloads, keys, null,
       content_types, stored, ordering_keys, correlation_ids, producers,
       schema_versions, traceparents, occurred_ats, expires_ats => expires_ats,
-      deliver_ats => array_replace(deliver_ats, 'infinity', null)) -- refused below
-  loop
-    ordinal := answer.ordinal;
-    event := answer.event;
-    duplicate := answer.status = 'duplicate';
-    deliveries := answer.deliveries;
-    if answer.status not in ('accepted', 'duplicate') then
-      perform raise_refusal(format('event %s: ', ordinal), answer.status,
-                            tenants[ordinal], types[ordinal], keys[ordinal],
-                            deliveries);
-    end if;
-    return next;
-  end loop;
+      deliver_ats => array_replace(deliver_ats, 'infinity', null) -- refused below
+    ) as r
+    where case when r.status in ('accepted', 'duplicate') then true
+               else raise_refusal(format('event %s: ', r.ordinal), r.status,
+                                  tenants[r.ordinal], types[r.ordinal],
+                                  keys[r.ordinal], r.deliveries) is null end;
   if num_nonnulls(deliver_ats, expires_ats) > 0 then
     perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
                            deliver_ats[i], expires_ats[i])

@@ -152,6 +152,19 @@ class ReleasedIngest(unittest.TestCase):
         for query in STORED:
             self.assertTrue(sql(self.current, query), query)
 
+    def test_endpoints_that_are_appended_to_a_type(self):
+        types = "a.b", "a.b  @{1}", "c a/b @{3,4,6,99}", "c  @{}"
+        for function, count, more in (
+                ("ingest", 14, ""), ("ingest_scheduled", 16, ""),
+                ("ingest_rows", 14, ", true, true")):
+            for size in 1, 3, 40:
+                arguments, values = arrays(
+                    [self.event(types) for _ in range(size)], count)
+                self.compare(f"{RESULT}{function}({arguments}{more}) "
+                             "order by ordinal", values)
+        self.assertLessEqual({"accepted", "not_one_receiver", "deferred"},
+                             self.seen)
+
     def test_while_older_nodes_run(self):
         for schema in 80, 36:
             self.add_older_node(schema)
@@ -201,13 +214,13 @@ class ReleasedIngest(unittest.TestCase):
         self.assertEqual(self.seen, {"22023"})
 
     def test_routes(self):
-        tenants = ["many", "one", "many", "none", "unknown", "many"]
-        types = ["a.b", "a.b", "a.b a/b", "c", "c", "a.b"]
+        tenants = ["many", "one", "many", "none", "unknown", "many", "many"]
+        types = ["a.b", "a.b", "a.b a/b", "c", "c", "a.b", "c  @{3,6}"]
         self.compare("""
             set search_path = postrider;
             select (to_jsonb(r) - 'deadlines')::text,
                    array(select unnest(deadlines) - now())
-            from batch_routes(%s, %s, '{1,2,3,4,5,1}') as r""",
+            from batch_routes(%s, %s, '{1,2,3,4,5,1,7}') as r""",
                      [tenants, types])
         self.compare("""
             set search_path = postrider;

@@ -1,13 +1,25 @@
--- Nodes of 0.3.0 append a space and its original name to a type. Returns the
--- types (`part` 1) or those names (2).
-create or replace function postrider.type_names(types text[], part int)
-returns text[] language plpgsql as $$
+-- Nodes of 0.3.0 append a space and its original name to a type, and its
+-- `ingest_directed` appends endpoints; see `event_routes`. `routes` is null
+-- unless some type has those.
+create or replace function postrider.decode_types(
+  tenants text[], inout types text[], out original_types text[],
+  out chosen text[], out routes postrider.batch_route)
+language plpgsql as $$
 begin
-  -- Only a call of the released `ingest_directed` that was running during the
-  -- migration appends endpoints. Ignoring them would send to all subscribers.
-  return array(select case when strpos(t, '@') > 0 then postrider.run_again()
-                           else nullif(split_part(t, ' ', part), '') end
-               from unnest(types) as t);
+  if strpos(array_to_string(types, '') collate "C", ' ') = 0 then
+    return;
+  end if;
+  for i in 1 .. coalesce(cardinality(types), 0) loop
+    original_types[i] := nullif(split_part(types[i], ' ', 2), '');
+    chosen[i] := nullif(split_part(types[i], '@', 2), '');
+    types[i] := split_part(types[i], ' ', 1);
+  end loop;
+  if num_nonnulls(variadic chosen) > 0 then
+    select r.* into routes
+    from /*citus: postrider.coordinator, */ postrider.find_routes(
+           tenants, types, original_types, chosen,
+           array(select generate_subscripts(types, 1))) as r;
+  end if;
 end $$;
 
 create or replace function postrider.ingest(
@@ -20,10 +32,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_events(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    $15, type_names($2, 2));
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    $15, t.original_types, routes => t.routes);
 end $$;
 
 create or replace function postrider.ingest_scheduled(
@@ -36,10 +50,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_events(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    false, type_names($2, 2), $15, $16);
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    false, t.original_types, $15, $16, routes => t.routes);
 end $$;
 
 create or replace function postrider.ingest_directed(
@@ -53,10 +69,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_events(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    false, type_names($2, 2), $15, $16, $17, $18);
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    false, t.original_types, $15, $16, $17, $18, t.routes);
 end $$;
 
 create or replace function postrider.ingest_rows(
@@ -69,10 +87,12 @@ returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
 set search_path = postrider, pg_temp as $$
+declare
+  t record := decode_types($1, $2);
 begin
   return query select * from ingest_rows(
-    $1, type_names($2, 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
-    $15, type_names($2, 2), $16);
+    $1, t.types, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14,
+    $15, t.original_types, $16, t.routes);
 end $$;
 
 create or replace function postrider.ingest_one(

@@ -51,8 +51,9 @@ language sql as $$
   select owners, endpoints, partitions, key_sources,
          nullif(array(select now() + unnest(max_ages)), '{}'), intakes,
          cancel_reasons, predicates, filtered
-  from postrider.find_routes($1, postrider.type_names($2, 1),
-                             postrider.type_names($2, 2), null, $3)
+  from (select t.types, t.original_types, t.chosen
+        from postrider.decode_types($1, $2) as t) as t,
+       postrider.find_routes($1, t.types, t.original_types, t.chosen, $3)
 $$;
 
 create or replace function postrider.receivers(tenants text[], types text[])

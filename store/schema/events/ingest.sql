@@ -84,7 +84,8 @@ declare
   sizes int[] := array(select octet_length(unnest(payloads))); */
 begin
   -- A statement pays for starting every node of its plan on every call. So the
-  -- work is split into small statements, and those not needed are skipped.
+  -- work is split into small statements, and those not needed are skipped. A
+  -- function in a select list starts faster than one in FROM.
   if to_regclass(to_char(moment at time zone 'UTC', '"event_"YYYYMMDD')) is null then
     perform make_partition('event', (moment at time zone 'UTC')::date);
   end if;
@@ -99,7 +100,6 @@ begin
                    'pass the result of route_events for these events');
   end if;
   leaders := routes.leaders;
-  chosen := routes.chosen;
   owners := routes.owners;
   endpoints := routes.endpoints;
   partitions := routes.partitions;
@@ -109,7 +109,8 @@ begin
   predicates := routes.predicates;
   published_at := coalesce(routes.published_at, now());
 
-  if num_nonnulls(deliver_ats, expires_ats, chosen, immediates) > 0 then
+  if num_nonnulls(deliver_ats, expires_ats, routes.chosen, immediates) > 0 then
+    chosen := routes.chosen;
     for i in
       select o from generate_series(1, n) as o
       where coalesce(deliver_ats[o], expires_ats[o]) is not null
@@ -195,15 +196,16 @@ begin
              coalesce(fingerprints[o],
                       fingerprint(types[o], kinds[o], content_types[o],
                                   ordering_keys[o], headers[o], payloads[o]))
-      from generate_series(1, n) as o
+      from (select generate_series(1, n)) as given(o)
       where keys[o] is not null and ids[o] is not null
       order by 1, 2, o
       /*plain*/ on conflict do nothing returning event /*end*/
       /*citus: ) as claimed(t, k, e, f) */)
-    select array_agg(o) into losers
-    from generate_series(1, n) as o
-    where keys[o] is not null
-      and (ids[o] is null or ids[o] not in (select event from keyed));
+    select nullif(array(
+      select o from (select generate_series(1, n)) as given(o)
+      where keys[o] is not null
+        and (ids[o] is null or ids[o] not in (select event from keyed))), '{}')
+    into losers;
     foreach i in array coalesce(losers, '{}') loop
       if ids[i] is not null then
         verdicts[i] := 'repeat';
@@ -273,7 +275,7 @@ begin
          case state when 'held' then 'infinity' when 'retrying' then moment end,
          least(published_at + max_ages[route_of[d]], expires_ats[event_of[d]]),
          nullif(expires_ats[event_of[d]] is not null, false)
-  from unnest(states) with ordinality as given(state, d)
+  from (select unnest(states), generate_series(1, total)) as given(state, d)
   where delivery_ids[d] is not null and state not in ('scheduled', 'cancelled');
 
   insert into event (
@@ -297,21 +299,20 @@ begin
   /*citus: perform finish_publishing(); */
 
   if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
-    select array_agg(array[event_of[d], delivery_ids[d],
-                           case state when 'queued' then endpoints[route_of[d]]
-                                      else 0 end,
-                           partitions[route_of[d]], coalesce(streams[d], 0),
-                           millis_left(least(published_at + max_ages[route_of[d]],
-                                             expires_ats[event_of[d]]))])
-    into told
-    from unnest(states) with ordinality as given(state, d)
-    where delivery_ids[d] is not null;
+    told := nullif(array(
+      select array[event_of[d], delivery_ids[d],
+                   case state when 'queued' then endpoints[route_of[d]] else 0 end,
+                   partitions[route_of[d]], coalesce(streams[d], 0),
+                   millis_left(least(published_at + max_ages[route_of[d]],
+                                     expires_ats[event_of[d]]))]
+      from (select unnest(states), generate_series(1, total)) as given(state, d)
+      where delivery_ids[d] is not null), '{}');
   end if;
 
   if losers is null then
     return query
       select o, verdicts[o], ids[o], counts[o], case o when 1 then told end
-      from generate_series(1, n) as o;
+      from (select generate_series(1, n)) as given(o);
     return;
   end if;
 
@@ -361,7 +362,8 @@ create or replace function postrider.ingest_rows(
   fingerprints bytea[], content_types text[], headers jsonb[],
   ordering_keys text[], correlation_ids text[], producers text[],
   schema_versions text[], traceparents text[], occurred_ats timestamptz[],
-  tell boolean, original_types text[], stop_at_rejection boolean)
+  tell boolean, original_types text[], stop_at_rejection boolean,
+  routes postrider.batch_route default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -383,7 +385,8 @@ begin
       from (select * from ingest_events(
               tenants[:n], types[:n], kinds, payloads, keys, fingerprints,
               content_types, headers, ordering_keys, correlation_ids, producers,
-              schema_versions, traceparents, occurred_ats, tell, original_types)
+              schema_versions, traceparents, occurred_ats, tell, original_types,
+              routes => routes)
             order by ordinal) as result;
       foreach o in array array_positions(statuses, 'key_conflict') loop
         if exists (select 1 from event as e
@@ -399,6 +402,7 @@ begin
       exit when rejected is null or rejected = n;
       -- Rolls this block back; the next pass ends at the rejected row.
       n := rejected;
+      routes.leaders := (routes.leaders)[:n];
       raise sqlstate 'PR900';
     exception when sqlstate 'PR900' then
       null;

@@ -15,7 +15,6 @@ set timezone = 'UTC' as $$
 declare
   n int := coalesce(cardinality(tenants), 0);
   stored jsonb[];
-  answer record;
   judged record;
 begin
   if not n = all (array[
@@ -71,24 +70,18 @@ begin
       judged.validate, judged.rules, payloads[judged.place],
       coalesce(content_types[judged.place], 'application/json'));
   end loop;
-  for answer in
-    select * from ingest_events(
+  return query
+    select r.ordinal, r.event, r.status = 'duplicate', r.deliveries
+    from ingest_events(
       tenants collate "default", types, kinds, payloads, keys, null,
       content_types, stored, ordering_keys, correlation_ids, producers,
       schema_versions, traceparents, occurred_ats, expires_ats => expires_ats,
-      deliver_ats => array_replace(deliver_ats, 'infinity', null)) -- refused below
-  loop
-    ordinal := answer.ordinal;
-    event := answer.event;
-    duplicate := answer.status = 'duplicate';
-    deliveries := answer.deliveries;
-    if answer.status not in ('accepted', 'duplicate') then
-      perform raise_refusal(format('event %s: ', ordinal), answer.status,
-                            tenants[ordinal], types[ordinal], keys[ordinal],
-                            deliveries);
-    end if;
-    return next;
-  end loop;
+      deliver_ats => array_replace(deliver_ats, 'infinity', null) -- refused below
+    ) as r
+    where case when r.status in ('accepted', 'duplicate') then true
+               else raise_refusal(format('event %s: ', r.ordinal), r.status,
+                                  tenants[r.ordinal], types[r.ordinal],
+                                  keys[r.ordinal], r.deliveries) is null end;
   if num_nonnulls(deliver_ats, expires_ats) > 0 then
     perform check_schedule(case n when 1 then '' else format('event %s: ', i) end,
                            deliver_ats[i], expires_ats[i])

@@ -38,11 +38,10 @@ begin
     chosen[i] := array(select distinct k from unnest(keys) as k
                        where unknown[i] is null order by k);
   end loop;
-  select array_agg(leader order by o) into leaders
-  from (select o, min(o) over (
-                    partition by tenants[o] collate "C", types[o] collate "C",
-                      coalesce(chosen[o], original_types[o]) collate "C") as leader
-        from generate_series(1, cardinality(types)) as o) as item;
+  leaders := array(
+    select min(o) over (partition by tenants[o] collate "C", types[o] collate "C",
+                          coalesce(chosen[o], original_types[o]) collate "C")
+    from (select generate_series(1, cardinality(types))) as given(o) order by o);
   /*citus: -- Only the coordinator has the endpoints.
   select r.* into routes
   from postrider.coordinator, postrider.find_routes(
@@ -60,8 +59,6 @@ create or replace function postrider.find_routes(
 returns postrider.batch_route
 language plpgsql
 set plan_cache_mode = force_generic_plan
-set enable_hashjoin = off
-set enable_mergejoin = off
 set enable_memoize = off
 set enable_seqscan = off
 set jit = off as $$
@@ -81,7 +78,7 @@ begin
          array_agg(predicate), count(predicate) > 0, now()
   into routes
   from (select o, r.*
-        from generate_subscripts(types, 1) as o
+        from (select generate_subscripts(types, 1)) as given(o)
         left join lateral (
           select * from postrider.subscribers(
             tenants[o] collate "C", types[o] collate "C", original_types[o])
