@@ -96,6 +96,31 @@ class Lists(ProblemCase):
             self.assertFalse(self.problems()["complete"])
         poll(lambda: self.problems()["complete"])
 
+    def test_a_status_that_changes_during_a_scan(self):
+        self.start()
+        endpoint = self.endpoint("/400")
+        with closing(psycopg2.connect(self.db)) as other:
+            run = other.cursor().execute
+            run("select pg_advisory_lock(7305452116)")
+            self.send()
+            poll(lambda: self.get("/v1/deliveries", state="failed")["data"])
+            # One scan finds the dead letter, and then waits to store it.
+            run("lock postrider.problem in share mode")
+            run("select pg_advisory_unlock(7305452116)")
+            poll(lambda: sql(self.db, """
+                select 1 from pg_stat_activity
+                where datname = current_database() and wait_event_type = 'Lock'
+                  and query like '%with given%'"""))
+            run("""insert into postrider.endpoint_health (
+                     endpoint, partition, paused)
+                   select id, partition, true from postrider.endpoint
+                   on conflict (endpoint) do update set paused = true""")
+            other.commit()
+            run("select pg_advisory_lock(7305452116)")
+            self.assertEqual([(row["id"], row["condition"]["state"])
+                              for row in self.problems()["data"]],
+                             [(endpoint, "paused")])
+
 
 if __name__ == "__main__":
     unittest.main()

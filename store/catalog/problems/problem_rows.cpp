@@ -9,31 +9,33 @@ namespace {
 
 const std::string store_conditions_sql = R"(
 with given as materialized (
-  select g.* from json_to_recordset($1::json) as g(
-    endpoint int8, status text, source text, tenant text, state text,
-    cause text, severity int2, since int8, waiting int8, lost int8, more bool,
-    detail text, blocked_by text)
-  where coalesce(g.status = (
+  select g.*, coalesce(g.status = (
     select )" + std::string{status_expression}
                                          + R"(
     from postrider.endpoint e
     left join postrider.endpoint_health h on h.endpoint = e.id
-    where e.id = g.endpoint), true)
+    where e.id = g.endpoint), true) as is_current
+  from json_to_recordset($1::json) as g(
+    endpoint int8, status text, source text, tenant text, state text,
+    cause text, severity int2, since int8, waiting int8, lost int8, more bool,
+    detail text, blocked_by text)
 ), cleared as (
   delete from postrider.problem p using given g
-  where g.state = 'ok' and p.endpoint = any(array[g.endpoint])
-    and (p.source, p.tenant) = (g.source, g.tenant))
-insert into postrider.problem (endpoint, source, tenant, state, cause, severity,
-                               since, waiting, lost, more, detail, blocked_by)
-select endpoint, source, tenant, state, cause, severity,
-       timestamptz 'epoch' + since * interval '1 ms', waiting, lost, more, detail,
-       blocked_by
-from given where state <> 'ok'
-on conflict (endpoint, source, tenant) do update
-set state = excluded.state, cause = excluded.cause, severity = excluded.severity,
-    since = excluded.since, waiting = excluded.waiting, lost = excluded.lost,
-    more = excluded.more, detail = excluded.detail,
-    blocked_by = excluded.blocked_by, checked_at = now())";
+  where g.is_current and g.state = 'ok' and p.endpoint = any(array[g.endpoint])
+    and (p.source, p.tenant) = (g.source, g.tenant)
+), stored as (
+  insert into postrider.problem (endpoint, source, tenant, state, cause, severity,
+                                 since, waiting, lost, more, detail, blocked_by)
+  select endpoint, source, tenant, state, cause, severity,
+         timestamptz 'epoch' + since * interval '1 ms', waiting, lost, more, detail,
+         blocked_by
+  from given where is_current and state <> 'ok'
+  on conflict (endpoint, source, tenant) do update
+  set state = excluded.state, cause = excluded.cause, severity = excluded.severity,
+      since = excluded.since, waiting = excluded.waiting, lost = excluded.lost,
+      more = excluded.more, detail = excluded.detail,
+      blocked_by = excluded.blocked_by, checked_at = now())
+select endpoint from given where not is_current)";
 
 } // namespace
 
@@ -58,9 +60,11 @@ condition read_condition(const pqxx::row& row) {
           text_of(row["problem_blocked_by"])};
 }
 
-void store_conditions(transaction& work, std::span<const diagnosed> all) {
+std::vector<std::int64_t> store_conditions(transaction& work,
+                                           std::span<const diagnosed> all) {
+  std::vector<std::int64_t> skipped;
   if (all.empty())
-    return;
+    return skipped;
   api::json_writer out;
   out.begin_array();
   for (const auto& one : all) {
@@ -80,7 +84,10 @@ void store_conditions(transaction& work, std::span<const diagnosed> all) {
     out.key("blocked_by").string(one.now.blocked_by);
     out.end_object();
   }
-  work.exec_params0(store_conditions_sql, out.end_array().take());
+  for (const auto& row :
+       work.exec_params(store_conditions_sql, out.end_array().take()))
+    skipped.push_back(row["endpoint"].as<std::int64_t>());
+  return skipped;
 }
 
 } // namespace postrider::store

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <vector>
 
 // A condition as a row of `postrider.problem`.
 namespace postrider::store {
@@ -29,8 +30,9 @@ struct diagnosed {
   condition now;
 };
 
-/// Stores the problems and deletes the rows of what is ok. Skips an endpoint
-/// whose status has changed since it was examined.
-void store_conditions(transaction& work, std::span<const diagnosed> all);
+/// Stores the problems and deletes the rows of what is ok. Skips and returns
+/// the endpoints whose status has changed since they were examined.
+std::vector<std::int64_t> store_conditions(transaction& work,
+                                           std::span<const diagnosed> all);
 
 } // namespace postrider::store

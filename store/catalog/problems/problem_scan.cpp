@@ -156,7 +156,9 @@ milliseconds scan_once(transaction& work) {
   std::set<std::int64_t> taken;
   examine_queues(work, urgent, urgent_scan_budget, taken, found);
   examine_queues(work, others, scan_budget, taken, found);
-  store_conditions(work, found);
+  // The next scan may no longer suspect these, or come too late to show a loss.
+  if (const auto changed = store_conditions(work, found); !changed.empty())
+    store_conditions(work, examine_endpoints(work, changed));
   const auto took = std::chrono::ceil<milliseconds>(scan_clock::now() - begun);
   const bool is_urgent = !std::ranges::all_of(urgent, &scan_queue::is_done);
   const auto pause = is_urgent
