@@ -555,7 +555,7 @@ begin
       offset 0) as winner on true
     left join lateral (
       select e.deliveries
-      from event_summary(/*citus: await_event */ (winner.event)) as e
+      from event_facts(/*citus: await_event */ (winner.event)) as e
       where winner.event is not null offset 0) as first on true;
 end $$;
 
@@ -673,7 +673,7 @@ begin
                                          payload)
                        then 'duplicate' else 'key_conflict' end;
         /*citus: perform await_event(event); */
-        select e.deliveries into deliveries from event as e where e.id = event;
+        select e.deliveries into deliveries from event_facts(event) as e;
         deliveries := coalesce(deliveries, 0);
       elsif status is null then
         status := run_again(); -- the key was purged meanwhile
@@ -1016,7 +1016,7 @@ begin
   if not exists (select from subscription where tenant = 'postrider') then
     return 0;
   end if;
-  types := array(select (select v.type from event_summary(g.event) as v)
+  types := array(select (select v.type from event_facts(g.event) as v)
                  from unnest(events) with ordinality as g(event, place)
                  order by g.place);
   payloads := array(
@@ -1619,6 +1619,18 @@ begin
   return query select * from submit_events(
     $1::text[], $2, payload_array($3), $4::text[], $5, $6::text[], $7::jsonb[], $8,
     $9::text[], $10, $11::text[], $12, $13, $14, $15);
+end $$;
+
+create or replace function postrider.event_facts(id uuid)
+returns table (type text, key text, deliveries int, first_delivery bigint,
+               last_delivery bigint)
+language plpgsql stable strict rows 1
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_custom_plan as $$
+begin
+  return query
+    select e.type, e.key, e.deliveries, e.first_delivery, e.last_delivery
+    from event as e where e.id = $1;
 end $$;
 
 revoke execute on all functions in schema postrider from public;

@@ -313,7 +313,7 @@ end $$;
 create or replace function postrider.release_scheduled(chunk int) returns int
 language plpgsql
 set search_path = postrider, pg_temp
-set plan_cache_mode = force_generic_plan
+set plan_cache_mode = force_custom_plan
 set enable_seqscan = off
 set enable_bitmapscan = off
 set enable_hashjoin = off
@@ -322,19 +322,23 @@ set jit = off as $$
 #variable_conflict use_column
 declare
   released int;
+  due_ids bigint[];
+  due_events uuid[];
 begin
   if not pg_try_advisory_xact_lock(7305452060) then
     return 0;
   end if;
   -- As in `ingest_events`: the transaction's id comes before the deliveries' ids.
   perform pg_current_xact_id();
+  -- A locked row is being cancelled.
+  select array_agg(id), array_agg(event order by event) into due_ids, due_events
+  from (select id, event from scheduled_delivery where due_at <= now()
+        order by due_at, id limit chunk for update skip locked) as due;
+  if due_ids is null then
+    return 0;
+  end if;
   with taken as (
-    -- A locked row is being cancelled.
-    delete from scheduled_delivery as s
-    where s.id = any(array(
-      select id from scheduled_delivery where due_at <= now()
-      order by due_at, id limit chunk for update skip locked))
-    returning s.*
+    delete from scheduled_delivery as s where s.id = any(due_ids) returning s.*
   ), routed as materialized (
     select t.*, e.partition as new_partition, v.expires_at,
            coalesce(octet_length(v.payload), 0) as size,
@@ -349,10 +353,14 @@ begin
     from taken as t
     left join endpoint as e on e.id = t.endpoint
     left join endpoint_health as h on h.endpoint = t.endpoint
-    left join /*plain*/ event /*end*/
-      /*citus: (select * from event
-                where id = any(array(select event from taken)) offset 0) */
-      as v on v.id = t.event
+    /*plain*/
+    left join lateral (
+      select * from event
+      where id = t.event
+        and id between due_events[1] and due_events[cardinality(due_events)]
+      offset 0) as v on true /*end*/
+    /*citus: left join (select * from event where id = any(due_events) offset 0)
+      as v on v.id = t.event */
   ), numbered as materialized (
     select nextval('delivery_id') as new_id, r.*
     from (select * from routed where refusal is null order by due_at, id) as r
@@ -640,21 +648,6 @@ language sql stable rows 1 as $$
   where d.endpoint = $1 and d.id + 0 between $3 and $4 and d.event = $2
     /*citus: and d.partition = any(homes) */
 $$;
-
-create or replace function postrider.delivery_status_of(id bigint)
-returns table (delivery bigint, event uuid, endpoint bigint, partition smallint,
-               state text, reason text, attempts int, due_at timestamptz,
-               ended_at timestamptz, delivery_id text, endpoint_id text)
-language plpgsql stable strict security definer rows 1
-set search_path = postrider, pg_temp
-set jit = off as $$
-begin
-  return query
-    select s.delivery, s.event, s.endpoint, s.partition, s.state, s.reason,
-           s.attempts, s.due_at, s.ended_at, s.delivery_id, s.endpoint_id
-    from delivery_status_by_block as s
-    where s.block = block_of($1) and s.delivery = $1;
-end $$;
 
 create or replace function postrider.queue_estimates(
   out open bigint, out due bigint, out held bigint)

@@ -84,7 +84,7 @@ result_ptr exchange::ask(const char* sql) {
   return out;
 }
 
-result_ptr exchange::finish() {
+result_ptr exchange::finish(int skipped) {
   flush();
   auto out = next();
   for (bool after_null = false;;) {
@@ -104,7 +104,7 @@ result_ptr exchange::finish() {
     // One null follows each command of a pipeline; after two, no sync follows.
     if (std::exchange(after_null, !later) && !later)
       broken();
-    if (later && is_good(out.get()) && !is_good(later.get()))
+    if (later && is_good(out.get()) && (!is_good(later.get()) || skipped-- > 0))
       out = std::move(later);
   }
 }

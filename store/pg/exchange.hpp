@@ -26,9 +26,9 @@ public:
   /// result, or the first one that is a failure.
   result_ptr ask(const char* sql);
   /// Sends what is queued and reads all its results. Returns the first failure,
-  /// which can be the commit's, or else the first result. A pipeline must end
-  /// with its only sync; the connection then leaves pipeline mode.
-  result_ptr finish();
+  /// which can be the commit's, or else the first result after `skipped`. A
+  /// pipeline must end with its only sync, which ends pipeline mode.
+  result_ptr finish(int skipped = 0);
 
 private:
   void wait(short events);

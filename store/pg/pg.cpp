@@ -23,6 +23,10 @@ constexpr int tries = 4;
 constexpr statement same_tables{
     "same_tables",
     "select 'postrider.migration'::regclass, null::postrider.migration"};
+// Precedes a `replanned` statement, and lasts until the end of its transaction.
+constexpr statement custom_plan{
+    "custom_plan",
+    "select set_config('plan_cache_mode', 'force_custom_plan', true)"};
 constexpr std::string_view result_type_changed = "0A000";
 
 /// The connection's planner settings and lock timeout, for Citus workers.
@@ -74,6 +78,8 @@ rows connection::run(const statement& what, const params& given) {
 
 rows connection::run_once(const statement& what, const params& given) {
   connect();
+  if (what.replanned)
+    prepare(custom_plan);
   if (!prepare(what))
     return execute(what, given);
   try {
@@ -102,6 +108,10 @@ rows connection::execute(const statement& what, const params& given) {
   const std::vector<int> formats(values.size(), 1);
   auto* handle = link_.handle.get();
   if (PQenterPipelineMode(handle) != 1
+      || (what.replanned
+          && PQsendQueryPrepared(handle, custom_plan.name, 0, nullptr, nullptr,
+                                 nullptr, 1)
+                 != 1)
       || PQsendQueryPrepared(handle, what.name, given.size(), values.data(),
                              lengths.data(), formats.data(), 1)
              != 1
@@ -110,7 +120,7 @@ rows connection::execute(const statement& what, const params& given) {
       || PQpipelineSync(handle) != 1)
     fail(nullptr);
   POSTRIDER_FAILPOINT(std::string{"pg.sent."} + what.name);
-  return wait();
+  return wait(what.replanned ? 1 : 0);
 }
 
 bool connection::prepare(const statement& what) {
@@ -124,11 +134,11 @@ bool connection::prepare(const statement& what) {
   return prepared_[what.name] = sql != what.sql;
 }
 
-rows connection::wait() {
+rows connection::wait(int skipped) {
   exchange with{link_.handle.get(), where_.statement_timeout + where_.silence};
   rows out{nullptr};
   try {
-    out = rows{with.finish().release()};
+    out = rows{with.finish(skipped).release()};
   } catch (const error& fault) {
     if (fault.what_class() == error_class::timeout)
       cancel(where_, link_);

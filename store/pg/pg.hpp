@@ -58,6 +58,9 @@ private:
 struct statement {
   const char* name;
   const char* sql;
+  /// Planned for the values of each call, whatever the connection's settings. A
+  /// generic plan locks every day of a partitioned table that it reads.
+  bool replanned = false;
 };
 
 /// One connection for the hot path: connects when first used, and again after
@@ -93,7 +96,7 @@ private:
   bool prepare(const statement& what);
   rows execute(const statement& what, const params& given);
   void command(const std::string& sql);
-  rows wait();
+  rows wait(int skipped = 0);
   [[noreturn]] void fail(const PGresult* result);
 
   database where_;

@@ -9,9 +9,10 @@ namespace {
 /// `offset 0` keeps the planner from walking an index by time or endpoint in
 /// search of these few rows.
 std::string from_both(const std::string& condition, const std::string& pack) {
-  return fmt::format("(select {0} from postrider.attempt where {1} union all "
+  return fmt::format("(select {0} from postrider.attempt "
+                     "where {1} /*days: at */ union all "
                      "select {0} from postrider.packed_attempt "
-                     "where {1} and {2} offset 0)",
+                     "where {1} and {2} /*days: at */ offset 0)",
                      attempt_columns, condition, pack);
 }
 
@@ -48,6 +49,7 @@ std::string leading(std::string_view columns, std::string_view alias,
                     std::string_view rows) {
   // Citus drops `with ties` on the workers, so there the order must be total.
   return fmt::format("(select {0} from postrider.packed_attempt {1} where {2} "
+                     "/*days: {1}.at */ "
                      "order by {1}.{3} /*citus: , {1}.delivery {4} */ "
                      "fetch first ({5}) rows with ties)",
                      columns, alias, condition, order,

@@ -8,7 +8,8 @@
 // `delivery`, so a query for failures, retries or later attempts need not look
 // at packs.
 //
-// Arguments are SQL expressions, never users' text.
+// Arguments are SQL expressions, never users' text. The queries have the
+// markers of `attempt_days`.
 namespace postrider::store::packs {
 
 /// All members of a pack have the same block. Part of the stored format.

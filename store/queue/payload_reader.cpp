@@ -8,8 +8,10 @@ namespace postrider::store {
 
 namespace {
 
-constexpr pg::statement payload_by_id{"payload_by_id", R"(
-select payload, erased_at is not null from postrider.event where id = $1::uuid)"};
+constexpr pg::statement payload_by_id{.name = "payload_by_id",
+                                      .sql = R"(
+select payload, erased_at is not null from postrider.event where id = $1::uuid)",
+                                      .replanned = true};
 
 } // namespace
 

@@ -236,18 +236,20 @@ inline constexpr pg::statement await_commits{
   "ordering_key, occurred_at, kind = 'command', deliveries, "                  \
   "coalesce(last_delivery, 0)"
 
-/// The bounds are those of the array: with them alone the server knows which
-/// days to look into before it starts.
-inline constexpr pg::statement events{"events",
-                                      POSTRIDER_SELECT_EVENT("payload") R"(
+/// The bounds are those of the array.
+inline constexpr pg::statement events{.name = "events",
+                                      .sql =
+                                          POSTRIDER_SELECT_EVENT("payload") R"(
 /*plain*/ from postrider.event
 where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid /*end*/
-/*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */)"};
+/*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */)",
+                                      .replanned = true};
 
 inline constexpr pg::statement event_without_payload{
-    "event_without_payload",
-    POSTRIDER_SELECT_EVENT("''::bytea") " from postrider.event "
-                                        "where id = $1::uuid"};
+    .name = "event_without_payload",
+    .sql = POSTRIDER_SELECT_EVENT("''::bytea") " from postrider.event "
+                                               "where id = $1::uuid",
+    .replanned = true};
 
 /// Endpoints for which something is to be done now, whether or not they have
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells

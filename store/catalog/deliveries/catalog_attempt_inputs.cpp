@@ -1,5 +1,6 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/attempt_inputs.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 #include "store/queue/reader.hpp"
 
@@ -25,8 +26,10 @@ std::optional<attempt_inputs> find_attempt_inputs(catalog& db,
                                                   const attempt_row& attempt) {
   std::int64_t sequence_offset = 0;
   const auto found = db.state().link.run([&](transaction& work) {
-    auto rows = work.exec_params(attempt_inputs_sql, attempt.delivery.id,
-                                 attempt.number, to_string(attempt.event));
+    const auto days = attempt_days::of_delivery(work, attempt.delivery.id);
+    auto rows =
+        work.exec_params(days.narrow(attempt_inputs_sql), attempt.delivery.id,
+                         attempt.number, to_string(attempt.event));
     if (!rows.empty())
       sequence_offset =
           work.exec_params1("select postrider.sequence_offset($1::int2, "

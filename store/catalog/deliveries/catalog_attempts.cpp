@@ -1,8 +1,10 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/attempt_window.hpp"
 #include "store/catalog/deliveries/deliveries.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -91,7 +93,7 @@ public:
     std::string source;
     const auto add = [&](const std::string& which) {
       source += fmt::format(
-          "{}(select {} from {} a where {} and {} "
+          "{}(select {} from {} a where {} and {} /*days: a.at */ "
           "order by a.at desc, a.delivery desc, a.number desc limit {})",
           source.empty() ? "" : " union all ", packs::attempt_columns, table,
           which, where, looked);
@@ -134,18 +136,21 @@ public:
                        columns, all, loosely(filter), rows);
   }
 
-  pqxx::result run(transaction& work) const {
+  pqxx::result run(transaction& work, const attempt_days& days) const {
     walk_only(work);
-    return work.exec_params(sql_, pqxx::prepare::make_dynamic_params(values_));
+    return work.exec_params(days.narrow(sql_),
+                            pqxx::prepare::make_dynamic_params(values_));
   }
 
   /// Where the next look begins after one that found too little; nothing when
   /// there is no more to look at.
-  std::optional<attempt_key> last_looked_at(transaction& work) const {
+  std::optional<attempt_key> last_looked_at(transaction& work,
+                                            const attempt_days& days) const {
     if (last_sql_.empty())
       return std::nullopt;
-    const auto rows = work.exec_params(
-        last_sql_, pqxx::prepare::make_dynamic_params(last_values_));
+    const auto rows =
+        work.exec_params(days.narrow(last_sql_),
+                         pqxx::prepare::make_dynamic_params(last_values_));
     if (rows.empty())
       return std::nullopt;
     return attempt_key{rows[0][0].as<std::int64_t>(),
@@ -215,11 +220,13 @@ std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
   const auto rows = db.state().link.run([&](transaction& work) {
     const auto key = current_ref(work, id);
     return work.exec_params(
-        fmt::format("select {} from {} x "
-                    "join postrider.endpoint e on e.id = x.endpoint "
-                    "where x.partition = $2::int2 "
-                    "order by x.number, x.at limit $3",
-                    columns, packs::attempts_of("$1::int8")),
+        attempt_days::of_delivery(work, key.id)
+            .narrow(
+                fmt::format("select {} from {} x "
+                            "join postrider.endpoint e on e.id = x.endpoint "
+                            "where x.partition = $2::int2 "
+                            "order by x.number, x.at limit $3",
+                            columns, packs::attempts_of("$1::int8"))),
         key.id, int{key.partition}, most_attempts);
   });
   std::vector<attempt_row> out;
@@ -235,12 +242,14 @@ last_attempts(catalog& db, const std::vector<std::int64_t>& deliveries) {
   const auto rows = db.state().link.run([&](transaction& work) {
     walk_only(work);
     return work.exec_params(
-        fmt::format("select {} from (select a.*, row_number() over ("
-                    "partition by a.delivery order by a.number desc) as age "
-                    "from {} a) x "
-                    "join postrider.endpoint e on e.id = x.endpoint "
-                    "where x.age <= 10 order by x.delivery, x.number",
-                    columns, packs::attempts_among("$1::int8[]")),
+        attempt_days::of_deliveries(work, deliveries)
+            .narrow(fmt::format(
+                "select {} from (select a.*, row_number() over ("
+                "partition by a.delivery order by a.number desc) as age "
+                "from {} a) x "
+                "join postrider.endpoint e on e.id = x.endpoint "
+                "where x.age <= 10 order by x.delivery, x.number",
+                columns, packs::attempts_among("$1::int8[]"))),
         number_array(deliveries));
   });
   std::vector<attempt_row> out;
@@ -266,11 +275,12 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
       endpoint = found[0][0].as<std::int64_t>();
     }
     out.next = before;
-    do {
+    attempt_window window{work, filter, before};
+    for (;;) {
       // One more than the page holds: whether there is a next one.
       const attempt_list list{filter, endpoint, out.next,
                               most + 1 - static_cast<int>(out.rows.size())};
-      for (const auto& row : list.run(work)) {
+      for (const auto& row : list.run(work, window.days())) {
         if (std::ssize(out.rows) == most)
           return out;
         out.rows.push_back(read_attempt(db, row));
@@ -278,19 +288,26 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
         out.next = {row["at"].as<std::int64_t>(), last.delivery.id,
                     last.number};
       }
-      out.next = list.last_looked_at(work);
-    } while (out.next && std::chrono::steady_clock::now() < until);
-    return out;
+      if (const auto last = list.last_looked_at(work, window.days())) {
+        out.next = last;
+        if (std::chrono::steady_clock::now() >= until)
+          return out;
+      } else if (!window.advance()) {
+        return attempt_page{std::move(out.rows), std::nullopt};
+      }
+    }
   });
 }
 
 std::optional<attempt_row> find_attempt(catalog& db, const attempt_ref& id) {
   const auto rows = db.state().link.run([&](transaction& work) {
     return work.exec_params(
-        fmt::format("select {} from {} x "
-                    "join postrider.endpoint e on e.id = x.endpoint "
-                    "where x.number = $2::int2 order by x.at limit 2",
-                    columns, packs::attempts_of("$1::int8")),
+        attempt_days::of_delivery(work, id.delivery)
+            .narrow(
+                fmt::format("select {} from {} x "
+                            "join postrider.endpoint e on e.id = x.endpoint "
+                            "where x.number = $2::int2 order by x.at limit 2",
+                            columns, packs::attempts_of("$1::int8"))),
         id.delivery, id.number);
   });
   for (const auto& row : rows) {

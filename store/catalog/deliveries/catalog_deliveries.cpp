@@ -1,5 +1,6 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/delivery_query.hpp"
+#include "store/catalog/deliveries/delivery_rows.hpp"
 #include "store/catalog/deliveries/delivery_walk.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 
@@ -64,21 +65,40 @@ void describe_replays(catalog& db, std::span<delivery_row> rows) {
   }
 }
 
-} // namespace
-
-std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
-  const auto rows = db.state().link.run([&](transaction& work) {
-    const auto found = delivery_query{id}.run(work);
-    return found.empty() ? delivery_query{current_ref(work, id)}.run(work)
-                         : found;
-  });
+std::optional<delivery_row> read_delivery(transaction& work,
+                                          const delivery_ref& key) {
+  const auto rows =
+      delivery_query{key}.run(work, attempt_days::of_delivery(work, key.id));
   if (rows.empty())
     return std::nullopt;
   auto out = read_delivery_row(rows[0]);
+  describe_attempts(work, {&out, 1});
+  return out;
+}
+
+delivery_page read_page(transaction& work, const delivery_filter& filter,
+                        const page& where) {
+  const auto most = bounded_limit(where);
+  delivery_page out;
+  out.rows = newest_deliveries(work, filter, 0, where.before, most + 1);
+  if (std::ssize(out.rows) > most) {
+    out.rows.pop_back();
+    out.next = out.rows.back().id.id;
+  }
+  return out;
+}
+
+} // namespace
+
+std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
+  auto out = db.state().link.run([&](transaction& work) {
+    const auto found = read_delivery(work, id);
+    return found ? found : read_delivery(work, current_ref(work, id));
+  });
   // The salt tells a guess, or an id from before a backup was restored.
-  if (out.name() != id)
+  if (!out || out->name() != id)
     return std::nullopt;
-  describe_replays(db, {&out, 1});
+  describe_replays(db, {&*out, 1});
   return out;
 }
 
@@ -87,24 +107,12 @@ delivery_page list_deliveries(catalog& db, const delivery_filter& wanted,
   auto filter = wanted;
   filter.large_tenant = filter.tenant && !filter.endpoint && !filter.event
                         && has_many_endpoints(db, *filter.tenant);
-  if (needs_walk(filter)) {
-    auto found = db.state().link.run([&](transaction& work) {
-      return walk_deliveries(work, filter, where);
-    });
-    complete_deliveries(db, found.rows, filter);
+  auto out = db.state().link.run([&](transaction& work) {
+    auto found = needs_walk(filter) ? walk_deliveries(work, filter, where)
+                                    : read_page(work, filter, where);
+    describe_attempts(work, found.rows);
     return found;
-  }
-  const auto rows = db.state().link.run([&](transaction& work) {
-    return delivery_query{filter, where}.run(work);
   });
-  delivery_page out;
-  for (const auto& row : rows) {
-    if (std::ssize(out.rows) == bounded_limit(where)) {
-      out.next = out.rows.back().id.id;
-      break;
-    }
-    out.rows.push_back(read_delivery_row(row));
-  }
   complete_deliveries(db, out.rows, filter);
   return out;
 }

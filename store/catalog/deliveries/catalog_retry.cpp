@@ -4,6 +4,7 @@
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/catalog/retention_lock.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 namespace postrider::store {
@@ -47,6 +48,7 @@ select exists (select from postrider.endpoint_health
 
 constexpr const char* last_attempt_sql =
     R"(where a.delivery = $2::int8 and a.partition = $1::int2 and a.final
+  /*days: a.at */
 order by a.number desc limit 1)";
 
 bool disabled(transaction& work, const pqxx::row& of) {
@@ -91,7 +93,9 @@ retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
       note_retry(work, db.state().by, name, open[0], false);
       return retry_answer::scheduled;
     }
-    const auto ended = work.exec_params(how_ended_sql, partition, id.id);
+    const auto days = attempt_days::of_delivery(work, id.id);
+    const auto ended =
+        work.exec_params(days.narrow(how_ended_sql), partition, id.id);
     if (ended.empty() || !fits(ended[0], id))
       return retry_answer::not_found;
     if (!arrived && text_of(ended[0]["outcome"]) == "succeeded")
@@ -104,8 +108,8 @@ retry_answer requeue(catalog& db, const delivery_ref& name, bool arrived,
       return retry_answer::not_due;
     if (arrived)
       work.exec_params(unpack_sql, id.id);
-    const auto put =
-        work.exec_params(put_back(last_attempt_sql, reset), partition, id.id);
+    const auto put = work.exec_params(
+        days.narrow(put_back(last_attempt_sql, reset)), partition, id.id);
     if (put.affected_rows() != 1)
       return retry_answer::wrong_state;
     note_retry(work, db.state().by, name, ended[0], reset);

@@ -7,6 +7,7 @@
 #include "store/catalog/events/erase_event.hpp"
 #include "store/catalog/events/events.hpp"
 #include "store/error.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <array>
@@ -76,8 +77,9 @@ where id = $1::int8)";
 /// Cancels the delivery with the public id `id`, whose row has the key `key`.
 withdrawal_answer cancel_row(transaction& work, const author& by,
                              const delivery_ref& id, const delivery_ref& key) {
-  const auto found =
-      work.exec_params(find_delivery_sql, int{key.partition}, key.id);
+  const auto days = attempt_days::of_delivery(work, key.id);
+  const auto found = work.exec_params(days.narrow(find_delivery_sql),
+                                      int{key.partition}, key.id);
   if (found.empty() || salt_of(id_of(found[0]["event"])) != id.salt)
     return withdrawal_answer::not_found;
   if (!found[0]["open"].as<bool>())
@@ -102,7 +104,8 @@ pqxx::result open_deliveries_of(transaction& work, const std::string& event,
 /// Erases the responses to all deliveries of an event, and returns those.
 pqxx::result erase_responses_of(transaction& work, const std::string& event,
                                 std::int64_t first, std::int64_t last) {
-  auto had = work.exec_params(all_sql, event, first, last);
+  const auto days = attempt_days::of_range(work, first, last);
+  auto had = work.exec_params(days.narrow(all_sql), event, first, last);
   std::vector<std::int64_t> all;
   for (const auto& row : had)
     all.push_back(row["delivery"].as<std::int64_t>());
@@ -191,9 +194,12 @@ void erase_responses(catalog& db, const uuid& event) {
 
 void erase_response(catalog& db, const attempt_row& attempt) {
   db.state().link.run([&](transaction& work) {
-    work.exec_params0("update postrider.attempt set response = null "
-                      "where delivery = $1::int8 and number = $2::int2",
-                      attempt.delivery.id, attempt.number);
+    const auto days = attempt_days::of_delivery(work, attempt.delivery.id);
+    work.exec_params0(
+        days.narrow("update postrider.attempt "
+                    "set response = null where delivery = $1::int8 "
+                    "and number = $2::int2 /*days: at */"),
+        attempt.delivery.id, attempt.number);
     note(work, db.state().by, "attempt.response_erased",
          attempt_public_id(attempt.delivery, attempt.number), attempt.tenant,
          {});

@@ -23,15 +23,16 @@ std::string not_replayed(std::string_view attempt) {
                      attempt);
 }
 
-// The bound on the time spares a lookup in the table of every earlier day. It
-// allows for a database clock that was set back.
+// The bounds on the time spare a lookup in the table of every other day.
 std::string last_end(std::string_view attempt) {
-  return fmt::format(" and not exists (select from postrider.attempt l "
-                     "where l.delivery = {0}.delivery and l.final "
-                     "/*citus: and l.partition = {0}.partition */ "
-                     "and l.number > {0}.number "
-                     "and l.at > {0}.at - interval '2 h')",
-                     attempt);
+  return fmt::format(
+      " and not exists (select from postrider.attempt l "
+      "where l.delivery = {0}.delivery and l.final "
+      "and l.number > {0}.number "
+      "/*citus: and l.partition = {0}.partition "
+      "and l.at > {0}.at - interval '2 h' */ /*plain*/ and "
+      "postrider.may_follow({0}.delivery, {0}.at, l.at) /*end*/)",
+      attempt);
 }
 
 dead_letter_query::dead_letter_query(const dead_letter_filter& filter)

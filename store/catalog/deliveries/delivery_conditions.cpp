@@ -53,7 +53,7 @@ std::string delivery_query::of_event(const delivery_filter& filter) {
 std::string delivery_query::of_open(const delivery_filter& filter) {
   constexpr const char* last =
       " and (select {} from postrider.attempt a where a.delivery = d.id "
-      "/*citus: and a.partition = d.partition */ "
+      "/*citus: and a.partition = d.partition */ /*days: a.at */ "
       "order by a.number desc limit 1) ";
   std::string out;
   // What is open was not given up for any reason. Citus cannot plan a join with

@@ -45,7 +45,7 @@ const std::string shown_state =
 constexpr const char* ended_columns =
     "d.delivery as id, d.partition, d.event, d.endpoint, d.outcome as state, "
     "d.reason, d.number + d.sent::int as attempts, "
-    "null::timestamptz as due_at, d.at as ended_at, d.status";
+    "null::timestamptz as due_at, d.at as ended_at, d.status, d.error";
 
 /// Where to look by id: a condition for any id column, and the one that leads
 /// to the packs with those ids.
@@ -113,7 +113,7 @@ std::string requests_made(std::string_view partition, std::string_view delivery,
   return fmt::format("case when {1} <= 0 then 0 else {1} - ("
                      "select count(*)::int from postrider.attempt n "
                      "where n.delivery = {0} and n.number < {1} and not n.sent "
-                     "/*citus: and n.partition = {2} */ "
+                     "/*citus: and n.partition = {2} */ /*days: n.at */ "
                      "and n.final and n.outcome <> 'succeeded') end",
                      delivery, numbered, partition);
 }
@@ -138,7 +138,8 @@ std::string delivery_query::open_rows(const std::string& scope,
       "null::text as reason, d.attempts::int as attempts, "
       "case when d.blocked_at is null "
       "then nullif(d.due_at, 'infinity') end as due_at, "
-      "null::timestamptz as ended_at, null::int2 as status "
+      "null::timestamptz as ended_at, null::int2 as status, "
+      "null::text as error "
       "from postrider.delivery d where {} {} "
       "order by {} desc limit {}) q",
       from, shown_state, in_scope, also, open_key(scope), rows);
@@ -150,7 +151,8 @@ std::string delivery_query::scheduled_rows(const std::string& scope,
   return fmt::format(
       "select q.* from {} (select d.id, d.partition, d.event, d.endpoint, "
       "'scheduled' as state, null::text as reason, 0 as attempts, d.due_at, "
-      "null::timestamptz as ended_at, null::int2 as status "
+      "null::timestamptz as ended_at, null::int2 as status, "
+      "null::text as error "
       "from postrider.scheduled_delivery d "
       "where {} {} order by {} desc limit {}) q",
       scope.empty() ? "" : scope + " cross join lateral",
@@ -166,12 +168,12 @@ std::string delivery_query::ended_rows(const std::string& scope,
   const auto [from, in_scope] = walk_of(scope);
   return fmt::format(
       "select q.* from {} (select {} from postrider.attempt d "
-      "where d.final and {} {} "
+      "where d.final and {} {} /*days: d.at */ "
       "and not exists (select from postrider.delivery o "
       "where o.partition = d.partition and o.id = d.delivery) "
       "and not exists (select from postrider.attempt l "
       "where l.delivery = d.delivery and l.final and l.number > d.number "
-      "/*citus: and l.partition = d.partition */) "
+      "/*citus: and l.partition = d.partition */ /*days: l.at */) "
       "order by d.delivery desc limit {}) q",
       from, ended_columns, in_scope, also, rows);
 }
@@ -194,19 +196,15 @@ void delivery_query::finish(const std::string& source, const std::string& also,
       source, also, rows);
   sql_ = fmt::format(
       "select x.id, x.partition, x.event, x.public_id as endpoint, x.tenant, "
-      "x.state, x.reason, {} as attempts, "
-      "coalesce(l.status, x.status) as status, l.error, "
-      "postrider.failure(l.status, l.error, x.reason) as failure, "
+      "x.state, x.reason, x.attempts, x.status, x.error, "
+      "postrider.failure(x.status, x.error, x.reason) as failure, "
       "postrider.epoch_ms(x.due_at) as due_at, "
       "postrider.epoch_ms(x.ended_at) as ended_at, {} as scheduled_as, "
       "x.state <> 'succeeded' and x.id < (select max(r.delivery) "
       "from postrider.replayed r "
       "where r.event = x.event and r.endpoint = x.endpoint) as replayed "
-      "from {} left join lateral (select a.status, a.error "
-      "from postrider.attempt a where a.delivery = x.id {} "
-      "order by a.number desc limit 1) l on true order by x.id desc",
-      requests_made("x.home", "x.id", "x.attempts"), scheduled_as_of("x", "id"),
-      citus::per_partition(page, "x"), citus::at_home("a", "x"));
+      "from {} order by x.id desc",
+      scheduled_as_of("x", "id"), citus::per_partition(page, "x"));
 }
 
 delivery_query::delivery_query(const delivery_filter& filter, const page& where,
@@ -309,9 +307,11 @@ delivery_query::delivery_query(const delivery_ref& ref) {
          "", "1");
 }
 
-pqxx::result delivery_query::run(transaction& work) const {
+pqxx::result delivery_query::run(transaction& work,
+                                 const attempt_days& days) const {
   walk_only(work);
-  return work.exec_params(sql_, pqxx::prepare::make_dynamic_params(values_));
+  return work.exec_params(days.narrow(sql_),
+                          pqxx::prepare::make_dynamic_params(values_));
 }
 
 pqxx::result delivery_query::explain(transaction& work) const {

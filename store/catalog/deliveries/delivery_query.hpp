@@ -4,6 +4,7 @@
 #include "store/catalog/deliveries/dead_letters.hpp"
 #include "store/catalog/deliveries/deliveries.hpp"
 #include "store/catalog/deliveries/delivery_filter.hpp"
+#include "store/queue/attempt_days.hpp"
 
 #include <string>
 #include <vector>
@@ -30,7 +31,8 @@ public:
   /// Of one delivery.
   explicit delivery_query(const delivery_ref& ref);
 
-  pqxx::result run(transaction& work) const;
+  bool reads_attempts() const { return attempt_days::has_marker(sql_); }
+  pqxx::result run(transaction& work, const attempt_days& days) const;
   /// The plan that `run` would go by.
   pqxx::result explain(transaction& work) const;
 
@@ -57,6 +59,8 @@ private:
   std::vector<std::string> values_;
 };
 
+/// Its `attempts` counts attempt numbers, and an open one has no last attempt,
+/// until `describe_attempts` has corrected both.
 delivery_row read_delivery_row(const pqxx::row& row);
 
 } // namespace postrider::store

@@ -1,6 +1,7 @@
 #include "store/catalog/deliveries/delivery_walk.hpp"
 
-#include "store/catalog/deliveries/delivery_query.hpp"
+#include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/delivery_rows.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -82,9 +83,8 @@ private:
   }
 
   std::optional<delivery_row> newest(std::int64_t before) {
-    const auto rows = delivery_query{indexed_, {before, 1}}.run(work_);
-    return rows.empty() ? std::nullopt
-                        : std::optional{read_delivery_row(rows[0])};
+    const auto rows = newest_deliveries(work_, indexed_, 0, before, 1);
+    return rows.empty() ? std::nullopt : std::optional{rows.front()};
   }
 
   bool is_replay(const delivery_row& row) {
@@ -177,8 +177,7 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
     if (filter_.attempts)
       work_.exec0("set local enable_sort = off");
     const auto found =
-        delivery_query{filter_, {before_, std::max(wanted, 1)}, from}.run(
-            work_);
+        newest_deliveries(work_, filter_, from, before_, wanted + 1);
     if (filter_.attempts)
       work_.exec0("set local enable_sort = on");
     for (const auto& row : found) {
@@ -186,7 +185,7 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
         out_.next = out_.rows.back().id.id;
         return true;
       }
-      out_.rows.push_back(read_delivery_row(row));
+      out_.rows.push_back(row);
     }
     before_ = from;
     return false;

@@ -136,8 +136,10 @@ with looked as materialized (
        and not exists (select from postrider.attempt n
                        where n.endpoint = a.endpoint and n.delivery = a.delivery
                          and n.final and n.number > a.number
-                         /*citus: and n.partition = a.partition */
-                         and n.at > a.at - interval '2 h')
+                         /*citus: and n.partition = a.partition
+                                  and n.at > a.at - interval '2 h' */
+                         /*plain*/ and postrider.may_follow(a.delivery, a.at,
+                                                            n.at) /*end*/)
      order by a.delivery limit {}) {}) as ended
   order by delivery limit {}
 ), chosen as materialized (

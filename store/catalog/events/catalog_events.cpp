@@ -6,9 +6,14 @@
 #include "store/catalog/events/withheld.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
 #include "store/pg/header_json.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
 
 namespace postrider::store {
 
@@ -30,7 +35,12 @@ from postrider.event v )";
 constexpr int looked_at = 5'000;
 // Until the page is full.
 constexpr int most_looks = 20;
+// Planning a look costs something for each day that it could read, so the first
+// ones are limited to this many days before the start of the page.
+constexpr std::array<std::chrono::days, 2> first_spans{std::chrono::days{3},
+                                                       std::chrono::days{20}};
 
+// `to_timestamp` is immutable, so the planner leaves out the other days.
 const std::string list_sql = R"(
 with looked as materialized (
   select id, tenant, type,
@@ -38,10 +48,10 @@ with looked as materialized (
   from postrider.event
   where id < coalesce($1::uuid, 'ffffffff-ffff-ffff-ffff-ffffffffffff')
     and id >= coalesce(
-          postrider.uuid_at(timestamptz 'epoch' + $2::int8 * interval '1 ms'),
+          postrider.uuid_at(to_timestamp($2::int8 / 1e3)),
           '00000000-0000-0000-0000-000000000000')
     and id < coalesce(
-          postrider.uuid_at(timestamptz 'epoch' + $3::int8 * interval '1 ms'),
+          postrider.uuid_at(to_timestamp($3::int8 / 1e3)),
           'ffffffff-ffff-ffff-ffff-ffffffffffff')
   order by id desc limit $4
 )
@@ -71,13 +81,14 @@ with v as materialized (
   cross join lateral (
     select delivery from postrider.attempt
     where delivery between w.first and w.last and event = w.event and final
+      /*days: at */
     /*plain*/ offset 0 /*end*/) a
   union
   select w.event, p.delivery from wanted w
   cross join lateral (
     select delivery from postrider.packed_attempt
     where block between {}{}{} and w.event = any(events)
-      and delivery between w.first and w.last and event = w.event
+      and delivery between w.first and w.last and event = w.event /*days: at */
     /*plain*/ offset 0 /*end*/) p
 )
 select id from (select id, deliveries from v
@@ -180,12 +191,21 @@ event_page list_events(catalog& db, const event_filter& filter,
   return db.state().link.run([&](transaction& work) {
     event_page out;
     out.next = before;
-    for (int looks = 0; looks < most_looks; ++looks) {
+    auto top = std::chrono::floor<std::chrono::milliseconds>(
+        std::chrono::system_clock::now());
+    top = std::min({top, filter.until.value_or(top),
+                    before ? postrider::time_of(*before) : top});
+    auto until = filter.until;
+    std::size_t span = 0;
+    for (int looks = 0; looks < most_looks;) {
+      auto since = filter.since;
+      if (span < first_spans.size())
+        since = std::max(since, std::optional{top - first_spans.at(span)});
       const auto found = work.exec_params1(
           list_sql,
           out.next ? std::optional{to_string(*out.next)} : std::nullopt,
-          number_of(filter.since), number_of(filter.until), look, filter.tenant,
-          filter.type, most + 1 - std::ssize(out.rows), filter.channel);
+          number_of(since), number_of(until), look, filter.tenant, filter.type,
+          most + 1 - std::ssize(out.rows), filter.channel);
       for (const auto& row : work.exec_params(
                select_event + "where id = any($1::uuid[]) order by id desc",
                text_of(found["ids"]))) {
@@ -195,9 +215,15 @@ event_page list_events(catalog& db, const event_filter& filter,
         }
         out.rows.push_back(read_event(db, row));
       }
-      if (found["looked"].as<int>() < look)
+      if (found["looked"].as<int>() == look) {
+        out.next = id_of(found["last"]);
+        ++looks;
+      } else if (since == filter.since) {
         return event_page{std::move(out.rows), std::nullopt};
-      out.next = id_of(found["last"]);
+      } else {
+        until = since;
+        ++span;
+      }
     }
     return out;
   });
@@ -224,7 +250,8 @@ std::vector<uuid> ended_events(catalog& db, const std::vector<uuid>& of) {
   const auto rows = db.state().link.run([&](transaction& work) {
     work.exec0("set local enable_seqscan = off");
     walk_only(work);
-    return work.exec_params(ended_sql, text_array(ids));
+    return work.exec_params(attempt_days::of_events(work, of).narrow(ended_sql),
+                            text_array(ids));
   });
   std::vector<uuid> out;
   for (const auto& row : rows)

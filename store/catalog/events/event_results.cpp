@@ -1,6 +1,7 @@
 #include "store/catalog/events/event_results.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -48,6 +49,7 @@ select w.event, w.scheduled_as, d.* from wanted w cross join lateral (
   select endpoint, delivery, partition, number, reason, outcome
   from postrider.attempt
   where delivery between w.first and w.last and event = w.event and final
+    /*days: at */
   /*plain*/ offset 0 /*end*/) d
 where $2 is null or d.endpoint = any($2)
 union all
@@ -55,7 +57,7 @@ select w.event, w.scheduled_as, d.* from wanted w cross join lateral (
   select endpoint, delivery, partition, number, reason, outcome
   from postrider.packed_attempt
   where block between {0} and {1} and w.event = any(events)
-    and delivery between w.first and w.last and event = w.event
+    and delivery between w.first and w.last and event = w.event /*days: at */
   /*plain*/ offset 0 /*end*/) d
 where $2 is null or d.endpoint = any($2)
 limit {2})",
@@ -68,7 +70,9 @@ pqxx::result read_result_records(catalog& db, std::span<const uuid> events,
     ids.push_back(to_string(id));
   return db.state().link.run([&](transaction& work) {
     walk_only(work);
-    return work.exec_params(event_results_sql, text_array(ids), endpoints);
+    const auto days = attempt_days::of_events(work, events);
+    return work.exec_params(days.narrow(event_results_sql), text_array(ids),
+                            endpoints);
   });
 }
 

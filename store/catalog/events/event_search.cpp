@@ -4,6 +4,7 @@
 #include "store/catalog/endpoints/type_pattern.hpp"
 #include "store/catalog/events/payload_matcher.hpp"
 #include "store/catalog/events/withheld.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -74,10 +75,11 @@ where endpoint = any($1) and id + 0 >= $2 and id + 0 < $3
 union all
 select delivery, event from postrider.attempt
 where endpoint = any($1) and final and delivery >= $2 and delivery < $3
+  /*days: at */
 union all
 select delivery, event from postrider.packed_attempt
 where endpoint = any($1) and block between {} and {}
-  and delivery >= $2 and delivery < $3))",
+  and delivery >= $2 and delivery < $3 /*days: at */))",
     packs::block_of("$2"), packs::block_of("$3"));
 
 // One row more than a window may hold shows that it is too wide.
@@ -231,8 +233,10 @@ private:
   // NOLINTNEXTLINE(misc-no-recursion): each call narrows the window
   void follow_deliveries() {
     const auto from = std::max(at_.first_delivery, at_.below_delivery - width_);
-    const auto found = work_.exec_params(
-        window_events_sql, number_array(endpoints()), from, at_.below_delivery);
+    const auto days = attempt_days::of_range(work_, from, at_.below_delivery);
+    const auto found =
+        work_.exec_params(days.narrow(window_events_sql),
+                          number_array(endpoints()), from, at_.below_delivery);
     const auto total = found.empty() ? 0 : found[0][2].as<std::int64_t>();
     scanned_ += total;
     if (total > deliveries_per_window && width_ > 1) {
@@ -283,9 +287,10 @@ private:
       return;
     const auto [first, last] = std::ranges::minmax(ids);
     std::unordered_set<std::int64_t> recorded;
-    for (const auto& row :
-         work_.exec_params(recorded_deliveries_sql, number_array(endpoints()),
-                           first, last + 1, number_array(ids)))
+    const auto days = attempt_days::of_range(work_, first, last);
+    for (const auto& row : work_.exec_params(
+             days.narrow(recorded_deliveries_sql), number_array(endpoints()),
+             first, last + 1, number_array(ids)))
       recorded.insert(row[0].as<std::int64_t>());
     std::erase_if(candidates, [&](const search_candidate& one) {
       return recorded.contains(one.last_delivery);

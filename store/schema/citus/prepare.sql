@@ -5,6 +5,10 @@
 -- `take_uncounted_outcomes` replace these.
 drop trigger ring on postrider.event;
 drop trigger queue_uncounted_outcome on postrider.attempt;
+-- The day index needs its triggers, so it stays empty.
+drop trigger note_late_attempt on postrider.attempt;
+drop trigger note_late_attempt on postrider.success;
+truncate postrider.attempt_index, postrider.attempt_day, postrider.attempt_block;
 update postrider.attempt set node = ''
 where node is null and final and not sent and outcome <> 'succeeded';
 create index attempt_uncounted on postrider.attempt (delivery)

@@ -350,7 +350,7 @@ begin
       offset 0) as winner on true
     left join lateral (
       select e.deliveries
-      from event_summary(/*citus: await_event */ (winner.event)) as e
+      from event_facts(/*citus: await_event */ (winner.event)) as e
       where winner.event is not null offset 0) as first on true;
 end $$;
 

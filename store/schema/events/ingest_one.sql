@@ -97,7 +97,7 @@ begin
                                          payload)
                        then 'duplicate' else 'key_conflict' end;
         /*citus: perform await_event(event); */
-        select e.deliveries into deliveries from event as e where e.id = event;
+        select e.deliveries into deliveries from event_facts(event) as e;
         deliveries := coalesce(deliveries, 0);
       elsif status is null then
         status := run_again(); -- the key was purged meanwhile

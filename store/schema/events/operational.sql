@@ -50,7 +50,7 @@ begin
   if not exists (select from subscription where tenant = 'postrider') then
     return 0;
   end if;
-  types := array(select (select v.type from event_summary(g.event) as v)
+  types := array(select (select v.type from event_facts(g.event) as v)
                  from unnest(events) with ordinality as g(event, place)
                  order by g.place);
   payloads := array(
@@ -145,7 +145,7 @@ begin
                     as g(kind, delivery, endpoint, event, number, status)
     where g.kind = any(wanted) order by g.delivery
   loop
-    select e.key into event_key from event as e where e.id = one.event;
+    select e.key into event_key from event_facts(one.event) as e;
     -- Events' and attempts' ids are encoded like endpoints' and deliveries'.
     perform tell_svix('message.attempt.' || one.kind, one.endpoint, jsonb_build_object(
       'msgId', 'evt_' || substr(endpoint_public_id(one.event), 4),

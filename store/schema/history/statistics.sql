@@ -40,42 +40,56 @@ declare
   seen bigint;
   -- Spares the lookups in the empty tables of the coming days.
   horizon timestamptz := now() + interval '2 h';
+  starts timestamptz[] := array[/*plain*/ now() - interval '24 h',
+                                now() - interval '240 h', /*end*/
+                                timestamptz '-infinity'];
+  since timestamptz;
   /*citus: homes smallint[] := partitions_of(endpoint); */
 begin
+  -- Each search goes back only as far as it must, since it reads every day.
   -- With `between`, only an index that starts with the endpoint gives the order.
-  select a.at, a.status, coalesce(a.error, a.reason)
-  into failed_at, status, error
-  from (select a.at, a.status, a.error, a.reason, a.outcome, a.sent
-        from attempt as a
-        where a.endpoint between endpoint and endpoint and a.at < horizon
-          and a.outcome <> 'succeeded' /*citus: and a.partition = any(homes) */
-        order by a.endpoint desc, a.at desc limit 1000) as a
-  where a.outcome = 'failed' and (a.sent or a.reason is distinct from 'expired')
-  order by a.at desc limit 1;
-  if not found then
+  foreach since in array starts loop
+    select a.at, a.status, coalesce(a.error, a.reason)
+    into failed_at, status, error
+    from (select a.at, a.status, a.error, a.reason, a.outcome, a.sent
+          from attempt as a
+          where a.endpoint between endpoint and endpoint
+            and a.at >= since and a.at < horizon
+            and a.outcome <> 'succeeded' /*citus: and a.partition = any(homes) */
+          order by a.endpoint desc, a.at desc limit 1000) as a
+    where a.outcome = 'failed' and (a.sent or a.reason is distinct from 'expired')
+    order by a.at desc limit 1;
+    exit when found;
+  end loop;
+  if failed_at is null then
     return;
   end if;
 
   -- No index orders successes by time. The latest deliveries usually have the
   -- latest, but a retry or a stream that was blocked succeeds after newer ones.
-  foreach examined in array array[20, 2000] loop
-    select max(a.at) filter (where a.outcome = 'succeeded'), count(*), min(a.at)
-    into succeeded_at, seen, earliest
-    from (select a.at, a.outcome from attempt as a
-          where a.endpoint between endpoint and endpoint and a.final
-            and a.at < horizon /*citus: and a.partition = any(homes) */
-          order by a.endpoint desc, a.delivery desc limit examined) as a;
-    exit when succeeded_at >= failed_at or seen < examined;
+  foreach since in array starts loop
+    foreach examined in array array[20, 2000] loop
+      select max(a.at) filter (where a.outcome = 'succeeded'), count(*), min(a.at)
+      into succeeded_at, seen, earliest
+      from (select a.at, a.outcome from attempt as a
+            where a.endpoint between endpoint and endpoint and a.final
+              and a.at >= since and a.at < horizon
+              /*citus: and a.partition = any(homes) */
+            order by a.endpoint desc, a.delivery desc limit examined) as a;
+      exit when succeeded_at >= failed_at or seen < examined;
+    end loop;
+    select max(s.at) into packed_at
+    from (select s.at from success as s
+          where s.endpoint between endpoint and endpoint
+            and s.at >= since and s.at < horizon
+            /*citus: and s.partition = any(homes) */
+          order by s.endpoint desc, s.block desc limit 200) as s;
+    exit when coalesce(succeeded_at, packed_at) is not null or seen = examined;
   end loop;
   -- A longer streak is taken to begin where the search ended.
   if succeeded_at is null and seen = examined then
     succeeded_at := earliest - interval '1 us';
   end if;
-  select max(s.at) into packed_at
-  from (select s.at from success as s
-        where s.endpoint between endpoint and endpoint and s.at < horizon
-          /*citus: and s.partition = any(homes) */
-        order by s.endpoint desc, s.block desc limit 200) as s;
   succeeded_at := coalesce(greatest(succeeded_at, packed_at), '-infinity');
 
   if failed_at > greatest(succeeded_at, reset) then
@@ -120,6 +134,7 @@ begin
                                where l.delivery = a.delivery and l.final
                                  /*citus: and l.partition = a.partition */
                                  and l.number > a.number and l.at < horizon
+                                 and l.at > since - interval '2 h'
                                  and l.at > a.at - interval '2 h')
                and not exists (select from replayed as r
                                where r.event = a.event and r.endpoint = a.endpoint

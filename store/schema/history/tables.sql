@@ -86,6 +86,32 @@ create index success_at on postrider.success (at);
 create index success_block on postrider.success (block);
 create index success_endpoint on postrider.success (endpoint, block);
 
+-- The day index ---------------------------------------------------------------
+-- day_index.sql maintains and reads these tables.
+
+-- The day has an attempt or a pack of this block (README: Pack blocks).
+create table postrider.attempt_block (
+  block bigint,
+  day   date,
+  primary key (block, day)
+);
+
+-- The bounds of a day's rows in `attempt_block`.
+create table postrider.attempt_day (
+  day         date primary key,
+  first_block bigint not null,
+  last_block  bigint not null
+);
+
+-- One row, seeded by a migration. Citus has none.
+create table postrider.attempt_index (
+  only_row   boolean primary key default true check (only_row),
+  -- `attempt_block` is complete for these.
+  days       daterange not null check (upper(days) is not null),
+  -- Where indexing the day after them continues.
+  next_block bigint not null default 0
+);
+
 -- Replays ---------------------------------------------------------------------
 
 -- A delivery whose id lies outside its event's range, because a replay created

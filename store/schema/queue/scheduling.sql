@@ -2,10 +2,12 @@
 -- order of publishing, and returns how many. Each gets a new id, which puts it
 -- at the end of its stream, and is routed as a new event's would be. One caller
 -- works at a time, so that ids follow due times; the others get 0.
+--
+-- A generic plan would lock every day of `event`.
 create or replace function postrider.release_scheduled(chunk int) returns int
 language plpgsql
 set search_path = postrider, pg_temp
-set plan_cache_mode = force_generic_plan
+set plan_cache_mode = force_custom_plan
 set enable_seqscan = off
 set enable_bitmapscan = off
 set enable_hashjoin = off
@@ -14,19 +16,23 @@ set jit = off as $$
 #variable_conflict use_column
 declare
   released int;
+  due_ids bigint[];
+  due_events uuid[];
 begin
   if not pg_try_advisory_xact_lock(7305452060) then
     return 0;
   end if;
   -- As in `ingest_events`: the transaction's id comes before the deliveries' ids.
   perform pg_current_xact_id();
+  -- A locked row is being cancelled.
+  select array_agg(id), array_agg(event order by event) into due_ids, due_events
+  from (select id, event from scheduled_delivery where due_at <= now()
+        order by due_at, id limit chunk for update skip locked) as due;
+  if due_ids is null then
+    return 0;
+  end if;
   with taken as (
-    -- A locked row is being cancelled.
-    delete from scheduled_delivery as s
-    where s.id = any(array(
-      select id from scheduled_delivery where due_at <= now()
-      order by due_at, id limit chunk for update skip locked))
-    returning s.*
+    delete from scheduled_delivery as s where s.id = any(due_ids) returning s.*
   ), routed as materialized (
     select t.*, e.partition as new_partition, v.expires_at,
            coalesce(octet_length(v.payload), 0) as size,
@@ -41,10 +47,14 @@ begin
     from taken as t
     left join endpoint as e on e.id = t.endpoint
     left join endpoint_health as h on h.endpoint = t.endpoint
-    left join /*plain*/ event /*end*/
-      /*citus: (select * from event
-                where id = any(array(select event from taken)) offset 0) */
-      as v on v.id = t.event
+    /*plain*/
+    left join lateral (
+      select * from event
+      where id = t.event
+        and id between due_events[1] and due_events[cardinality(due_events)]
+      offset 0) as v on true /*end*/
+    /*citus: left join (select * from event where id = any(due_events) offset 0)
+      as v on v.id = t.event */
   ), numbered as materialized (
     select nextval('delivery_id') as new_id, r.*
     from (select * from routed where refusal is null order by due_at, id) as r

@@ -220,7 +220,8 @@ begin
     return 0;
   end if;
   select min(a.started_at) filter (where a.sent) into first_attempt
-  from attempt as a where a.partition = $1 and a.delivery = $2;
+  from /*plain*/ attempts_of($2, $2) /*end*/ /*citus: attempt */ as a
+  where a.partition = $1 and a.delivery = $2;
   return (select coalesce(max(h.sequence_offset), 0) from history as h
           where h.decided_at <= coalesce(first_attempt, otherwise));
 end $$;

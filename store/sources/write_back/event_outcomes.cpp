@@ -1,6 +1,7 @@
 #include "store/sources/write_back/event_outcomes.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <algorithm>
@@ -30,12 +31,12 @@ select a.event, a.delivery, a.partition, a.endpoint,
        case when a.outcome <> 'succeeded' then
          concat_ws(', ', 'HTTP ' || nullif(a.status, 0), a.error, a.reason) end
 from (select distinct on (partition, delivery) * from postrider.attempt
-      where delivery = any($1::int8[])
+      where delivery = any($1::int8[]) /*days: at */
       order by partition, delivery, outcome = 'succeeded' desc, number desc, at desc) a
 union all
 select event, delivery, partition, endpoint, 1, 0, null
 from postrider.packed_attempt
-where block = any($2::int8[]) and delivery = any($1::int8[]))";
+where block = any($2::int8[]) and delivery = any($1::int8[]) /*days: at */)";
 
 constexpr const char* any_scheduled_sql = R"(
 select 1 from postrider.scheduled_delivery
@@ -97,7 +98,9 @@ read_histories(transaction& work, const std::string& events) {
       ranges.emplace_back(first, last);
     else
       for (const auto& one :
-           work.exec_params(attempted_ids_sql, text_of(row[0]), first, last))
+           work.exec_params(attempt_days::of_range(work, first, last)
+                                .narrow(attempted_ids_sql),
+                            text_of(row[0]), first, last))
         ranges.emplace_back(one[0].as<std::int64_t>(),
                             one[0].as<std::int64_t>());
   }
@@ -109,8 +112,10 @@ read_histories(transaction& work, const std::string& events) {
       replays.insert(id);
   }
   const auto ids = ids_within(std::move(ranges));
-  for (const auto& row : work.exec_params(last_attempts_sql, number_array(ids),
-                                          number_array(blocks_of(ids)))) {
+  const auto days = attempt_days::of_deliveries(work, ids);
+  for (const auto& row :
+       work.exec_params(days.narrow(last_attempts_sql), number_array(ids),
+                        number_array(blocks_of(ids)))) {
     const auto id = row[1].as<std::int64_t>();
     if (const auto at = out.find(id_of(row[0])); at != out.end())
       at->second.deliveries.push_back(

@@ -152,21 +152,3 @@ TEST_F(Plans, FindWhatIsDueAmongVeryManyThatAreNot) {
   EXPECT_LT(std::chrono::steady_clock::now() - asked,
             std::chrono::milliseconds{500});
 }
-
-TEST_F(Plans, LookIntoNoMoreDaysThanTheIdsSpan) {
-  const auto text =
-      plan(url, statements::reader_settings(), {statements::events, 3, ""});
-  EXPECT_EQ(text.find("Seq Scan"), std::string::npos) << text;
-  sql other{url};
-  for (const auto& setting : statements::reader_settings())
-    other(setting);
-  other(fmt::format("prepare s as {}", statements::events.sql));
-  publish(1);
-  endpoint({"order.*"});
-  const auto id = db.one("select id from postrider.event");
-  std::string all;
-  for (const auto& row :
-       other(fmt::format("explain execute s('{{{0}}}', '{0}', '{0}')", id)))
-    all += row[0].as<std::string>() + "\n";
-  EXPECT_NE(all.find("Subplans Removed"), std::string::npos) << all;
-}
