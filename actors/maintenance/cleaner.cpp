@@ -36,11 +36,14 @@ std::int64_t seconds_of(const std::vector<day>& days) {
   return std::chrono::seconds{first.time_since_epoch()}.count();
 }
 
-std::string reason_of(day_need need) {
-  if (need == day_need::scheduled)
+std::string reason_of(const store::retention::kept_day& kept) {
+  if (kept.need == day_need::scheduled)
     return "a scheduled delivery";
-  return need == day_need::open ? "a pending delivery"
-                                : "a retryable dead letter";
+  if (kept.need == day_need::open)
+    return "a pending delivery";
+  return kept.cancelled_for
+             ? "a retryable cancellation (" + *kept.cancelled_for + ")"
+             : "a retryable dead letter";
 }
 
 } // namespace
@@ -83,6 +86,8 @@ milliseconds cleaner::look() {
   meters().undelivered_event_days = std::ssize(undelivered_);
   letters_from_ = first_kept(found.now, rules_.dead_letters);
   busy_ = false;
+  store_.begin_round(
+      past_days(found.events, first_kept(found.now, rules_.events)));
   for (const auto which : events)
     tasks_.push_back({true, which});
   for (const auto which : attempts)
@@ -99,10 +104,14 @@ void cleaner::tell(const store::retention::stock& found) {
 milliseconds cleaner::drop(const task& what) {
   const auto how = what.events ? store_.drop_events(what.which, letters_from_)
                                : store_.drop_attempts(what.which);
+  if (how == answer::working) {
+    tasks_.push_front(what);
+    return breath;
+  }
   const auto which =
       (what.events ? "events of " : "attempts of ") + text_of(what.which);
   if (what.events && how != answer::busy) {
-    if (how == answer::needed && store_.need() == day_need::open)
+    if (how == answer::needed && store_.kept().need == day_need::open)
       undelivered_.insert(what.which);
     else
       undelivered_.erase(what.which);
@@ -117,11 +126,15 @@ milliseconds cleaner::drop(const task& what) {
     log_(level::info, name, "dropped the " + which);
     break;
   case answer::needed:
-    // Waiting for a due time is not falling behind.
-    if (store_.need() == day_need::scheduled)
+    // Neither is a sign that retention is falling behind.
+    if (store_.kept().reduced || store_.kept().need == day_need::scheduled)
       --meters().overdue_event_days;
     log_(level::info, name,
-         "keeping the " + which + " for " + reason_of(store_.need()));
+         "keeping the " + which + " for " + reason_of(store_.kept())
+             + (store_.kept().reduced ? "; the day is reduced to needed events"
+                                      : "; the whole day stays"));
+    break;
+  case answer::working:
     break;
   case answer::busy:
     busy_ = true;

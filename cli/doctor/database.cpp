@@ -150,7 +150,7 @@ check_result check_retention(const store::database_facts& found,
   const auto letters =
       kept.dead_letters == 0ms ? 0ms : kept.dead_letters + std::chrono::days{4};
   const auto events =
-      behind(found.oldest_event_day, longer(kept.events, letters));
+      behind(found.oldest_whole_event_day, longer(kept.events, letters));
   const auto attempts = behind(found.oldest_attempt_day, attempts_kept(kept));
   check_result out{
       "retention", verdict::ok,

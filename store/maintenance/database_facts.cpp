@@ -1,6 +1,7 @@
 #include "store/maintenance/database_facts.hpp"
 
 #include "store/citus/preconditions.hpp"
+#include "store/maintenance/day_table.hpp"
 #include "store/migrate/grants.hpp"
 #include "store/pg/session.hpp"
 
@@ -64,9 +65,11 @@ select min(last) from (
 
 constexpr const char* oldest_days_sql = R"(
 select max(age) filter (where parent = 'postrider.event'::regclass) as event,
+       max(age) filter (where parent = 'postrider.event'::regclass
+                          and remark is distinct from $1) as whole_event,
        max(age) filter (where parent = 'postrider.attempt'::regclass) as attempt
 from (
-  select i.inhparent as parent,
+  select i.inhparent as parent, obj_description(c.oid, 'pg_class') as remark,
          (now() at time zone 'UTC')::date
            - to_date(right(c.relname, 8), 'YYYYMMDD') as age
   from pg_inherits i
@@ -164,9 +167,12 @@ database_facts facts_of(const std::string& url) {
     const auto days = work.exec1(days_sql);
     if (!days[0].is_null())
       out.days_ahead = days[0].as<int>();
-    const auto oldest = work.exec1(oldest_days_sql);
+    const auto oldest = work.exec_params1(
+        oldest_days_sql, std::string{day_table::reduced_comment});
     if (!oldest["event"].is_null())
       out.oldest_event_day = oldest["event"].as<int>();
+    if (!oldest["whole_event"].is_null())
+      out.oldest_whole_event_day = oldest["whole_event"].as<int>();
     if (!oldest["attempt"].is_null())
       out.oldest_attempt_day = oldest["attempt"].as<int>();
     return out;

@@ -34,6 +34,8 @@ struct database_facts {
   /// How many days ago the oldest of them began.
   std::optional<int> oldest_event_day;
   std::optional<int> oldest_attempt_day;
+  /// The same without the days that are reduced to their needed events.
+  std::optional<int> oldest_whole_event_day;
 };
 
 /// The settings that have to be on for what was accepted to be kept.

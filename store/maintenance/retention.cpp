@@ -4,6 +4,8 @@
 #include "store/catalog/kept_answer.hpp"
 #include "store/catalog/retention_lock.hpp"
 #include "store/error.hpp"
+#include "store/maintenance/day_shrinker.hpp"
+#include "store/maintenance/day_table.hpp"
 #include "store/maintenance/partition_detacher.hpp"
 #include "store/pg/session.hpp"
 #include "store/pg/session_description.hpp"
@@ -18,6 +20,7 @@ namespace postrider::store {
 
 namespace {
 
+using day_table::is_attached;
 using std::chrono::milliseconds;
 
 /// The fault tests age everything by this: a day is long.
@@ -52,54 +55,6 @@ select coalesce(string_agg(holder, ', '), 'other transactions') from (
                 where granted and relation in (to_regclass($1), to_regclass($2)))
   order by xact_start, age(backend_xmin) desc nulls last limit 3) as oldest)";
 
-// Reads the queue once: its rows are narrow, and it has no index that would
-// cost each publish something for the sake of this.
-constexpr const char* open_sql = R"(
-select exists (select 1 from postrider.delivery d
-               where d.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
-                 and d.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')))";
-
-constexpr const char* scheduled_need_sql = R"(
-select exists (select from postrider.scheduled_delivery d
-               where d.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
-                 and d.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')))";
-
-// The events of a day that have scheduled deliveries. No row if they are too
-// many to copy while the table is locked, or if the day has no others.
-constexpr const char* scheduled_events_sql = R"(
-with span as (
-  select postrider.uuid_at($1::date::timestamp at time zone 'UTC') as first,
-         postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC') as stop
-), kept as materialized (
-  select distinct d.event from postrider.scheduled_delivery d
-  where d.event >= (select first from span) and d.event < (select stop from span)
-  limit 10001)
-select array(table kept)
-where (select count(*) from kept) <= 10000
-  and (select sum(v.size) from kept k, postrider.event_summary(k.event) v)
-      <= 16777216
-  and exists (select 1 from postrider.event v
-              where v.id >= (select first from span)
-                and v.id < (select stop from span)
-                and v.id not in (table kept)))";
-
-// By the index of what was not delivered. One that was retried and ended again
-// later is judged by that end, and one that was replayed by the new delivery.
-constexpr const char* letters_sql = R"(
-select exists (
-  select 1 from postrider.attempt a
-  where a.final and a.outcome <> 'succeeded'
-    and a.at >= coalesce($2::date::timestamp at time zone 'UTC', '-infinity')
-    and a.event >= postrider.uuid_at($1::date::timestamp at time zone 'UTC')
-    and a.event < postrider.uuid_at(($1::date + 1)::timestamp at time zone 'UTC')
-    and not exists (select from postrider.attempt l
-                    where l.delivery = a.delivery and l.final
-                      /*citus: and l.partition = a.partition */
-                      and l.number > a.number)
-    and not exists (select from postrider.replayed r
-                    where r.event = a.event and r.endpoint = a.endpoint
-                      and r.delivery > a.delivery)))";
-
 // Those that are locked belong to a repeat that is under way.
 constexpr const char* keys_sql = R"(
 delete from postrider.event_key
@@ -129,13 +84,6 @@ where id = any(array(
   where at < now() - $1::int8 * interval '1 ms'
   order by at, id limit $2::int4)))";
 
-std::string date_text(day which) {
-  const std::chrono::year_month_day date{which};
-  return fmt::format("{:04}-{:02}-{:02}", static_cast<int>(date.year()),
-                     static_cast<unsigned>(date.month()),
-                     static_cast<unsigned>(date.day()));
-}
-
 /// False if it is gone, or if an operator has detached it to keep it.
 bool is_ours(transaction& work, const std::string& table) {
   return work
@@ -146,39 +94,12 @@ bool is_ours(transaction& work, const std::string& table) {
       .as<bool>();
 }
 
-bool is_attached(transaction& work, const std::string& table) {
-  return !work.exec_params("select from pg_inherits where inhrelid = "
-                           "to_regclass($1) and not inhdetachpending",
-                           table)
-              .empty();
-}
-
 /// A table can have only one pending detach.
 bool is_detaching(transaction& work, const std::string& parent) {
   return !work.exec_params("select from pg_inherits where inhparent = "
                            "$1::regclass and inhdetachpending",
                            parent)
               .empty();
-}
-
-/// On Citus, a statement locks the parent and then every day. Locking a day
-/// first would deadlock with it, and Citus would cancel the producer.
-void lock_parent_on_citus(transaction& work, const std::string& parent) {
-  if (!work.distributed())
-    return;
-  // Or a drop would also lock `coordinator`, which producers write first.
-  work.exec0("set local citus.enable_local_reference_table_foreign_keys = off");
-  // The lock timeout does not reach the workers.
-  work.exec0(fmt::format(
-      "set local statement_timeout = 700; lock table only {}; "
-      "set local statement_timeout = {}",
-      parent, work.quote(work.exec1("show statement_timeout")[0].c_str())));
-}
-
-std::string table_of(const char* parent, day which) {
-  auto date = date_text(which);
-  std::erase(date, '-');
-  return fmt::format("postrider.{}_{}", parent, date);
 }
 
 } // namespace
@@ -195,7 +116,7 @@ public:
 
   answer drop(const char* name, day which, const need_check& needed) {
     const auto parent = fmt::format("postrider.{}", name);
-    const auto table = table_of(name, which);
+    const auto table = day_table::name_of(name, which);
     const bool detacher_busy = detacher_.running();
     blockers.clear();
     bool our_turn = false;
@@ -203,7 +124,7 @@ public:
       our_turn = true;
       if (!is_ours(work, table))
         return answer::gone;
-      lock_parent_on_citus(work, parent);
+      day_table::lock_parent_on_citus(work, parent);
       if (is_attached(work, table) && needed(work))
         return answer::needed;
       POSTRIDER_FAILPOINT("retention.before_drop");
@@ -216,11 +137,7 @@ public:
     });
     if (result != answer::busy || !our_turn)
       return result;
-    blockers = link_.run([&](transaction& work) {
-      const auto sql =
-          fmt::format(fmt::runtime(lock_holders_sql), session_description);
-      return work.exec_params1(sql, parent, table)[0].as<std::string>();
-    });
+    blockers = lock_holders(parent, table);
     begin_detach(parent, table, needed);
     if (!detacher_busy)
       detacher_.start(link_, parent, table);
@@ -228,15 +145,14 @@ public:
   }
 
   session& link() { return link_; }
+  day_shrinker& shrinker() { return shrinker_; }
 
   /// Runs `job` as the only one, unless somebody holds what it wants.
   template <class Job>
   answer alone(Job job) {
     try {
       return link_.run([&](transaction& work) {
-        work.exec0("set local lock_timeout = '100ms'");
-        return work.exec1(try_retention_lock)[0].as<bool>() ? job(work)
-                                                            : answer::busy;
+        return day_table::take_turn(work) ? job(work) : answer::busy;
       });
     } catch (const error& fault) {
       if (fault.what_class() == error_class::timeout)
@@ -256,51 +172,52 @@ public:
     return how == answer::gone ? std::optional{removed} : std::nullopt;
   }
 
-  day_need need_of(transaction& work, day which, std::optional<day> from) {
-    POSTRIDER_IF_FAILS("defect.cleaner_by_age", return day_need::none);
-    const auto date = date_text(which);
-    // In the order in which a delivery moves on, so that none is missed.
-    const bool scheduled =
-        work.exec_params1(scheduled_need_sql, date)[0].as<bool>();
-    if (work.exec_params1(open_sql, date)[0].as<bool>())
-      return day_need::open;
-    // Attempts are many, and those that are looked for have an index.
-    work.exec0("set local enable_seqscan = off");
-    std::optional<std::string> since;
-    if (from)
-      since = date_text(*from);
-    if (work.exec_params1(letters_sql, date, since)[0].as<bool>())
-      return day_need::dead_letters;
-    return scheduled ? day_need::scheduled : day_need::none;
-  }
-
-  /// Removes the other events of a day that only scheduled deliveries need.
-  /// Those are listed before the need is checked again, so that a delivery
-  /// which is released in between keeps its event.
-  void shrink(day which, std::optional<day> letters_from) {
-    const auto date = date_text(which);
-    const auto kept = link_.run([&](transaction& work) {
-      return work.exec_params(scheduled_events_sql, date);
-    });
-    if (kept.empty())
-      return;
-    alone([&](transaction& work) {
-      if (need_of(work, which, letters_from) != day_need::scheduled)
-        return answer::needed;
-      lock_parent_on_citus(work, "postrider.event");
-      // As for a drop, the commit is in the same message.
-      work.exec(fmt::format("set local statement_timeout = 700; "
-                            "select postrider.shrink_day({}, {}); "
-                            "commit; begin",
-                            work.quote(date), work.quote(kept[0][0].c_str())));
+  answer drop_events(day which, std::optional<day> letters_from) {
+    const auto table = day_table::name_of("event", which);
+    const auto never = [](transaction&) { return false; };
+    POSTRIDER_IF_FAILS("defect.cleaner_by_age",
+                       return drop("event", which, never));
+    kept = {};
+    blockers.clear();
+    if (!link_.run([&](transaction& work) { return is_attached(work, table); }))
+      // If an operator attaches it again meanwhile, it needs a survey.
+      return drop("event", which, std::not_fn(never));
+    using outcome = day_shrinker::outcome;
+    const auto made = shrinker_.step(which, letters_from);
+    if (made == outcome::working)
+      return answer::working;
+    if (made == outcome::blocked)
+      blockers = shrinker_.blockers().empty()
+                     ? lock_holders("postrider.event", table)
+                     : shrinker_.blockers();
+    const auto& needs = shrinker_.needs(which);
+    kept = {needs.need(), needs.cancelled_for(), made == outcome::reduced};
+    if (made == outcome::blocked || made == outcome::busy)
+      return answer::busy;
+    if (made != outcome::unneeded)
       return answer::needed;
+    return drop("event", which, [&](transaction& work) {
+      // Whoever has written an event of that day has committed, and with it its
+      // deliveries. Nobody puts a dead letter back: that takes the lock that is
+      // held here.
+      work.exec0(fmt::format("lock table {} in share mode", table));
+      return !needs.overlooked(work, "true", 1).empty();
     });
   }
 
-  day_need need = day_need::none;
+  kept_day kept;
   std::string blockers;
 
 private:
+  std::string lock_holders(const std::string& parent,
+                           const std::string& table) {
+    return link_.run([&](transaction& work) {
+      const auto sql =
+          fmt::format(fmt::runtime(lock_holders_sql), session_description);
+      return work.exec_params1(sql, parent, table)[0].as<std::string>();
+    });
+  }
+
   /// A drop needs a moment when nobody uses the parent, which overlapping
   /// readers never leave. A concurrent detach does not: it marks the partition,
   /// commits and waits for them. Timing out there leaves the detach pending.
@@ -335,14 +252,15 @@ private:
   database where_;
   session link_;
   partition_detacher detacher_;
+  day_shrinker shrinker_{link_};
 };
 
 retention::retention(database where)
     : impl_{std::make_unique<impl>(std::move(where))} {}
 retention::~retention() = default;
 
-day_need retention::need() const {
-  return impl_->need;
+const retention::kept_day& retention::kept() const {
+  return impl_->kept;
 }
 
 const std::string& retention::blockers() const {
@@ -366,26 +284,17 @@ retention::stock retention::look() {
   });
 }
 
+void retention::begin_round(const std::vector<day>& expired_events) {
+  impl_->shrinker().begin_round(expired_events);
+}
+
 retention::answer retention::drop_events(day which,
                                          std::optional<day> letters_from) {
-  const auto table = table_of("event", which);
-  // A look without any lock first: most days that are kept are kept for long.
-  impl_->need = impl_->link().run([&](transaction& work) {
-    return is_attached(work, table) ? impl_->need_of(work, which, letters_from)
-                                    : day_need::none;
-  });
-  if (impl_->need == day_need::scheduled)
-    impl_->shrink(which, letters_from);
-  if (impl_->need != day_need::none)
-    return answer::needed;
-  return impl_->drop("event", which, [&](transaction& work) {
-    // Whoever has written an event of that day has committed, and with it its
-    // deliveries. Nobody puts a dead letter back: that takes the lock that is
-    // held here.
-    work.exec0(fmt::format("lock table {} in share mode", table));
-    impl_->need = impl_->need_of(work, which, letters_from);
-    return impl_->need != day_need::none;
-  });
+  const auto result = impl_->drop_events(which, letters_from);
+  // It has become needed since its survey, so another is due.
+  return result == answer::needed && impl_->kept.need == day_need::none
+             ? answer::busy
+             : result;
 }
 
 retention::answer retention::drop_attempts(day which) {

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -33,19 +34,32 @@ public:
 
   enum class answer {
     gone,
-    needed, ///< by what has not ended; see `need`
-    busy,   ///< another node is at it, or somebody uses the table just now
+    needed,  ///< by what has not ended; see `kept`
+    busy,    ///< another node is at it, or somebody uses the table just now
+    working, ///< it has made progress; call again soon, for the same day
   };
 
-  /// Drops a day of events unless an open delivery is for one of them, or a
-  /// dead letter that ended on `letters_from` or later (nothing: whenever).
-  /// Waits 100 ms for each lock. If the table is in use, the day is detached
-  /// instead, which hides it from new queries, and a later call drops it. A day
-  /// that only scheduled deliveries need is reduced to their events, if these
-  /// are at most 10,000 with 16 MiB of payloads.
+  /// Announces the days that `drop_events` will be called for, oldest first.
+  /// They then share the scans of the queue, and the unfinished work on other
+  /// days is discarded.
+  void begin_round(const std::vector<day>& expired_events);
+
+  /// Drops a day of events unless a scheduled or open delivery is for one of
+  /// them, or a dead letter or cancellation that ended on `letters_from` or
+  /// later (nothing: whenever). Waits 100 ms for each lock. If the table is in
+  /// use, the day is detached instead, which hides it from new queries, and a
+  /// later call drops it. A day that is needed is reduced to the needed events
+  /// (store/maintenance/day_shrinker.hpp).
   answer drop_events(day which, std::optional<day> letters_from);
+
+  struct kept_day {
+    day_need need = day_need::none;
+    /// If its `dead_letters` are all cancellations: the reason of one.
+    std::optional<std::string> cancelled_for;
+    bool reduced = false;
+  };
   /// What kept the last day that was needed.
-  day_need need() const;
+  const kept_day& kept() const;
   answer drop_attempts(day which);
   /// The sessions that made the last drop `busy`; empty if another node did.
   const std::string& blockers() const;

@@ -1,13 +1,24 @@
 """Retention while readers never leave the tables unlocked."""
+import subprocess
 import time
 import unittest
 
 from fixtures import PUBLISH, installed, metric, transaction
-from harness import node, poll, sql
+from harness import BINARY, environment, node, poll, sql
 
 READ = "select from postrider.event, postrider.attempt"
 EXPIRING = ("retention.every=1s", "retention.events=30d",
             "retention.attempts=30d", "retention.dead_letters=30d")
+CANCELLED = """
+insert into postrider.event (id, tenant, kind, type, key, content_type,
+                             deliveries, payload)
+select postrider.uuid_at('2020-01-02 12:00Z'::timestamptz + n * interval '1 s'),
+       't', 'event', 'a', n, 'text/plain', 1, ''
+from generate_series(1, 9) as n;
+insert into postrider.attempt (delivery, endpoint, event, duration_ms,
+  partition, number, sent, final, outcome, reason, started_at)
+select 1, 1, id, 0, 1, 0, false, true, 'cancelled', 'evicted', now()
+from postrider.event where key = '1'"""
 
 
 class Retention(unittest.TestCase):
@@ -59,6 +70,24 @@ class Retention(unittest.TestCase):
         with node(self.db, "retention.every=1s"):
             poll(lambda: len(self.old_tables()) < 2)
         self.assertEqual(self.old_tables(), ["event_20200101"])
+
+    def test_reduces_a_day_to_a_cancellation_that_can_be_purged(self):
+        sql(self.db, "select postrider.make_partitions(1);" + CANCELLED)
+        with node(self.db, *EXPIRING) as (api, admin):
+            self.assertTrue(poll(lambda: (
+                "2020-01-02 for a retryable cancellation (evicted); the day "
+                "is reduced" in admin.log.read_text())))
+            self.assertEqual(
+                sql(self.db, "select key from postrider.event"), [("1",)])
+            overdue = 'postrider_retention_overdue_seconds{table="event"}'
+            self.assertTrue(poll(lambda: metric(admin, overdue) == 0))
+            doctor = subprocess.run(
+                [BINARY, "doctor", "--json"], env=environment(self.db),
+                capture_output=True, text=True, check=False)
+            self.assertIn('"name":"retention","result":"ok"', doctor.stdout)
+            api.call("POST", "/v1/dead-letters/purge",
+                     {"reason": "evicted", "expect_count": 1})
+            self.assertTrue(poll(lambda: not self.old_tables()))
 
 
 if __name__ == "__main__":

@@ -9,6 +9,18 @@ drop trigger queue_uncounted_outcome on postrider.attempt;
 drop trigger note_late_attempt on postrider.attempt;
 drop trigger note_late_attempt on postrider.success;
 truncate postrider.attempt_index, postrider.attempt_day, postrider.attempt_block;
+-- Those of an unfinished copy of a day go too. Retention drops that copy.
+do $$
+declare
+  command text;
+begin
+  for command in
+    select format('drop trigger %I on %s', tgname, tgrelid::regclass)
+    from pg_trigger where tgfoid = to_regproc('postrider.update_day_copy')
+  loop
+    execute command;
+  end loop;
+end $$;
 update postrider.attempt set node = ''
 where node is null and final and not sent and outcome <> 'succeeded';
 create index attempt_uncounted on postrider.attempt (delivery)

@@ -1,7 +1,8 @@
 -- An accepted event or command, with its payload. Publishing inserts it, and
 -- only an erasure changes it later. There is one partition per UTC day, such as
 -- `event_20261129`, and no default partition; see `make_partition`. Retention
--- drops a day once no open delivery or retained dead letter needs it.
+-- reduces an expired day to the events that open deliveries and retained dead
+-- letters need, and drops it once there are none.
 create table postrider.event (
   -- A UUIDv7, which also gives the time of acceptance (README: Event ids).
   id               uuid primary key,

@@ -3,6 +3,17 @@ language sql immutable strict parallel safe as $$
   select format('%s_%s', parent, to_char(day, 'YYYYMMDD'))
 $$;
 
+-- Lets retention find the dead letters and cancellations of one day of events.
+-- `attempt` itself lacks this index, because an upgrade cannot build it on the
+-- days that are already filled.
+create or replace function postrider.index_letters(attempts text) returns void
+language plpgsql set search_path = postrider, pg_temp as $$
+begin
+  execute format($i$create index if not exists %I on %I (event)
+                    where final and outcome <> 'succeeded'$i$,
+                 attempts || '_letters', attempts);
+end $$;
+
 create or replace function postrider.make_partition(parent text, day date)
 returns boolean
 language plpgsql set search_path = postrider, pg_temp as $$
@@ -38,6 +49,9 @@ begin
                     alter events set statistics 0,
                     alter durations_ms set statistics 0,
                     alter started_ms_ago set statistics 0', child);
+  end if;
+  if parent = 'attempt' then
+    perform index_letters(child);
   end if;
   if parent = 'event' then
     execute format('alter table %I attach partition %I
@@ -85,7 +99,8 @@ begin
 end $$;
 
 -- Removes all events of a day but `kept`, and frees their space at once. The
--- kept ones are held in memory meanwhile.
+-- kept ones are held in memory meanwhile. Today's nodes call it only on Citus;
+-- see day_copies.sql.
 create or replace function postrider.shrink_day(day date, kept uuid[])
 returns void
 language plpgsql

@@ -82,7 +82,7 @@ TEST_F(Retention, KeepsADayOfWhichAnyDeliveryIsOpen) {
         "state = 'held', due_at = 'infinity'"}) {
     db(fmt::format("update postrider.delivery set {}", state));
     EXPECT_EQ(clean.drop_events(past, past), answer::needed) << state;
-    EXPECT_EQ(clean.need(), day_need::open);
+    EXPECT_EQ(clean.kept().need, day_need::open);
   }
   db("delete from postrider.delivery where endpoint = " + to);
   EXPECT_EQ(clean.drop_events(past, past), answer::needed);
@@ -103,7 +103,7 @@ TEST_F(Retention, KeepsADayWithADeadLetterThatMayBeRetried) {
     end(outcome); // just now
     EXPECT_EQ(clean.drop_events(past, past + std::chrono::days{10}),
               answer::needed);
-    EXPECT_EQ(clean.need(), day_need::dead_letters);
+    EXPECT_EQ(clean.kept().need, day_need::dead_letters);
     EXPECT_EQ(clean.drop_events(past, std::nullopt), answer::needed);
   }
   EXPECT_EQ(clean.drop_events(past, past + std::chrono::days{41}),
@@ -119,7 +119,7 @@ TEST_F(Retention, LetsADeadLetterGoThatWasDeliveredLater) {
                 calm, store::list_deliveries(calm, {}, {}).rows.at(0).id),
             store::retry_answer::scheduled);
   EXPECT_EQ(clean.drop_events(past, past), answer::needed);
-  EXPECT_EQ(clean.need(), day_need::open);
+  EXPECT_EQ(clean.kept().need, day_need::open);
   end("succeeded");
   EXPECT_EQ(clean.drop_events(past, past), answer::gone);
 }
