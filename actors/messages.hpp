@@ -72,6 +72,9 @@ struct sweep_query {
   std::uint16_t partition = 0;
   std::int64_t after = 0;
   int limit = 0;
+  /// The partitions whose retries are swept too, after this due time.
+  std::vector<std::uint16_t> retries_of{};
+  std::int64_t retries_after = 0;
 };
 
 struct content_query {

@@ -30,54 +30,73 @@ struct sampler_state {
     } else {
       to.known = false;
       to_skip = 0;
+      got = {};
     }
     self->delayed_send(self, period, atom::tick_v);
   }
 
-  void sample(backlog_gauges& to) {
+  template <class Call>
+  bool succeeds(Call call) {
     const auto done = watch.run<bool>(store_query::upkeep, [&] {
-      // A node without its leases delivers nothing. Refresh the age in every
-      // sample while that lasts, and in the first one afterwards.
-      const bool delivering = counters->leased;
-      const bool oldest = !delivering || to_skip == 0;
-      const auto begun = std::chrono::steady_clock::now();
-      const auto got = rows->take(oldest);
-      const auto took = std::chrono::steady_clock::now() - begun;
-      if (!delivering)
-        to_skip = 0;
-      else if (oldest)
-        to_skip = std::min(took * oldest_rest / period, most_skipped);
-      else
-        --to_skip;
-      const auto age = [](const auto& of) { return of ? of->count() : 0; };
-      to.queued = got.queued;
-      to.retrying = got.retrying;
-      to.held = got.held;
-      to.degraded = got.degraded;
-      to.suspended = got.suspended;
-      to.disabled = got.disabled;
-      to.paused = got.paused;
-      if (oldest)
-        to.oldest_queued_ms = age(got.oldest_queued);
-      to.oldest_retrying_ms = age(got.oldest_retrying);
-      to.oldest_held_ms = age(got.oldest_held);
-      to.oldest_blocked_ms = age(got.oldest_blocked);
-      to.oldest_snapshot_ms = got.oldest_snapshot.count();
-      to.event_days = got.event_days;
-      to.attempt_days = got.attempt_days;
-      to.retained_wal = got.retained_wal;
-      std::copy(got.problems.begin(), got.problems.end(), to.problems.begin());
-      std::copy(got.affected.begin(), got.affected.end(), to.affected.begin());
-      to.problem_scan_age_ms = got.problem_scan_age.count();
+      call();
       return true;
     });
-    to.known = done.flag != caf::rt_error;
-    if (to.known)
-      static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+    return done.flag != caf::rt_error;
+  }
+
+  /// A part that fails keeps its last values.
+  void sample(backlog_gauges& to) {
+    if (!succeeds([&] { rows->take_vitals(got); })) {
+      to.known = false;
+      return;
+    }
+    const bool has_waiting = succeeds([&] { rows->take_waiting(got); });
+    const bool has_oldest = succeeds([&] { look_for_oldest(); });
+    publish(to);
+    if (has_waiting && has_oldest)
+      succeeds([&] {
         rows->record(std::chrono::milliseconds{std::max<std::int64_t>(
             to.oldest_queued_ms, to.oldest_retrying_ms)});
-        return true;
-      }));
+      });
+  }
+
+  void look_for_oldest() {
+    // A node without its leases delivers nothing. Refresh the age in every
+    // sample while that lasts, and in the first one afterwards.
+    const bool may_skip = counters->leased && !rows->has_old_snapshot();
+    if (may_skip && to_skip > 0) {
+      --to_skip;
+      return;
+    }
+    to_skip = 0;
+    const auto begun = std::chrono::steady_clock::now();
+    rows->take_oldest_queued(got);
+    const auto took = std::chrono::steady_clock::now() - begun;
+    if (may_skip)
+      to_skip = std::min(took * oldest_rest / period, most_skipped);
+  }
+
+  void publish(backlog_gauges& to) const {
+    const auto age = [](const auto& of) { return of ? of->count() : 0; };
+    to.queued = got.queued;
+    to.retrying = got.retrying;
+    to.held = got.held;
+    to.degraded = got.degraded;
+    to.suspended = got.suspended;
+    to.disabled = got.disabled;
+    to.paused = got.paused;
+    to.oldest_queued_ms = age(got.oldest_queued);
+    to.oldest_retrying_ms = age(got.oldest_retrying);
+    to.oldest_held_ms = age(got.oldest_held);
+    to.oldest_blocked_ms = age(got.oldest_blocked);
+    to.oldest_snapshot_ms = got.oldest_snapshot.count();
+    to.event_days = got.event_days;
+    to.attempt_days = got.attempt_days;
+    to.retained_wal = got.retained_wal;
+    std::copy(got.problems.begin(), got.problems.end(), to.problems.begin());
+    std::copy(got.affected.begin(), got.affected.end(), to.affected.begin());
+    to.problem_scan_age_ms = got.problem_scan_age.count();
+    to.known = true;
   }
 
   sampler_ptr self;
@@ -85,6 +104,7 @@ struct sampler_state {
   counters_ptr counters;
   store_watch watch;
   std::unique_ptr<store::backlog> rows;
+  store::backlog_sample got;
   std::int64_t to_skip = 0; ///< samples until the next look for the oldest
 };
 

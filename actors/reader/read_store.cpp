@@ -165,7 +165,11 @@ read_store(metered_pointer<read_store_actor, read_store_state> self,
       },
       [&st](atom::sweep, const sweep_query& q) {
         return st.run<store::swept_rows>(store_query::claim, [&] {
-          return st.reader->sweep(q.partition, q.after, q.limit);
+          auto out = st.reader->sweep(q.partition, q.after, q.limit);
+          if (!q.retries_of.empty())
+            st.reader->sweep_retries(q.retries_of, q.retries_after, q.limit,
+                                     out);
+          return out;
         });
       },
       [&st](atom::clock, const partition_list& of) {

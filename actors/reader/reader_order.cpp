@@ -68,6 +68,8 @@ void reader_state::give_back(const delivery_list& rows) {
 
 void reader_state::saw(const store::new_rows& got) {
   window.saw({got.seen.xmax, got.seen.running, got.seen.next}, got.allocated);
+  if (got.publishing)
+    window.narrow(*got.publishing);
   options.counters->late = window.late_found();
   distributed = got.distributed;
   if (got.endpoints_version > cache.version())

@@ -240,11 +240,16 @@ bool reader_state::ask_sweep() {
   if (swept.after == 0)
     swept.partition = next == partitions.end() ? partitions.front() : *next;
   swept.limit = 1'000;
+  const bool new_round =
+      swept.after == 0 && swept.partition == partitions.front();
+  swept.retries_of =
+      new_round || swept.retries_after != 0 ? partitions : partition_list{};
   ask(atom::sweep_v, swept)
       .then(
           [this, asked = now()](const store::swept_rows& got) {
             answered();
             swept.after = got.upto > window.cursor() ? 0 : got.upto;
+            swept.retries_after = got.retries_upto;
             sweep_at = now() + sweep_pause(now() - asked);
             look_and_follow(window.take_swept(got.rows));
           },

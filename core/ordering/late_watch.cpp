@@ -76,6 +76,12 @@ void late_watch::note_unlisted(const transactions& now, std::int64_t cursor) {
   unlisted_.push_back({first, told_, cursor});
 }
 
+void late_watch::narrow(const publishers& known) {
+  for (auto& [id, from] : watched_)
+    if (std::ranges::count(known.ids, static_cast<std::uint32_t>(id)) == 0)
+      from = std::max(from, known.allocated);
+}
+
 void late_watch::restart(std::int64_t cursor) {
   for (auto& [id, from] : watched_)
     from = std::min(from, cursor);

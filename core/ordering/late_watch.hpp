@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <span>
+#include <vector>
 
 namespace postrider {
 
@@ -16,6 +17,14 @@ struct transactions {
   std::uint64_t xmax = 0;
   std::span<const std::uint64_t> running;
   std::uint64_t next = 0;
+};
+
+/// Which transactions had drawn delivery ids at some moment. Any other that was
+/// still running afterwards can only get ids above `allocated`.
+struct publishers {
+  std::int64_t allocated = 0;
+  /// The low 32 bits of their transaction ids.
+  std::vector<std::uint32_t> ids;
 };
 
 /// Knows how far back a reader by id has to look again.
@@ -36,6 +45,11 @@ public:
   /// ended since may have written.
   std::optional<std::int64_t> saw(const transactions& now, std::int64_t cursor,
                                   std::int64_t gap);
+
+  /// Narrows the range of the running transactions that have not published.
+  /// `known` must be older than the last snapshot: a transaction that is ending
+  /// is no longer listed as a publisher.
+  void narrow(const publishers& known);
 
   /// The reader now starts from `cursor`, which may be further back.
   void restart(std::int64_t cursor);

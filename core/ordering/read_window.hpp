@@ -93,6 +93,8 @@ public:
   /// Takes note of what a statement saw; `allocated` is the highest id that
   /// was ever drawn. To be called before its rows are offered.
   void saw(const transactions& now, std::int64_t allocated);
+  /// As `late_watch::narrow`, after `saw`.
+  void narrow(const publishers& known) { late_.narrow(known); }
 
   /// The next ordinary range; nothing when all is read or there is no room, and
   /// while all that is left was asked for and not to be seen (`look_again`).

@@ -16,7 +16,8 @@ namespace {
 constexpr const char* next_due_sql = R"(
 set local enable_seqscan = off;
 select ceil(extract(epoch from due_at - now()) * 1000)::int8
-from postrider.scheduled_delivery order by due_at limit 1)";
+from postrider.scheduled_delivery
+where due_at >= (select postrider.schedule_floor()) order by due_at limit 1)";
 
 } // namespace
 

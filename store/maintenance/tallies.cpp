@@ -4,6 +4,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
@@ -62,6 +63,8 @@ constexpr const char* add_uncounted_sql = R"(
 with taken as (
   delete from postrider.uncounted_outcome
   where id = any(array(select id from postrider.uncounted_outcome
+                       where id > greatest($2::int8, (
+                         select $3::int8 where postrider.has_floor()))
                        order by id limit $1::int4 for update skip locked))
   returning *, date_bin('5 min', least(greatest(at, 'epoch'), now()),
                         timestamptz 'epoch') as bin,
@@ -91,7 +94,7 @@ with taken as (
   on conflict (tenant, endpoint, at) do update
     set counts = postrider.add_counts(t.counts, excluded.counts)
 )
-select event, number, outcome = 'cancelled' as cancelled, reason from taken)";
+select id, event, number, outcome = 'cancelled' as cancelled, reason from taken)";
 
 constexpr const char* forget_sql = R"(
 delete from postrider.{0}
@@ -114,10 +117,30 @@ constexpr std::array<expiry, 6> expiries{
 
 } // namespace
 
+/// Keeps the search for uncounted outcomes away from those that were taken. A
+/// row that commits over 10 s late under an old snapshot waits until that ends.
+struct uncounted_cursor {
+  void took(std::int64_t last, bool was_full) {
+    chunk_after = was_full ? last : 0;
+    highest = std::max(highest, last);
+    if (const auto now = std::chrono::steady_clock::now(); now >= advance_at) {
+      advance_at = now + std::chrono::seconds{10};
+      floor = std::exchange(next_floor, highest);
+    }
+  }
+
+  std::int64_t chunk_after = 0;
+  std::int64_t floor = 0; ///< applies only under an old snapshot
+  std::int64_t next_floor = 0;
+  std::int64_t highest = 0;
+  std::chrono::steady_clock::time_point advance_at;
+};
+
 class tallies::impl {
 public:
   explicit impl(database where) : link{std::move(where), "postrider tallies"} {}
   session link;
+  uncounted_cursor uncounted;
 };
 
 tallies::tallies(database where)
@@ -168,10 +191,14 @@ std::vector<settlement> tallies::add_uncounted(int limit) {
     if (work.distributed())
       work.exec_params("select postrider.take_uncounted_outcomes($1::int4)",
                        limit);
-    return work.exec_params(add_uncounted_sql, limit);
+    return work.exec_params(add_uncounted_sql, limit,
+                            impl_->uncounted.chunk_after,
+                            impl_->uncounted.floor);
   });
   std::vector<settlement> out;
+  std::int64_t last = 0;
   for (const auto& row : rows) {
+    last = std::max(last, row["id"].as<std::int64_t>());
     auto& one = out.emplace_back();
     one.event = parse_uuid(row["event"].c_str()).value_or(uuid{});
     one.attempts = row["number"].as<int>();
@@ -181,6 +208,7 @@ std::vector<settlement> tallies::add_uncounted(int limit) {
         parse_end_reason(row["reason"].c_str()).value_or(end_reason::none);
     one.sent = false;
   }
+  impl_->uncounted.took(last, std::ssize(out) == limit);
   return out;
 }
 

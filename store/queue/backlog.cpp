@@ -3,11 +3,11 @@
 #include "core/uuid.hpp"
 #include "store/pg/pg.hpp"
 #include "store/queue/backlog_statements.hpp"
+#include "store/queue/queue_heads.hpp"
 #include "store/queue/reader_statements.hpp"
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 namespace postrider::store {
@@ -18,10 +18,9 @@ using std::chrono::microseconds;
 using std::chrono::milliseconds;
 
 constexpr std::int64_t counted_exactly = 10'000;
-constexpr int forget_after = 10; // looks for the oldest
-// Retries may stand before the first queued row; who has many of them gets
-// there within a few samples.
-constexpr int steps[] = {4, 64, 1'024};
+constexpr int forget_after = 10; // samples
+// Less than the sampler's period, so a snapshot is old when it is seen twice.
+constexpr milliseconds old_snapshot = std::chrono::seconds{4};
 // The partitions that are stored as behind.
 constexpr std::size_t most_late = 30;
 constexpr milliseconds late_after = std::chrono::seconds{2};
@@ -49,19 +48,66 @@ public:
       : link_{briefly(std::move(where)),
               {"postrider sampler", sampler_settings()}} {}
 
-  backlog_sample take(bool oldest) {
-    auto out = look();
+  void take_vitals(backlog_sample& out) {
+    const auto rows = link_.run(statements::backlog_vitals, pg::params{});
+    now_ = rows.micros(0, 0);
+    estimated_ = {rows.int8(0, 1), rows.int8(0, 2), rows.int8(0, 3)};
+    out.event_days = rows.null(0, 4) ? 0 : rows.int4(0, 4);
+    out.attempt_days = rows.null(0, 5) ? 0 : rows.int4(0, 5);
+    out.degraded = rows.int8(0, 6);
+    out.suspended = rows.int8(0, 7);
+    out.disabled = rows.int8(0, 8);
+    out.paused = rows.int8(0, 9);
+    out.retained_wal = rows.int8(0, 10);
     out.oldest_snapshot = oldest_snapshot();
+    has_old_snapshot_ = out.oldest_snapshot >= old_snapshot;
     count_problems(out);
-    if (out.held > 0)
-      out.oldest_held = oldest_held();
-    if (!oldest)
-      return out;
-    if (samples_++ % forget_after == 0)
-      forget();
-    out.oldest_queued = std::max(oldest_queued(), overdue_);
-    return out;
+    count_queued(out);
   }
+
+  void take_waiting(backlog_sample& out) {
+    if (!has_old_snapshot_ && ++samples_ % forget_after == 0)
+      due_after_ = 0;
+    const auto rows =
+        link_.run(statements::backlog_summary, pg::params{}.micros(due_after_));
+    const auto count = [&](int column, std::int64_t estimate) {
+      const auto many = rows.int8(0, column);
+      return many > counted_exactly ? std::max(many, estimate) : many;
+    };
+    const auto since = [&](int column) -> std::optional<milliseconds> {
+      if (rows.null(0, column) || rows.micros(0, column) >= now_)
+        return std::nullopt;
+      return as_milliseconds(now_ - rows.micros(0, column));
+    };
+    out.retrying = count(0, estimated_.retrying);
+    out.held = count(1, estimated_.held);
+    count_queued(out);
+    due_after_ = std::max<std::int64_t>(0, now_ - commit_margin.count());
+    if (!rows.null(0, 2))
+      due_after_ = std::min(due_after_, rows.micros(0, 2) - 1);
+    out.oldest_retrying = since(2);
+    out.oldest_blocked = since(3);
+    overdue_ = since(4);
+    out.oldest_held = out.held > 0 ? oldest_held() : std::nullopt;
+  }
+
+  void take_oldest_queued(backlog_sample& out) {
+    const auto found = heads_.find(link_, has_old_snapshot_);
+    out.oldest_queued = overdue_;
+    late_.clear();
+    for (const auto& head : found) {
+      const auto age =
+          as_milliseconds(now_) - time_of(head.start).time_since_epoch();
+      out.oldest_queued =
+          std::max(out.oldest_queued.value_or(milliseconds{0}), age);
+      if (age >= late_after)
+        late_.emplace(age, head);
+      if (late_.size() > most_late)
+        late_.erase(late_.begin());
+    }
+  }
+
+  bool has_old_snapshot() const { return has_old_snapshot_; }
 
   void record(milliseconds longest_wait) {
     pg::array deliveries{pg::type::int8};
@@ -76,57 +122,21 @@ public:
   }
 
 private:
-  struct late_head {
-    std::int64_t delivery;
-    std::int64_t endpoint;
+  struct estimates {
+    std::int64_t open = 0;
+    std::int64_t retrying = 0;
+    std::int64_t held = 0;
   };
 
-  void forget() {
-    after_.clear();
-    due_after_ = 0;
-    for (std::int16_t partition = 0; partition < 256; ++partition)
-      after_[partition] = 0;
-  }
-
-  backlog_sample look() {
-    const auto rows =
-        link_.run(statements::backlog_summary, pg::params{}.micros(due_after_));
-    backlog_sample out;
-    const auto open = rows.int8(0, 0);
-    const auto estimated = [&](int counted, int total) {
-      const auto many = rows.int8(0, counted);
-      return many > counted_exactly ? std::max(many, rows.int8(0, total))
-                                    : many;
-    };
-    out.retrying = estimated(1, 2);
-    out.held = estimated(7, 8);
-    out.degraded = rows.int8(0, 9);
-    out.suspended = rows.int8(0, 10);
-    out.disabled = rows.int8(0, 11);
-    out.paused = rows.int8(0, 12);
-    out.queued = std::max<std::int64_t>(0, open - out.retrying - out.held);
-    now_ = rows.micros(0, 4);
-    const auto known_until = now_ - commit_margin.count();
-    due_after_ = std::max<std::int64_t>(0, known_until);
-    if (!rows.null(0, 3)) {
-      const auto due = rows.micros(0, 3);
-      due_after_ = std::min(due_after_, due - 1);
-      if (due < now_)
-        out.oldest_retrying = as_milliseconds(now_ - due);
-    }
-    if (!rows.null(0, 14))
-      out.oldest_blocked = as_milliseconds(now_ - rows.micros(0, 14));
-    overdue_.reset();
-    if (!rows.null(0, 15) && rows.micros(0, 15) < now_)
-      overdue_ = as_milliseconds(now_ - rows.micros(0, 15));
-    out.event_days = rows.null(0, 5) ? 0 : rows.int4(0, 5);
-    out.retained_wal = rows.int8(0, 13);
-    out.attempt_days = rows.null(0, 6) ? 0 : rows.int4(0, 6);
-    return out;
+  void count_queued(backlog_sample& out) const {
+    out.queued =
+        std::max<std::int64_t>(0, estimated_.open - out.retrying - out.held);
   }
 
   void count_problems(backlog_sample& into) {
     const auto rows = link_.run(statements::backlog_problems, pg::params{});
+    into.problems = {};
+    into.affected = {};
     for (int row = 0; row < rows.size(); ++row) {
       into.problem_scan_age = milliseconds{rows.int8(row, 0)};
       if (rows.null(row, 1))
@@ -161,61 +171,21 @@ private:
     return std::max(milliseconds{0}, as_milliseconds(now_) - accepted);
   }
 
-  std::optional<milliseconds> oldest_queued() {
-    std::optional<milliseconds> out;
-    late_.clear();
-    std::set<std::int16_t> wanted;
-    for (const auto& [partition, after] : after_)
-      wanted.insert(partition);
-    for (const int step : steps) {
-      const auto rows = ask(std::exchange(wanted, {}), step);
-      for (int row = 0; row < rows.size(); ++row) {
-        const auto partition = rows.int2(row, 0);
-        if (!rows.null(row, 1)) {
-          after_[partition] = rows.int8(row, 1) - 1;
-          const auto accepted = time_of(rows.id(row, 2)).time_since_epoch();
-          const auto age = as_milliseconds(now_) - accepted;
-          out = std::max(out.value_or(milliseconds{0}), age);
-          if (age >= late_after)
-            late_.emplace(age, late_head{rows.int8(row, 1), rows.int8(row, 5)});
-          if (late_.size() > most_late)
-            late_.erase(late_.begin());
-          continue;
-        }
-        after_[partition] = rows.int8(row, 3);
-        if (rows.boolean(row, 4))
-          wanted.insert(partition);
-      }
-      if (wanted.empty())
-        break;
-    }
-    return out;
-  }
-
-  pg::rows ask(const std::set<std::int16_t>& wanted, int step) {
-    pg::array partitions{pg::type::int2};
-    pg::array after{pg::type::int8};
-    for (const auto partition : wanted) {
-      partitions.int2(partition);
-      after.int8(after_[partition]);
-    }
-    return link_.run(statements::backlog_heads,
-                     pg::params{}.add(partitions).add(after).int4(step));
-  }
-
   static milliseconds as_milliseconds(std::int64_t micros) {
     return std::chrono::floor<milliseconds>(microseconds{micros});
   }
 
   pg::connection link_;
-  std::map<std::int16_t, std::int64_t> after_;
+  queue_heads heads_;
+  estimates estimated_;
   std::map<std::string, std::int64_t> snapshots_; ///< holder to start time
   /// How long the first scheduled delivery has been due without being queued.
   std::optional<milliseconds> overdue_;
-  std::multimap<milliseconds, late_head> late_;
+  std::multimap<milliseconds, queue_heads::head> late_;
   std::int64_t due_after_ = 0;
   std::int64_t now_ = 0;
-  int samples_ = 0;
+  std::uint64_t samples_ = 0;
+  bool has_old_snapshot_ = false;
 };
 
 backlog::backlog(database where)
@@ -223,8 +193,28 @@ backlog::backlog(database where)
 
 backlog::~backlog() = default;
 
-backlog_sample backlog::take(bool oldest) {
-  return impl_->take(oldest);
+backlog_sample backlog::take() {
+  backlog_sample out;
+  take_vitals(out);
+  take_waiting(out);
+  take_oldest_queued(out);
+  return out;
+}
+
+void backlog::take_vitals(backlog_sample& into) {
+  impl_->take_vitals(into);
+}
+
+void backlog::take_waiting(backlog_sample& into) {
+  impl_->take_waiting(into);
+}
+
+void backlog::take_oldest_queued(backlog_sample& into) {
+  impl_->take_oldest_queued(into);
+}
+
+bool backlog::has_old_snapshot() const {
+  return impl_->has_old_snapshot();
 }
 
 void backlog::record(milliseconds longest_wait) {

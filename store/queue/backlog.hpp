@@ -48,16 +48,25 @@ struct backlog_sample {
 /// Samples the hot table without ever scanning it: counts come from what the
 /// server keeps count of anyway, and each partition is looked at from where
 /// its oldest row was seen last, a few rows at a time, within a second at most.
-/// A row that turned up behind is found within five minutes. On a connection
-/// of its own; throws `error`; not thread-safe.
+/// On a connection of its own; throws `error`; not thread-safe.
 class backlog {
 public:
   explicit backlog(database where);
   ~backlog();
 
-  /// Without `oldest` that of the queue is left out. Looking for it goes over
-  /// whatever was delivered since it was looked for last and is not vacuumed.
-  backlog_sample take(bool oldest = true);
+  /// The three parts below, in order. A caller that takes them one by one keeps
+  /// the fields of the others if one times out.
+  backlog_sample take();
+
+  /// Everything that needs no delivery to be read.
+  void take_vitals(backlog_sample& into);
+  /// The counts and ages of retrying, held and blocked deliveries.
+  void take_waiting(backlog_sample& into);
+  /// Goes over whatever was delivered since the last call and is not vacuumed.
+  void take_oldest_queued(backlog_sample& into);
+  /// As of `take_vitals`. If so, `take_oldest_queued` also raises the floor for
+  /// other scans, and should not be left out.
+  bool has_old_snapshot() const;
   /// Stores the longest wait for the API, with the partitions that were behind
   /// at the last look for the oldest.
   void record(std::chrono::milliseconds longest_wait);

@@ -9,18 +9,9 @@
 
 namespace postrider::store::statements {
 
-/// Reads statistics, the catalog, the health of endpoints, and at most 10 001
-/// entries each of the indexes of retries and of what is held. It takes no lock
-/// and what it says is old when it is read.
-inline constexpr pg::statement backlog_summary{"backlog_summary", R"(
-select estimates.open,
-       (select count(*) from (select 1 from postrider.delivery
-                              where due_at < 'infinity' limit 10001) r),
-       estimates.due,
-       (select due_at from postrider.delivery
-        where due_at > $1::timestamptz and due_at < 'infinity'
-        order by due_at limit 1),
-       now(),
+/// Reads statistics, the catalog and the health of endpoints, but no delivery.
+inline constexpr pg::statement backlog_vitals{"backlog_vitals", R"(
+select now(), estimates.open, estimates.due, estimates.held,
        (select (max(to_date(right(c.relname, 8), 'YYYYMMDD'))
                 - (now() at time zone 'UTC')::date)::int4
         from pg_inherits i join pg_class c on c.oid = i.inhrelid
@@ -29,22 +20,37 @@ select estimates.open,
                 - (now() at time zone 'UTC')::date)::int4
         from pg_inherits i join pg_class c on c.oid = i.inhrelid
         where i.inhparent = 'postrider.attempt'::regclass),
-       (select count(*) from (select 1 from postrider.delivery
-                              where due_at = 'infinity' limit 10001) h),
-       estimates.held,
        sick.degraded, sick.suspended, sick.disabled, sick.paused,
        (select coalesce(max(pg_current_wal_lsn() - restart_lsn), 0)::int8
-        from pg_replication_slots),
-       (select blocked_at from postrider.delivery
-        where due_at > '6000-01-01' and due_at < 'infinity'
-        order by due_at limit 1),
-       (select due_at from postrider.scheduled_delivery order by due_at limit 1)
+        from pg_replication_slots)
 from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where state = 'suspended') as suspended,
              count(*) filter (where state = 'disabled') as disabled,
              count(*) filter (where paused) as paused
       from postrider.endpoint_health) as sick,
      postrider.queue_estimates() as estimates)"};
+
+/// Counts at most 10 001 each of the retries and of what is held, and finds the
+/// first retry, blocked and scheduled delivery. No retry is due before $1, as
+/// far as is known; the count relies on that only while there is a floor.
+inline constexpr pg::statement backlog_summary{"backlog_summary", R"(
+select (select count(*) from (
+          select 1 from postrider.delivery
+          where due_at < 'infinity'
+            /*plain*/ and due_at >= (select case when postrider.has_floor()
+              then $1::timestamptz else '-infinity' end) /*end*/
+          limit 10001) r),
+       (select count(*) from (select 1 from postrider.delivery
+                              where due_at = 'infinity' limit 10001) h),
+       (select due_at from postrider.delivery
+        where due_at > $1::timestamptz and due_at < 'infinity'
+        order by due_at limit 1),
+       (select blocked_at from postrider.delivery
+        where due_at > '6000-01-01' and due_at < 'infinity'
+        order by due_at limit 1),
+       (select due_at from postrider.scheduled_delivery
+        where due_at >= (select postrider.schedule_floor())
+        order by due_at limit 1))"};
 
 // A delivery's `start` is its event's id, or for one that was scheduled an id
 // with its due time: it is not late before that.
@@ -88,10 +94,11 @@ union all
 select concat_ws(' ', slot_name, xmin), null from pg_replication_slots
 where xmin is not null)"};
 
-/// From each partition its first rows behind an id: the first queued one of
-/// them and its start, the last of them, whether there may be more, and the
-/// first one's endpoint. A lateral join from an array, as `read_lagging`. A
-/// replayed delivery starts at the replay, which its deadline shows.
+/// From each partition its first rows among the $4 ids behind an id: the first
+/// queued one of them and its start, the last of them, whether there may be
+/// more, and the first one's endpoint. A lateral join from an array, as
+/// `read_lagging`. A replayed delivery starts at the replay, which its deadline
+/// shows.
 inline const std::string backlog_heads_sql = fmt::format(
     R"(
 select h.partition, h.id, coalesce(
@@ -114,7 +121,8 @@ from (
     select q.id, q.endpoint, q.deadline, q.due_at is null as queued,
            coalesce(postrider.uuid_at(q.scheduled_for), q.event) as start
     from postrider.delivery q
-    where q.partition = w.partition and q.id > w.after {}
+    where q.partition = w.partition and q.id > w.after
+      and q.id <= w.after + $4::int8 {}
     order by q.id limit $3::int4) d
   group by w.partition /*citus: , w.home offset 0 */) h)",
     citus::per_partition(

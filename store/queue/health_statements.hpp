@@ -39,7 +39,9 @@ inline constexpr pg::statement health_of{
 inline constexpr pg::statement hold_chunk{"hold_chunk", R"(
 with slice as materialized (
   select d.partition, d.id from postrider.delivery d
-  where d.endpoint = $2::int8 and d.id + 0 > $5::int8
+  where d.endpoint = $2::int8
+    and d.id + 0 > greatest($5::int8 /*plain*/,
+                            (select postrider.queue_start($2::int8)) /*end*/)
     and (d.due_at is null or d.due_at <= now())
   order by d.id + 0 limit $6::int4 /*plain*/ for no key update skip locked /*end*/
 ), changed as (

@@ -200,12 +200,14 @@ new_rows reader::impl::rows_seen(const pg::rows& found,
     set_next(out.seen, found.int4(row, next_column));
     break;
   }
+  out.publishing = publishing.follow(link, out);
   return out;
 }
 
 new_rows reader::peek() {
   auto out = impl_->peek().ids;
   impl_->expect_the_same();
+  out.publishing = impl_->publishing.follow(impl_->link, out);
   return out;
 }
 
@@ -217,6 +219,8 @@ std::int64_t reader::start_of(std::span<const std::uint16_t> partitions) {
   auto where = array_of(partitions);
   const auto found =
       impl_->link.run(statements::start_of, pg::params{}.add(where));
+  impl_->publishing = {};
+  impl_->floor = impl_->link.run(statements::lowest_floor, {}).int8(0, 0);
   impl_->expect_the_same();
   return found.null(0, 0) ? allocated : std::min(allocated, found.int8(0, 0));
 }
@@ -228,7 +232,8 @@ new_rows reader::read(std::span<const std::uint16_t> partitions,
   auto without = array_of(skip);
   const auto at = impl_->committed_position();
   pg::params given;
-  given.add(where).int8(after).int8(upto).add(without).int4(limit);
+  given.add(where).int8(std::max(after, impl_->floor)).int8(upto);
+  given.add(without).int4(limit);
   return impl_->rows_seen(
       impl_->run(at, statements::read, add_snapshot(given, at)), at);
 }
@@ -240,7 +245,7 @@ new_rows reader::leap(std::span<const std::uint16_t> partitions,
   auto without = array_of(skip);
   const auto at = impl_->committed_position();
   pg::params given;
-  given.add(where).int8(after).int8(upto).add(without);
+  given.add(where).int8(std::max(after, impl_->floor)).int8(upto).add(without);
   return impl_->rows_seen(
       impl_->link.run(statements::leap, add_snapshot(given, at)), at);
 }
@@ -337,13 +342,30 @@ swept_rows reader::sweep(std::uint16_t partition, std::int64_t after,
   swept_rows out;
   out.rows = all_of(found);
   // Only a sweep finds reissued ids, which are behind the cursor.
-  if (!out.rows.empty() && !at)
-    peek();
+  if (!out.rows.empty() && !at) {
+    impl_->peek();
+    impl_->expect_the_same();
+  }
   out.upto = std::numeric_limits<std::int64_t>::max();
   for (int row = 0; row < found.size(); ++row)
     if (!found.null(row, walked_column))
       out.upto = found.int8(row, walked_column);
   return out;
+}
+
+void reader::sweep_retries(std::span<const std::uint16_t> partitions,
+                           std::int64_t after, int limit, swept_rows& into) {
+  if (impl_->link.distributed())
+    return;
+  auto where = array_of(partitions);
+  const auto found =
+      impl_->link.run(statements::sweep_retries,
+                      pg::params{}.add(where).micros(after).int4(limit));
+  impl_->expect_the_same();
+  const auto rows = all_of(found);
+  into.rows.insert(into.rows.begin(), rows.begin(), rows.end());
+  if (!found.null(0, walked_column))
+    into.retries_upto = found.micros(0, walked_column);
 }
 
 std::vector<ending> reader::end(const uuid& node, const owner_endings& asked) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/model.hpp"
+#include "core/ordering/late_watch.hpp"
 #include "store/database.hpp"
 #include "store/queue/endings.hpp"
 #include "store/secrets/sealing.hpp"
@@ -8,6 +9,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -35,6 +37,8 @@ struct new_rows {
   std::vector<delivery> rows; ///< by id
   bool distributed = false;   ///< the database is on Citus
   std::int64_t endpoints_version = 0; ///< the highest; 0 if it was not read
+  /// Older than `seen`. Set now and then while a transaction stays open.
+  std::optional<publishers> publishing{};
 };
 
 /// The share of one endpoint that lags behind the node's cursor.
@@ -67,6 +71,8 @@ struct swept_rows {
   /// The id up to which all were looked at; the highest there can be when that
   /// was the end of the partition.
   std::int64_t upto = 0;
+  /// The due time after which `sweep_retries` continues; 0 at the end.
+  std::int64_t retries_upto = 0;
 };
 
 /// A delivery of an endpoint with strict ordering or sequence numbers.
@@ -138,6 +144,11 @@ public:
   /// The slow full sweep: looks at the first `limit` rows of one partition with
   /// `id > after`, and returns those that are queued or due now.
   swept_rows sweep(std::uint16_t partition, std::int64_t after, int limit);
+  /// `sweep` leaves out the rows below the queue's floor. This covers the
+  /// retries among them: it looks at about `limit` rows that are due after the
+  /// time `after`, and adds what `sweep` would have returned.
+  void sweep_retries(std::span<const std::uint16_t> partitions,
+                     std::int64_t after, int limit, swept_rows& into);
 
   /// Contents by id, in one statement. Unknown ids are absent, and so is what
   /// can't be sent as it stands.

@@ -2,6 +2,7 @@
 
 #include "store/citus/workers.hpp"
 #include "store/pg/pg.hpp"
+#include "store/queue/publisher_watch.hpp"
 #include "store/queue/reader.hpp"
 
 #include <chrono>
@@ -41,6 +42,10 @@ public:
   citus::workers workers;
   std::uint64_t opened = 0; ///< as of the last start
   std::int64_t highest_allocated = 0;
+  publisher_watch publishing;
+  /// The lowest floor of any partition at the last start. After a start, late
+  /// rows are looked for from id 0.
+  std::int64_t floor = 0;
 
   /// Builds endpoints of what a statement found, and notes which are locked.
   std::vector<endpoint_ptr> take(const pg::rows& found);

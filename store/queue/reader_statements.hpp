@@ -117,7 +117,7 @@ inline const pg::statement leap{"leap", leap_sql.c_str()};
 
 /// A held row belongs to the partition that asks for it, even if it was stored
 /// in another before its endpoint moved. Queued rows that were committed to
-/// that other partition are read with them.
+/// that other partition are read with them. A gate reads from id 0.
 inline constexpr const char* read_lagging_from = R"(
   unnest($1::int2[], $2::int8[], $3::int8[], $4::int4[], $6::bool[], $7::bool[])
     with ordinality
@@ -128,7 +128,9 @@ select )" POSTRIDER_DELIVERY_COLUMNS R"(, w.partition, w.share
 from {}
 cross join lateral (
   select /*plain*/ ctid, /*end*/ * from postrider.delivery q
-  where q.endpoint = w.endpoint and q.id + 0 > w.after
+  where q.endpoint = w.endpoint
+    and q.id + 0 > /*plain*/ case when w.after = 0
+      then postrider.queue_start(w.endpoint) else /*end*/ w.after /*plain*/ end /*end*/
     and q.id + 0 <= $5::int8
     and (q.due_at is null and (+q.partition = w.partition or w.held)
          or w.held and q.due_at = 'infinity')
@@ -187,7 +189,9 @@ inline const std::string sweep_sql = fmt::format(
     R"(
 with walked as materialized (
   select /*plain*/ ctid, /*end*/ * from postrider.delivery d
-  where d.partition = $1::int2 and d.id > $2::int8
+  where d.partition = $1::int2
+    and d.id > greatest($2::int8 /*plain*/,
+                        (select postrider.partition_floor($1::int2)) /*end*/)
     /*citus: and d.id <= $4::int8 */ {}
   order by d.id limit $3::int4)
 select )" POSTRIDER_NO_DELIVERY R"(,
@@ -211,6 +215,30 @@ union all
     committed("d", 5));
 inline const pg::statement sweep{"sweep", sweep_sql.c_str()};
 
+/// As `sweep`, by due time, and only while there is a floor. Not for Citus.
+inline constexpr pg::statement sweep_retries{"sweep_retries", R"(
+with walked as materialized (
+  select ctid, * from postrider.delivery d
+  where d.due_at > $2::timestamptz and d.due_at < 'infinity'
+    and (select postrider.has_floor())
+  order by d.due_at fetch first ($3::int4) rows with ties)
+select )" POSTRIDER_NO_DELIVERY R"(,
+       case when count(*) >= $3::int4 then max(due_at) end
+from walked
+union all
+(select )" POSTRIDER_DELIVERY_COLUMNS R"(, null
+ from walked d
+ where d.partition = any($1::int2[])
+   and (d.due_at <= now()
+        or d.blocked_at is not null
+           and postrider.blocker_of(
+                 d.endpoint, d.stream,
+                 postrider.stream_position(d.stream_order, d.id)) is null)
+ order by d.id))"};
+
+inline constexpr pg::statement lowest_floor{
+    "lowest_floor", "select postrider.partition_floor(null)"};
+
 inline const std::string start_of_sql = fmt::format(
     R"(
 select min(d.id) - 1
@@ -218,6 +246,7 @@ from {}
 cross join lateral (
   select q.id from postrider.delivery q
   where q.partition = w.partition and q.due_at is null {}
+    /*plain*/ and q.id > postrider.partition_floor(w.partition) /*end*/
   order by q.id limit 1) d)",
     citus::per_partition("unnest($1::int2[]) as w(partition)", "w"),
     citus::at_home("q", "w"));

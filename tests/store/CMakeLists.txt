@@ -11,7 +11,7 @@ postrider_test(store_test UNITE LABEL pg
 
 postrider_test(store_engine_test UNITE LABEL pg
   SOURCES
-    queue/backlog_sample_test.cpp
+    queue/backlog_sample_test.cpp queue/queue_floor_test.cpp
     catalog/catalog_deliveries_test.cpp catalog/catalog_endpoints_test.cpp
     catalog/catalog_answers_test.cpp catalog/catalog_attempts_test.cpp
     catalog/catalog_dead_letters_test.cpp catalog/catalog_filters_test.cpp

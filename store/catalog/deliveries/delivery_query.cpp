@@ -106,6 +106,35 @@ std::string open_key(const std::string& scope) {
   return names_endpoints(scope) ? "d.id + 0" : "d.id";
 }
 
+/// The floor of the partition of `alias`, below which only retrying and held
+/// rows are open. Retries have no index by id, so it is 0 if they are too many
+/// to sort.
+std::string floor_of(std::string_view alias) {
+  return fmt::format(R"(coalesce((
+    select case when ids is null then null when (
+      select count(*) < 10000 from (select from postrider.delivery
+                                    where due_at < 'infinity' limit 10000) n)
+    then ids end from postrider.current_floor())[{}.partition + 1], 0))",
+                     alias);
+}
+
+constexpr const char* while_floor = " and (select postrider.has_floor())";
+
+/// A condition for the retries that are below the floor. `scope` has endpoints
+/// or is empty.
+std::string retries_below_floor(const std::string& scope) {
+  const auto rows =
+      scope.empty()
+          ? "postrider.delivery r where r.due_at < 'infinity' and +r.id <= "
+                + floor_of("r")
+          : scope
+                + " cross join lateral (select ctid, id from "
+                  "postrider.delivery where endpoint + 0 = s.endpoint and "
+                  "state = 'retrying' offset 0) r where r.id <= "
+                + floor_of("s");
+  return " and d.ctid = any(array(select r.ctid from " + rows + "))";
+}
+
 } // namespace
 
 std::string requests_made(std::string_view partition, std::string_view delivery,
@@ -272,8 +301,21 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
     const auto where_open = by_tries        ? ""
                             : scope.empty() ? std::string{every_partition}
                                             : scope;
-    for (const auto& range : ids)
-      add(open_rows(where_open, open + by_id(key, range), rows));
+    if (by_tries || filter.event || filter.state == delivery_state::held) {
+      for (const auto& range : ids)
+        add(open_rows(where_open, open + by_id(key, range), rows));
+    } else {
+      const auto above =
+          fmt::format("/*plain*/ and {} > {} /*end*/", key, floor_of("s"));
+      const auto held = " and d.due_at = 'infinity' and d.id + 0 <= "
+                        + floor_of(scope.empty() ? "d" : "s");
+      add(open_rows(where_open, open + above, rows) + " /*plain*/ union all "
+          + open_rows(scope.empty() ? every_unwell : scope,
+                      open + held + while_floor, rows)
+          + " union all "
+          + open_rows("", open + retries_below_floor(scope) + while_floor, rows)
+          + " /*end*/");
+    }
   }
   if (!filter.state || (!is_open(*filter.state) && !only_scheduled)) {
     if (filter.state)

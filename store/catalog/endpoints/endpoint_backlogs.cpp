@@ -41,7 +41,11 @@ join postrider.partition p on p.id = e.partition
 cross join lateral (
   select (select count(*) from
             /*plain*/ (select from postrider.delivery d
-                       where d.endpoint = e.id limit $2::int4) /*end*/
+                       where d.endpoint = e.id and not (select postrider.has_floor())
+                       union all
+                       select from postrider.open_deliveries(e.id, 0, $2::int4)
+                       where (select postrider.has_floor())
+                       limit $2::int4) /*end*/
             /*citus: postrider.open_deliveries(e.id, 0, $2::int4) */ o)::int4
            as open,
          (select count(*) from

@@ -40,7 +40,7 @@ from postrider.problem_scan)";
 // is random. The row without an endpoint says where the next scan continues.
 constexpr const char* late_suspects_sql = R"(
 with heads as materialized (
-  select * from postrider.first_deliveries($1::int8, $2::int4))
+  select * from postrider.oldest_deliveries($1::int8, $2::int4))
 (select endpoint, null::int8 as after
  from heads h
  where event < postrider.uuid_at(now() - $3::int8 * interval '1 s')

@@ -77,6 +77,7 @@ begin
   -- Nothing was sent under an undecided history, so the new one replaces it.
   delete from history as h where h.outcome is null
   returning h.missing_from into undecided_from;
+  delete from queue_floor; -- restored rows may be below it
   insert into history (number, cause, cluster, objects, timeline, missing_from,
                        lost, sequence_offset)
   select max(h.number) + 1, cause, cluster, objects, timeline,

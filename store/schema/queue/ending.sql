@@ -184,7 +184,8 @@ begin
 
   return query
     select d.partition, d.id, target.reason from delivery as d
-    where d.endpoint = endpoint and d.id + 0 > after
+    where d.endpoint = endpoint
+      and d.id + 0 > greatest(after /*plain*/, (select queue_start(endpoint)) /*end*/)
       /*citus: and d.partition = any(homes) */
     order by d.id + 0 limit most;
   if not found and after = 0 and target.is_cancelling then

@@ -26,7 +26,8 @@ begin
   perform pg_current_xact_id();
   -- A locked row is being cancelled.
   select array_agg(id), array_agg(event order by event) into due_ids, due_events
-  from (select id, event from scheduled_delivery where due_at <= now()
+  from (select id, event from scheduled_delivery
+        where due_at between (select schedule_floor()) and now()
         order by due_at, id limit chunk for update skip locked) as due;
   if due_ids is null then
     return 0;

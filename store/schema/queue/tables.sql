@@ -126,6 +126,18 @@ create index scheduled_delivery_due
 create index scheduled_delivery_endpoint
   on postrider.scheduled_delivery (endpoint, (id + 0));
 
+-- Where scans of the queue start while an old snapshot keeps finished rows in
+-- its indexes (README: The floor). Empty otherwise. The sampler replaces the row
+-- instead of updating it, so the index leads to it without passing old versions.
+create table postrider.queue_floor (
+  at        timestamptz not null default clock_timestamp(),
+  -- By partition, from 0: no queued delivery has or will get an id up to this.
+  ids       bigint[] not null check (cardinality(ids) = 256),
+  -- No scheduled delivery is or will be due before this.
+  scheduled timestamptz not null
+);
+create index queue_floor_at on postrider.queue_floor (at);
+
 -- The last sequence number that a stream has given out. `number_deliveries`
 -- writes it for the reader, so producers never wait for it. Rows are never
 -- deleted.

@@ -40,6 +40,14 @@ TEST_F(LateWatch, TellsOnceHowFarBackAnEndedTransactionMayHaveWritten) {
   EXPECT_EQ(watch_.watched(), 0u);
 }
 
+TEST_F(LateWatch, NarrowsOnlyTransactionsThatHaveNotPublished) {
+  constexpr std::uint64_t epoch = std::uint64_t{1} << 32;
+  saw(epoch + 9, {epoch + 7, epoch + 8}, 10);
+  watch_.narrow({500, {8}});
+  EXPECT_EQ(saw(epoch + 9, {epoch + 8}, 600), 500);
+  EXPECT_EQ(saw(epoch + 9, {}, 600), 10);
+}
+
 TEST_F(LateWatch, TellsTheLowestOfSeveral) {
   saw(8, {7}, 10);
   saw(9, {7, 8}, 20);

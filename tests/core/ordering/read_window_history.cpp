@@ -30,6 +30,7 @@ void window_history::step() {
   table_.now += static_cast<std::int64_t>(upto(0, 300'000));
   reader_.may_sweep = sweeps_ && one_in(5);
   const auto what = upto(0, 99);
+  reader_.reads_locks = what % 3 == 0;
   if (sick_ && one_in(12))
     change_health();
   else if (what < 25)

@@ -32,6 +32,7 @@ public:
   read_window window;
   bool may_read_due = true;
   bool may_sweep = false;
+  bool reads_locks = false;
   /// Rows that go to their drivers.
   std::function<void(const delivery&)> handed;
   std::uint64_t questions = 0;
@@ -118,6 +119,7 @@ public:
     if (what_ == kind::start)
       allocated_ = table.allocated();
     view_ = table.look();
+    publishing_ = std::exchange(learned_, std::nullopt);
     const auto& p = partitions_;
     switch (what_) {
     case kind::rows:
@@ -150,6 +152,8 @@ public:
       allocated_ = table.allocated();
     else // its second statement; `allocated_` is from the first
       view_ = table.look();
+    if (reads_locks)
+      learned_ = table.publishing();
   }
 
   void answer() {
@@ -166,11 +170,11 @@ public:
       break;
     }
     case kind::rows:
-      window.saw(view_.seen(), allocated_);
+      saw();
       follow_late(window.take(range_, rows_));
       break;
     case kind::late:
-      window.saw(view_.seen(), allocated_);
+      saw();
       {
         auto all = window.take_late(range_, rows_);
         all.insert(all.end(), found_.begin(), found_.end());
@@ -198,12 +202,12 @@ public:
       break;
     }
     case kind::peek:
-      window.saw(view_.seen(), allocated_);
+      saw();
       window.look_again();
       may_read_due = true;
       break;
     case kind::look:
-      window.saw(view_.seen(), allocated_);
+      saw();
       follow_late(std::exchange(found_, {}));
       break;
     case kind::content:
@@ -238,6 +242,12 @@ public:
   }
 
 private:
+  void saw() {
+    window.saw(view_.seen(), allocated_);
+    if (publishing_)
+      window.narrow(*publishing_);
+  }
+
   bool begin(kind what) {
     what_ = what;
     busy_ = true;
@@ -326,6 +336,8 @@ private:
     begin(kind::content);
   }
 
+  std::optional<publishers> learned_;    ///< since the last snapshot
+  std::optional<publishers> publishing_; ///< before it
   int most_;
   handover fresh_;
   bool busy_ = false;

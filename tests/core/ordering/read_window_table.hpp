@@ -145,6 +145,13 @@ public:
     return rows_.empty() ? 0 : rows_.begin()->first;
   }
   std::int64_t allocated() const { return last_; }
+  publishers publishing() const {
+    publishers out{last_, {}};
+    for (const auto& [id, row] : rows_)
+      if (open_.contains(row.by))
+        out.ids.push_back(static_cast<std::uint32_t>(row.by));
+    return out;
+  }
   const std::set<std::uint64_t>& open() const { return open_; }
 
   std::int64_t now = 1'000'000'000; ///< microseconds

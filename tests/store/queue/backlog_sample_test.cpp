@@ -99,7 +99,9 @@ TEST_F(BacklogSample, StepsOverRetriesThatStandBeforeTheFirstQueued) {
 TEST_F(BacklogSample, LeavesTheOldestOutWhenItIsNotAskedFor) {
   endpoint({"*"});
   publish(3);
-  const auto got = sampler.take(false);
+  store::backlog_sample got;
+  sampler.take_vitals(got);
+  sampler.take_waiting(got);
   EXPECT_FALSE(got.oldest_queued);
   EXPECT_GE(got.event_days, 1);
   EXPECT_TRUE(take().oldest_queued);

@@ -30,8 +30,9 @@ const std::vector<hot> reads{
     {statements::read_due, 4, "delivery_due"},
     {statements::read_due_lagging, 4, "delivery_retries"},
     {statements::sweep, 3, "delivery_pkey"},
+    {statements::sweep_retries, 3, "delivery_due"},
     {statements::start_of, 1, "delivery_pkey"},
-    {statements::backlog_heads, 3, "delivery_pkey"},
+    {statements::backlog_heads, 4, "delivery_pkey"},
 };
 const std::vector<hot> writes{
     {statements::settle_succeeded, 13, "delivery_pkey"},
