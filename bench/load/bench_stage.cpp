@@ -65,7 +65,7 @@ bench_stage::bench_stage(const stage_options& options)
   use_local_keys(folder_.path(), keys);
   api_key_ = keys.api.key;
   secret_key_ = keys.storage.secret_key;
-  std::ofstream{folder_.path() / "database-url"} << url_ << '\n';
+  use_node_database(url_);
   bench_receiver_options receiver;
   receiver.endpoints = options_.endpoints;
   receiver.verify_every = options_.verify_every;
@@ -216,6 +216,10 @@ std::vector<std::string> bench_stage::node_settings() const {
   if (nginx_)
     settings.push_back("http.ca_file=" + nginx_->ca_file().string());
   return settings;
+}
+
+void bench_stage::use_node_database(const std::string& url) {
+  std::ofstream{folder_.path() / "database-url"} << url << '\n';
 }
 
 void bench_stage::start_node(const std::string& extra_config,

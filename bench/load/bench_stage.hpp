@@ -122,6 +122,8 @@ public:
 
   /// For the nodes started from now on; empty: this program.
   void use_node_binary(const std::string& file) { options_.node_binary = file; }
+  /// For the nodes started from now on, instead of `database_url`.
+  void use_node_database(const std::string& url);
   /// Builds the node; it waits for its `go`. `extra_config` is TOML that it
   /// reads in addition to the config file; `variables` are `NAME=value`.
   void start_node(const std::string& extra_config = {},

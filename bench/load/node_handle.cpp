@@ -50,7 +50,7 @@ node_handle::node_handle(const std::string& binary,
            .variables = variables}} {
   std::istringstream words{process_.read_line().value_or("")};
   std::string word;
-  words >> word >> port_;
+  words >> word >> port_ >> admin_port_;
   if (word != "api" || port_ == 0)
     throw std::runtime_error{
         fmt::format("the node did not start:\n{}", last_lines(log_, 12))};
@@ -58,6 +58,11 @@ node_handle::node_handle(const std::string& binary,
 
 std::string node_handle::api_url() const {
   return fmt::format("http://127.0.0.1:{}", port_);
+}
+
+std::string node_handle::admin_url() const {
+  return admin_port_ == 0 ? ""
+                          : fmt::format("http://127.0.0.1:{}", admin_port_);
 }
 
 void node_handle::go() {

@@ -23,6 +23,8 @@ public:
 
   pid_t pid() const noexcept { return process_.pid(); }
   std::string api_url() const;
+  /// Empty if the binary is too old to tell.
+  std::string admin_url() const;
   /// Lets it start its work.
   void go();
   /// Throws `std::runtime_error`, with the end of its log, when it has ended.
@@ -36,6 +38,7 @@ private:
   std::filesystem::path log_;
   child process_;
   std::uint16_t port_ = 0;
+  std::uint16_t admin_port_ = 0;
 };
 
 } // namespace postrider::app

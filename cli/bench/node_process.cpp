@@ -57,7 +57,7 @@ int run_bench_node(const std::string& config_file,
   const auto config = prepare(read.whole, folder);
   const stop_signals until_told;
   node running{config, STDERR_FILENO};
-  fmt::print("api {}\n", running.api_port());
+  fmt::print("api {} {}\n", running.api_port(), running.admin_port());
   std::fflush(stdout);
   char go = 0;
   ssize_t got = 0;

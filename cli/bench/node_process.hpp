@@ -11,9 +11,9 @@ namespace postrider::app {
 /// `folder`), the keys (files there), free ports on the loopback, and receivers
 /// and brokers allowed there.
 ///
-/// Writes `api PORT` to standard output once it is built, starts at the word
-/// `go` on standard input, and stops politely when its input ends. Returns the
-/// exit code.
+/// Writes `api PORT ADMIN_PORT` to standard output once it is built, starts at
+/// the word `go` on standard input, and stops politely when its input ends.
+/// Returns the exit code.
 int run_bench_node(const std::string& config_file,
                    const std::vector<std::string>& settings,
                    const std::string& folder);

@@ -3,6 +3,7 @@
 #include "bench/load/meter.hpp"
 #include "bench/load/report/kind_result.hpp"
 #include "bench/load/report/log_histogram.hpp"
+#include "bench/load/report/statement_growth.hpp"
 
 #include <cstdint>
 #include <map>
@@ -69,6 +70,9 @@ struct bench_report {
   std::vector<bench_phase> phases;
   std::vector<kind_result> kinds; ///< of `realistic` only
   std::vector<load_window> windows; ///< of `sustained` only
+  /// Of `sustained --age` only: by phase, and then worst first.
+  std::vector<statement_growth> statements;
+  bool checks_arrivals = true; ///< for losses, duplicates and order
   /// What makes the run a failure: losses, duplicates, inversions, ….
   std::vector<std::string> faults;
   std::vector<bench_verdict> verdicts;

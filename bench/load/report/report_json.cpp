@@ -65,6 +65,14 @@ json kind_json(const kind_result& one) {
           {"recovery_us", microseconds(one.recovery)}};
 }
 
+json cost_json(const call_cost& cost) {
+  return {{"table_pages", cost.table_pages},
+          {"index_pages", cost.index_pages},
+          {"rows", cost.rows},
+          {"locks", cost.locks},
+          {"timeouts", cost.timeouts}};
+}
+
 } // namespace
 
 std::string to_json(const bench_report& report) {
@@ -119,6 +127,14 @@ std::string to_json(const bench_report& report) {
                                 {"queue_bytes", one.queue_bytes},
                                 {"pending", one.pending},
                                 {"old_tables", one.old_tables}});
+  for (const auto& one : report.statements)
+    whole["statements"].push_back({{"phase", one.phase},
+                                   {"name", one.name},
+                                   {"grows", one.grows()},
+                                   {"excess", one.excess},
+                                   {"fresh", cost_json(one.fresh)},
+                                   {"aged", cost_json(one.aged)},
+                                   {"sql", one.sql}});
   return whole.dump(2) + "\n";
 }
 

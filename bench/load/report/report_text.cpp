@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 namespace postrider::app {
 
@@ -71,6 +73,33 @@ std::string kinds_text(const std::vector<kind_result>& kinds) {
   return text;
 }
 
+/// Shows only a route's worst request, and repeats a statement or route in a
+/// later phase only if it has got much worse.
+std::string growth_text(const std::vector<statement_growth>& statements) {
+  std::string text;
+  std::string phase;
+  std::map<std::string, double> shown;
+  for (const auto& one : statements) {
+    auto& earlier =
+        shown[one.sql.empty() ? one.name.substr(0, one.name.find(" ("))
+                              : one.sql];
+    if (!one.grows() || one.excess < 1.5 * earlier)
+      continue;
+    earlier = one.excess;
+    if (std::exchange(phase, one.phase) != one.phase)
+      text += fmt::format("\n{}: worst calls, fresh -> aged\n", phase);
+    const auto& fresh = one.fresh;
+    const auto& aged = one.aged;
+    text += fmt::format("  {}\n    table pages {} -> {}, index pages {} -> {}, "
+                        "rows {} -> {}, locks {} -> {}{}\n",
+                        one.name, fresh.table_pages, aged.table_pages,
+                        fresh.index_pages, aged.index_pages, fresh.rows,
+                        aged.rows, fresh.locks, aged.locks,
+                        aged.timeouts > 0 ? ", timed out" : "");
+  }
+  return text;
+}
+
 } // namespace
 
 std::string to_text(const bench_report& report) {
@@ -99,6 +128,7 @@ std::string to_text(const bench_report& report) {
     text += phase_text(phase);
   if (!report.kinds.empty())
     text += kinds_text(report.kinds);
+  text += growth_text(report.statements);
   if (!report.compared.empty())
     text += "\n"
             "compared with the baseline\n";
@@ -119,7 +149,7 @@ std::string to_text(const bench_report& report) {
       std::ranges::any_of(report.settings, [](const auto& setting) {
         return setting.first == "verify_every" && setting.second == "0";
       });
-  if (report.faults.empty())
+  if (report.faults.empty() && report.checks_arrivals)
     text += fmt::format("no losses, no duplicates, in order, signatures {}\n",
                         unverified ? "not checked" : "valid");
   return text;

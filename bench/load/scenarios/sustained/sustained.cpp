@@ -296,8 +296,18 @@ void sustained_run::judge() {
 
 } // namespace
 
+void set_up(const sustained_options& options, stage_options& stage) {
+  if (options.age.days > 0)
+    stage.endpoints = 1; // the databases that it compares have their own
+}
+
 bench_report bench_sustained(bench_stage& stage,
                              const sustained_options& options) {
+  if (auto age = options.age; age.days > 0) {
+    age.timed_duration = options.peak_duration;
+    age.connections = options.connections;
+    return bench_age(stage, age);
+  }
   auto report = stage.start_report("sustained");
   report.settings.insert(
       report.settings.end(),

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "bench/load/bench_stage.hpp"
+#include "bench/load/scenarios/age/age.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -15,7 +16,10 @@ struct sustained_options {
   int windows = 60;
   int days = 6;            ///< that expire during the run
   double most_growth = 25; ///< percent; see `judge_flatness`
+  age_options age;         ///< if it has days, `bench_age` runs instead
 };
+
+void set_up(const sustained_options& options, stage_options& stage);
 
 /// Measures the peak rate of single events over HTTP, then publishes at a share
 /// of it while retention works. Prints each window when it ends.
