@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <string>
 
 namespace postrider::actors {
 
@@ -62,6 +63,11 @@ struct counters {
   bottleneck_board limited;
   connection_board connections;
   unavailable_members unavailable;
+
+  /// Why the database cannot be used; empty if it can.
+  std::string storage_outage() const {
+    return storage_up ? meters.store.writes.cause() : "database unavailable";
+  }
 
   /// What the database's clock shows, near enough for a metric, wherever this
   /// node's wall clock jumps.

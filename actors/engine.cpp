@@ -1,6 +1,7 @@
 #include "actors/engine.hpp"
 
 #include "actors/maintenance/cleaner.hpp"
+#include "actors/maintenance/purger.hpp"
 #include "actors/supervision/generations.hpp"
 #include "actors/supervision/metered.hpp"
 #include "actors/supervision/progress.hpp"
@@ -14,6 +15,7 @@
 #include <algorithm>
 #include <atomic>
 #include <condition_variable>
+#include <exception>
 #include <mutex>
 #include <optional>
 #include <random>
@@ -160,9 +162,30 @@ public:
     // So that only the pauses within a round are short.
     options.retention.every = std::chrono::hours{1};
     cleaner past{options};
-    while (go_on())
-      if (past.step() >= std::chrono::seconds{1})
-        break;
+    purger rows{options};
+    // One job's failure must not keep the others from running.
+    std::exception_ptr failure;
+    const auto attempt = [&](const auto& job) {
+      try {
+        job();
+      } catch (const store::error&) {
+        failure = std::current_exception();
+      }
+    };
+    constexpr std::chrono::seconds short_pause{1};
+    // Neither waits for the pauses that it asks for.
+    bool days_left = true;
+    bool rows_left = true;
+    while ((days_left || rows_left) && go_on()) {
+      if (std::exchange(days_left, false))
+        attempt([&] { days_left = past.step() < short_pause; });
+      if (rows_left)
+        attempt([&] { rows.step(past.link()); });
+      rows_left = rows.next_step()
+                  < std::chrono::steady_clock::now() + 10 * short_pause;
+    }
+    if (failure)
+      std::rethrow_exception(failure);
   }
 
   bool stop() {
@@ -253,16 +276,10 @@ private:
     database.lock_timeout =
         std::min(database.lock_timeout, options_.statement_timeout);
     database.stateless = true;
-    out.store = {std::move(database),
-                 keys_,
-                 uuid{},
-                 options_.node_name,
-                 options_.lease,
-                 options_.log,
-                 counters_,
-                 options_.version,
-                 options_.role,
-                 options_.retention};
+    out.store = {
+        std::move(database), keys_,        uuid{},    options_.node_name,
+        options_.lease,      options_.log, counters_, options_.version,
+        options_.role};
     out.store.pack_successes = options_.pack_successes;
     out.reader.log = options_.log;
     out.reader.seed = std::random_device{}();

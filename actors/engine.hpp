@@ -8,7 +8,6 @@
 #include "core/ingest.hpp"
 #include "core/limits/attempt_budget.hpp"
 #include "core/model.hpp"
-#include "core/retention.hpp"
 #include "core/retry/outcome_watch.hpp"
 #include "net/http_client.hpp"
 #include "store/error.hpp"
@@ -50,7 +49,6 @@ struct engine_options {
   std::chrono::milliseconds stalled_after{10'000};
   bool takes_leases = true;
   std::shared_ptr<attempt_budget> budget; ///< null: unlimited
-  retention_rules retention;
   std::size_t ingest_connections = 2; ///< 0: takes no events
   std::size_t query_connections = 2;  ///< 0: answers no questions
   bool notify = true;                 ///< hears and tells of new events

@@ -43,6 +43,7 @@ void apply_live(const live_options& from, ingester_options& to) {
 }
 
 void apply_live(const live_options& from, root_options& to) {
+  to.store.retention = from.retention;
   apply_live(from, to.reader);
   apply_live(from, to.settler);
   apply_live(from, to.ingester);

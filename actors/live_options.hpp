@@ -2,6 +2,7 @@
 
 #include "core/health/health.hpp"
 #include "core/ordering/read_window.hpp"
+#include "core/retention.hpp"
 #include "net/http_client.hpp"
 #include "targets/target.hpp"
 
@@ -35,6 +36,7 @@ struct live_options {
   std::size_t ingest_batch = 500;
   std::size_t ingest_queue = 20'000; ///< events that wait for their commit
   std::size_t query_queue = 1'000;
+  retention_rules retention;
   std::chrono::milliseconds stop_within{20'000};
   /// 32 bytes for each master key, the one that seals first.
   std::string secret_key;

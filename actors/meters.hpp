@@ -1,6 +1,8 @@
 #pragma once
 
+#include "actors/maintenance/lag_board.hpp"
 #include "actors/statement_failures.hpp"
+#include "actors/write_outage.hpp"
 #include "core/condition/condition.hpp"
 #include "core/metering.hpp"
 #include "core/model.hpp"
@@ -140,6 +142,7 @@ struct alignas(64) store_meters {
   quick_times wait; ///< of calls for their turn on a connection
   count rejected; ///< statements that a retry will not fix
   statement_failures failing;
+  write_outage writes;
   count rings; ///< wake-ups from other nodes and from producers
 };
 
@@ -186,6 +189,8 @@ struct alignas(64) upkeep_meters {
   /// Since when the oldest day began; 0: not known.
   std::atomic<std::int64_t> oldest_event_seconds{0};
   std::atomic<std::int64_t> oldest_attempt_seconds{0};
+  std::atomic<bool> ddl_held{false};
+  lag_board lags;
 };
 
 /// All of them.

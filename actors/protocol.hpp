@@ -271,8 +271,10 @@ using query_store_actor = caf::typed_actor<
 using janitor_actor = caf::typed_actor<
     // Answers true when the database is there and is what this binary needs.
     caf::replies_to<atom::start>::with<bool>,
-    // Internal: the hourly round.
-    caf::reacts_to<atom::tick>>;
+    // Changed retention rules start a round at once.
+    caf::reacts_to<atom::apply, live_options_ptr>,
+    // Internal: the next step, unless a later timer has replaced this one.
+    caf::reacts_to<atom::tick, std::uint64_t>>;
 
 /// Starts, watches and ends all of them.
 using root_supervisor_actor = caf::typed_actor<

@@ -71,6 +71,8 @@ public:
   void record(store_query what, const store::error& fault) {
     meters().errors[static_cast<std::size_t>(fault.what_class())].add();
     connection_->failed(fault);
+    if (fault.is_out_of_resources() && is_write(what))
+      meters().writes.refused(fault.what(), std::chrono::steady_clock::now());
     if (fault.is_outage())
       return;
     if (fault.is_expected_conflict() && fault.sqlstate().empty())
@@ -105,6 +107,11 @@ private:
   static bool is_queue_read(store_query what) {
     return what == store_query::claim || what == store_query::peek
            || what == store_query::content;
+  }
+
+  static bool is_write(store_query what) {
+    return what == store_query::insert || what == store_query::finish
+           || what == store_query::lease || what == store_query::health;
   }
 
   /// Repeats the same cause at most once a minute.

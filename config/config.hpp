@@ -106,6 +106,7 @@ struct retention_config {
   milliseconds keys{std::chrono::hours{30 * 24}};
   milliseconds audit_log{std::chrono::hours{365 * 24}};
   milliseconds every{std::chrono::hours{1}};
+  std::string hold_ddl = "off";
 };
 
 /// On one node, for tenants that have none of their own.

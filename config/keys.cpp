@@ -360,23 +360,29 @@ std::vector<key> keys_of(config& c) {
        "Retention of events and payloads. Older days are dropped whole, "
        "unless\n"
        "they have pending deliveries or retryable dead letters. 0s: forever.",
-       duration_field{&c.retention.events, 0ms, 3650 * 24h}},
+       duration_field{&c.retention.events, 0ms, 3650 * 24h}, live},
       {"retention", "attempts",
        "Retention of attempts and finished deliveries. They are kept at least "
        "as\n"
        "long as dead letters. 0s: forever.",
-       duration_field{&c.retention.attempts, 0ms, 3650 * 24h}},
+       duration_field{&c.retention.attempts, 0ms, 3650 * 24h}, live},
       {"retention", "dead_letters",
        "How long a failed or cancelled delivery stays retryable. 0s: forever.",
-       duration_field{&c.retention.dead_letters, 0ms, 3650 * 24h}},
+       duration_field{&c.retention.dead_letters, 0ms, 3650 * 24h}, live},
       {"retention", "keys",
        "Deduplication period for event IDs and idempotency keys. Reusing one\n"
        "later creates a new event. 0s: forever.",
-       duration_field{&c.retention.keys, 0ms, 3650 * 24h}},
+       duration_field{&c.retention.keys, 0ms, 3650 * 24h}, live},
       {"retention", "audit_log", "Retention of the audit log. 0s: forever.",
-       duration_field{&c.retention.audit_log, 0ms, 3650 * 24h}},
+       duration_field{&c.retention.audit_log, 0ms, 3650 * 24h}, live},
       {"retention", "every", "Interval between retention runs.",
-       duration_field{&c.retention.every, 1s, 24h}},
+       duration_field{&c.retention.every, 1s, 24h}, live},
+      {"retention", "hold_ddl",
+       "on: run no DDL, as during a blue/green deployment. Daily partitions "
+       "are\n"
+       "neither created nor dropped, so first create enough of them with\n"
+       "postrider.make_partitions(days). Expired rows are still deleted.",
+       choice_field{&c.retention.hold_ddl, {"on", "off"}}, live},
 
       {"limits", "tenant_max_in_flight",
        "Default limit on concurrent attempts per tenant on this node.",

@@ -16,6 +16,10 @@ struct retention_rules {
   std::chrono::milliseconds audit_log = std::chrono::days{365};
   /// Between two looks.
   std::chrono::milliseconds every = std::chrono::hours{1};
+  /// No day is created, changed or dropped, and the schema is not repaired.
+  bool hold_ddl = false;
+
+  bool operator==(const retention_rules&) const = default;
 };
 
 /// The longer of two spans, where 0 is for ever.

@@ -72,8 +72,8 @@ std::string user_agent_of(const config::config& from) {
 }
 
 retention_rules retention_of(const config::retention_config& from) {
-  return {from.events, from.attempts,  from.dead_letters,
-          from.keys,   from.audit_log, from.every};
+  return {from.events,    from.attempts, from.dead_letters,    from.keys,
+          from.audit_log, from.every,    from.hold_ddl == "on"};
 }
 
 actors::live_options live_options(const config::config& from) {
@@ -108,6 +108,7 @@ actors::live_options live_options(const config::config& from) {
   out.ingest_batch = from.ingest.batch_max;
   out.ingest_queue = from.api.queue_limit;
   out.query_queue = from.storage.query_queue;
+  out.retention = retention_of(from.retention);
   out.stop_within = from.shutdown.timeout;
   out.secret_key = from.storage.secret_key;
   return out;
@@ -135,7 +136,6 @@ actors::engine_options engine_options(const config::config& from,
   out.lease = from.delivery.lease;
   out.heartbeat = from.delivery.heartbeat;
   out.stalled_after = stalled_after(from.delivery);
-  out.retention = retention_of(from.retention);
   out.notify = from.delivery.notify == "on";
   out.pack_successes = from.delivery.pack_successes == "on";
   out.role = from.node.role;

@@ -172,7 +172,7 @@ public:
     if (stopping_)
       return "stopping";
     const auto& state = engine_.state();
-    if (!state.storage_up)
+    if (!state.storage_outage().empty())
       return "waiting for the database";
     return std::to_string(state.partitions) + " partitions, "
            + std::to_string(state.in_window) + " deliveries buffered";

@@ -43,14 +43,14 @@ api::health_check check_secrets(std::uint64_t locked) {
 std::vector<api::health_check> readiness(const node_facts& of) {
   const auto& state = of.state;
   const auto sql_error = state.meters.store.failing.cause();
+  const auto outage = state.storage_outage();
   const auto connections = state.connections.status();
   return {
       {"role", true, of.role},
       {"engine", of.gave_up.empty(), of.gave_up},
       {"migrations", state.migrated,
        state.migrated ? "" : "the schema has not been verified yet"},
-      {"storage", state.storage_up,
-       state.storage_up ? "" : "database unavailable"},
+      {"storage", outage.empty(), outage},
       {"connections", connections.ready, connections.cause},
       {"statements", sql_error.empty(), sql_error},
       {"progress", of.stalled.empty(), of.stalled},

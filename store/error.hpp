@@ -66,6 +66,12 @@ public:
            && state != "26000";
   }
 
+  /// The server lacks disk space or memory. It is an outage in which reads may
+  /// still succeed.
+  bool is_out_of_resources() const noexcept {
+    return sqlstate().starts_with("53") && class_ != error_class::connection;
+  }
+
   /// A conflict that a request can cause: one of our own conditions or a
   /// duplicate key. Any other constraint or trigger is the operator's concern.
   bool is_expected_conflict() const noexcept {

@@ -3,6 +3,7 @@
 #include "actors/supervision/metered.hpp"
 #include "store/history/history_watch.hpp"
 #include "store/maintenance/login_probe.hpp"
+#include "store/maintenance/space_probe.hpp"
 
 #include <caf/actor_system.hpp>
 
@@ -37,8 +38,25 @@ struct prober_state {
       board.probed(began, refusal, std::chrono::steady_clock::now());
     }
     log_change(board.status().cause);
+    watch_writes();
     self->delayed_send(self, connection_board::shortest_probe_pause,
                        atom::tick_v);
+  }
+
+  void watch_writes() {
+    auto& writes = options.counters->meters.store.writes;
+    const auto began = std::chrono::steady_clock::now();
+    if (writes.is_probe_due(began)) {
+      const bool succeeded = store::probe_space(options.database);
+      writes.probed(began, succeeded, std::chrono::steady_clock::now());
+    }
+    const auto cause = writes.cause();
+    if (std::exchange(cannot_write, !cause.empty()) == !cause.empty())
+      return;
+    if (cause.empty())
+      options.log(level::info, name, "the database stores data again");
+    else
+      options.log(level::error, name, cause);
   }
 
   void log_change(const std::string& cause) {
@@ -53,6 +71,7 @@ struct prober_state {
   pointer self;
   store_options options;
   std::string logged;
+  bool cannot_write = false;
 };
 
 prober_actor::behavior_type prober(prober_state::pointer self,

@@ -1,5 +1,7 @@
 #include "actors/maintenance/cleaner.hpp"
 
+#include "store/maintenance/task_progress.hpp"
+
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -12,7 +14,6 @@ using std::chrono::milliseconds;
 using answer = store::retention::answer;
 
 constexpr const char* name = "janitor";
-constexpr int keys_at_once = 1'000;
 // Others wait for the database too.
 constexpr milliseconds breath{20};
 // Producers queued behind the lock request; let them run before the next.
@@ -59,13 +60,21 @@ milliseconds cleaner::soon() const {
 }
 
 milliseconds cleaner::step() {
-  if (tasks_.empty() && !keys_left_)
+  if (!in_round_)
     return look();
   if (tasks_.empty())
-    return drop_keys();
+    return end_round();
   const auto next = tasks_.front();
   tasks_.pop_front();
-  return drop(next);
+  try {
+    return drop(next);
+  } catch (const store::error&) {
+    busy_ = true;
+    // As when it is busy, later days of attempts must wait for this one.
+    if (!next.events)
+      std::erase_if(tasks_, [](const task& one) { return !one.events; });
+    throw;
+  }
 }
 
 milliseconds cleaner::look() {
@@ -84,15 +93,18 @@ milliseconds cleaner::look() {
     return std::ranges::find(events, which) == events.end();
   });
   meters().undelivered_event_days = std::ssize(undelivered_);
+  if (rules_.hold_ddl)
+    return rules_.every;
   letters_from_ = first_kept(found.now, rules_.dead_letters);
   busy_ = false;
   store_.begin_round(
       past_days(found.events, first_kept(found.now, rules_.events)));
-  for (const auto which : events)
-    tasks_.push_back({true, which});
+  // Attempts first, since reducing a day of events can take long.
   for (const auto which : attempts)
     tasks_.push_back({false, which});
-  keys_left_ = true;
+  for (const auto which : events)
+    tasks_.push_back({true, which});
+  in_round_ = true;
   return breath;
 }
 
@@ -140,7 +152,7 @@ milliseconds cleaner::drop(const task& what) {
     busy_ = true;
     // Of two outcomes of one delivery the later must not go before the earlier.
     if (!what.events)
-      tasks_.clear();
+      std::erase_if(tasks_, [](const task& one) { return !one.events; });
     if (store_.blockers().empty())
       break;
     meters().blocked.add();
@@ -148,29 +160,15 @@ milliseconds cleaner::drop(const task& what) {
          "dropping the " + which + " is blocked by " + store_.blockers());
     return after_blocked;
   }
-  return tasks_.empty() && !keys_left_ ? (busy_ ? soon() : rules_.every)
-                                       : breath;
+  return breath;
 }
 
-milliseconds cleaner::drop_keys() {
-  keys_left_ = false;
-  const auto note = [this](std::optional<std::int64_t> dropped) {
-    busy_ = busy_ || !dropped;
-    keys_left_ = keys_left_ || dropped == keys_at_once;
-  };
-  const auto count = [&](std::optional<std::int64_t> dropped) {
-    meters().dropped_keys.add(static_cast<std::uint64_t>(dropped.value_or(0)));
-    note(dropped);
-  };
-  if (rules_.keys.count() > 0)
-    count(store_.drop_keys(rules_.keys, keys_at_once));
-  count(store_.drop_answers(keys_at_once));
-  note(store_.drop_portal_links(keys_at_once));
-  if (rules_.audit_log.count() > 0)
-    note(store_.drop_entries(rules_.audit_log, keys_at_once));
-  if (keys_left_)
-    return breath;
-  return busy_ ? soon() : rules_.every;
+milliseconds cleaner::end_round() {
+  in_round_ = false;
+  if (busy_)
+    return soon();
+  store::finish_task(link(), store::drop_days_task, rules_.every);
+  return rules_.every;
 }
 
 } // namespace postrider::actors

@@ -17,7 +17,11 @@ public:
   explicit cleaner(const store_options& options);
 
   /// Does one step; tells when the next one should be done.
+  /// While DDL is held, it only updates the metrics.
   std::chrono::milliseconds step();
+
+  bool in_round() const { return in_round_; }
+  store::session& link() { return store_.link(); }
 
 private:
   struct task {
@@ -27,7 +31,7 @@ private:
 
   std::chrono::milliseconds look();
   std::chrono::milliseconds drop(const task& what);
-  std::chrono::milliseconds drop_keys();
+  std::chrono::milliseconds end_round();
   void tell(const store::retention::stock& found);
   upkeep_meters& meters() { return counters_->meters.upkeep; }
   std::chrono::milliseconds soon() const;
@@ -39,7 +43,7 @@ private:
   std::optional<day> letters_from_;
   std::deque<task> tasks_;
   std::set<day> undelivered_; ///< expired, but kept for a pending delivery
-  bool keys_left_ = false;
+  bool in_round_ = false;
   bool busy_ = false; ///< something was, since the last look
 };
 

@@ -1,5 +1,6 @@
 #include "actors/keeper.hpp"
 #include "actors/maintenance/cleaner.hpp"
+#include "actors/maintenance/purger.hpp"
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
 #include "actors/supervision/metered.hpp"
@@ -8,6 +9,7 @@
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/inspection.hpp"
 #include "store/maintenance/stored_filters.hpp"
+#include "store/maintenance/task_progress.hpp"
 #include "store/migrate/migrator.hpp"
 
 #include <caf/actor_system.hpp>
@@ -25,6 +27,7 @@ namespace {
 
 // A week without an engine must not end in a day without a partition.
 constexpr int days_ahead = 7;
+constexpr int few_days_ahead = 3;
 constexpr std::chrono::minutes between_upkeeps{60};
 constexpr std::chrono::minutes after_failure{1};
 // Nodes that are started have better things to do first.
@@ -47,19 +50,45 @@ struct janitor_state {
   }
 
   /// Returns the time until the next run. Partitions exist days in advance, so
-  /// a lock that postpones one must not keep the node from starting.
+  /// a lock that postpones one must not keep the node from starting. Nor must a
+  /// full disk, on which retention has to make room.
   milliseconds maintain_schema() {
-    schema().repair();
     try {
-      schema().make_partitions(days_ahead);
+      if (options.retention.hold_ddl)
+        report_hold();
+      else
+        run_ddl();
       return is_done_with_filters() ? between_upkeeps : milliseconds{1000};
     } catch (const store::error& fault) {
-      if (fault.is_outage()
-          || fault.what_class() != store::error_class::timeout)
+      if (!fault.is_out_of_resources()
+          && (fault.is_outage()
+              || fault.what_class() != store::error_class::timeout))
         throw;
       watch.record(store_query::upkeep, fault);
       return after_failure;
     }
+  }
+
+  void run_ddl() {
+    schema().repair();
+    schema().make_partitions(days_ahead);
+    store::finish_task(options.database, store::make_days_task,
+                       between_upkeeps);
+  }
+
+  void report_hold() {
+    const int left = store::days_ahead_of(options.database.url).value_or(-1);
+    auto text = "retention.hold_ddl is on, so no day is created or dropped; "
+                + (left < 0 ? "there is no partition for today"
+                            : "days with partitions after today: "
+                                  + std::to_string(left));
+    if (left <= few_days_ahead)
+      text += ". Publishing and delivery fail without them: turn it off, or "
+              "run select postrider.make_partitions(30)";
+    options.log(left < 1                 ? level::error
+                : left <= few_days_ahead ? level::warn
+                                         : level::info,
+                name, text);
   }
 
   /// A filter that cannot be stored must not keep the node from starting.
@@ -84,6 +113,10 @@ struct janitor_state {
     check_secrets();
     check_settings();
     begin_rounds();
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      meters().lags.set(store::read_task_lags(options.database));
+      return true;
+    }));
     return true;
   }
 
@@ -91,8 +124,27 @@ struct janitor_state {
     if (std::exchange(begun, true))
       return;
     const auto pause = std::min(options.retention.every, first_step);
-    next_step = now() + pause;
-    self->delayed_send(self, pause, atom::tick_v);
+    next_step = next_lags = purge_from = now() + pause;
+    self->delayed_send(self, pause, atom::tick_v, ++timer);
+  }
+
+  /// Replacing the cleaner also ends the DDL that it runs in the background.
+  void use_rules(const retention_rules& rules) {
+    options.retention = rules;
+    meters().ddl_held = rules.hold_ddl;
+    past.emplace(options);
+    rows.emplace(options);
+  }
+
+  void apply(const retention_rules& rules) {
+    if (rules == options.retention)
+      return;
+    if (rules.hold_ddl != options.retention.hold_ddl)
+      next_upkeep = now();
+    use_rules(rules);
+    next_step = next_lags = purge_from = now();
+    if (begun)
+      self->send(self, atom::tick_v, ++timer);
   }
 
   /// With another key nothing could be signed: better not to start at all.
@@ -118,13 +170,53 @@ struct janitor_state {
                       + store::describe_settings(found));
   }
 
-  void tick() {
+  /// Each job that is due gets one step.
+  void tick(std::uint64_t of) {
+    if (of != timer)
+      return;
     if (now() >= next_upkeep)
       next_upkeep = now() + upkeep();
-    if (now() >= next_step)
-      next_step = now() + clean();
-    self->delayed_send(self, std::min(next_upkeep, next_step) - now(),
-                       atom::tick_v);
+    if (now() >= next_step) {
+      const auto pause = clean();
+      next_step = now() + pause;
+    }
+    if (now() >= next_purge())
+      purge();
+    if (now() >= next_lags)
+      read_lags();
+    const auto next =
+        std::min({next_upkeep, next_step, next_purge(), next_lags});
+    self->delayed_send(self, next - now(), atom::tick_v, ++timer);
+  }
+
+  time_point next_purge() const {
+    return std::max(purge_from, rows->next_step());
+  }
+
+  void purge() {
+    // In case the connection is backing off, and no step is taken.
+    bool stepped = false;
+    const auto done = watch.run<bool>(store_query::upkeep, [&] {
+      stepped = true;
+      rows->step(past->link());
+      return true;
+    });
+    if (!stepped)
+      purge_from = now() + after_failure;
+    else if (done.flag == caf::rt_error)
+      cleanup_failed("purging " + std::string{rows->table()} + ": "
+                     + text_of(done.err));
+  }
+
+  void read_lags() {
+    const auto done = watch.run<bool>(store_query::upkeep, [&] {
+      meters().lags.set(store::read_task_lags(past->link()));
+      return true;
+    });
+    milliseconds pause = lag_board::refresh_every;
+    if (done.flag != caf::rt_error)
+      pause = std::min(pause, options.retention.every);
+    next_lags = now() + pause;
   }
 
   /// When it should be done again.
@@ -144,16 +236,28 @@ struct janitor_state {
   milliseconds clean() {
     milliseconds next = after_failure;
     const auto done = watch.run<bool>(store_query::upkeep, [&] {
-      next = past->step();
+      try {
+        next = past->step();
+      } catch (const store::error& fault) {
+        // The other days need not wait for one that fails.
+        if (past->in_round()
+            && (!fault.is_outage() || fault.is_out_of_resources()))
+          next = std::chrono::seconds{1};
+        throw;
+      }
       return true;
     });
-    if (done.flag == caf::rt_error) {
-      options.counters->meters.upkeep.failed.add();
-      options.log(level::error, name,
-                  "retention cleanup failed: " + text_of(done.err));
-    }
+    if (done.flag == caf::rt_error)
+      cleanup_failed(text_of(done.err));
     return next;
   }
+
+  void cleanup_failed(const std::string& cause) {
+    meters().failed.add();
+    options.log(level::error, name, "retention cleanup failed: " + cause);
+  }
+
+  upkeep_meters& meters() { return options.counters->meters.upkeep; }
 
   static time_point now() { return std::chrono::steady_clock::now(); }
 
@@ -161,9 +265,13 @@ struct janitor_state {
   store_options options;
   store_watch watch;
   std::optional<cleaner> past;
+  std::optional<purger> rows;
   bool begun = false;
+  std::uint64_t timer = 0; ///< the one tick that counts
   time_point next_upkeep = now() + between_upkeeps;
   time_point next_step = now();
+  time_point next_lags = now();
+  time_point purge_from = now();
 };
 
 janitor_actor::behavior_type
@@ -172,13 +280,16 @@ janitor(metered_pointer<janitor_actor, janitor_state> self,
   auto& st = self->state;
   st.watch = {janitor_state::name, options.log, options.counters};
   st.options = std::move(options);
-  st.past.emplace(st.options);
+  st.use_rules(st.options.retention);
   return {
       [&st](atom::start) {
         return st.watch.run<bool>(store_query::upkeep,
                                   [&] { return st.check(); });
       },
-      [&st](atom::tick) { st.tick(); },
+      [&st](atom::apply, const live_options_ptr& fresh) {
+        st.apply(fresh->retention);
+      },
+      [&st](atom::tick, std::uint64_t timer) { st.tick(timer); },
   };
 }
 

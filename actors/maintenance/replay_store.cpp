@@ -27,7 +27,6 @@ struct replay_store_state {
   static constexpr milliseconds idle_pause{5'000};
   static constexpr milliseconds first_pause{1'000};
   static constexpr milliseconds shortest_pause{10};
-  static constexpr std::chrono::minutes between_upkeeps{60};
 
   explicit replay_store_state(replay_store_ptr owner) : self{owner} {}
 
@@ -45,7 +44,7 @@ struct replay_store_state {
   /// When the next one should be done.
   milliseconds step() {
     if (const auto next = replays->next(); !next || *next > milliseconds{0})
-      return next ? std::clamp(*next, shortest_pause, idle_pause) : upkeep();
+      return next ? std::clamp(*next, shortest_pause, idle_pause) : idle_pause;
     const auto did = replays->work();
     if (did && did->made > 0) {
       counters->meters.upkeep.replayed.add(
@@ -56,16 +55,6 @@ struct replay_store_state {
       log(level::info, name,
           "operation finished: " + operation_public_id(did->operation));
     return shortest_pause;
-  }
-
-  milliseconds upkeep() {
-    const auto now = self->clock().now();
-    if (now < next_upkeep)
-      return idle_pause;
-    if (replays->forget())
-      return shortest_pause;
-    next_upkeep = now + between_upkeeps;
-    return idle_pause;
   }
 
   /// One that can't succeed would be tried for ever.
@@ -85,7 +74,6 @@ struct replay_store_state {
   std::function<void()> made;
   std::unique_ptr<store::replayer> replays;
   std::uint64_t generation = 0;
-  time_point next_upkeep{};
 };
 
 replay_store_actor::behavior_type replay_store(replay_store_ptr self,

@@ -32,7 +32,6 @@ struct tally_store_state {
   static constexpr milliseconds uncounted_pause{2'000};
   static constexpr int uncounted_chunk = 5'000;
   static constexpr milliseconds pause_after_failed_scan{2'000};
-  static constexpr minutes between_upkeeps{60};
 
   explicit tally_store_state(tally_store_ptr owner) : self{owner} {}
 
@@ -45,8 +44,6 @@ struct tally_store_state {
       if (pause > period)
         next_store = begun + std::min(pause, longest_pause);
     }
-    if (steady_clock::now() >= next_upkeep)
-      upkeep();
     schedule_round();
   }
 
@@ -112,18 +109,6 @@ struct tally_store_state {
     self->delayed_send(self, pause, atom::wake_v);
   }
 
-  /// Goes on in the next round until nothing is left to delete.
-  void upkeep() {
-    const auto begun = steady_clock::now();
-    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
-      while (rows->forget())
-        if (steady_clock::now() - begun >= period / rest)
-          return false;
-      next_upkeep = begun + between_upkeeps;
-      return true;
-    }));
-  }
-
   tally_store_ptr self;
   store_watch watch;
   counters_ptr counters;
@@ -132,7 +117,6 @@ struct tally_store_state {
   tally_board::tallies unstored;
   std::map<sys_seconds, tally> unstored_fine;
   steady_clock::time_point next_store{};
-  steady_clock::time_point next_upkeep{};
 };
 
 tally_store_actor::behavior_type

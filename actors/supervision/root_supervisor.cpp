@@ -273,6 +273,7 @@ struct root_state {
       if (whom)
         self->send(*whom, atom::apply_v, fresh);
     };
+    tell(janitor);
     tell(reader);
     tell(settler);
     tell(ingester);

@@ -4,6 +4,7 @@
 #include "store/history/history.hpp"
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/resealing.hpp"
+#include "store/maintenance/task_progress.hpp"
 #include "store/migrate/migrator.hpp"
 #include "store/secrets/sealing.hpp"
 
@@ -124,16 +125,44 @@ check_result check_history(const std::string& url) {
   return {"history", verdict::ok, "no loss noticed in the last 24 hours"};
 }
 
-check_result check_partitions(const store::database_facts& found) {
+check_result check_partitions(const store::database_facts& found,
+                              bool ddl_held) {
   const auto days = found.days_ahead.value_or(-1);
   check_result out{"partitions", verdict::ok,
                    fmt::format("{} days ahead", days)};
-  if (days >= 1)
+  if (ddl_held)
+    out.found += "; retention.hold_ddl is on";
+  if (days > (ddl_held ? 3 : 0))
     return out;
-  out.found = days < 0 ? "none for today" : "none for tomorrow";
+  if (days < 1)
+    out.found = days < 0 ? "none for today" : "none for tomorrow";
   out.what = days < 0 ? verdict::fail : verdict::warn;
-  out.hint = "a running node creates them: start one, or check its log";
+  out.hint = ddl_held
+                 ? "turn retention.hold_ddl off, or run select "
+                   "postrider.make_partitions(30)"
+                 : "a running node creates them: start one, or check its log";
   return out;
+}
+
+check_result check_maintenance(const std::string& url, bool ddl_held) {
+  // As the alert PostriderMaintenanceBehind.
+  constexpr auto most_lag = 3h;
+  store::database where{url};
+  where.standby_too = true;
+  std::vector<std::string> late;
+  for (const auto& [task, lag] : store::read_task_lags(where)) {
+    const bool is_held =
+        ddl_held
+        && (task == store::make_days_task || task == store::drop_days_task);
+    if (lag > most_lag && !is_held)
+      late.push_back(fmt::format("{} by {} h", task, lag / 1h));
+  }
+  if (late.empty())
+    return {"maintenance", verdict::ok, "no task is behind"};
+  return {"maintenance", verdict::warn,
+          fmt::format("behind: {}", fmt::join(late, ", ")),
+          "a running node does these: start one, or check its janitor log "
+          "entries"};
 }
 
 /// Days beyond the one that may be dropped next.
@@ -190,10 +219,12 @@ check_results check_database(const std::string& url,
       return out;
     out.push_back(check_rights(found));
     out.push_back(check_grants(found));
-    out.push_back(check_partitions(found));
+    out.push_back(check_partitions(found, kept.hold_ddl));
     out.push_back(check_retention(found, kept));
-    if (is_migrated && found.missing_rights.empty())
+    if (is_migrated && found.missing_rights.empty()) {
       out.push_back(check_history(url));
+      out.push_back(check_maintenance(url, kept.hold_ddl));
+    }
   } catch (const store::error& fault) {
     out.push_back({"database", verdict::fail, fault.what(),
                    fault.is_outage()

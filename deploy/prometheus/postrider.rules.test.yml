@@ -290,7 +290,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: postrider, instance: a}
             exp_annotations:
-              summary: "a cannot reach the database"
+              summary: "a cannot use the database"
               runbook: docs/runbook.md#storage-down
       - eval_time: 1m
         alertname: PostriderEventsMayBeMissing
@@ -641,6 +641,36 @@ tests:
       - eval_time: 25m
         alertname: PostriderSourceSlotLost
         exp_alerts: []
+
+  - name: a maintenance task falls behind, while DDL is held on purpose
+    interval: 1m
+    input_series:
+      - series: 'postrider_maintenance_lag_seconds{job="postrider",instance="a",task="event_key"}'
+        values: '60x19 14400x40'
+      - series: 'postrider_maintenance_lag_seconds{job="postrider",instance="a",task="drop_days"}'
+        values: '18000x60'
+      - series: 'postrider_maintenance_ddl_held{job="postrider",instance="a"}'
+        values: '1x39 0x20'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: PostriderMaintenanceBehind
+        exp_alerts: []
+      - eval_time: 38m
+        alertname: PostriderMaintenanceBehind
+        exp_alerts:
+          - &keys_behind
+            exp_labels: {job: postrider, severity: warning, task: event_key}
+            exp_annotations:
+              summary: "The maintenance task event_key is 4h 0m 0s behind"
+              runbook: docs/runbook.md#maintenance-behind
+      - eval_time: 58m
+        alertname: PostriderMaintenanceBehind
+        exp_alerts:
+          - *keys_behind
+          - exp_labels: {job: postrider, severity: warning, task: drop_days}
+            exp_annotations:
+              summary: "The maintenance task drop_days is 5h 0m 0s behind"
+              runbook: docs/runbook.md#maintenance-behind
 
   - name: an undelivered event outlives its retention
     interval: 1m

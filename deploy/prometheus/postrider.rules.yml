@@ -170,7 +170,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} cannot reach the database"
+          summary: "{{ $labels.instance }} cannot use the database"
           runbook: docs/runbook.md#storage-down
       - alert: PostriderEventsMayBeMissing
         expr: |
@@ -301,6 +301,18 @@ groups:
         annotations:
           summary: "Undelivered events keep expired data from being dropped"
           runbook: docs/runbook.md#retention-held-up
+      - alert: PostriderMaintenanceBehind
+        expr: |
+            max by (job, task) (
+              postrider_maintenance_lag_seconds
+                unless (postrider_maintenance_lag_seconds{task=~"make_days|drop_days"}
+                  and on (job, instance) postrider_maintenance_ddl_held == 1)) > 3 * 3600
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The maintenance task {{ $labels.task }} is {{ $value | humanizeDuration }} behind"
+          runbook: docs/runbook.md#maintenance-behind
       - alert: PostriderOldSnapshot
         expr: |
             max by (job) (postrider_database_oldest_snapshot_age_seconds) > 1800

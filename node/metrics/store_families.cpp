@@ -79,6 +79,12 @@ void add_retention(page& to, const sources& from) {
            static_cast<double>(of.oldest_event_seconds), {{"table", "event"}});
   to.gauge(oldest, "", static_cast<double>(of.oldest_attempt_seconds),
            {{"table", "attempt"}});
+  to.gauge("postrider_maintenance_ddl_held",
+           "1 while retention.hold_ddl is on.", of.ddl_held ? 1 : 0);
+  for (const auto& [task, lag] : of.lags.get())
+    to.gauge("postrider_maintenance_lag_seconds",
+             "How long a maintenance task has been due without finishing.",
+             static_cast<double>(lag.count()) / 1000, {{"task", task}});
 }
 
 void add_leases(page& to, const sources& from) {
@@ -100,8 +106,9 @@ void add_store(page& to, const sources& from) {
   const auto& of = from.engine.state().meters.store;
   add_connections(to, from);
   add_history(to, from);
-  to.gauge("postrider_storage_up", "1 while the database is reachable.",
-           from.engine.state().storage_up ? 1 : 0);
+  to.gauge("postrider_storage_up",
+           "1 while the database is reachable and has room for writes.",
+           from.engine.state().storage_outage().empty() ? 1 : 0);
   to.counter(
       "postrider_storage_rejected_statements_total",
       "SQL errors that a retry will not fix, such as a missing privilege.",

@@ -137,6 +137,13 @@ std::string describe_settings(unsigned bits) {
   return out;
 }
 
+std::optional<int> days_ahead_of(const std::string& url) {
+  const auto rows = session{url, "postrider janitor"}.execute(days_sql);
+  if (rows[0][0].is_null())
+    return std::nullopt;
+  return rows[0][0].as<int>();
+}
+
 database_facts facts_of(const std::string& url) {
   database where{url};
   where.standby_too = true; // it is to be told from a primary

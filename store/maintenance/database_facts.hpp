@@ -47,6 +47,9 @@ unsigned unsafe_settings(const std::string& url);
 /// `fsync=off, …` for such bits.
 std::string describe_settings(unsigned bits);
 
+/// Only `database_facts::days_ahead`. Throws `error`.
+std::optional<int> days_ahead_of(const std::string& url);
+
 /// Asks the database; changes nothing. Throws `error`.
 database_facts facts_of(const std::string& url);
 

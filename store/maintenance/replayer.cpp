@@ -23,7 +23,6 @@ constexpr int looks = 4'000;
 constexpr int most_at_once = 2'000;
 // Each plans a walk over all days that are kept, which takes its time.
 constexpr double steps_a_second = 2;
-constexpr int forgotten_at_once = 1'000;
 
 // Whoever has one locked is doing its step. Kinds that a newer version makes
 // are for its nodes. Which it is, is kept in `doing_` before anything can go
@@ -68,29 +67,6 @@ from postrider.operation
 where state = 'running'
   and kind in ('replay', 'retry', 'bulk_replay', 'erase', 'recover')
 having count(*) > 0)";
-
-constexpr const char* forget_operations_sql = R"(
-delete from postrider.operation
-where ctid = any(array(
-  select ctid from postrider.operation
-  where ended_at < now() - interval '30 days' limit $1::int4
-  for update skip locked)))";
-
-// Ids of events are in the order of their times, and whole days of them go. As
-// long as there are attempts, a dead letter that was replayed has to be known
-// as one; it may have ended some weeks after its event.
-constexpr const char* forget_notes_sql = R"(
-with horizon as materialized (
-  select postrider.uuid_at((min(to_date(right(c.relname, 8), 'YYYYMMDD')) - 30)
-                             ::timestamp at time zone 'UTC') as first
-  from pg_inherits i join pg_class c on c.oid = i.inhrelid
-  where i.inhparent in ('postrider.event'::regclass,
-                        'postrider.attempt'::regclass))
-delete from postrider.replayed
-where (event, endpoint, delivery) in (
-  select event, endpoint, delivery from postrider.replayed
-  where event < (table horizon)
-  order by event limit $1::int4 /*plain*/ for update skip locked /*end*/))";
 
 replay_order read_order(const pqxx::row& row) {
   replay_order out;
@@ -277,17 +253,6 @@ void replayer::fail() {
                         "ended_at = now() where id = $1 and state = 'running'",
                         *which);
     });
-}
-
-bool replayer::forget() {
-  return impl_->link.run([](transaction& work) {
-    const auto gone =
-        work.exec_params0(forget_operations_sql, forgotten_at_once)
-            .affected_rows()
-        + work.exec_params0(forget_notes_sql, forgotten_at_once)
-              .affected_rows();
-    return gone > 0;
-  });
 }
 
 } // namespace postrider::store

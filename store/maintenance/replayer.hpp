@@ -31,9 +31,6 @@ public:
   std::optional<std::chrono::milliseconds> next();
   /// Gives up the operation whose step has thrown last, on record.
   void fail();
-  /// Deletes some of what nobody asks for any more: operations that ended long
-  /// ago and notes on events that are gone. False when nothing is left to do.
-  bool forget();
 
 private:
   class impl;

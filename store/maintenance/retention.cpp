@@ -1,7 +1,6 @@
 #include "store/maintenance/retention.hpp"
 
 #include "core/failpoint.hpp"
-#include "store/catalog/kept_answer.hpp"
 #include "store/catalog/retention_lock.hpp"
 #include "store/error.hpp"
 #include "store/maintenance/day_shrinker.hpp"
@@ -54,35 +53,6 @@ select coalesce(string_agg(holder, ', '), 'other transactions') from (
     and pid in (select pid from pg_locks
                 where granted and relation in (to_regclass($1), to_regclass($2)))
   order by xact_start, age(backend_xmin) desc nulls last limit 3) as oldest)";
-
-// Those that are locked belong to a repeat that is under way.
-constexpr const char* keys_sql = R"(
-delete from postrider.event_key
-/*plain*/ where ctid = any(array(select ctid /*end*/
-/*citus: where created_at < now() - $1::int8 * interval '1 ms'
-           and (tenant, key) in ((select tenant, key */
-  from postrider.event_key
-  where created_at < now() - $1::int8 * interval '1 ms'
-  order by created_at limit $2::int4
-  /*plain*/ for update skip locked /*end*/)))";
-
-constexpr const char* answers_sql = R"(
-delete from postrider.kept_answer
-where ctid = any(array(
-  select ctid from postrider.kept_answer
-  where began_at < now() - $1::int8 * interval '1 s'
-  order by began_at limit $2::int4 for update skip locked)))";
-constexpr const char* portal_links_sql = R"(
-delete from postrider.portal_link
-where id = any(array(
-  select id from postrider.portal_link where expires_at <= now()
-  order by expires_at limit $1::int4 for update skip locked)))";
-constexpr const char* entries_sql = R"(
-delete from postrider.audit_log
-where id = any(array(
-  select id from postrider.audit_log
-  where at < now() - $1::int8 * interval '1 ms'
-  order by at, id limit $2::int4)))";
 
 /// False if it is gone, or if an operator has detached it to keep it.
 bool is_ours(transaction& work, const std::string& table) {
@@ -159,17 +129,6 @@ public:
         return answer::busy;
       throw;
     }
-  }
-
-  /// How many rows a statement has deleted; nothing when another is at it.
-  template <class Statement>
-  std::optional<std::int64_t> remove(Statement statement) {
-    std::int64_t removed = 0;
-    const auto how = alone([&](transaction& work) {
-      removed = statement(work).affected_rows();
-      return answer::gone;
-    });
-    return how == answer::gone ? std::optional{removed} : std::nullopt;
   }
 
   answer drop_events(day which, std::optional<day> letters_from) {
@@ -304,30 +263,8 @@ retention::answer retention::drop_attempts(day which) {
   return packs == answer::gone ? impl_->drop("attempt", which, never) : packs;
 }
 
-std::optional<std::int64_t> retention::drop_keys(milliseconds age, int limit) {
-  return impl_->remove([&](transaction& work) {
-    return work.exec_params0(clocked(keys_sql), age.count(), limit);
-  });
-}
-
-std::optional<std::int64_t> retention::drop_entries(milliseconds age,
-                                                    int limit) {
-  return impl_->remove([&](transaction& work) {
-    return work.exec_params0(clocked(entries_sql), age.count(), limit);
-  });
-}
-
-std::optional<std::int64_t> retention::drop_portal_links(int limit) {
-  return impl_->remove([&](transaction& work) {
-    return work.exec_params0(clocked(portal_links_sql), limit);
-  });
-}
-
-std::optional<std::int64_t> retention::drop_answers(int limit) {
-  const std::chrono::seconds age = kept_answer::lifetime;
-  return impl_->remove([&](transaction& work) {
-    return work.exec_params0(clocked(answers_sql), age.count(), limit);
-  });
+session& retention::link() {
+  return impl_->link();
 }
 
 } // namespace postrider::store

@@ -12,8 +12,10 @@
 
 namespace postrider::store {
 
-/// Drops what is done with: whole days of events and attempts, idempotency
-/// keys in chunks. Each call is short and resumable, so it can be killed
+class session;
+
+/// Drops what is done with: whole days of events and attempts.
+/// Each call is short and resumable, so it can be killed
 /// anywhere; of several nodes that call at once one gets to work and the others
 /// find it busy. Throws `error`; not thread-safe.
 class retention {
@@ -64,18 +66,8 @@ public:
   /// The sessions that made the last drop `busy`; empty if another node did.
   const std::string& blockers() const;
 
-  /// Deletes up to `limit` keys that are older than `age`; how many it were,
-  /// nothing when another node is at it.
-  std::optional<std::int64_t> drop_keys(std::chrono::milliseconds age,
-                                        int limit);
-  /// The same for the kept answers of calls with an Idempotency-Key, which have
-  /// an age of their own.
-  std::optional<std::int64_t> drop_answers(int limit);
-  /// The same for expired portal links.
-  std::optional<std::int64_t> drop_portal_links(int limit);
-  /// The same for the audit log.
-  std::optional<std::int64_t> drop_entries(std::chrono::milliseconds age,
-                                           int limit);
+  /// For other periodic work on the same thread.
+  session& link();
 
 private:
   class impl;

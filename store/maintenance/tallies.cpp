@@ -2,10 +2,7 @@
 
 #include "store/pg/session.hpp"
 
-#include <fmt/core.h>
-
 #include <algorithm>
-#include <array>
 #include <string>
 #include <utility>
 #include <vector>
@@ -95,25 +92,6 @@ with taken as (
     set counts = postrider.add_counts(t.counts, excluded.counts)
 )
 select id, event, number, outcome = 'cancelled' as cancelled, reason from taken)";
-
-constexpr const char* forget_sql = R"(
-delete from postrider.{0}
-where ctid = any(array(
-  select ctid from postrider.{0} where {1} < now() - interval '{2}'
-  limit 1000 for update skip locked)))";
-
-struct expiry {
-  const char* table;
-  const char* column;
-  const char* age;
-};
-constexpr std::array<expiry, 6> expiries{
-    {{"tally", "at", "8 days"},
-     {"daily_bytes", "day", "8 days"},
-     {"backlog_age", "at", "8 days"},
-     {"fine_tally", "at", "3 hours"},
-     {"failing_endpoint", "failed_at", "2 hours"},
-     {"health_change", "at", "30 days"}}};
 
 } // namespace
 
@@ -210,17 +188,6 @@ std::vector<settlement> tallies::add_uncounted(int limit) {
   }
   impl_->uncounted.took(last, std::ssize(out) == limit);
   return out;
-}
-
-bool tallies::forget() {
-  return impl_->link.run([](transaction& work) {
-    bool any = false;
-    for (const auto& [table, column, age] : expiries)
-      any |=
-          work.exec(fmt::format(forget_sql, table, column, age)).affected_rows()
-          > 0;
-    return any;
-  });
 }
 
 } // namespace postrider::store

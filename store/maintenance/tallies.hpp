@@ -30,8 +30,6 @@ public:
   /// Adds up to `limit` deliveries that ended outside a node's settler, and
   /// returns them. No other call, on any node, gets the same ones.
   std::vector<settlement> add_uncounted(int limit);
-  /// Deletes some statistics that have expired; false when none were left.
-  bool forget();
 
   /// For other periodic work on the same thread.
   session& link();

@@ -53,7 +53,7 @@ class HealthHistory(InsightCase):
         self.assertEqual(sql(self.db, count), [(1,)])
         sql(self.db, "update postrider.health_change "
             "set at = now() - interval '31 d'")
-        self.start("node.name=second", "node.role=api")
+        self.start("node.name=second", "node.role=api", "retention.every=1s")
         poll(lambda: sql(self.db, count) == [(0,)])
 
 

@@ -138,7 +138,7 @@ TEST(Doctor, FindsAFitDatabaseFitAndSaysWhatAnotherNeeds) {
   auto done = look(server.migrated_database());
   for (const auto* name :
        {"database", "version", "clock", "migrations", "rights", "partitions",
-        "retention", "resolver", "open files"})
+        "retention", "maintenance", "resolver", "open files"})
     EXPECT_TRUE(holds(done.output, fmt::format("  {}  ", name))) << name;
   EXPECT_TRUE(holds(done.output, "ok    migrations     all")) << done.output;
   EXPECT_TRUE(holds(done.output, "ok    rights ")) << done.output;

@@ -216,7 +216,7 @@ TEST_F(Metrics, HaveLabelsFromClosedListsOnly) {
             "level",    "listener", "loop",   "outcome", "phase",     "query",
             "range",    "reason",   "reused", "scheme",  "source",    "state",
             "storage",  "table",    "result", "to",      "how",       "health",
-            "protocol", "resumed"}
+            "protocol", "resumed",  "task"}
                          .contains(name)))
             << name;
         EXPECT_TRUE(std::regex_match(value, word)) << name << "=" << value;

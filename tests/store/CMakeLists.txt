@@ -25,6 +25,7 @@ postrider_test(store_engine_test UNITE LABEL pg
     queue/plans_test.cpp ingest/receivers_test.cpp
     queue/reader_test.cpp queue/reader_endpoints_test.cpp
     maintenance/day_shrinking_test.cpp maintenance/resealing_test.cpp
+    maintenance/purge_test.cpp
     maintenance/retention_test.cpp ingest/subscription_change_test.cpp
     queue/settler_test.cpp maintenance/tallies_test.cpp catalog/withdrawal_test.cpp bench/workbench_test.cpp
     bench/bench_rows_test.cpp queue/row_address_test.cpp queue/packs_test.cpp

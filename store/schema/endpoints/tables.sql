@@ -4,8 +4,8 @@ create sequence postrider.endpoint_version;
 
 -- A destination of a tenant's events, with its settings; docs/endpoints.md
 -- explains those. Deleting an endpoint only sets `deleted_at`, because its
--- attempts still refer to it. Nodes cache endpoints and reload them by
--- `version`.
+-- attempts still refer to it; retention deletes the row after them. Nodes cache
+-- endpoints and reload them by `version`.
 create table postrider.endpoint (
   id                 bigint generated always as identity primary key,
   -- The API shows it as `ep_…`.
@@ -140,6 +140,9 @@ create index endpoint_group on postrider.endpoint (group_id)
 -- For `drained_endpoints`.
 create index endpoint_draining on postrider.endpoint (draining_since)
   where draining_since is not null and deleted_at is null;
+-- For retention.
+create index endpoint_deleted on postrider.endpoint (deleted_at)
+  where deleted_at is not null;
 
 -- A pattern of event types that an endpoint receives: a type, a prefix such as
 -- `order.*`, or `*`. Routing looks up the few patterns that can match a type
@@ -181,11 +184,15 @@ create index endpoint_secret_endpoint on postrider.endpoint_secret (endpoint);
 -- A URL that an endpoint has had, from `version` on. Triggers write it, so an
 -- attempt needs to store only the endpoint's version.
 create table postrider.endpoint_url (
-  endpoint bigint not null references postrider.endpoint on delete cascade,
-  version  bigint not null,
-  url      text not null,
+  endpoint    bigint not null references postrider.endpoint on delete cascade,
+  version     bigint not null,
+  url         text not null,
+  -- Retention deletes the row once no attempt is from before this time.
+  replaced_at timestamptz,
   primary key (endpoint, version)
 );
+create index endpoint_url_replaced on postrider.endpoint_url (replaced_at)
+  where replaced_at is not null;
 
 -- Health ----------------------------------------------------------------------
 

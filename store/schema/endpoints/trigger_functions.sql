@@ -28,8 +28,22 @@ end $$;
 create or replace function postrider.endpoint_url_note() returns trigger
 language plpgsql set search_path = postrider, pg_temp as $$
 begin
+  if tg_op = 'UPDATE' then
+    update endpoint_url set replaced_at = now()
+    where endpoint = new.id
+      and version = (select max(version) from endpoint_url
+                     where endpoint = new.id and version < new.version);
+  end if;
   insert into endpoint_url values (new.id, new.version, new.url)
   on conflict do nothing;
+  return null;
+end $$;
+
+create or replace function postrider.retire_scope() returns trigger
+language plpgsql set search_path = postrider, pg_temp as $$
+begin
+  insert into retired_scope (scope) values (coalesce(old.group_id, old.id))
+  on conflict (scope) do update set retired_at = now();
   return null;
 end $$;
 

@@ -18,6 +18,14 @@ create trigger forget_problem after update of deleted_at on postrider.endpoint
   for each row when (new.deleted_at is not null)
   execute function postrider.forget_problem();
 
+-- Writes `retired_scope`.
+create trigger retire_scope
+  after update of group_id, deleted_at on postrider.endpoint
+  for each row when (old.deleted_at is null
+                     and (new.deleted_at is not null
+                          or new.group_id is distinct from old.group_id))
+  execute function postrider.retire_scope();
+
 -- Gives the endpoint a new version, so that nodes reload its health.
 create trigger endpoint_health_note
   after insert or update on postrider.endpoint_health

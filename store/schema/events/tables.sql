@@ -58,7 +58,8 @@ create table postrider.event_key (
   fingerprint bytea not null,
   created_at  timestamptz not null default now(),
   primary key (tenant, key)
-);
+) with (autovacuum_vacuum_scale_factor = 0.02,
+        autovacuum_vacuum_threshold = 10000);
 -- For retention.
 create index event_key_created_at on postrider.event_key (created_at);
 

@@ -116,7 +116,7 @@ create table postrider.attempt_index (
 
 -- A delivery whose id lies outside its event's range, because a replay created
 -- it or it was scheduled. A dead letter with a later row here has been
--- replayed. The replayer deletes a row once its event is 30 days older than the
+-- replayed. Retention deletes a row once its event is 30 days older than the
 -- oldest day of events and attempts.
 create table postrider.replayed (
   event        uuid not null,
@@ -133,7 +133,7 @@ create index replayed_scheduled on postrider.replayed (scheduled_as)
 
 -- A long-running request, such as a replay. Each step is one transaction that
 -- locks the row, does some of the work and advances the position, so any node
--- can continue. The replayer deletes the row 30 days after it has ended.
+-- can continue. Retention deletes the row 30 days after it has ended.
 create table postrider.operation (
   id             bigint generated always as identity primary key,
   public_id      uuid not null unique,
@@ -193,7 +193,7 @@ create index operation_recover on postrider.operation ((endpoints[1]), id)
   where kind = 'recover';
 
 -- Statistics ------------------------------------------------------------------
--- store/maintenance/tallies.cpp deletes old rows of these tables.
+-- store/maintenance/purge_table.cpp says when old rows are deleted.
 
 -- The outcomes and request durations of five minutes, so that statistics need
 -- not read attempts. Each node adds what it has counted. Kept for 8 days.

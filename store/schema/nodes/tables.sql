@@ -80,6 +80,22 @@ create table postrider.node_bottleneck (
         autovacuum_vacuum_scale_factor = 0,
         autovacuum_vacuum_threshold = 200);
 
+-- The progress of a periodic task, in one row that all nodes share; see
+-- store/maintenance/task_progress.hpp.
+create table postrider.maintenance_task (
+  -- `make_days`, `drop_days`, or a table that is purged by age.
+  task       text collate "C" not null,
+  -- Each step replaces the row with one that has the next number. The index
+  -- then finds it first, however many dead ones an old snapshot keeps.
+  step       bigint not null,
+  -- When its next round should finish. It is behind by the time since then.
+  due_at     timestamptz not null,
+  -- Where a purge continues, and when it last started from the beginning.
+  position   timestamptz not null,
+  rewound_at timestamptz not null,
+  primary key (task, step)
+);
+
 -- Failover --------------------------------------------------------------------
 
 -- A database history: a period in which no committed transaction was lost. The

@@ -139,8 +139,8 @@ create table postrider.queue_floor (
 create index queue_floor_at on postrider.queue_floor (at);
 
 -- The last sequence number that a stream has given out. `number_deliveries`
--- writes it for the reader, so producers never wait for it. Rows are never
--- deleted.
+-- writes it for the reader, so producers never wait for it. Rows stay while
+-- an endpoint has their scope; see `retired_scope`.
 create table postrider.stream_counter (
   -- An endpoint or an order group (README: Scopes).
   scope           bigint not null,
@@ -161,3 +161,13 @@ create table postrider.stream_floor (
   -- Stored without `history.sequence_offset`.
   sequence bigint not null
 );
+
+-- A scope that an endpoint has left, written by a trigger. Retention later
+-- deletes its counters and floor, unless it still has an endpoint.
+create table postrider.retired_scope (
+  scope       bigint primary key,
+  retired_at  timestamptz not null default now(),
+  -- Where deleting its counters continues.
+  next_stream bigint not null default '-9223372036854775808'
+);
+create index retired_scope_at on postrider.retired_scope (retired_at);

@@ -39,7 +39,8 @@ create index tenant_monthly_events on postrider.tenant (id)
   where monthly_events is not null;
 
 -- A tenant id that was deleted or has been used again. It keeps a new tenant
--- from inheriting anything (README: Deleted tenants). Rows are never deleted.
+-- from inheriting anything (README: Deleted tenants). Retention deletes the row
+-- once no event is older than `first_event`.
 create table postrider.tenant_reuse (
   tenant       text collate "C" primary key,
   -- Events below this id belong to a deleted tenant.
@@ -63,7 +64,8 @@ create table postrider.daily_bytes (
 create index daily_bytes_day on postrider.daily_bytes (day);
 
 -- The events of a tenant with a monthly quota, in the last month in which it
--- had any. Nodes add to it as to `daily_bytes`.
+-- had any. Nodes add to it as to `daily_bytes`. Deleted a month after that
+-- month has ended.
 create table postrider.monthly_events (
   tenant text collate "C" primary key
          references postrider.tenant on delete cascade,

@@ -8,6 +8,7 @@
 #include "store/error.hpp"
 #include "store/maintenance/replayer.hpp"
 #include "tests/store/backlog.hpp"
+#include "tests/store/maintenance/purging.hpp"
 
 #include <atomic>
 #include <gtest/gtest.h>
@@ -333,12 +334,13 @@ TEST_F(Replay, LeavesToNewerNodesWhatItDoesNotKnow) {
 TEST_F(Replay, IsForgottenWithItsEvents) {
   end(3, "failed");
   replay({});
-  EXPECT_FALSE(steps.forget());
+  using postrider::testing::purge_all;
+  EXPECT_EQ(purge_all(url, "operation") + purge_all(url, "replayed"), 0);
   EXPECT_EQ(count("replayed"), "3");
   db("update postrider.operation set ended_at = now() - interval '31 days'");
   db("insert into postrider.replayed values "
      "(postrider.uuid_at('2020-01-01'), 1, 1)");
-  EXPECT_TRUE(steps.forget());
+  EXPECT_EQ(purge_all(url, "operation") + purge_all(url, "replayed"), 2);
   EXPECT_EQ(count("replayed"), "3");
   EXPECT_EQ(count("operation"), "0");
 }

@@ -240,7 +240,6 @@ TEST_F(Retention, IsDoneByOneNodeAtATime) {
   other("select pg_advisory_xact_lock(7305452004)");
   EXPECT_EQ(clean.drop_events(past, past), answer::busy);
   EXPECT_EQ(clean.drop_attempts(past), answer::busy);
-  EXPECT_EQ(clean.drop_keys(1h, 10), std::nullopt);
   other("commit");
   EXPECT_EQ(clean.drop_events(past, past), answer::gone);
   EXPECT_EQ(clean.drop_attempts(past), answer::gone);
@@ -248,28 +247,3 @@ TEST_F(Retention, IsDoneByOneNodeAtATime) {
   EXPECT_EQ(clean.drop_events(past, past), answer::gone);
 }
 
-TEST_F(Retention, DropsOldKeysInChunksAndOnlyThose) {
-  db("select postrider.publish('t', 'order.a', '{}'::text, key => 'k' || n) "
-     "from generate_series(1, 25) as n");
-  db("update postrider.event_key set created_at = now() - interval '31 days' "
-     "where key <> 'k7'");
-  EXPECT_EQ(clean.drop_keys(std::chrono::days{30}, 10), 10);
-  EXPECT_EQ(clean.drop_keys(std::chrono::days{30}, 10), 10);
-  EXPECT_EQ(clean.drop_keys(std::chrono::days{30}, 10), 4);
-  EXPECT_EQ(db.one("select key from postrider.event_key"), "k7");
-  EXPECT_EQ(clean.drop_keys(std::chrono::days{30}, 10), 0);
-}
-
-TEST_F(Retention, FindsOldKeysByTheirIndex) {
-  db("insert into postrider.event_key (tenant, key, event, fingerprint) "
-     "select 't', n::text, gen_random_uuid(), '' "
-     "from generate_series(1, 20000) as n");
-  db("analyze postrider.event_key");
-  std::string plan;
-  for (const auto& row :
-       db("explain select ctid from postrider.event_key "
-          "where created_at < now() - interval '30 days' "
-          "order by created_at limit 1000 for update skip locked"))
-    plan += row[0].c_str() + std::string{"\n"};
-  EXPECT_NE(plan.find("event_key_created_at"), std::string::npos) << plan;
-}

@@ -3,6 +3,7 @@
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/tenants/tenants.hpp"
 #include "tests/store/backlog.hpp"
+#include "tests/store/maintenance/purging.hpp"
 
 #include <gtest/gtest.h>
 #include <thread>
@@ -45,10 +46,9 @@ TEST_F(Tallies, AddUpForEndpointsTenantsAndAllFromManyNodes) {
   EXPECT_EQ(first_of("t", std::to_string(two)), "80");
   EXPECT_EQ(first_of("t", "0"), "120");
   EXPECT_EQ(first_of("", "0"), "120");
-  store::tallies rows{url};
-  EXPECT_FALSE(rows.forget());
+  EXPECT_EQ(postrider::testing::purge_all(url, "tally"), 0);
   db("update postrider.tally set at = at - interval '9 days'");
-  EXPECT_TRUE(rows.forget());
+  EXPECT_GT(postrider::testing::purge_all(url, "tally"), 0);
   EXPECT_EQ(count("tally"), "0");
 }
 
@@ -73,9 +73,8 @@ TEST_F(Tallies, AddUpTheBytesOfADayFromManyNodes) {
   EXPECT_LE(heard.left, std::chrono::hours{24});
   db("update postrider.daily_bytes set day = day - 1");
   EXPECT_EQ(store::add_daily_bytes(node, {{"t", 3}}).bytes.at("t"), 3);
-  store::tallies rows{url};
-  EXPECT_FALSE(rows.forget());
+  EXPECT_EQ(postrider::testing::purge_all(url, "daily_bytes"), 0);
   db("update postrider.daily_bytes set day = day - 9");
-  EXPECT_TRUE(rows.forget());
+  EXPECT_GT(postrider::testing::purge_all(url, "daily_bytes"), 0);
   EXPECT_EQ(count("daily_bytes"), "0");
 }
