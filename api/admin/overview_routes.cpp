@@ -50,8 +50,21 @@ void write_worst_problems(json_writer& out, store::catalog& db,
   out.end_array();
 }
 
+/// The database can answer this request while it refuses writes. A
+/// tenant's key is not told the server's message.
+std::string storage_error_of(const call& of) {
+  if (!of.on->engine.ready)
+    return {};
+  for (const auto& check : of.on->engine.ready())
+    if (check.name == "storage" && !check.ok)
+      return of.who.tenant ? "events cannot be stored at the moment"
+                           : check.detail;
+  return {};
+}
+
 void write_overview(json_writer& out, store::catalog& db, const access& who,
-                    const std::optional<std::string>& tenant) {
+                    const std::optional<std::string>& tenant,
+                    const std::string& storage_error) {
   const auto found = store::read_overview(db, tenant);
   out.begin_object();
   out.key("oldest_due_seconds").seconds(found.oldest_due.count());
@@ -66,6 +79,8 @@ void write_overview(json_writer& out, store::catalog& db, const access& who,
     write_troubled(out, one, who);
   out.end_array();
   write_worst_problems(out, db, who, tenant);
+  if (!storage_error.empty())
+    out.key("storage_error").string(storage_error);
   out.end_object();
 }
 
@@ -76,7 +91,7 @@ void get_overview(call_ptr request) {
   ask_store(std::move(request), [tenant = std::get<query_values>(query).find(
                                      "tenant")](call& of, store::catalog& db) {
     json_writer out;
-    write_overview(out, db, of.who, tenant);
+    write_overview(out, db, of.who, tenant, storage_error_of(of));
     answer_json(of, 200, std::move(out));
   });
 }
@@ -121,7 +136,10 @@ const shape overview_shown{
      {"problem_totals", problem_totals_schema(), "As in `GET /v1/problems`.",
       always},
      {"problems", list_of(problem_row_shown().schema()),
-      "The worst three of each state.", always}}};
+      "The worst three of each state.", always},
+     {"storage_error", a_text,
+      "Present while the node that answers cannot store events, as when the "
+      "database's disk is full."}}};
 
 } // namespace
 

@@ -177,4 +177,5 @@ export interface Node {
 
 export interface Overview {
   oldest_due_seconds: number;
+  storage_error?: string;
 }

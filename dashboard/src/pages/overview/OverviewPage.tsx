@@ -131,6 +131,7 @@ export function OverviewPage(): VNode {
   ];
   const error = all.find((one) => one.error)?.error;
   const loading = !error && all.some((one) => !one.data);
+  const storageError = overview.data?.storage_error;
   // The page reports a failure once, at the top.
   const card = <T,>(of: Resource<T>, render: (data: T) => VNode) =>
     of.data ? render(of.data) : !of.error && <Loading />;
@@ -143,10 +144,15 @@ export function OverviewPage(): VNode {
     >
       <FirstSteps />
       {!problems.error && <ErrorNotice error={error} retry={refreshAll} />}
+      {storageError && (
+        <Notice tone="bad" title="Publishing is failing">
+          {storageError}
+        </Notice>
+      )}
       <Verdict
         problems={problems}
         nodes={nodes.data?.data}
-        complete={!error && !loading}
+        complete={!error && !loading && !storageError}
         tenant={tenant}
       />
       {problems.data ? (
