@@ -191,6 +191,9 @@ create index operation_running on postrider.operation (next_at)
 -- An endpoint's latest recoveries. Each has exactly one endpoint.
 create index operation_recover on postrider.operation ((endpoints[1]), id)
   where kind = 'recover';
+-- For retention.
+create index operation_ended on postrider.operation (ended_at)
+  where ended_at is not null;
 
 -- Statistics ------------------------------------------------------------------
 -- store/maintenance/purge_table.cpp says when old rows are deleted.
