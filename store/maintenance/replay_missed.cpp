@@ -19,8 +19,8 @@ const std::string requeue_ended_sql = put_back(R"(
 where a.delivery = any($1::int8[]) and a.final and a.outcome <> 'succeeded'
   and a.at <= timestamptz 'epoch' + $2::int8 * interval '1 us'
   and not exists (select from postrider.delivery o
-                  where o.partition = a.partition and o.id = a.delivery))"
-                                                   + last_end("a"),
+                  where o.partition = a.partition and o.id = a.delivery
+                  /*plain*/ offset 0 /*end*/))" + last_end("a"),
                                                true, "now() + interval '1 h'");
 
 // A locked row has an outcome being recorded. Not waiting avoids deadlocks.

@@ -510,7 +510,8 @@ begin
            = max(a.at) filter (where a.reason = 'expired' and not a.sent)
   from (select a.at, a.outcome, a.reason, a.sent,
                not exists (select from delivery as o
-                           where o.partition = a.partition and o.id = a.delivery)
+                           where o.partition = a.partition and o.id = a.delivery
+                           /*plain*/ offset 0 /*end*/)
                and not exists (select from attempt as l
                                where l.delivery = a.delivery and l.final
                                  /*citus: and l.partition = a.partition */

@@ -71,7 +71,8 @@ dead_letter_query::dead_letter_query(const dead_letter_filter& filter)
         text(*filter.until));
   condition_ = ended_
                + " and not exists (select from postrider.delivery o "
-                 "where o.partition = a.partition and o.id = a.delivery)"
+                 "where o.partition = a.partition and o.id = a.delivery "
+                 "/*plain*/ offset 0 /*end*/)"
                + last_end("a") + not_replayed("a");
   // Last: it looks the event up.
   if (filter.type)

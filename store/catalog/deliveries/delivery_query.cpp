@@ -193,13 +193,15 @@ std::string delivery_query::ended_rows(const std::string& scope,
                                        const std::string& also,
                                        const std::string& rows) const {
   // A delivery that was put back by hand has an older end: what counts is its
-  // open row, or its latest end.
+  // open row, or its latest end. `offset 0` keeps the lookup by key: a queue of
+  // dead rows looks empty, and would be read whole.
   const auto [from, in_scope] = walk_of(scope);
   return fmt::format(
       "select q.* from {} (select {} from postrider.attempt d "
       "where d.final and {} {} /*days: d.at */ "
       "and not exists (select from postrider.delivery o "
-      "where o.partition = d.partition and o.id = d.delivery) "
+      "where o.partition = d.partition and o.id = d.delivery "
+      "/*plain*/ offset 0 /*end*/) "
       "and not exists (select from postrider.attempt l "
       "where l.delivery = d.delivery and l.final and l.number > d.number "
       "/*citus: and l.partition = d.partition */ /*days: l.at */) "

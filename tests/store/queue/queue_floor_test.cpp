@@ -139,6 +139,27 @@ TEST_F(QueueFloor, HidesNoRetryingOrHeldRow) {
   EXPECT_EQ(swept.rows[0].id + swept.rows[1].id, 4);
 }
 
+TEST_F(QueueFloor, IsNotReadWholeWhenItsStatisticsSayItIsEmpty) {
+  publish(1);
+  own(1, 1);
+  store::settler{url, node_of(1), "node"}.settle(
+      settlements(delivery_state::failed));
+  deliver();
+  db("vacuum analyze postrider.delivery");
+  sample();
+  EXPECT_LT(pages([&] {
+              store::catalog api{url};
+              EXPECT_EQ(list_deliveries(api, {}, {}).rows.size(), 1u);
+              store::delivery_filter failed;
+              failed.state = delivery_state::failed;
+              EXPECT_EQ(list_deliveries(api, failed, {}).rows.size(), 1u);
+            }),
+            few_pages);
+  expect_cheap("select lost from postrider.endpoint_losses(" + to
+                   + ", now() - interval '1 h', 10)",
+               "1");
+}
+
 TEST_F(QueueFloor, LeavesTheProblemScanEveryEndpointWithABacklog) {
   deliver();
   sample();
