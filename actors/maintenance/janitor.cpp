@@ -7,6 +7,7 @@
 
 #include "store/history/history_watch.hpp"
 #include "store/maintenance/database_facts.hpp"
+#include "store/maintenance/day_index.hpp"
 #include "store/maintenance/inspection.hpp"
 #include "store/maintenance/stored_filters.hpp"
 #include "store/maintenance/task_progress.hpp"
@@ -124,7 +125,7 @@ struct janitor_state {
     if (std::exchange(begun, true))
       return;
     const auto pause = std::min(options.retention.every, first_step);
-    next_step = next_lags = purge_from = now() + pause;
+    next_step = next_index = next_lags = purge_from = now() + pause;
     self->delayed_send(self, pause, atom::tick_v, ++timer);
   }
 
@@ -142,7 +143,7 @@ struct janitor_state {
     if (rules.hold_ddl != options.retention.hold_ddl)
       next_upkeep = now();
     use_rules(rules);
-    next_step = next_lags = purge_from = now();
+    next_step = next_index = next_lags = purge_from = now();
     if (begun)
       self->send(self, atom::tick_v, ++timer);
   }
@@ -182,10 +183,12 @@ struct janitor_state {
     }
     if (now() >= next_purge())
       purge();
+    if (now() >= next_index)
+      index_days();
     if (now() >= next_lags)
       read_lags();
     const auto next =
-        std::min({next_upkeep, next_step, next_purge(), next_lags});
+        std::min({next_upkeep, next_step, next_purge(), next_index, next_lags});
     self->delayed_send(self, next - now(), atom::tick_v, ++timer);
   }
 
@@ -206,6 +209,19 @@ struct janitor_state {
     else if (done.flag == caf::rt_error)
       cleanup_failed("purging " + std::string{rows->table()} + ": "
                      + text_of(done.err));
+  }
+
+  void index_days() {
+    milliseconds pause = after_failure;
+    const auto done = watch.run<bool>(store_query::upkeep, [&] {
+      pause = store::index_days(
+          past->link(),
+          std::min<milliseconds>(options.retention.every, between_upkeeps));
+      return true;
+    });
+    if (done.flag == caf::rt_error)
+      cleanup_failed("indexing the days of attempts: " + text_of(done.err));
+    next_index = now() + pause;
   }
 
   void read_lags() {
@@ -270,6 +286,7 @@ struct janitor_state {
   std::uint64_t timer = 0; ///< the one tick that counts
   time_point next_upkeep = now() + between_upkeeps;
   time_point next_step = now();
+  time_point next_index = now();
   time_point next_lags = now();
   time_point purge_from = now();
 };

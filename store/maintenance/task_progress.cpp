@@ -75,7 +75,8 @@ void finish_task(const database& where, const char* task,
 }
 
 std::vector<task_lag> read_task_lags(session& link) {
-  std::vector<std::string> tasks{make_days_task, drop_days_task};
+  std::vector<std::string> tasks{make_days_task, drop_days_task,
+                                 index_days_task};
   for (const auto& one : purges())
     tasks.emplace_back(one.table);
   return link.run([&](transaction& work) {

@@ -18,6 +18,8 @@ class transaction;
 /// The tasks that need DDL. Each purge is a task too, named after its table.
 inline constexpr const char* make_days_task = "make_days";
 inline constexpr const char* drop_days_task = "drop_days";
+/// This one needs none.
+inline constexpr const char* index_days_task = "index_days";
 
 /// Times are Unix milliseconds on the database's clock.
 struct task_progress {

@@ -83,7 +83,7 @@ create table postrider.node_bottleneck (
 -- The progress of a periodic task, in one row that all nodes share; see
 -- store/maintenance/task_progress.hpp.
 create table postrider.maintenance_task (
-  -- `make_days`, `drop_days`, or a table that is purged by age.
+  -- A name from task_progress.hpp, or a table that is purged by age.
   task       text collate "C" not null,
   -- Each step replaces the row with one that has the next number. The index
   -- then finds it first, however many dead ones an old snapshot keeps.

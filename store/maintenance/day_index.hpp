@@ -1,0 +1,15 @@
+#pragma once
+
+#include <chrono>
+
+namespace postrider::store {
+
+class session;
+
+/// Does one step of maintaining the index from delivery ids to days
+/// (store/schema/history/day_index.sql), and returns the time until the next.
+/// That is `every` once the index is up to date. Throws `error`.
+std::chrono::milliseconds index_days(session& link,
+                                     std::chrono::milliseconds every);
+
+} // namespace postrider::store
