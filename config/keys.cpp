@@ -357,9 +357,8 @@ std::vector<key> keys_of(config& c) {
        count_field{&c.health.ramp_start, 1, 100'000}, live},
 
       {"retention", "events",
-       "Retention of events and payloads. Older days are dropped whole, "
-       "unless\n"
-       "they have pending deliveries or retryable dead letters. 0s: forever.",
+       "Retention of events and payloads. Of older days, only the events with\n"
+       "pending deliveries or retryable dead letters stay. 0s: forever.",
        duration_field{&c.retention.events, 0ms, 3650 * 24h}, live},
       {"retention", "attempts",
        "Retention of attempts and finished deliveries. They are kept at least "
