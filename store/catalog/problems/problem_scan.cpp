@@ -57,7 +57,7 @@ select null, case when count(*) = $2::int4 then max(endpoint) else 0 end from he
 constexpr const char* failure_suspects_sql = R"(
 select endpoint
 from ((select endpoint from postrider.dead_lettered_endpoints(
-         timestamptz 'epoch' + $1::int8 * interval '1 ms')
+         to_timestamp($1::int8 / 1e3))
        union all
        select endpoint from postrider.endpoint_health where state <> 'healthy'
        union all
