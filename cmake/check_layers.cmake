@@ -7,8 +7,8 @@ cmake_minimum_required(VERSION 3.25)
 set(layers "core" "net store config" "ingest targets" "sources" "api actors"
   "node" "bench/load" "cli" "app")
 # The same for the folders of store/, above the files that are directly in it.
-set(store_layers "pg" "citus history secrets" "bench ingest migrate queue"
-  "catalog" "maintenance notifications sources")
+set(store_layers "pg" "citus history secrets" "ingest migrate queue"
+  "catalog" "bench maintenance notifications sources")
 # <pattern of the header>=<folder that owns it>
 set(owners "caf/=actors" "pqxx|libpq=store" "boost/asio|boost/beast|ares=net"
   "nghttp2/=net/client/http2" "prometheus/=node/metrics" "toml=config" "CLI/=cli"

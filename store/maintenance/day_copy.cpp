@@ -95,7 +95,7 @@ day_copy::progress day_copy::advance(session& link, const last_call& more) {
           link.run([&](transaction& work) { return await_readers(work); }))
     return *stop;
   const auto result =
-      link.run([&](transaction& work) { return swap(work, more); });
+      link.run([&](transaction& work) { return replace_day(work, more); });
   if (result == progress::working && ++swaps_put_off_ % most_swaps_put_off == 0)
     return progress::busy;
   return result;
@@ -201,7 +201,8 @@ day_copy::obstacle day_copy::await_readers(transaction& work) {
                                            : progress::working;
 }
 
-day_copy::progress day_copy::swap(transaction& work, const last_call& more) {
+day_copy::progress day_copy::replace_day(transaction& work,
+                                         const last_call& more) {
   if (!day_table::take_turn(work))
     return progress::working;
   // Whatever fails from here on, the next try waits for the readers of then.

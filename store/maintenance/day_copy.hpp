@@ -60,7 +60,7 @@ private:
   obstacle fill(session& link);
   obstacle seal(transaction& work);
   obstacle await_readers(transaction& work);
-  progress swap(transaction& work, const last_call& more);
+  progress replace_day(transaction& work, const last_call& more);
 
   obstacle lock(transaction& work);
   std::string read_state(transaction& work) const;

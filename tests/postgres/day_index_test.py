@@ -105,8 +105,9 @@ class History(unittest.TestCase):
 
     def test_a_list_of_events_goes_through_every_day(self):
         for query, type in (("limit=37", "%"), ("limit=4&type=a.b", "a.b")):
+            listed = pages(self.api, f"/v1/events?{query}")
             self.assertEqual(
-                [one["id"][4:] for one in pages(self.api, f"/v1/events?{query}")],
+                [one["id"][4:] for one in listed],
                 [id[3:] for (id,) in sql(self.db, """
                     select postrider.endpoint_public_id(id) from postrider.event
                     where type like %s order by id desc""", type)])
@@ -130,7 +131,8 @@ class History(unittest.TestCase):
         for path in ("deliveries?limit=5&include=event,attempts",
                      "attempts?limit=5", "events?limit=5",
                      f"deliveries?limit=5&endpoint={self.busy}",
-                     "deliveries?state=retrying&limit=1", "dead-letters?limit=2"):
+                     "deliveries?state=retrying&limit=1",
+                     "dead-letters?limit=2"):
             self.assertTrue(self.api.call("GET", f"/v1/{path}")["data"])
         for one in deliveries[0], deliveries[len(deliveries) // 2]:
             attempt = self.api.call(
@@ -155,8 +157,8 @@ class Locks(unittest.TestCase):
             cursor = session.cursor()
             for _ in range(10):
                 cursor.execute(statement)
-                cursor.execute("select count(*) from pg_locks where "
-                               "pid = pg_backend_pid() and locktype = 'relation'")
+                cursor.execute("""select count(*) from pg_locks
+                    where pid = pg_backend_pid() and locktype = 'relation'""")
                 counts.append(cursor.fetchone()[0])
                 session.rollback()
         return max(counts[7:])
@@ -165,7 +167,8 @@ class Locks(unittest.TestCase):
         url, _ = self.enterContext(receiver({}))
         with node(self.db, "node.role=api") as (api, _):
             api.call("POST", "/v1/endpoints", endpoint(url))
-        keyed = "select postrider.publish('acme', 'a.b', '{}'::text, key => 'k')"
+        keyed = """select postrider.publish('acme', 'a.b', '{}'::text,
+                                            key => 'k')"""
         sql(self.db, keyed)
         statements = [
             "select postrider.delivery_status_of(1)", keyed,
@@ -199,8 +202,8 @@ class Locks(unittest.TestCase):
 
 class Maintenance(unittest.TestCase):
     ATTEMPT = """
-        insert into postrider.attempt (at, delivery, endpoint, event, duration_ms,
-            partition, number, sent, final, outcome, started_at)
+        insert into postrider.attempt (at, delivery, endpoint, event,
+            duration_ms, partition, number, sent, final, outcome, started_at)
         values (now() - interval '5 d', 7, 1, gen_random_uuid(), 1, 1, 0, true,
                 true, 'succeeded', now())"""
 

@@ -17,7 +17,8 @@ select n * 1500::int8 as delivery, at, ids[1 + n %% 7 / 6] as endpoint,
        floor(random() * 4)::int as attempts, random() as luck,
        case when random() < 0.2 then interval '9 d' else '7 h' end as gap
 from generate_series(1, %(days)s * 5) as n,
-     lateral (select now() - (%(days)s * 5 + 1 - n) * interval '287 min') as t(at),
+     lateral (select now() - (%(days)s * 5 + 1 - n) * interval '287 min')
+       as t(at),
      (select array_agg(id order by id) from postrider.endpoint) as e(ids);
 insert into postrider.event (id, tenant, kind, type, content_type, payload,
                              first_delivery, last_delivery, deliveries)

@@ -70,7 +70,7 @@ read_routes::read_routes(api_client& api,
         values.emplace_back(value, value);
       for (const auto& [label, value] : values)
         requests_.push_back(
-            {name, filter + '=' + label,
+            {name, fmt::format("{}={}", filter, label),
              fmt::format("{}?{}={}{}{}", paths[0].second, filter, value,
                          paged ? "&" : "", paged ? short_page : "")});
     }
