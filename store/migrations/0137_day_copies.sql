@@ -65,7 +65,7 @@ exception
   when duplicate_table then return false;
 end $$;
 
-create or replace function postrider.publishes_new_tables() returns boolean
+create or replace function postrider.replicates_new_tables() returns boolean
 language sql stable as $$
   select exists (select from pg_catalog.pg_publication where puballtables)
       or exists (select from pg_catalog.pg_publication_namespace
@@ -74,7 +74,7 @@ $$;
 
 create or replace function postrider.is_sealed(copy regclass) returns boolean
 language sql stable as $$
-  select relpersistence = 'p' and postrider.publishes_new_tables()
+  select relpersistence = 'p' and postrider.replicates_new_tables()
   from pg_catalog.pg_class where oid = $1
 $$;
 
@@ -159,7 +159,7 @@ begin
      with (autovacuum_enabled = false,
            autovacuum_vacuum_insert_threshold = -1,
            toast.autovacuum_vacuum_insert_threshold = -1)',
-    case when publishes_new_tables() then 'unlogged' end, copy, child,
+    case when replicates_new_tables() then 'unlogged' end, copy, child,
     uuid_at(day::timestamp at time zone 'UTC'),
     uuid_at((day + 1)::timestamp at time zone 'UTC'));
   perform copy_privileges(child::regclass, copy::regclass);

@@ -71,7 +71,7 @@ language sql stable as $$
   select coalesce((postrider.current_floor()).scheduled, '-infinity')
 $$;
 
-create or replace function postrider.publishing_transactions() returns bigint[]
+create or replace function postrider.open_publishers() returns bigint[]
 language sql as $$
   with locks as materialized (select * from pg_locks)
   select array(

@@ -10,7 +10,7 @@ constexpr std::chrono::milliseconds between_lock_reads{250};
 constexpr std::int64_t ids_between_lock_reads = 256;
 
 constexpr pg::statement publisher_ids{
-    "publisher_ids", "select postrider.publishing_transactions()"};
+    "publisher_ids", "select postrider.open_publishers()"};
 
 } // namespace
 

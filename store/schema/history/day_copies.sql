@@ -4,7 +4,7 @@
 
 -- Whether logical replication would send this schema's new tables. A subscriber
 -- stops at a change to a table that it does not have.
-create or replace function postrider.publishes_new_tables() returns boolean
+create or replace function postrider.replicates_new_tables() returns boolean
 language sql stable as $$
   select exists (select from pg_catalog.pg_publication where puballtables)
       or exists (select from pg_catalog.pg_publication_namespace
@@ -15,7 +15,7 @@ $$;
 -- Under such a publication a copy is unlogged until it is complete.
 create or replace function postrider.is_sealed(copy regclass) returns boolean
 language sql stable as $$
-  select relpersistence = 'p' and postrider.publishes_new_tables()
+  select relpersistence = 'p' and postrider.replicates_new_tables()
   from pg_catalog.pg_class where oid = $1
 $$;
 
@@ -104,7 +104,7 @@ begin
      with (autovacuum_enabled = false,
            autovacuum_vacuum_insert_threshold = -1,
            toast.autovacuum_vacuum_insert_threshold = -1)',
-    case when publishes_new_tables() then 'unlogged' end, copy, child,
+    case when replicates_new_tables() then 'unlogged' end, copy, child,
     uuid_at(day::timestamp at time zone 'UTC'),
     uuid_at((day + 1)::timestamp at time zone 'UTC'));
   perform copy_privileges(child::regclass, copy::regclass);

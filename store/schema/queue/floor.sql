@@ -70,7 +70,7 @@ $$;
 -- The open transactions, without their epoch, that may have drawn a delivery id.
 -- `nextval` locks the sequence until the transaction has ended, and a publisher
 -- takes its transaction id first.
-create or replace function postrider.publishing_transactions() returns bigint[]
+create or replace function postrider.open_publishers() returns bigint[]
 language sql as $$
   with locks as materialized (select * from pg_locks)
   select array(
