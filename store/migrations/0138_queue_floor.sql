@@ -8,6 +8,7 @@ create table postrider.queue_floor (
   -- No scheduled delivery is or will be due before this.
   scheduled timestamptz not null
 );
+alter table postrider.queue_floor replica identity full;
 create index queue_floor_at on postrider.queue_floor (at);
 
 create or replace function postrider.current_floor() returns postrider.queue_floor

@@ -136,6 +136,7 @@ create table postrider.queue_floor (
   -- No scheduled delivery is or will be due before this.
   scheduled timestamptz not null
 );
+alter table postrider.queue_floor replica identity full;
 create index queue_floor_at on postrider.queue_floor (at);
 
 -- The last sequence number that a stream has given out. `number_deliveries`
