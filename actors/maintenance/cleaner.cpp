@@ -1,5 +1,6 @@
 #include "actors/maintenance/cleaner.hpp"
 
+#include "store/maintenance/kept_days.hpp"
 #include "store/maintenance/task_progress.hpp"
 
 #include <algorithm>
@@ -120,6 +121,7 @@ milliseconds cleaner::drop(const task& what) {
     tasks_.push_front(what);
     return breath;
   }
+  store::note_day(store_, what.events, what.which, how);
   const auto which =
       (what.events ? "events of " : "attempts of ") + text_of(what.which);
   if (what.events && how != answer::busy) {
