@@ -6,7 +6,9 @@
 #include "core/grant.hpp"
 #include "core/http/address.hpp"
 #include "core/portal/settings.hpp"
+#include "core/retention.hpp"
 #include "net/http_server.hpp"
+#include "store/maintenance/disk_meter.hpp"
 
 #include <cstddef>
 #include <memory>
@@ -44,6 +46,10 @@ struct api_options {
   std::string user_agent = "postrider"; ///< of requests to endpoints
   std::size_t max_incoming_body = std::size_t{25} << 20; ///< of any source
   std::vector<grant> grants = {};
+  retention_rules retention = {};
+  /// Never null.
+  std::shared_ptr<store::disk_meter> disk =
+      std::make_shared<store::disk_meter>();
 };
 
 struct service;

@@ -47,6 +47,7 @@ void add_history(CLI::App& root, action& chosen);
 void add_sequence(CLI::App& root, action& chosen);
 void add_audit_log(CLI::App& root, action& chosen);
 void add_sources(CLI::App& root, action& chosen);
+void add_disk(CLI::App& root, action& chosen);
 void add_nodes(CLI::App& root, action& chosen);
 void add_drain(CLI::App& root, action& chosen);
 void add_tail(CLI::App& root, action& chosen);

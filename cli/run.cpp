@@ -57,8 +57,8 @@ int postrider::app::run_command_line(int argc, char** argv) {
         add_deliveries, add_attempts, add_tail, add_stats);
   group("Recover", add_dead_letters, add_replay, add_operations);
   group("Control access", add_keys, add_session, add_secrets, add_audit_log);
-  group("Operate", add_health, add_doctor, add_nodes, add_migrate, add_drain,
-        add_history, add_bench);
+  group("Operate", add_health, add_doctor, add_nodes, add_disk, add_migrate,
+        add_drain, add_history, add_bench);
   group("About this program", add_version, add_completion, add_man);
   try {
     warn_of_ineffective_options(

@@ -209,6 +209,7 @@ private:
   api::api_options options_for(const config::config& settings) const {
     auto out = api_options(settings, meters_);
     out.policies = policies_;
+    out.disk = disk_;
     return out;
   }
 
@@ -338,7 +339,23 @@ private:
     return out;
   }
 
-  metrics::sources metric_sources() const {
+  /// A scrape never waits: it gets the last measurement, and starts the next.
+  std::optional<store::disk_use> disk_for_metrics() {
+    // A worker has no connection for queries.
+    if (!listeners_.api_server() || !engine_.state().migrated)
+      return std::nullopt;
+    if (disk_->claim())
+      engine_.query(
+          {}, [disk = disk_](store::catalog& db) { disk->measure(db); },
+          [](const store::error&) {});
+    const auto facts = disk_->latest();
+    if (!facts)
+      return std::nullopt;
+    return store::assess_disk(*facts,
+                              retention_of(reloader_.running().retention));
+  }
+
+  metrics::sources metric_sources() {
     return {engine_,
             *meters_,
             listeners_.api_server(),
@@ -359,7 +376,8 @@ private:
                                          * engine_.loops().size(),
                                      now.delivery.window};
             },
-            [this] { return sources_.readings(); }};
+            [this] { return sources_.readings(); },
+            [this] { return disk_for_metrics(); }};
   }
 
   config::config config_; ///< it was started with
@@ -368,6 +386,8 @@ private:
   actors::log_sink log_;
   std::shared_ptr<api::api_meters> meters_ =
       std::make_shared<api::api_meters>();
+  std::shared_ptr<store::disk_meter> disk_ =
+      std::make_shared<store::disk_meter>();
   std::atomic<bool> leaving_{false};  ///< not ready any more
   std::atomic<bool> stopping_{false}; ///< refuses events
   bool begun_ = false;

@@ -65,7 +65,8 @@ api::api_options api_options(const config::config& from,
           !from.api.tls_certificate.empty(),
           user_agent_of(from),
           max_incoming_body(from),
-          from.grants};
+          from.grants,
+          retention_of(from.retention)};
 }
 
 net::http_server_options api_listener(const config::config& from) {

@@ -1,10 +1,10 @@
 #include "cli/doctor/database.hpp"
 
+#include "cli/doctor/disk_checks.hpp"
 #include "store/error.hpp"
 #include "store/history/history.hpp"
 #include "store/maintenance/database_facts.hpp"
 #include "store/maintenance/resealing.hpp"
-#include "store/maintenance/task_progress.hpp"
 #include "store/migrate/migrator.hpp"
 #include "store/secrets/sealing.hpp"
 
@@ -144,27 +144,6 @@ check_result check_partitions(const store::database_facts& found,
   return out;
 }
 
-check_result check_maintenance(const std::string& url, bool ddl_held) {
-  // As the alert PostriderMaintenanceBehind.
-  constexpr auto most_lag = 3h;
-  store::database where{url};
-  where.standby_too = true;
-  std::vector<std::string> late;
-  for (const auto& [task, lag] : store::read_task_lags(where)) {
-    const bool is_held =
-        ddl_held
-        && (task == store::make_days_task || task == store::drop_days_task);
-    if (lag > most_lag && !is_held)
-      late.push_back(fmt::format("{} by {} h", task, lag / 1h));
-  }
-  if (late.empty())
-    return {"maintenance", verdict::ok, "no task is behind"};
-  return {"maintenance", verdict::warn,
-          fmt::format("behind: {}", fmt::join(late, ", ")),
-          "a running node does these: start one, or check its janitor log "
-          "entries"};
-}
-
 /// Days beyond the one that may be dropped next.
 int behind(std::optional<int> oldest, std::chrono::milliseconds kept) {
   if (!oldest || kept == 0ms)
@@ -223,7 +202,8 @@ check_results check_database(const std::string& url,
     out.push_back(check_retention(found, kept));
     if (is_migrated && found.missing_rights.empty()) {
       out.push_back(check_history(url));
-      out.push_back(check_maintenance(url, kept.hold_ddl));
+      for (auto& one : check_disk(url, kept))
+        out.push_back(std::move(one));
     }
   } catch (const store::error& fault) {
     out.push_back({"database", verdict::fail, fault.what(),

@@ -672,6 +672,31 @@ tests:
               summary: "The maintenance task drop_days is 5h 0m 0s behind"
               runbook: docs/runbook.md#maintenance-behind
 
+  - name: expired days take over a quarter of a database that is not small
+    interval: 2m
+    input_series:
+      - series: 'postrider_disk_bytes{job="large",instance="a",kind="events"}'
+        values: '10737418240x200'
+      - series: 'postrider_disk_expired_bytes{job="large",instance="a",reason="due"}'
+        values: '2147483648x200'
+      - series: 'postrider_disk_expired_bytes{job="large",instance="a",reason="pending"}'
+        values: '2147483648x99 4294967296x100'
+      - series: 'postrider_disk_bytes{job="small",instance="b",kind="events"}'
+        values: '1000000x200'
+      - series: 'postrider_disk_expired_bytes{job="small",instance="b",reason="pending"}'
+        values: '900000x200'
+    alert_rule_test:
+      - eval_time: 6h
+        alertname: PostriderExpiredDataLarge
+        exp_alerts: []
+      - eval_time: 6h30m
+        alertname: PostriderExpiredDataLarge
+        exp_alerts:
+          - exp_labels: {job: large, severity: warning}
+            exp_annotations:
+              summary: "4GiB of expired data is still stored"
+              runbook: docs/runbook.md#expired-data-large
+
   - name: an undelivered event outlives its retention
     interval: 1m
     input_series:

@@ -301,6 +301,17 @@ groups:
         annotations:
           summary: "Undelivered events keep expired data from being dropped"
           runbook: docs/runbook.md#retention-held-up
+      - alert: PostriderExpiredDataLarge
+        expr: |
+            max by (job) (
+              sum by (job, instance) (postrider_disk_expired_bytes{reason!="due"}) > 2^30
+                > sum by (job, instance) (postrider_disk_bytes) / 4)
+        for: 3h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanize1024 }}B of expired data is still stored"
+          runbook: docs/runbook.md#expired-data-large
       - alert: PostriderMaintenanceBehind
         expr: |
             max by (job, task) (

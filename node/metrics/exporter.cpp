@@ -27,6 +27,7 @@ public:
     add_client(to, from_);
     add_leases(to, from_);
     add_retention(to, from_);
+    add_disk(to, from_);
     add_store(to, from_);
     add_actors(to, from_);
     add_loops(to, from_);

@@ -18,6 +18,7 @@ void add_health(page& to, const sources& from);
 void add_client(page& to, const sources& from);
 void add_leases(page& to, const sources& from);
 void add_retention(page& to, const sources& from);
+void add_disk(page& to, const sources& from);
 void add_store(page& to, const sources& from);
 void add_actors(page& to, const sources& from);
 void add_loops(page& to, const sources& from);

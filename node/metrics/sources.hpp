@@ -7,9 +7,11 @@
 #include "node/log/log.hpp"
 #include "node/reload/reload_status.hpp"
 #include "node/tracing/span_exporter.hpp"
+#include "store/maintenance/disk_use.hpp"
 
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string_view>
 
 namespace postrider::app::metrics {
@@ -36,6 +38,8 @@ struct sources {
   std::function<node_state()> state;
   std::function<metrics::limits()> limits;
   std::function<std::vector<actors::source_reading>()> outboxes;
+  /// Nothing on a worker, and until it is measured.
+  std::function<std::optional<store::disk_use>()> disk;
 };
 
 } // namespace postrider::app::metrics

@@ -114,10 +114,11 @@ TEST_F(api_matrix, WhatIsAnotherTenantsIsNotThere) {
 /// What docs/security.md says, without the table.
 scope scope_by_rule(const api::route& one) {
   const auto path = one.path;
-  for (const auto* noun : {"/v1/nodes", "/v1/config", "/v1/api-keys",
-                           "/v1/audit-log", "/v1/sources/{id}/failures",
-                           "/v1/sources/{id}/retry", "/v1/sources/{id}/discard",
-                           "/v1/sources/{id}/acknowledge", "/v1/sequence"})
+  for (const auto* noun :
+       {"/v1/nodes", "/v1/config", "/v1/api-keys", "/v1/audit-log",
+        "/v1/sources/{id}/failures", "/v1/sources/{id}/retry",
+        "/v1/sources/{id}/discard", "/v1/sources/{id}/acknowledge",
+        "/v1/sequence", "/v1/disk"})
     if (path.starts_with(noun))
       return scope::admin;
   if (one.method == "GET" || path == "/v1/events/search")

@@ -116,6 +116,7 @@ protected:
         {"POST /v1/sources/{id}/discard", {"sources", "discard", "x", "17"}},
         {"POST /v1/sources/{id}/acknowledge", {"sources", "acknowledge", "x"}},
         {"GET /v1/profiles", {"endpoints", "profiles"}},
+        {"GET /v1/disk", {"disk"}},
         {"GET /v1/nodes", {"nodes"}},
         {"POST /v1/nodes/{id}/drain", {"drain", "--node", "x", "--no-wait"}},
         {"POST /v1/nodes/{id}/undrain", {"drain", "--node", "x", "--undo"}},

@@ -51,7 +51,8 @@ protected:
       page_ = here_->call(*here_->nodes()[0], "READY", "/metrics").body;
       all_ = read_metrics(page_);
       return sum_of(all_, "postrider_attempts_total") == number(attempts)
-             && sum_of(all_, "postrider_partition_ahead_seconds") > 0;
+             && sum_of(all_, "postrider_partition_ahead_seconds") > 0
+             && sum_of(all_, "postrider_disk_bytes") > 0;
     })) << page_;
   }
 
