@@ -175,6 +175,33 @@ export interface Node {
   leases: number;
 }
 
+export interface DiskShare {
+  bytes: number;
+  growth_bytes_per_day: number | null;
+  levels_off: boolean;
+  level_off_bytes: number | null;
+}
+
+export interface Disk {
+  measured_at: string;
+  forecast_basis: "none" | "hours" | "days";
+  total: DiskShare;
+  kinds: (DiskShare & { kind: string })[];
+  expired: {
+    kind: string;
+    reason: string;
+    cause: string;
+    remedy: string;
+    oldest_day: string;
+    days: number;
+    reduced_days: number;
+    bytes: number;
+  }[];
+  much_expired: boolean;
+  holders: { kind: string; description: string; wal_bytes: number }[];
+  tasks: { task: string; lag_seconds: number; behind: boolean }[];
+}
+
 export interface Overview {
   oldest_due_seconds: number;
   storage_error?: string;

@@ -34,8 +34,8 @@ export function formatSeconds(seconds: number): string {
 export const formatMillis = (ms: number): string => formatSeconds(ms / 1000);
 
 export function formatBytes(bytes: number): string {
-  const power = Math.min(3, Math.floor(Math.log2(Math.max(bytes, 1)) / 10));
-  const unit = ["B", "KiB", "MiB", "GiB"][power] ?? "B";
+  const power = Math.min(4, Math.floor(Math.log2(Math.max(bytes, 1)) / 10));
+  const unit = ["B", "KiB", "MiB", "GiB", "TiB"][power] ?? "B";
   return `${Number((bytes / 1024 ** power).toFixed(1))} ${unit}`;
 }
 

@@ -5,6 +5,7 @@ import { EndpointPage } from "./endpoints/EndpointPage";
 import { EndpointsPage } from "./endpoints/EndpointsPage";
 import { EventPage } from "./events/EventPage";
 import { EventsPage } from "./events/EventsPage";
+import { DiskPage } from "./overview/DiskPage";
 import { NodesPage } from "./overview/NodesPage";
 import { OverviewPage } from "./overview/OverviewPage";
 import { ProblemsPage } from "./problems/ProblemsPage";
@@ -27,4 +28,5 @@ export const routes: Route[] = [
   { path: "/operations", page: OperationsPage },
   { path: "/operations/:id", page: OperationPage },
   { path: "/nodes", page: NodesPage },
+  { path: "/disk", page: DiskPage },
 ];

@@ -3,6 +3,7 @@ import {
   ArrowDownToLine,
   BookOpen,
   Building2,
+  HardDrive,
   History,
   type IconNode,
   KeyRound,
@@ -52,6 +53,7 @@ export function navigationOf(session: Session): Section[] {
       title: "Administration",
       links: [
         ...link("/nodes", "Nodes", Server, admin),
+        ...link("/disk", "Disk", HardDrive, admin),
         ...link("/keys", "API keys", KeyRound, admin),
         ...link("/audit-log", "Audit log", ScrollText, admin),
       ],
