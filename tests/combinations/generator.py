@@ -222,4 +222,5 @@ def generate(seed):
                                          large_streams.get(number, {}))
                     for number in range(TENANTS)} | {
             f"t{TENANTS}": limited_tenant(rng, f"t{TENANTS}")},
+        "old_snapshot": seed % 3 == 1,
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}

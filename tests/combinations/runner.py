@@ -5,9 +5,10 @@ from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
 
+import psycopg2
 from cluster import LEASE_LOSS, Cluster, unix_time
 from facts import Facts
-from harness import PollTimeout, database, migrated_database, poll
+from harness import PollTimeout, database, migrated_database, poll, sql
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
 from outboxes import TABLES, Outboxes
@@ -136,6 +137,18 @@ def rabbitmq_peers(script, port, requests):
         yield broker, queue
 
 
+@contextmanager
+def old_snapshot(db, wanted):
+    """Holds a snapshot, so that nodes read the queue from its floor."""
+    with closing(psycopg2.connect(db)) as session:
+        if wanted:
+            # There is no floor below this id.
+            sql(db, "select setval('postrider.delivery_id', 10000)")
+            session.set_session(isolation_level="repeatable read")
+            session.cursor().execute("select")
+        yield
+
+
 def set_up(script, cluster, *peers):
     for role in script["nodes"]:
         cluster.join(role)
@@ -162,6 +175,7 @@ def run(script, broker_port, folder):
     grants = {name: part.get("grant", "file")
               for name, part in script["tenants"].items()}
     with migrated_database() as db, \
+            old_snapshot(db, script.get("old_snapshot")), \
             http_receiver(requests, needs_nginx(script)) as receiver, \
             rabbitmq_peers(script, broker_port, requests) as (broker, queue), \
             database("template0") as app_db, \
