@@ -1,6 +1,7 @@
 #include "actors/engine.hpp"
 
 #include "actors/maintenance/cleaner.hpp"
+#include "actors/maintenance/day_jobs.hpp"
 #include "actors/maintenance/purger.hpp"
 #include "actors/supervision/generations.hpp"
 #include "actors/supervision/metered.hpp"
@@ -163,6 +164,7 @@ public:
     options.retention.every = std::chrono::hours{1};
     cleaner past{options};
     purger rows{options};
+    auto jobs = day_jobs(options);
     // One job's failure must not keep the others from running.
     std::exception_ptr failure;
     const auto attempt = [&](const auto& job) {
@@ -173,16 +175,21 @@ public:
       }
     };
     constexpr std::chrono::seconds short_pause{1};
-    // Neither waits for the pauses that it asks for.
+    // None waits for the pauses that it asks for.
     bool days_left = true;
     bool rows_left = true;
-    while ((days_left || rows_left) && go_on()) {
+    while ((days_left || rows_left || !jobs.empty()) && go_on()) {
       if (std::exchange(days_left, false))
         attempt([&] { days_left = past.step() < short_pause; });
       if (rows_left)
         attempt([&] { rows.step(past.link()); });
       rows_left = rows.next_step()
                   < std::chrono::steady_clock::now() + 10 * short_pause;
+      for (auto job = jobs.begin(); job != jobs.end();) {
+        bool more = false;
+        attempt([&] { more = job->step(past.link()) < short_pause; });
+        job = more ? job + 1 : jobs.erase(job);
+      }
     }
     if (failure)
       std::rethrow_exception(failure);

@@ -178,6 +178,7 @@ struct alignas(64) upkeep_meters {
   count dropped_event_days;
   count dropped_attempt_days;
   count dropped_keys;
+  count expired_payloads;
   count replayed; ///< deliveries that replays have made
   count failed;
   count blocked; ///< drops postponed by another session's lock

@@ -50,6 +50,8 @@ struct api_options {
   /// Never null.
   std::shared_ptr<store::disk_meter> disk =
       std::make_shared<store::disk_meter>();
+  /// Whether Svix's retention fields set a message's payload lifetime.
+  bool svix_payload_retention = false;
 };
 
 struct service;

@@ -42,6 +42,7 @@ struct api_config {
   std::string tls_certificate = {}; ///< PEM text; empty: plain HTTP
   std::string tls_key = {};         ///< PEM text
   std::string default_profile = {};
+  std::string svix_payload_retention = "off";
 };
 
 struct storage_config {
@@ -107,6 +108,7 @@ struct retention_config {
   milliseconds audit_log{std::chrono::hours{365 * 24}};
   milliseconds every{std::chrono::hours{1}};
   std::string hold_ddl = "off";
+  std::string payloads = "0s"; ///< or what `parse_payload_lifetime` reads
 };
 
 /// On one node, for tenants that have none of their own.

@@ -1,10 +1,12 @@
 #include "config/keys.hpp"
 
 #include "config/secret.hpp"
+#include "config/size.hpp"
 #include "core/crypto/pem.hpp"
 #include "core/http/url.hpp"
 #include "core/notifications/link.hpp"
 #include "core/notifications/mailbox.hpp"
+#include "core/payload_lifetime.hpp"
 #include "core/portal/setting_values.hpp"
 
 #include <algorithm>
@@ -12,6 +14,17 @@
 namespace postrider::config {
 
 namespace {
+
+std::optional<std::string> read_payloads(std::string_view text,
+                                         std::string& into) {
+  if (const auto lifetime = parse_payload_lifetime(text))
+    into = payload_lifetime_text(*lifetime);
+  else if (parse_any_duration(text) == milliseconds{0})
+    into = "0s";
+  else
+    return std::string{payload_lifetime_rule} + ", or \"0s\"";
+  return std::nullopt;
+}
 
 using namespace std::chrono_literals;
 
@@ -99,6 +112,10 @@ std::vector<key> keys_of(config& c) {
        "Profile of new HTTP endpoints that name none: a built-in one or a\n"
        "[[profile]]. Does not apply to [[endpoint]] or existing endpoints.",
        text_field{&c.api.default_profile}, live},
+      {"api", "svix_payload_retention",
+       "on: a Svix message's payloadRetentionPeriod and payloadRetentionHours\n"
+       "set its payload lifetime. off: they are ignored.",
+       choice_field{&c.api.svix_payload_retention, {"on", "off"}}, live},
       {"api", "max_body", "Maximum event payload size; larger ones get 413.",
        size_field{&c.api.max_body, 1 << 10, 64 << 20}, live},
       {"api", "max_batch", "Maximum events per batch request.",
@@ -360,6 +377,12 @@ std::vector<key> keys_of(config& c) {
        "Retention of events and payloads. Of older days, only the events with\n"
        "pending deliveries or retryable dead letters stay. 0s: forever.",
        duration_field{&c.retention.events, 0ms, 3650 * 24h}, live},
+      {"retention", "payloads",
+       "Payload lifetime for tenants without their own: a duration, or\n"
+       "\"delivered\". A payload stays while a delivery of it is unfinished "
+       "or\n"
+       "retryable. Use the same value on every node. 0s: as long as the event.",
+       text_field{.to = &c.retention.payloads, .parse = read_payloads}, live},
       {"retention", "attempts",
        "Retention of attempts and finished deliveries. They are kept at least "
        "as\n"

@@ -259,6 +259,7 @@ struct new_event {
   bool immediate = false; ///< see core/ordering/immediate.hpp
   /// The `ce-*` headers whose values were JSON numbers or booleans.
   std::vector<std::string> unquoted_headers = {};
+  std::optional<std::chrono::seconds> payload_lifetime = {};
 };
 
 /// What became of one event of a batch.

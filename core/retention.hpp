@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/payload_lifetime.hpp"
+
 #include <chrono>
 #include <optional>
 #include <vector>
@@ -18,6 +20,8 @@ struct retention_rules {
   std::chrono::milliseconds every = std::chrono::hours{1};
   /// No day is created, changed or dropped, and the schema is not repaired.
   bool hold_ddl = false;
+  /// For tenants without their own. Nothing: as long as the event.
+  std::optional<payload_lifetime> payloads = {};
 
   bool operator==(const retention_rules&) const = default;
 };

@@ -72,8 +72,10 @@ std::string user_agent_of(const config::config& from) {
 }
 
 retention_rules retention_of(const config::retention_config& from) {
-  return {from.events,    from.attempts, from.dead_letters,    from.keys,
-          from.audit_log, from.every,    from.hold_ddl == "on"};
+  return {from.events,           from.attempts,
+          from.dead_letters,     from.keys,
+          from.audit_log,        from.every,
+          from.hold_ddl == "on", parse_payload_lifetime(from.payloads)};
 }
 
 actors::live_options live_options(const config::config& from) {

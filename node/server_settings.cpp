@@ -66,7 +66,9 @@ api::api_options api_options(const config::config& from,
           user_agent_of(from),
           max_incoming_body(from),
           from.grants,
-          retention_of(from.retention)};
+          retention_of(from.retention),
+          std::make_shared<store::disk_meter>(),
+          from.api.svix_payload_retention == "on"};
 }
 
 net::http_server_options api_listener(const config::config& from) {

@@ -1,5 +1,6 @@
 #include "actors/keeper.hpp"
 #include "actors/maintenance/cleaner.hpp"
+#include "actors/maintenance/day_jobs.hpp"
 #include "actors/maintenance/purger.hpp"
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
@@ -7,7 +8,6 @@
 
 #include "store/history/history_watch.hpp"
 #include "store/maintenance/database_facts.hpp"
-#include "store/maintenance/day_index.hpp"
 #include "store/maintenance/inspection.hpp"
 #include "store/maintenance/stored_filters.hpp"
 #include "store/maintenance/task_progress.hpp"
@@ -21,6 +21,7 @@
 #include <chrono>
 #include <optional>
 #include <utility>
+#include <vector>
 
 namespace postrider::actors {
 
@@ -125,8 +126,14 @@ struct janitor_state {
     if (std::exchange(begun, true))
       return;
     const auto pause = std::min(options.retention.every, first_step);
-    next_step = next_index = next_lags = purge_from = now() + pause;
+    start_at(now() + pause);
     self->delayed_send(self, pause, atom::tick_v, ++timer);
+  }
+
+  void start_at(time_point when) {
+    next_step = next_lags = purge_from = when;
+    for (auto& job : jobs)
+      job.due = when;
   }
 
   /// Replacing the cleaner also ends the DDL that it runs in the background.
@@ -135,6 +142,7 @@ struct janitor_state {
     meters().ddl_held = rules.hold_ddl;
     past.emplace(options);
     rows.emplace(options);
+    jobs = day_jobs(options);
   }
 
   void apply(const retention_rules& rules) {
@@ -143,7 +151,7 @@ struct janitor_state {
     if (rules.hold_ddl != options.retention.hold_ddl)
       next_upkeep = now();
     use_rules(rules);
-    next_step = next_index = next_lags = purge_from = now();
+    start_at(now());
     if (begun)
       self->send(self, atom::tick_v, ++timer);
   }
@@ -183,12 +191,14 @@ struct janitor_state {
     }
     if (now() >= next_purge())
       purge();
-    if (now() >= next_index)
-      index_days();
+    for (auto& job : jobs)
+      if (now() >= job.due)
+        run(job);
     if (now() >= next_lags)
       read_lags();
     const auto next =
-        std::min({next_upkeep, next_step, next_purge(), next_index, next_lags});
+        std::min({next_upkeep, next_step, next_purge(), next_lags,
+                  std::ranges::min_element(jobs, {}, &day_job::due)->due});
     self->delayed_send(self, next - now(), atom::tick_v, ++timer);
   }
 
@@ -211,17 +221,15 @@ struct janitor_state {
                      + text_of(done.err));
   }
 
-  void index_days() {
+  void run(day_job& job) {
     milliseconds pause = after_failure;
     const auto done = watch.run<bool>(store_query::upkeep, [&] {
-      pause = store::index_days(
-          past->link(),
-          std::min<milliseconds>(options.retention.every, between_upkeeps));
+      pause = job.step(past->link());
       return true;
     });
     if (done.flag == caf::rt_error)
-      cleanup_failed("indexing the days of attempts: " + text_of(done.err));
-    next_index = now() + pause;
+      cleanup_failed(job.what + (": " + text_of(done.err)));
+    job.due = now() + pause;
   }
 
   void read_lags() {
@@ -282,11 +290,11 @@ struct janitor_state {
   store_watch watch;
   std::optional<cleaner> past;
   std::optional<purger> rows;
+  std::vector<day_job> jobs;
   bool begun = false;
   std::uint64_t timer = 0; ///< the one tick that counts
   time_point next_upkeep = now() + between_upkeeps;
   time_point next_step = now();
-  time_point next_index = now();
   time_point next_lags = now();
   time_point purge_from = now();
 };

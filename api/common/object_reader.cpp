@@ -2,6 +2,7 @@
 
 #include "api/common/names.hpp"
 #include "config/nearest.hpp"
+#include "core/payload_lifetime.hpp"
 #include "core/retry/retry.hpp"
 #include "core/text_encoding.hpp"
 #include "core/timestamp.hpp"
@@ -292,6 +293,17 @@ object_reader::seconds(std::string_view name, double lowest, double highest) {
   if (!value)
     return {};
   return std::llround(*value * 1000);
+}
+
+std::optional<std::chrono::seconds>
+object_reader::lifetime(std::string_view name) {
+  const auto* value = present(name);
+  if (!value)
+    return {};
+  const auto out = parse_payload_lifetime(unquoted_text(*value));
+  if (!out)
+    fail(name, "bad_duration", payload_lifetime_rule);
+  return out;
 }
 
 std::optional<double> object_reader::number(std::string_view name,

@@ -76,6 +76,9 @@ public:
   /// The same in whole seconds, from 0.
   std::optional<int> whole_seconds(std::string_view name, int highest);
 
+  /// What core/payload_lifetime.hpp reads.
+  std::optional<std::chrono::seconds> lifetime(std::string_view name);
+
   /// The pointer to a member.
   std::string at(std::string_view name) const;
   void fail(std::string_view name, std::string_view code, std::string detail);

@@ -60,6 +60,7 @@ constexpr title titles[] = {
     {"too_many_secrets", "Too many active secrets"},
     {"order_group_conflict", "Cannot join the order group"},
     {"payload_erased", "Payload erased"},
+    {"payload_expired", "Payload expired"},
     {"secret_locked", "Secret cannot be decrypted"},
     {"unusable", "Request cannot be sent"},
     {"unauthenticated", "Authentication required"},

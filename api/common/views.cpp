@@ -9,6 +9,7 @@
 #include "core/event_key.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
+#include "core/payload_lifetime.hpp"
 
 namespace postrider::api {
 
@@ -189,7 +190,11 @@ void write_event_members(json_writer& out, const store::event_row& row) {
   write_time(out, "expires_at", row.expires_at);
   out.key("size").number(row.size);
   out.key("deliveries").number(row.deliveries);
-  write_time(out, "payload_erased_at", row.erased_at);
+  if (row.own_lifetime)
+    out.key("payload_lifetime")
+        .string(payload_lifetime_text(*row.own_lifetime));
+  write_time(out, row.expired ? "payload_expired_at" : "payload_erased_at",
+             row.erased_at);
 }
 
 void write_event(json_writer& out, const store::event_row& row) {

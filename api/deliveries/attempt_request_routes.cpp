@@ -319,7 +319,8 @@ std::vector<route> attempt_request_routes() {
                  .answer = &attempt_body_shown,
                  .refusals = {{409, "not_due"},
                               {409, "wrong_state"},
-                              {410, "payload_erased"}}}}};
+                              {410, "payload_erased"},
+                              {410, "payload_expired"}}}}};
 }
 
 } // namespace postrider::api

@@ -247,7 +247,8 @@ std::vector<route> operation_routes() {
            .answer = &operation_shown,
            .refusals = {{409, "too_many_operations"},
                         {409, "not_due"},
-                        {410, "payload_erased"}}}},
+                        {410, "payload_erased"},
+                        {410, "payload_expired"}}}},
       {"GET", "/v1/operations", get_operations, scope::read, belongs::to_filter,
        operation{
            .id = "list_operations",

@@ -19,7 +19,8 @@ std::optional<problem> refusal_of(store::retry_answer said) {
   case store::retry_answer::event_dropped:
     return problem{409, "event_dropped",
                    "the event is past retention (retention.events, "
-                   "retention.dead_letters) or its payload was erased"};
+                   "retention.dead_letters) or its payload was erased "
+                   "or has expired"};
   case store::retry_answer::not_due:
     return problem{409, "not_due",
                    "the event cannot be sent before its deliver_at; publish "

@@ -104,7 +104,9 @@ std::vector<route> filter_routes() {
            .body = &match_body,
            .example = R"({"filter":{"payload":{"country":["DE"]}}})",
            .answer = &match_result,
-           .refusals = {{409, "not_due"}, {410, "payload_erased"}}}},
+           .refusals = {{409, "not_due"},
+                        {410, "payload_erased"},
+                        {410, "payload_expired"}}}},
   };
 }
 

@@ -164,7 +164,7 @@ std::vector<route> preview_routes() {
            .body = &preview_body,
            .example = R"({"template":{"body":{"text":"New ${type}"}}})",
            .answer = &preview_result,
-           .refusals = {{410, "payload_erased"}}}},
+           .refusals = {{410, "payload_erased"}, {410, "payload_expired"}}}},
   };
 }
 

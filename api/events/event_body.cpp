@@ -194,6 +194,7 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   read_kind(body, event);
   event.occurred_at = body.time("occurred_at");
   read_schedule(body, event);
+  event.payload_lifetime = body.lifetime("payload_lifetime");
   read_chosen_endpoints(body, event, found);
   if (auto* headers = body.present("headers"))
     event.headers = read_headers(*headers, body.at("headers"), found);
@@ -246,6 +247,9 @@ const shape new_event_body{
       "ahead. A past time means now."},
      {"expires_at", a_time,
       "Deliveries that have not succeeded by this time fail as `expired`."},
+     {"payload_lifetime", a_text,
+      "A duration such as `7d`, or `delivered`, after which the payload is "
+      "removed unless a delivery needs it. It can only shorten the tenant's."},
      {"traceparent", a_text,
       "W3C trace context sent with each delivery. Defaults to the request's "
       "`traceparent` header."}}};

@@ -43,6 +43,10 @@ std::optional<store::event_row> find_event(store::catalog& db,
 }
 
 problem payload_erased(const store::event_row& event) {
+  if (event.expired)
+    return {410, "payload_expired",
+            "the payload reached the end of its lifetime and was removed on "
+                + to_rfc3339(*event.erased_at)};
   return {410, "payload_erased",
           "the payload was erased on " + to_rfc3339(*event.erased_at)};
 }

@@ -22,7 +22,7 @@ std::variant<event_name, problem> read_event_name(const call& request);
 std::optional<store::event_row> find_event(store::catalog& db,
                                            const event_name& name);
 
-/// 410: its payload was erased.
+/// 410: its payload was erased or has expired.
 problem payload_erased(const store::event_row& event);
 
 /// 409: see store/catalog/events/withheld.hpp.

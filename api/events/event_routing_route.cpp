@@ -58,8 +58,9 @@ routing_verdict verdict_without_delivery(const store::routing_row& row) {
             "The payload has too many values for the endpoint's filter."
                 + caveat};
   case payload_unavailable:
-    return {"unknown", "The endpoint has a filter, which cannot be tried "
-                       "because the payload is erased or not due yet."};
+    return {"unknown",
+            "The endpoint has a filter, which cannot be tried "
+            "because the payload is erased, expired or not due yet."};
   case matches_now:
     break;
   }

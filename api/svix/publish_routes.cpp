@@ -11,6 +11,7 @@
 #include "api/svix/views.hpp"
 #include "core/event_key.hpp"
 #include "core/http/header_names.hpp"
+#include "core/payload_lifetime.hpp"
 #include "core/schedule.hpp"
 
 #include <algorithm>
@@ -68,6 +69,18 @@ void read_raw_message(const json_value& value, new_event& event,
                                params.at("headers"), found);
 }
 
+/// The shorter of the two, since some clients always send a period of 90 days.
+std::optional<payload_lifetime> read_payload_retention(object_reader& body) {
+  std::optional<payload_lifetime> out;
+  const auto read = [&](const char* name, payload_lifetime unit) {
+    if (const auto count = body.whole(name, 1, std::numeric_limits<int>::max()))
+      out = std::min(*count * unit, out.value_or(longest_payload_lifetime));
+  };
+  read("payloadRetentionHours", std::chrono::hours{1});
+  read("payloadRetentionPeriod", std::chrono::days{1});
+  return out;
+}
+
 message_draft read_message(object_reader& body, const call& request,
                            faults& found) {
   const auto& options = request.on->options;
@@ -95,9 +108,9 @@ message_draft read_message(object_reader& body, const call& request,
     out.app = read_app(fields, body_use::create, request.parameter, found,
                        request.app_alias);
   }
-  // Clients send these by default, but `retention.events` is what applies.
-  for (const auto* name : {"payloadRetentionHours", "payloadRetentionPeriod"})
-    body.whole(name, 1, std::numeric_limits<int>::max());
+  if (const auto lifetime = read_payload_retention(body);
+      options.svix_payload_retention)
+    event.payload_lifetime = lifetime;
   event.deliver_at = body.time("deliverAt");
   if (const auto fault = check_schedule(event.deliver_at, std::nullopt,
                                         std::chrono::system_clock::now()))

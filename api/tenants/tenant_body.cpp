@@ -62,6 +62,10 @@ const shape tenant_body{
      {"monthly_events", whole_number(1, most_monthly_events),
       "Event quota per UTC calendar month, across all nodes. Excess requests "
       "get 429."},
+     {"payload_lifetime", a_text,
+      "A duration such as `7d`, or `delivered`, after which payloads are "
+      "removed unless a delivery needs them. It also applies to stored "
+      "events."},
      {"contacts", list_of(a_text),
       "Up to 10 e-mail addresses that are notified of failing, disabled and "
       "recovered endpoints."},
@@ -79,6 +83,8 @@ store::tenant_change read_tenant_fields(object_reader& body, faults& found) {
   out.ingest_rate = body.number("ingest_rate", 0.001, 1'000'000);
   out.daily_bytes = body.bytes("daily_bytes", store::most_daily_bytes);
   out.monthly_events = body.whole("monthly_events", 1, most_monthly_events);
+  if (body.find("payload_lifetime"))
+    out.payload_lifetime.emplace(body.lifetime("payload_lifetime"));
   out.contacts = read_contacts(body, found);
   if (body.is_null("name"))
     out.name = "";
@@ -107,6 +113,7 @@ store::tenant_limits limits_of(const store::tenant_change& body) {
     out.daily_bytes = body.daily_bytes;
   if (body.monthly_events.value_or(0) > 0)
     out.monthly_events = body.monthly_events;
+  out.payload_lifetime = body.payload_lifetime.value_or(std::nullopt);
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include "api/common/rfc3339.hpp"
 #include "core/condition/condition.hpp"
+#include "core/payload_lifetime.hpp"
 
 #include <type_traits>
 
@@ -48,6 +49,8 @@ const shape tenant_shown{
      {"daily_bytes", or_null(a_count),
       "Null if the configured default applies.", always},
      {"monthly_events", or_null(a_count), "Null if unlimited.", always},
+     {"payload_lifetime", or_null(a_text),
+      "Null if the configured default applies.", always},
      {"contacts", list_of(a_text), "E-mail addresses for notifications.",
       always},
      {"condition",
@@ -88,6 +91,11 @@ void write_diagnosed_tenant(json_writer& out,
     out.string(address);
   out.end_array();
   write_tenant_condition(out, row.condition);
+  out.key("payload_lifetime");
+  if (const auto& lifetime = row.limits.payload_lifetime)
+    out.string(payload_lifetime_text(*lifetime));
+  else
+    out.null();
   out.end_object();
 }
 

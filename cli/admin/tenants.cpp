@@ -18,6 +18,7 @@ struct tenant_options : get_options {
   std::string ingest_rate;
   std::string daily_bytes;
   std::string monthly_events;
+  std::string payload_lifetime;
   std::vector<std::string> contacts;
 };
 
@@ -41,6 +42,10 @@ std::string body_of(const tenant_options& options) {
   write_number_or_none(out, "ingest_rate", options.ingest_rate);
   write_size_or_none(out, "daily_bytes", options.daily_bytes);
   write_number_or_none(out, "monthly_events", options.monthly_events);
+  if (fold_case(options.payload_lifetime) == "none")
+    out.key("payload_lifetime").null();
+  else
+    out.text_if("payload_lifetime", options.payload_lifetime);
   write_contacts(out, options.contacts);
   out.end_object();
   return out.take();
@@ -94,6 +99,9 @@ void add_members(CLI::App& verb, tenant_options& into) {
                   "Events accepted per calendar month, or none")
       ->check(number_or_none())
       ->type_name("N");
+  verb.add_option("--payload-lifetime", into.payload_lifetime,
+                  "How long payloads are kept: 7d, delivered, or none")
+      ->type_name("TIME");
   verb.add_option("--contacts", into.contacts,
                   "E-mail addresses to notify, separated by commas, or none")
       ->delimiter(',')

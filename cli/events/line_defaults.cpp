@@ -27,6 +27,7 @@ line_defaults::line_defaults(const send_options& options) : options_{options} {
   add("--ordering-key", "ordering_key", options.ordering_key);
   add("--deliver-at", "deliver_at", options.deliver_at);
   add("--expires-at", "expires_at", options.expires_at);
+  add("--payload-lifetime", "payload_lifetime", options.payload_lifetime);
   add("--content-type", "content_type", options.content_type);
   if (!options.endpoints.empty())
     fields_.push_back(

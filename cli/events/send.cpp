@@ -46,6 +46,7 @@ std::string event_of(const send_options& options) {
   add("ordering_key", options.ordering_key);
   add("deliver_at", options.deliver_at);
   add("expires_at", options.expires_at);
+  add("payload_lifetime", options.payload_lifetime);
   add("content_type", options.content_type);
   if (!options.endpoints.empty())
     event += ',' + endpoint_ids_field(options);
@@ -147,6 +148,9 @@ void add_send(CLI::App& root, action& chosen) {
       ->type_name("TIME");
   verb->add_option("--expires-at", given->expires_at,
                    "Give up at this time, or this long from now")
+      ->type_name("TIME");
+  verb->add_option("--payload-lifetime", given->payload_lifetime,
+                   "How long the payload is kept, such as 1h, or delivered")
       ->type_name("TIME");
   auto* lines =
       verb->add_option("--ndjson", given->lines,

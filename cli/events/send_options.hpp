@@ -20,6 +20,7 @@ struct send_options : client_options {
   std::vector<std::string> endpoints;
   std::string deliver_at;
   std::string expires_at;
+  std::string payload_lifetime;
   std::string lines; ///< a file of events, one a line
   std::uint64_t skip = 0;
   std::uint64_t repeat = 1;

@@ -56,6 +56,10 @@ void add_retention(page& to, const sources& from) {
   to.counter(dropped, "", of.dropped_attempt_days, {{"table", "attempt"}});
   to.counter("postrider_retention_dropped_keys_total",
              "Idempotency keys that this node has dropped.", of.dropped_keys);
+  to.counter(
+      "postrider_retention_expired_payloads_total",
+      "Payloads that this node has removed at the end of their lifetime.",
+      of.expired_payloads);
   to.counter("postrider_retention_failures_total", "Failed retention runs.",
              of.failed);
   to.counter("postrider_retention_blocked_total",

@@ -48,6 +48,13 @@ std::optional<int> optional_int_of(const pqxx::field& field) {
   return field.as<int>();
 }
 
+std::optional<std::chrono::seconds>
+optional_seconds_of(const pqxx::field& field) {
+  if (field.is_null())
+    return std::nullopt;
+  return std::chrono::seconds{field.as<std::int64_t>()};
+}
+
 uuid id_of(const pqxx::field& field) {
   const auto id = parse_uuid(field.c_str());
   if (!id)

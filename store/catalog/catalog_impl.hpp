@@ -34,6 +34,8 @@ std::optional<std::string> optional_text_of(const pqxx::field& field);
 /// Empty for null.
 std::string text_of(const pqxx::field& field);
 std::optional<int> optional_int_of(const pqxx::field& field);
+std::optional<std::chrono::seconds>
+optional_seconds_of(const pqxx::field& field);
 uuid id_of(const pqxx::field& field);
 end_reason reason_of(const pqxx::field& field);
 

@@ -103,6 +103,14 @@ void add_delivery_options(pg::params& to, std::span<const new_event> batch) {
       flags.boolean(each.*field);
     return flags;
   });
+  add_rare(to, batch, &new_event::payload_lifetime, [&](auto field) {
+    array seconds{type::int4};
+    for (const auto& each : batch)
+      each.*field
+          ? seconds.int4(static_cast<std::int32_t>((each.*field)->count()))
+          : seconds.null();
+    return seconds;
+  });
 }
 
 } // namespace postrider::store

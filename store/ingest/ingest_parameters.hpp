@@ -12,7 +12,8 @@ namespace postrider::store {
 pg::params ingest_parameters(std::span<const new_event> batch,
                              bool tell = false);
 
-/// Appends `deliver_ats`, `expires_ats`, `endpoint_ids` and `immediates`.
+/// Appends `deliver_ats`, `expires_ats`, `endpoint_ids`, `immediates` and
+/// `payload_lifetimes`.
 void add_delivery_options(pg::params& to, std::span<const new_event> batch);
 
 } // namespace postrider::store

@@ -25,7 +25,7 @@ constexpr pg::statement ingest_batch{"ingest", POSTRIDER_INGESTED R"(
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
          $15::bool, $16::text[], $17::timestamptz[], $18::timestamptz[],
-         $19::text[], $20::bool[])
+         $19::text[], $20::bool[], payload_lifetimes => $21::int4[])
        order by ordinal)"};
 
 // The lighter function for a lone event without delivery options.
@@ -52,7 +52,7 @@ constexpr int version_column = 4;
 
 bool has_delivery_options(const new_event& event) {
   return event.deliver_at || event.expires_at || !event.endpoint_ids.empty()
-         || event.immediate;
+         || event.immediate || event.payload_lifetime;
 }
 
 ingest_result::status status_of(std::string_view word) {

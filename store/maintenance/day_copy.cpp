@@ -13,7 +13,7 @@ namespace postrider::store {
 
 namespace {
 
-constexpr std::size_t events_per_copy_chunk = 1'000;
+constexpr std::size_t events_per_copy_chunk = 5'000;
 constexpr std::int64_t most_sealed_bytes = 1 << 30;
 constexpr int most_reader_polls = 50;
 constexpr int most_swaps_put_off = 5;
@@ -56,7 +56,13 @@ day_copy::day_copy(day which, std::vector<uuid> wanted)
     : date_{day_table::date_of(which)},
       table_{day_table::name_of("event", which)},
       copy_{day_table::name_of("copy_of_event", which)},
-      wanted_{std::move(wanted)} {}
+      wanted_{std::move(wanted)},
+      remark_{day_table::reduced_comment} {}
+
+day_copy::day_copy(day which) : day_copy{which, {}} {
+  unlisted_ = day_table::first_id(which);
+  remark_.clear();
+}
 
 std::vector<day> day_copy::existing(transaction& work) {
   std::vector<day> out;
@@ -128,7 +134,24 @@ void day_copy::note_change(transaction& work) const {
       copy_, work.exec1("select pg_current_xact_id()")[0].c_str()));
 }
 
+/// The trigger copies the rows that are inserted behind this.
+void day_copy::list_more(transaction& work, const uuid& from) {
+  walk_only(work);
+  for (const auto& row : work.exec_params(
+           fmt::format("select id from {} where id >= $1::uuid order by id "
+                       "limit {}",
+                       table_, events_per_copy_chunk),
+           to_string(from)))
+    wanted_.push_back(id_of(row[0]));
+  if (wanted_.empty())
+    unlisted_.reset();
+  else
+    unlisted_ = day_table::next_id(wanted_.back());
+}
+
 day_copy::obstacle day_copy::fill(session& link) {
+  if (const auto from = unlisted_; from && wanted_.empty())
+    link.run([&](transaction& work) { list_more(work, *from); });
   if (wanted_.empty())
     return std::nullopt;
   const auto ids = std::span{wanted_}.subspan(
@@ -162,7 +185,7 @@ day_copy::obstacle day_copy::fill(session& link) {
     return progress::working;
   wanted_ = std::vector<uuid>{};
   copied_ = 0;
-  return std::nullopt;
+  return unlisted_ ? progress::working : obstacle{};
 }
 
 /// Makes an unlogged copy durable, which rewrites it in one statement.
@@ -223,7 +246,7 @@ day_copy::progress day_copy::replace_day(transaction& work,
   work.exec(fmt::format(
       "set local lock_timeout = 500; set local statement_timeout = 700; "
       "select postrider.swap_day_copy('{}', {}, {}); commit; begin",
-      date_, work.quote(state), work.quote(day_table::reduced_comment)));
+      date_, work.quote(state), work.quote(remark_)));
   return work.exec_params("select where to_regclass($1)::oid = "
                           "split_part($2, '/', 1)::oid",
                           table_, state)

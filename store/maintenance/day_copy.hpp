@@ -11,8 +11,8 @@
 
 namespace postrider::store {
 
-/// Replaces a day of events with a copy of some of its rows, which frees the
-/// space of the others. Not for Citus. Throws `error`; not thread-safe.
+/// Replaces a day of events with a copy of some or all of its rows, which frees
+/// the rest of its space. Not for Citus. Throws `error`; not thread-safe.
 ///
 /// The copy is a table that any node can continue, and that a trigger keeps up
 /// with erasures (store/schema/history/day_copies.sql). The swap adds no row to
@@ -36,8 +36,10 @@ public:
 
   /// `wanted` is ascending.
   day_copy(day which, std::vector<uuid> wanted);
+  /// Of every row.
+  explicit day_copy(day which);
 
-  /// Copies up to 1,000 events or 16 MiB, and after the last tries the swap.
+  /// Copies up to 5,000 events or 16 MiB, and after the last tries the swap.
   /// That delays the users of `event` by at most 700 ms. It can be called again
   /// after a timeout.
   progress advance(session& link, const last_call& more);
@@ -62,6 +64,7 @@ private:
   obstacle await_readers(transaction& work);
   progress replace_day(transaction& work, const last_call& more);
 
+  void list_more(transaction& work, const uuid& from);
   obstacle lock(transaction& work);
   std::string read_state(transaction& work) const;
   void note_change(transaction& work) const;
@@ -71,6 +74,8 @@ private:
   std::string copy_;
   std::vector<uuid> wanted_;
   std::size_t copied_ = 0;
+  std::optional<uuid> unlisted_; ///< all from this id are wanted too
+  std::string remark_;           ///< the comment on the new day
   std::string identity_; ///< the start of `day_copy_state`
   std::optional<completion> complete_;
   int polls_ = 0;

@@ -1,8 +1,8 @@
 #include "store/maintenance/day_needs.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
-#include "store/catalog/deliveries/dead_letter_query.hpp"
 #include "store/maintenance/day_table.hpp"
+#include "store/maintenance/letters.hpp"
 
 #include <fmt/core.h>
 
@@ -35,18 +35,6 @@ select from pg_locks
 where relation = to_regclass($1) and mode = 'RowExclusiveLock'
   and database = (select oid from pg_database
                   where datname = current_database()))";
-
-constexpr const char* undelivered_end = "d.final and d.outcome <> 'succeeded'";
-
-/// Of the undelivered ends `d` that fit `condition`, those that are letters.
-std::string letters_among(const std::string& table,
-                          const std::string& condition) {
-  return fmt::format(
-      "select a.event, a.delivery, a.outcome = 'cancelled', a.reason "
-      "from (select * from {} d where {} and {} /*plain*/ offset 0 /*end*/) a "
-      "where true {} {}",
-      table, undelivered_end, condition, not_replayed("a"), last_end("a"));
-}
 
 } // namespace
 
@@ -114,10 +102,12 @@ bool day_needs::list_letters(transaction& work) {
         key, table, undelivered_end, range, letters_per_chunk));
     const auto size = chunk[0].as<int>();
     if (size > 0)
-      add_letters(work.exec(
-          letters_among(table, fmt::format("{} and {} <= {} and {}", range, key,
-                                           work.quote(chunk[1].c_str()),
-                                           indexed ? "true" : in_day()))));
+      add_letters(
+          work.exec(letters_among(table,
+                                  fmt::format("{} and {} <= {} and {}", range,
+                                              key, work.quote(chunk[1].c_str()),
+                                              indexed ? "true" : in_day()),
+                                  time_from(0))));
     seen += size;
     effort_ += size;
     if (size == letters_per_chunk) {
@@ -150,10 +140,10 @@ std::string day_needs::in_day() const {
       to_string(day_table::first_id(day_ + std::chrono::days{1})));
 }
 
-std::string day_needs::ended_since(std::int64_t ms) const {
+std::string day_needs::time_from(std::int64_t ms) const {
   const std::chrono::milliseconds oldest =
       letters_from_.value_or(day{}).time_since_epoch();
-  return fmt::format("d.at >= to_timestamp({})",
+  return fmt::format("to_timestamp({})",
                      std::max<std::int64_t>(ms, oldest.count()) / 1000);
 }
 
@@ -191,10 +181,10 @@ bool day_needs::persists(transaction& work,
   if (!example_)
     return has_any(queue.scheduled);
   walk_only(work);
-  return !work.exec(letters_among("postrider.attempt",
-                                  fmt::format("d.delivery = {} and {}",
-                                              example_->delivery,
-                                              ended_since(0))))
+  return !work.exec(letters_among(
+                        "postrider.attempt",
+                        fmt::format("d.delivery = {}", example_->delivery),
+                        time_from(0)))
               .empty();
 }
 
@@ -214,8 +204,8 @@ std::vector<uuid> day_needs::overlooked(transaction& work,
   add("select event from postrider.scheduled_delivery d where " + condition);
   add("select event from postrider.delivery d where " + condition);
   walk_only(work);
-  add(letters_among("postrider.attempt",
-                    condition + " and " + ended_since(complete_until_ms_)));
+  add(letters_among("postrider.attempt", condition,
+                    time_from(complete_until_ms_)));
   std::ranges::sort(out);
   out.erase(std::unique(out.begin(), out.end()), out.end());
   return out;

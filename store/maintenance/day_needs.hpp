@@ -16,9 +16,8 @@ struct unfinished_deliveries {
 };
 
 /// Finds the events of an expired day that are still needed: by a scheduled or
-/// open delivery, or by a letter. A letter is a dead letter or a cancellation
-/// that ended on `letters_from` or later (nothing: whenever), and was neither
-/// retried to another end nor replayed.
+/// open delivery, or by a letter (letters.hpp) that ended on `letters_from` or
+/// later (nothing: whenever).
 ///
 /// The survey takes many short transactions and no lock, so it misses what
 /// retries and replays add meanwhile. Only `overlooked` is the last word.
@@ -69,7 +68,8 @@ private:
   bool list_letters(transaction& work);
   void add_letters(const pqxx::result& rows);
   std::string in_day() const;
-  std::string ended_since(std::int64_t ms) const;
+  /// SQL for that time, or for `letters_from` if that is later.
+  std::string time_from(std::int64_t ms) const;
 
   day day_;
   std::optional<day> letters_from_;

@@ -1,6 +1,7 @@
 #include "store/maintenance/day_shrinker.hpp"
 
 #include "store/error.hpp"
+#include "store/maintenance/day_compactor.hpp"
 #include "store/maintenance/day_table.hpp"
 
 #include <fmt/core.h>
@@ -80,7 +81,8 @@ void day_shrinker::begin_round(const std::vector<day>& expired) {
   restart_queue();
   working_ = false;
   for (const auto which : link_.run(day_copy::existing))
-    if (is_stray(which))
+    if (is_stray(which)
+        && std::ranges::count(link_.run(day_compactor::worthwhile), which) == 0)
       discard_copy(which);
 }
 

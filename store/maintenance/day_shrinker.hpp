@@ -28,7 +28,8 @@ public:
   explicit day_shrinker(session& link) : link_{link} {}
 
   /// Announces the days that `step` will be called for, oldest first, so that
-  /// they share the scans of the queue. Drops the copies of other days.
+  /// they share the scans of the queue. Drops the copies that neither they nor
+  /// `day_compactor` can use.
   void begin_round(const std::vector<day>& expired);
 
   /// Does a bounded part of the work on an attached day. A day whose survey

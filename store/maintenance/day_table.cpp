@@ -19,12 +19,19 @@ std::string name_of(const char* parent, day which) {
   return fmt::format("postrider.{}_{}", parent, date);
 }
 
-uuid first_id(day which) {
-  const auto ms = std::chrono::milliseconds{which.time_since_epoch()}.count();
+uuid first_id(std::chrono::sys_time<std::chrono::milliseconds> from) {
+  const auto ms = from.time_since_epoch().count();
   uuid out;
   for (std::size_t i = 0; i < 6; ++i)
     out.bytes[i] = static_cast<std::uint8_t>(ms >> (40 - 8 * i));
   return out;
+}
+
+uuid next_id(uuid id) {
+  for (auto at = id.bytes.size(); at > 0; --at)
+    if (++id.bytes[at - 1] != 0)
+      break;
+  return id;
 }
 
 std::string id_array(std::span<const uuid> ids) {

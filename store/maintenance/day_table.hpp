@@ -18,8 +18,10 @@ inline constexpr const char* reduced_comment =
 std::string date_of(day which);
 /// Such as `postrider.event_20261129`.
 std::string name_of(const char* parent, day which);
-/// The lowest event id of a day.
-uuid first_id(day which);
+/// The lowest event id of a day or of a millisecond.
+uuid first_id(std::chrono::sys_time<std::chrono::milliseconds> from);
+/// The lowest id above this one.
+uuid next_id(uuid id);
 /// The text of an array of type `uuid[]`.
 std::string id_array(std::span<const uuid> ids);
 

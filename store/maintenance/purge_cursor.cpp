@@ -132,11 +132,8 @@ purge_cursor::result purge_cursor::advance(transaction& work,
         what_->table, age->count());
     const auto horizon = table[0].as<std::int64_t>();
     const auto dead = table[1].as<std::int64_t>();
-    // The absolute value copes with a clock that was set back.
-    if (may_rewind && std::abs(task->now - task->rewound_at) >= dead) {
-      task->position = 0;
-      task->rewound_at = task->now;
-    }
+    if (may_rewind)
+      task->rewind_if_due(dead);
     const auto from = task->position;
     const auto until = slice_end(from, horizon, dead);
     const auto chunk =

@@ -170,7 +170,8 @@ progress erase_payloads(transaction& work, const pqxx::row& of) {
   const auto rows =
       work.exec_params(std::string{R"(
 with looked as materialized (
-  select v.id, v.erased_at is null and v.tenant = $1 and $1 = )"}
+  select v.id, (v.erased_at is null or v.expired_size is not null)
+               and v.tenant = $1 and $1 = )"}
                            + event_owner + R"( as wanted
   from postrider.event v
   where v.id > $2::uuid and v.id < postrider.uuid_at(

@@ -3,6 +3,8 @@
 #include "store/maintenance/purge_table.hpp"
 #include "store/pg/session.hpp"
 
+#include <cstdlib>
+
 namespace postrider::store {
 
 namespace {
@@ -38,6 +40,14 @@ select name, greatest(0, -postrider.ms_until(coalesce(
 from unnest($1::text[]) as name)";
 
 } // namespace
+
+void task_progress::rewind_if_due(std::int64_t dead_rows) {
+  // The absolute value copes with a clock that was set back.
+  if (std::abs(now - rewound_at) < dead_rows)
+    return;
+  position = 0;
+  rewound_at = now;
+}
 
 std::optional<task_progress> claim_task(transaction& work, const char* task) {
   work.exec0(task_settings_sql);
@@ -76,7 +86,8 @@ void finish_task(const database& where, const char* task,
 
 std::vector<task_lag> read_task_lags(session& link) {
   std::vector<std::string> tasks{make_days_task, drop_days_task,
-                                 index_days_task};
+                                 compact_days_task, index_days_task,
+                                 expire_payloads_task};
   for (const auto& one : purges())
     tasks.emplace_back(one.table);
   return link.run([&](transaction& work) {

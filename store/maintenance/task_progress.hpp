@@ -18,8 +18,10 @@ class transaction;
 /// The tasks that need DDL. Each purge is a task too, named after its table.
 inline constexpr const char* make_days_task = "make_days";
 inline constexpr const char* drop_days_task = "drop_days";
-/// This one needs none.
+inline constexpr const char* compact_days_task = "compact_days";
+/// These need none.
 inline constexpr const char* index_days_task = "index_days";
+inline constexpr const char* expire_payloads_task = "expire_payloads";
 
 /// Times are Unix milliseconds on the database's clock.
 struct task_progress {
@@ -28,6 +30,10 @@ struct task_progress {
   std::int64_t due_at = 0;
   std::int64_t position = 0;
   std::int64_t rewound_at = 0;
+
+  /// Starts over, to find rows that were left behind the position, once a
+  /// millisecond has passed for each dead row that this will read.
+  void rewind_if_due(std::int64_t dead_rows);
 };
 
 /// Locks the task until the transaction ends; nothing if another node has it.

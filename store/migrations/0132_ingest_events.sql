@@ -222,7 +222,7 @@ create or replace function postrider.ingest_events(
   tell boolean default false, original_types text[] default null,
   deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null,
   endpoint_ids text[] default null, immediates boolean[] default null,
-  routes postrider.batch_route default null)
+  routes postrider.batch_route default null, payload_lifetimes int[] default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500

@@ -48,6 +48,7 @@ set transform_null_equals = off;
 set quote_all_identifiers = off;
 set client_min_messages = warning;
 set exit_on_error = off;
+set postrider.payload_lifetime = '';
 set enable_indexscan = on;
 set enable_indexonlyscan = on;
 set enable_nestloop = on;

@@ -42,6 +42,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     http/receiver_auth_test.cpp
     crypto/redaction_test.cpp
     supervision/restarts_test.cpp
+    payload_lifetime_test.cpp
     retention_test.cpp
     retry/delivery_rules_test.cpp
     retry/retry_after_test.cpp

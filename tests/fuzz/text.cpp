@@ -6,6 +6,7 @@
 #include "core/crypto/signature.hpp"
 #include "core/http/address.hpp"
 #include "core/http/percent_encoding.hpp"
+#include "core/payload_lifetime.hpp"
 #include "core/retry/outcome.hpp"
 #include "core/retry/retry.hpp"
 #include "core/retry/retry_statuses.hpp"
@@ -43,6 +44,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
         always(*wait >= 0ms && *wait <= 60 * 24h, "a wait in bounds");
   }
   parse_retry_statuses(text);
+  if (const auto lifetime = parse_payload_lifetime(text))
+    always(parse_payload_lifetime(payload_lifetime_text(*lifetime)) == lifetime,
+           "a payload lifetime reads back");
   if (const auto span = parse_duration(text))
     always(*span >= 1ms && *span <= 30 * 24h, "a duration in bounds");
   if (const auto decoded = percent_decode(text))

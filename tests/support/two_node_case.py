@@ -23,14 +23,16 @@ class Statuses(dict):
 
 
 class TwoNodeCase(unittest.TestCase):
+    settings = ()
+
     @classmethod
     def setUpClass(cls):
         enter = cls.enterClassContext
         cls.db = enter(migrated_database())
         cls.statuses = Statuses()
         cls.origin, cls.received = enter(receiver(cls.statuses))
-        cls.api, _ = enter(node(cls.db, "node.name=a"))
-        cls.second, _ = enter(node(cls.db, "node.name=b"))
+        cls.api, _ = enter(node(cls.db, "node.name=a", *cls.settings))
+        cls.second, _ = enter(node(cls.db, "node.name=b", *cls.settings))
         shares = "select count(owner) from postrider.partition group by owner"
         assert poll(lambda: sql(cls.db, shares) == [(128,), (128,)])
 

@@ -4,6 +4,7 @@
 #include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/url.hpp"
+#include "core/payload_lifetime.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -65,6 +66,10 @@ members members_of(const tenant_row& row) {
       {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
   out.emplace_back("monthly_events",
                    plain(number_or_null(row.limits.monthly_events)));
+  const auto& lifetime = row.limits.payload_lifetime;
+  out.emplace_back(
+      "payload_lifetime",
+      plain(lifetime ? json(payload_lifetime_text(*lifetime)) : json()));
   out.emplace_back("contacts", plain(row.contacts));
   if (row.svix_uid)
     out.emplace_back("svix_uid", plain(*row.svix_uid));

@@ -1,3 +1,4 @@
+#include "core/payload_lifetime.hpp"
 #include "store/catalog/declared/reconcile.hpp"
 #include "store/catalog/tenants/catalog_tenants.hpp"
 
@@ -24,6 +25,13 @@ std::optional<resource_change> reconcile(catalog& db, transaction& work,
   compare_limit("ingest_rate", &tenant_limits::ingest_rate);
   compare_limit("daily_bytes", &tenant_limits::daily_bytes);
   compare_limit("monthly_events", &tenant_limits::monthly_events);
+  const auto lifetime = [](const tenant_limits& of) {
+    return of.payload_lifetime
+               ? json_string(payload_lifetime_text(*of.payload_lifetime))
+               : std::string{"null"};
+  };
+  compare_field(fields, "payload_lifetime", lifetime(stored.limits),
+                lifetime(wanted.limits));
   const auto address_list = [](const std::vector<std::string>& addresses) {
     std::string items;
     for (const auto& one : addresses)

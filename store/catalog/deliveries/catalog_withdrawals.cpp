@@ -35,8 +35,8 @@ left join postrider.endpoint e on e.id = f.endpoint)";
 
 constexpr const char* erase_sql = R"(
 update postrider.event
-set payload = '', headers = null, erased_at = now()
-where id = $1::uuid and erased_at is null
+set payload = '', headers = null, erased_at = now(), expired_size = null
+where id = $1::uuid and (erased_at is null or expired_size is not null)
 returning coalesce(first_delivery, 0) as first,
           coalesce(last_delivery, 0) as last, tenant)";
 

@@ -24,15 +24,15 @@ std::string not_replayed(std::string_view attempt) {
 }
 
 // The bounds on the time spare a lookup in the table of every other day.
-std::string last_end(std::string_view attempt) {
+std::string last_end(std::string_view attempt, std::string_view since) {
   return fmt::format(
       " and not exists (select from postrider.attempt l "
       "where l.delivery = {0}.delivery and l.final "
-      "and l.number > {0}.number "
+      "and l.number > {0}.number {1}{2} "
       "/*citus: and l.partition = {0}.partition "
       "and l.at > {0}.at - interval '2 h' */ /*plain*/ and "
       "postrider.may_follow({0}.delivery, {0}.at, l.at) /*end*/)",
-      attempt);
+      attempt, since.empty() ? "" : "and l.at >= ", since);
 }
 
 dead_letter_query::dead_letter_query(const dead_letter_filter& filter)

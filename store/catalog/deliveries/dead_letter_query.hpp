@@ -14,7 +14,8 @@ namespace postrider::store {
 std::string not_replayed(std::string_view attempt);
 
 /// Leaves out an end after which the delivery was retried and ended again.
-std::string last_end(std::string_view attempt);
+/// `since` is SQL for a time before that end.
+std::string last_end(std::string_view attempt, std::string_view since = {});
 
 /// The condition of a statement over final attempts, called `a`, that are
 /// dead letters: the delivery failed, and was neither put back nor replayed.

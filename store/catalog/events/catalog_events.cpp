@@ -23,7 +23,8 @@ const std::string select_event = std::string{"select "} + event_owner + R"(
        as tenant, id, key, type, kind, content_type, headers, ordering_key,
        correlation_id, producer, schema_version,
        postrider.epoch_ms(occurred_at) as occurred_at,
-       octet_length(payload) as size, deliveries,
+       coalesce(expired_size, octet_length(payload)) as size, deliveries,
+       expired_size is not null as expired, payload_lifetime,
        postrider.epoch_ms(erased_at) as erased_at,
        postrider.epoch_ms(deliver_at) as deliver_at,
        postrider.epoch_ms(expires_at) as expires_at,
@@ -117,6 +118,8 @@ event_row read_event(catalog& db, const pqxx::row& row) {
   out.size = row["size"].as<std::int64_t>();
   out.deliveries = row["deliveries"].as<int>();
   out.erased_at = optional_time_of(row["erased_at"]);
+  out.expired = row["expired"].as<bool>();
+  out.own_lifetime = optional_seconds_of(row["payload_lifetime"]);
   out.deliver_at = optional_time_of(row["deliver_at"]);
   out.expires_at = optional_time_of(row["expires_at"]);
   return out;

@@ -29,9 +29,11 @@ struct event_row {
   time_ms accepted_at;
   std::int64_t size = 0;
   int deliveries = 0;
-  std::optional<time_ms> erased_at; ///< its payload and its headers
+  std::optional<time_ms> erased_at; ///< its payload is gone since then
   std::optional<time_ms> deliver_at = {};
   std::optional<time_ms> expires_at = {};
+  bool expired = false; ///< it was not erased, but outlived its lifetime
+  std::optional<std::chrono::seconds> own_lifetime = {};
 };
 
 struct payload_row {

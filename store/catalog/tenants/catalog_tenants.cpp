@@ -19,7 +19,7 @@ constexpr const char* select_tenant =
     "select id, name, postrider.epoch_ms(created_at), "
     "max_in_flight, rate, version, ingest_rate, daily_bytes, "
     "postrider.epoch_ms(updated_at), "
-    "coalesce(metadata, '{}'), managed, monthly_events, "
+    "coalesce(metadata, '{}'), managed, monthly_events, payload_lifetime, "
     "array_to_string(contacts, ' ') as contacts, "
     "(select a.id from postrider.imported_application a "
     "where a.tenant = tenant.id) as svix_id, "
@@ -68,6 +68,7 @@ tenant_row read_tenant(const pqxx::row& row) {
   if (!row[7].is_null())
     out.limits.daily_bytes = row[7].as<std::int64_t>();
   out.limits.monthly_events = optional_int_of(row["monthly_events"]);
+  out.limits.payload_lifetime = optional_seconds_of(row["payload_lifetime"]);
   out.updated_at = time_of(row[8]);
   out.metadata = text_of(row[9]);
   out.managed = row[10].as<bool>();
@@ -86,6 +87,14 @@ void store_contacts(transaction& work, const std::string& id,
     work.exec_params0("update postrider.tenant set contacts = $2::text[] "
                       "where id = $1 and contacts <> $2::text[]",
                       id, text_array(*contacts));
+}
+
+void store_lifetime(transaction& work, const std::string& id,
+                    std::optional<std::chrono::seconds> lifetime) {
+  work.exec_params0(
+      "update postrider.tenant set payload_lifetime = $2::int4 "
+      "where id = $1 and payload_lifetime is distinct from $2::int4",
+      id, lifetime ? std::optional{lifetime->count()} : std::nullopt);
 }
 
 void require_monthly_quota(transaction& work, std::optional<int> events) {
@@ -201,6 +210,7 @@ bool put_tenant(catalog& db, transaction& work, const std::string& id,
                         limits.monthly_events)[0]
           .as<bool>();
   store_contacts(work, id, contacts);
+  store_lifetime(work, id, limits.payload_lifetime);
   note_tenant(work, db.state().by, was, find_tenant(work, id));
   return made;
 }
@@ -231,6 +241,8 @@ bool add_tenant(catalog& db, transaction& work, const std::string& id,
           .affected_rows()
       == 0)
     return false;
+  if (limits.payload_lifetime)
+    store_lifetime(work, id, limits.payload_lifetime);
   note_tenant(work, db.state().by, {}, find_tenant(work, id));
   return true;
 }
@@ -268,6 +280,8 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
         id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes,
         to.metadata, to.monthly_events);
     store_contacts(work, id, to.contacts);
+    if (to.payload_lifetime)
+      store_lifetime(work, id, *to.payload_lifetime);
     if (to.svix_uid) {
       require_feature(work, "svix_uids", "changing an application's uid");
       work.exec_params0("insert into postrider.application_uid "

@@ -21,6 +21,7 @@ struct tenant_limits {
   std::optional<double> ingest_rate;       ///< events a second that it may send
   std::optional<std::int64_t> daily_bytes; ///< of payload that it may send
   std::optional<int> monthly_events = {};  ///< nothing: unlimited
+  std::optional<std::chrono::seconds> payload_lifetime = {};
 
   friend bool operator==(const tenant_limits&, const tenant_limits&) = default;
 };
@@ -54,6 +55,8 @@ struct tenant_change {
   std::optional<std::string> svix_uid = {}; ///< `conflict` if it is taken
   std::optional<int> monthly_events = {};
   contacts_change contacts = {};
+  /// An inner nothing restores the configuration's.
+  std::optional<std::optional<std::chrono::seconds>> payload_lifetime = {};
 };
 
 /// The order of a list of tenants, and which ones it leaves out.

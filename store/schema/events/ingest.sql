@@ -17,7 +17,7 @@ create or replace function postrider.ingest_events(
   tell boolean default false, original_types text[] default null,
   deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null,
   endpoint_ids text[] default null, immediates boolean[] default null,
-  routes postrider.batch_route default null)
+  routes postrider.batch_route default null, payload_lifetimes int[] default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -278,16 +278,27 @@ begin
   from (select unnest(states), generate_series(1, total)) as given(state, d)
   where delivery_ids[d] is not null and state not in ('scheduled', 'cancelled');
 
+  if current_setting('postrider.payload_lifetime', true) <> '' then
+    payload_lifetimes := array_fill(session_payload_lifetime(), array[n]);
+  end if;
+  if payload_lifetimes is not null then
+    insert into payload_check (due_at, size, events)
+    select moment, count(*), array_agg(ids[o]) from generate_series(1, n) as o
+    where ids[o] is not null and payload_lifetimes[o] is not null
+    group by o / 5000;
+  end if;
+
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
     first_delivery, last_delivery, deliveries, payload, original_type,
-    chosen_endpoints, deliver_at, expires_at)
+    chosen_endpoints, deliver_at, expires_at, payload_lifetime)
   select ids[o], tenant, coalesce(kind, 'event'), type, key,
          coalesce(content_type, 'application/json'), headers[o], ordering_key,
          correlation_id, producer, schema_version, traceparent, occurred_ats[o],
          first_deliveries[o], last_deliveries[o], counts[o], payload,
-         original_types[o], chosen[o], deliver_ats[o], expires_ats[o]
+         original_types[o], chosen[o], deliver_ats[o], expires_ats[o],
+         payload_lifetimes[o]
   -- On Citus, a subscript of these arrays would walk them from the start.
   from (select generate_series(1, n), unnest(tenants), unnest(kinds),
                unnest(types), unnest(keys), unnest(content_types),

@@ -1,5 +1,5 @@
--- The fast path: `ingest_events` for one event that has no schedule, no chosen
--- endpoints and is not immediate.
+-- The fast path: `ingest_events` for one event that needs none of its further
+-- arguments.
 --
 -- PostgreSQL initializes the whole plan of a statement on every call, but an
 -- expression only once it is reached. So the statements here are small, and
@@ -40,6 +40,7 @@ declare
   first bigint;
   last bigint;
   known bytea;
+  lifetime int;
 begin
   if to_regclass(to_char(moment, '"event_"YYYYMMDD')) is null then
     perform make_partition('event', moment::date);
@@ -164,14 +165,20 @@ begin
       from unnest(array_positions(intakes, 'cancelled')) as r;
     end if;
   end if;
+  if current_setting('postrider.payload_lifetime', true) <> '' then
+    lifetime := session_payload_lifetime();
+    insert into payload_check (due_at, size, events)
+    values (clock_timestamp(), 1, array[id]);
+  end if;
   insert into event (
     id, tenant, kind, type, key, content_type, headers, ordering_key,
     correlation_id, producer, schema_version, traceparent, occurred_at,
-    first_delivery, last_delivery, deliveries, payload, original_type)
+    first_delivery, last_delivery, deliveries, payload, original_type,
+    payload_lifetime)
   values (id, tenant, coalesce(kind, 'event'), type, key,
           coalesce(content_type, 'application/json'), headers, ordering_key,
           correlation_id, producer, schema_version, traceparent, occurred_at,
-          first, last, deliveries, payload, original_type);
+          first, last, deliveries, payload, original_type, lifetime);
   /*citus: perform finish_publishing(); */
   status := 'accepted';
   event := id;

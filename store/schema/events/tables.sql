@@ -1,8 +1,8 @@
 -- An accepted event or command, with its payload. Publishing inserts it, and
--- only an erasure changes it later. There is one partition per UTC day, such as
--- `event_20261129`, and no default partition; see `make_partition`. Retention
--- reduces an expired day to the events that open deliveries and retained dead
--- letters need, and drops it once there are none.
+-- it changes only when its payload is erased or expires. There is one partition
+-- per UTC day, such as `event_20261129`, and no default partition; see
+-- `make_partition`. Retention reduces an expired day to the events that open
+-- deliveries and retained dead letters need, and drops it once there are none.
 create table postrider.event (
   -- A UUIDv7, which also gives the time of acceptance (README: Event ids).
   id               uuid primary key,
@@ -34,7 +34,7 @@ create table postrider.event (
 
   -- On a server without LZ4 it has `storage external` and is not compressed.
   payload          bytea compression lz4 not null,
-  -- When the payload was emptied and the headers were removed.
+  -- When the payload was emptied. An erasure also removes the headers.
   erased_at        timestamptz,
   deliver_at       timestamptz,
   expires_at       timestamptz,
@@ -43,7 +43,11 @@ create table postrider.event (
   original_type    text collate "C",
   -- An array literal of endpoint ids, if the producer chose the receivers. A
   -- replay keeps to them.
-  chosen_endpoints text
+  chosen_endpoints text,
+  -- Its own payload lifetime in seconds; 0 means until delivered.
+  payload_lifetime int,
+  -- The size that the payload had, if it expired and has not been erased since.
+  expired_size     int
 ) partition by range (id);
 
 -- An idempotency key that is in use. Concurrent duplicates collide on the
@@ -106,3 +110,54 @@ create table postrider.event_type_generation (
   only_row   boolean primary key default true check (only_row),
   generation bigint not null default 0
 );
+
+-- Payload lifetimes -----------------------------------------------------------
+-- store/maintenance/payload_expiry.hpp describes how these work together.
+
+-- Events whose payloads may expire at `due_at`, up to 5,000 to a row.
+create table postrider.payload_check (
+  due_at timestamptz not null,
+  id     bigint generated always as identity,
+  -- The length of `events`, which can be read without fetching them.
+  size   int not null,
+  events uuid[] not null,
+  primary key (due_at, id)
+);
+alter table postrider.payload_check alter events set storage external;
+
+-- One row, seeded by a migration: how far events have been scanned for the
+-- lifetimes of the installation and of tenants. All is null while there is none.
+create table postrider.payload_scan (
+  only_row     boolean primary key default true check (only_row),
+  -- The `retention.payloads` of the last step, in seconds.
+  lifetime     int,
+  -- No event can commit below this id any more.
+  horizon      uuid,
+  -- It becomes the horizon once these transactions have ended.
+  next_horizon uuid,
+  publishers   bigint[],
+  -- Where the scan of new events continues.
+  position     uuid,
+  -- What is left of the running rescan.
+  rescan_from  uuid,
+  rescan_until uuid
+) with (fillfactor = 20);
+
+-- A lifetime that may have become shorter, so that stored events are scanned
+-- again. A rescan serves the rows that existed when it began.
+create table postrider.payload_rescan (
+  -- Empty for the installation.
+  tenant  text collate "C",
+  running boolean default false,
+  since   timestamptz not null,
+  primary key (tenant, running)
+);
+
+-- The bytes of expired payloads that a day's table has not yet given back.
+create table postrider.freed_bytes (
+  day       date primary key,
+  bytes     bigint not null,
+  -- The value of `bytes` when it had last grown by 1 %, and that time.
+  mark      bigint not null,
+  marked_at timestamptz not null default now()
+) with (fillfactor = 20);

@@ -1,6 +1,7 @@
 -- Retention reduces an expired day to the events that are still needed by
 -- filling `copy_of_event_YYYYMMDD` and putting that table in the day's place
--- (store/maintenance/day_copy.hpp). Citus cannot, because it takes triggers.
+-- (store/maintenance/day_copy.hpp). Compaction does the same with all events.
+-- Citus cannot, because it takes triggers.
 
 -- Whether logical replication would send this schema's new tables. A subscriber
 -- stops at a change to a table that it does not have.

@@ -22,14 +22,17 @@ create table postrider.tenant (
   -- The quota of events per UTC month; null means none.
   monthly_events int,
   -- The e-mail addresses that are told of incidents.
-  contacts       text[] not null default '{}'
+  contacts       text[] not null default '{}',
+  -- In seconds; 0 means until delivered, and null `retention.payloads`.
+  payload_lifetime int
 );
 alter table postrider.tenant
   -- The rule of core/names.cpp.
   add constraint tenant_id_check check (
     id ~ '^[A-Za-z0-9_.:-]+$' and length(id) <= 256
     and id not in ('.', '..')) not valid,
-  add check (monthly_events > 0) not valid;
+  add check (monthly_events > 0) not valid,
+  add check (payload_lifetime >= 0) not valid;
 -- Nodes poll for the few tenants that have limits of their own.
 create index tenant_ingest_rate on postrider.tenant (id)
   where ingest_rate is not null;
@@ -37,6 +40,8 @@ create index tenant_daily_bytes on postrider.tenant (id)
   where daily_bytes is not null;
 create index tenant_monthly_events on postrider.tenant (id)
   where monthly_events is not null;
+create index tenant_payload_lifetime on postrider.tenant (id)
+  where payload_lifetime is not null;
 
 -- A tenant id that was deleted or has been used again. It keeps a new tenant
 -- from inheriting anything (README: Deleted tenants). Retention deletes the row

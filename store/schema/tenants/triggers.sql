@@ -19,3 +19,12 @@ create trigger tell_svix_change after insert on postrider.audit_log
     'endpoint.created', 'endpoint.changed', 'endpoint.deleted',
     'endpoint.secret_rotated', 'endpoint.enabled', 'endpoint.disabled'))
   execute function postrider.tell_svix_change();
+
+-- Applies a lifetime that may be shorter to the payloads that are already stored.
+create trigger lifetime_set after insert on postrider.tenant
+  for each row when (new.payload_lifetime is not null)
+  execute function postrider.tenant_lifetime_changed();
+create trigger lifetime_changed after update of payload_lifetime on postrider.tenant
+  for each row when (new.payload_lifetime is distinct from old.payload_lifetime
+                     and (new.payload_lifetime > old.payload_lifetime) is not true)
+  execute function postrider.tenant_lifetime_changed();

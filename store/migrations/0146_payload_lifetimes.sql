@@ -1,0 +1,638 @@
+-- An older node would report an expired payload as erased, and would skip it
+-- when asked to erase it.
+insert into postrider.feature values ('payload_lifetimes', 146, false);
+
+
+create table postrider.payload_check (
+  due_at timestamptz not null,
+  id     bigint generated always as identity,
+  size   int not null,
+  events uuid[] not null,
+  primary key (due_at, id)
+);
+alter table postrider.payload_check alter events set storage external;
+
+create table postrider.payload_scan (
+  only_row     boolean primary key default true check (only_row),
+  lifetime     int,
+  horizon      uuid,
+  next_horizon uuid,
+  publishers   bigint[],
+  position     uuid,
+  rescan_from  uuid,
+  rescan_until uuid
+) with (fillfactor = 20);
+
+create table postrider.payload_rescan (
+  tenant  text collate "C",
+  running boolean default false,
+  since   timestamptz not null,
+  primary key (tenant, running)
+);
+
+create table postrider.freed_bytes (
+  day       date primary key,
+  bytes     bigint not null,
+  mark      bigint not null,
+  marked_at timestamptz not null default now()
+) with (fillfactor = 20);
+insert into postrider.payload_scan default values;
+
+create or replace function postrider.session_payload_lifetime() returns int
+language plpgsql stable as $$
+declare
+  given text := btrim(current_setting('postrider.payload_lifetime'), E' \t\r\n');
+  seconds numeric;
+begin
+  if lower(given) in ('delivered', 'until delivered') then
+    return 0;
+  end if;
+  -- A bare number would be read as seconds, and `1M` as a minute.
+  if given ~ '[A-Za-z:]' and given !~ '^[0-9. ]+M$' then
+    begin
+      seconds := ceil(extract(epoch from given::interval));
+    exception when data_exception then
+      null;
+    end;
+  end if;
+  if (seconds between 1 and 315360000) is not true then
+    perform postrider.refuse(
+      'postrider.payload_lifetime', format('%L is not valid', left(given, 64)),
+      'use ''delivered'', or an interval from 1 second to 3650 days, such as ''7d''');
+  end if;
+  return seconds;
+end $$;
+
+create or replace function postrider.tenant_lifetime_changed() returns trigger
+language plpgsql set search_path = postrider, pg_temp as $$
+begin
+  -- The update locks the row, so that its rescan cannot begin before the commit.
+  insert into payload_rescan as r (tenant, since) values (new.id, new.created_at)
+  on conflict (tenant, running) do update set since = least(r.since, excluded.since);
+  return null;
+end $$;
+
+create or replace function postrider.ingest_events(
+  tenants text[], types text[], kinds text[], payloads bytea[],
+  keys text[] default null, fingerprints bytea[] default null,
+  content_types text[] default null, headers jsonb[] default null,
+  ordering_keys text[] default null, correlation_ids text[] default null,
+  producers text[] default null, schema_versions text[] default null,
+  traceparents text[] default null, occurred_ats timestamptz[] default null,
+  tell boolean default false, original_types text[] default null,
+  deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null,
+  endpoint_ids text[] default null, immediates boolean[] default null,
+  routes postrider.batch_route default null, payload_lifetimes int[] default null)
+returns table (ordinal int, status text, event uuid, deliveries int,
+               made bigint[])
+language plpgsql rows 500
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_hashjoin = off
+set enable_mergejoin = off
+set enable_memoize = off
+set enable_seqscan = off
+set jit = off as $$
+#variable_conflict use_column
+declare
+  -- The reader takes a delivery for late only if its transaction was running,
+  -- with an id, when a higher delivery id was seen: so the transaction's id
+  -- comes first, then the deliveries' ids.
+  before xid8 := pg_current_xact_id();
+  n int := coalesce(cardinality(types), 0);
+  moment timestamptz := clock_timestamp();
+  millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
+                      12, '0');
+  seed bytea := uuid_send(gen_random_uuid());
+  -- By event.
+  leaders int[];
+  first_routes int[];
+  last_routes int[];
+  chosen text[];
+  verdicts text[];
+  ids uuid[];
+  counts int[];
+  first_deliveries bigint[];
+  last_deliveries bigint[];
+  -- By route. Local copies of arrays are faster to subscript.
+  owners int[];
+  endpoints bigint[];
+  partitions smallint[];
+  key_sources text[];
+  max_ages interval[];
+  intakes text[];
+  cancel_reasons text[];
+  predicates jsonpath[];
+  -- By delivery, in the order of sending.
+  event_of int[];
+  route_of int[];
+  delivery_ids bigint[];
+  streams bigint[];
+  states text[]; -- those of `delivery`, 'scheduled' or 'cancelled'
+  total int := 0;
+
+  published_at timestamptz;
+  next_route int := 1;
+  next_skipped int;
+  lo int;
+  hi int;
+  i int;
+  asked bigint[];
+  filters jsonpath[];
+  skipped bigint[] := '{}';
+  losers int[];
+  told bigint[];
+  /*citus: drawn bigint[];
+  -- A producer's read outside a transaction block leaves no trace. On a worker
+  -- the caller is a node, which has at most tried this batch before.
+  may_have_read boolean := citus_is_coordinator() or has_used_shards();
+  sizes int[] := array(select octet_length(unnest(payloads))); */
+begin
+  -- A statement pays for starting every node of its plan on every call. So the
+  -- work is split into small statements, and those not needed are skipped. A
+  -- function in a select list starts faster than one in FROM.
+  if to_regclass(to_char(moment at time zone 'UTC', '"event_"YYYYMMDD')) is null then
+    perform make_partition('event', (moment at time zone 'UTC')::date);
+  end if;
+  if to_regclass(to_char(now() at time zone 'UTC', '"attempt_"YYYYMMDD')) is null then
+    perform make_partition('attempt', utc_day());
+  end if;
+
+  if routes.leaders is null then
+    routes := route_events(tenants, types, original_types, endpoint_ids);
+  elsif cardinality(routes.leaders) <> n or endpoint_ids is not null then
+    perform refuse('routes', 'are for another batch, or given with endpoint_ids',
+                   'pass the result of route_events for these events');
+  end if;
+  leaders := routes.leaders;
+  owners := routes.owners;
+  endpoints := routes.endpoints;
+  partitions := routes.partitions;
+  key_sources := routes.key_sources;
+  max_ages := routes.max_ages;
+  intakes := routes.intakes;
+  predicates := routes.predicates;
+  published_at := coalesce(routes.published_at, now());
+
+  if num_nonnulls(deliver_ats, expires_ats, routes.chosen, immediates) > 0 then
+    chosen := routes.chosen;
+    for i in
+      select o from generate_series(1, n) as o
+      where coalesce(deliver_ats[o], expires_ats[o]) is not null
+            and (select older_node('scheduling')) is not null
+         or (chosen[o] is not null or immediates[o])
+            and (select older_node('directed_events')) is not null
+    loop
+      verdicts[i] := 'older_node';
+      keys[i] := null;
+    end loop;
+  end if;
+
+  for i in 1 .. n loop
+    if leaders[i] = i then
+      first_routes[i] := next_route;
+      while owners[next_route] = i loop
+        next_route := next_route + 1;
+      end loop;
+      last_routes[i] := next_route - 1;
+    end if;
+    lo := first_routes[leaders[i]];
+    hi := last_routes[leaders[i]];
+    if lo = hi and endpoints[lo] is null or verdicts[i] = 'older_node' then
+      verdicts[i] := coalesce(verdicts[i], 'unknown_tenant');
+      counts[i] := 0;
+      continue;
+    end if;
+    if routes.filtered then
+      -- Not slices: taking one copies the whole array.
+      asked := '{}';
+      filters := '{}';
+      for r in lo .. hi loop
+        continue when predicates[r] is null;
+        asked := array_append(asked, endpoints[r]);
+        filters := array_append(filters, predicates[r]);
+      end loop;
+      skipped := case when cardinality(asked) = 0 then '{}'
+                      else filtered_out(asked, filters, types[i], headers[i],
+                                        payloads[i], kinds[i],
+                                        original_types[i]) end;
+    end if;
+    counts[i] := hi - lo + 1 - cardinality(skipped);
+    if kinds[i] = 'command' and counts[i] <> 1 or chosen[i] = '{}' then
+      verdicts[i] := case when routes.unknown[i] is null then 'not_one_receiver'
+                          else 'unknown_endpoint' end;
+      counts[i] := coalesce(routes.unknown[i], counts[i]);
+      continue;
+    end if;
+    verdicts[i] := 'accepted';
+    ids[i] := (millis || '7' || substr(to_hex(4096 + (i & 4095)), 2) || '8'
+               || substr(encode(sha256(seed || int4send(i)), 'hex'), 1, 15)
+              )::uuid;
+    next_skipped := 1; -- `skipped` is in the order of the routes
+    for r in lo .. hi loop
+      if endpoints[r] = skipped[next_skipped] then
+        next_skipped := next_skipped + 1;
+      else
+        total := total + 1;
+        event_of[total] := i;
+        route_of[total] := r;
+        states[total] := intakes[r];
+        if key_sources[r] = 'event' then
+          streams[total] := hashtextextended(ordering_keys[i], 0);
+        elsif key_sources[r] is not null then
+          streams[total] := stream_of(key_sources[r], ordering_keys[i],
+                                      headers[i], payloads[i]);
+        end if;
+      end if;
+    end loop;
+  end loop;
+
+  /*citus: ids := ids_on_one_shard(ids); */
+
+  if num_nonnulls(variadic keys) > 0 then
+    with keyed as (
+      -- In one order for everybody: two batches with the same keys wait for
+      -- each other but never in a circle.
+      /*plain*/ insert into event_key (tenant, key, event, fingerprint) /*end*/
+      /*citus: select claim_keys(array_agg(t), array_agg(k), array_agg(e),
+                                 array_agg(f)) as event from ( */
+      select distinct on (1, 2) tenants[o] collate "C", keys[o] collate "C",
+             ids[o],
+             coalesce(fingerprints[o],
+                      fingerprint(types[o], kinds[o], content_types[o],
+                                  ordering_keys[o], headers[o], payloads[o]))
+      from (select generate_series(1, n)) as given(o)
+      where keys[o] is not null and ids[o] is not null
+      order by 1, 2, o
+      /*plain*/ on conflict do nothing returning event /*end*/
+      /*citus: ) as claimed(t, k, e, f) */)
+    select nullif(array(
+      select o from (select generate_series(1, n)) as given(o)
+      where keys[o] is not null
+        and (ids[o] is null or ids[o] not in (select event from keyed))), '{}')
+    into losers;
+    foreach i in array coalesce(losers, '{}') loop
+      if ids[i] is not null then
+        verdicts[i] := 'repeat';
+        ids[i] := null;
+      end if;
+    end loop;
+  end if;
+
+  -- Ids drawn before a wait for this lock would commit far behind the cursor.
+  /*plain*/ lock table delivery in row exclusive mode; /*end*/
+  /*citus: if may_have_read then
+    perform declare_writes(partitions, ids);
+  end if;
+  drawn := draw_delivery_ids(total); */
+  for d in 1 .. total loop
+    i := event_of[d];
+    continue when ids[i] is null;
+    delivery_ids[d] := /*plain*/ nextval('delivery_id') /*end*/
+                       /*citus: drawn[d] */;
+    first_deliveries[i] := coalesce(first_deliveries[i], delivery_ids[d]);
+    last_deliveries[i] := delivery_ids[d];
+  end loop;
+
+  if num_nonnulls(deliver_ats, immediates) > 0 then
+    moment := clock_timestamp();
+    for d in 1 .. total loop
+      continue when delivery_ids[d] is null;
+      -- Even for an endpoint that takes nothing now, since it may recover in time.
+      if deliver_ats[event_of[d]] > moment then
+        states[d] := 'scheduled';
+      elsif immediates[event_of[d]] and states[d] = 'queued' then
+        -- An endpoint that promises an order is left out.
+        perform from endpoint as e
+        where e.id = endpoints[route_of[d]] and e.ordering <> 'strict'
+          and not e.commit_order and not e.stream_sequence;
+        continue when not found;
+        states[d] := 'retrying';
+        streams[d] := immediate_stream(delivery_ids[d]);
+        tell := false; -- the reader has to look for due rows
+      end if;
+    end loop;
+    if 'scheduled' = any (states) then
+      insert into scheduled_delivery (id, endpoint, event, partition, due_at)
+      select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
+             partitions[route_of[d]], deliver_ats[event_of[d]]
+      from unnest(states) with ordinality as given(state, d) where state = 'scheduled';
+    end if;
+  end if;
+
+  if 'cancelled' = any (states) then
+    cancel_reasons := routes.cancel_reasons;
+    insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                         number, sent, final, outcome, reason, started_at)
+    select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]], 0,
+           partitions[route_of[d]], 0, false, true, 'cancelled',
+           cancel_reasons[route_of[d]], now()
+    from unnest(states) with ordinality as given(state, d)
+    where delivery_ids[d] is not null and state = 'cancelled';
+  end if;
+
+  insert into delivery (id, endpoint, stream, event, size, partition, state,
+                        due_at, deadline, expires)
+  select delivery_ids[d], endpoints[route_of[d]], coalesce(streams[d], 0),
+         ids[event_of[d]],
+         /*plain*/ octet_length(payloads[event_of[d]]) /*end*/ /*citus: sizes[event_of[d]] */,
+         partitions[route_of[d]], state,
+         case state when 'held' then 'infinity' when 'retrying' then moment end,
+         least(published_at + max_ages[route_of[d]], expires_ats[event_of[d]]),
+         nullif(expires_ats[event_of[d]] is not null, false)
+  from (select unnest(states), generate_series(1, total)) as given(state, d)
+  where delivery_ids[d] is not null and state not in ('scheduled', 'cancelled');
+
+  if current_setting('postrider.payload_lifetime', true) <> '' then
+    payload_lifetimes := array_fill(session_payload_lifetime(), array[n]);
+  end if;
+  if payload_lifetimes is not null then
+    insert into payload_check (due_at, size, events)
+    select moment, count(*), array_agg(ids[o]) from generate_series(1, n) as o
+    where ids[o] is not null and payload_lifetimes[o] is not null
+    group by o / 5000;
+  end if;
+
+  insert into event (
+    id, tenant, kind, type, key, content_type, headers, ordering_key,
+    correlation_id, producer, schema_version, traceparent, occurred_at,
+    first_delivery, last_delivery, deliveries, payload, original_type,
+    chosen_endpoints, deliver_at, expires_at, payload_lifetime)
+  select ids[o], tenant, coalesce(kind, 'event'), type, key,
+         coalesce(content_type, 'application/json'), headers[o], ordering_key,
+         correlation_id, producer, schema_version, traceparent, occurred_ats[o],
+         first_deliveries[o], last_deliveries[o], counts[o], payload,
+         original_types[o], chosen[o], deliver_ats[o], expires_ats[o],
+         payload_lifetimes[o]
+  -- On Citus, a subscript of these arrays would walk them from the start.
+  from (select generate_series(1, n), unnest(tenants), unnest(kinds),
+               unnest(types), unnest(keys), unnest(content_types),
+               unnest(ordering_keys), unnest(correlation_ids), unnest(producers),
+               unnest(schema_versions), unnest(traceparents), unnest(payloads))
+    as given(o, tenant, kind, type, key, content_type, ordering_key,
+             correlation_id, producer, schema_version, traceparent, payload)
+  where ids[o] is not null;
+  /*citus: perform finish_publishing(); */
+
+  if tell and num_nonnulls(variadic delivery_ids) <= 1024 then
+    told := nullif(array(
+      select array[event_of[d], delivery_ids[d],
+                   case state when 'queued' then endpoints[route_of[d]] else 0 end,
+                   partitions[route_of[d]], coalesce(streams[d], 0),
+                   millis_left(least(published_at + max_ages[route_of[d]],
+                                     expires_ats[event_of[d]]))]
+      from (select unnest(states), generate_series(1, total)) as given(state, d)
+      where delivery_ids[d] is not null), '{}');
+  end if;
+
+  if losers is null then
+    return query
+      select o, verdicts[o], ids[o], counts[o], case o when 1 then told end
+      from (select generate_series(1, n)) as given(o);
+    return;
+  end if;
+
+  -- A new statement sees the winners of the keys, of this batch and of others
+  -- that have committed meanwhile. A key decides before anything else: a
+  -- command is not refused for a receiver that has gone since it was accepted.
+  return query
+    select o,
+           case when winner.event is null and verdicts[o] = 'repeat'
+                -- The key was purged between the two statements.
+                then run_again()
+                when winner.event is null then verdicts[o]
+                when winner.fingerprint
+                     = coalesce(fingerprints[o],
+                                fingerprint(types[o], kinds[o],
+                                            content_types[o],
+                                            ordering_keys[o], headers[o],
+                                            payloads[o]))
+                  or same_content(winner.fingerprint, fingerprints[o], types[o],
+                                  kinds[o], content_types[o], ordering_keys[o],
+                                  headers[o], payloads[o])
+                then 'duplicate' else 'key_conflict' end,
+           coalesce(winner.event, ids[o]),
+           coalesce(first.deliveries,
+                    case when winner.event is not null
+                          and verdicts[o] = 'unknown_endpoint' then 0 end,
+                    counts[o]),
+           case o when 1 then told end
+    from generate_series(1, n) as o
+    left join lateral (
+      select k.* from event_by_key(tenants[o], keys[o]) as k
+      where ids[o] is null
+        -- Of two in this batch the earlier one was there first.
+        and coalesce(array_position(ids, k.event), 0) < o
+      offset 0) as winner on true
+    left join lateral (
+      select e.deliveries
+      from event_facts(/*citus: await_event */ (winner.event)) as e
+      where winner.event is not null offset 0) as first on true;
+end $$;
+
+create or replace function postrider.ingest_one(
+  tenant text, type text, kind text, payload bytea, key text,
+  fingerprint bytea, content_type text, headers jsonb, ordering_key text,
+  correlation_id text, producer text, schema_version text, traceparent text,
+  occurred_at timestamptz, tell boolean, original_type text,
+  out status text, out event uuid, out deliveries int, out made bigint[])
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set enable_memoize = off
+set jit = off as $$
+#variable_conflict use_variable
+declare
+  before xid8 := pg_current_xact_id(); -- see `ingest_events`
+  moment timestamp := clock_timestamp() at time zone 'UTC';
+  id uuid := lpad(to_hex(floor(date_part('epoch', moment) * 1000)::bigint), 12, '0')
+             || '7' || substr(gen_random_uuid()::text, 16);
+  route record;
+  routes int := 0;
+  -- By route. One that its filter rejects has no intake.
+  endpoints bigint[];
+  partitions smallint[];
+  by_event boolean[];
+  deadlines timestamptz[];
+  intakes text[];
+  ids bigint[];
+  streams bigint[];
+  -- The endpoints that have a filter.
+  filtered bigint[];
+  predicates jsonpath[];
+  skipped bigint;
+  stream bigint;
+  first bigint;
+  last bigint;
+  known bytea;
+  lifetime int;
+begin
+  if to_regclass(to_char(moment, '"event_"YYYYMMDD')) is null then
+    perform make_partition('event', moment::date);
+  end if;
+
+  -- Once for all that follows, so that a command has the one receiver that it
+  -- was counted to have.
+  for route in
+    select * from subscribers(tenant, type, original_type) order by endpoint
+  loop
+    routes := routes + 1;
+    endpoints[routes] := route.endpoint;
+    partitions[routes] := route.partition;
+    by_event[routes] := route.by_event;
+    deadlines[routes] := now() + route.max_age;
+    intakes[routes] := route.intake;
+    if route.predicate is not null then
+      filtered := array_append(filtered, route.endpoint);
+      predicates := array_append(predicates, route.predicate);
+    end if;
+  end loop;
+  deliveries := routes;
+  if not found then
+    if not exists (select from tenant as t where t.id = tenant) then
+      status := 'unknown_tenant';
+    end if;
+  elsif filtered is not null then
+    foreach skipped in array filtered_out(filtered, predicates, type, headers,
+                                          payload, kind, original_type) loop
+      intakes[array_position(endpoints, skipped)] := null;
+      deliveries := deliveries - 1;
+    end loop;
+  end if;
+  if kind = 'command' and deliveries <> 1 then
+    status := coalesce(status, 'not_one_receiver');
+  end if;
+
+  if key is not null then
+    if fingerprint is null then
+      fingerprint := fingerprint(type, kind, content_type, ordering_key,
+                                 headers, payload);
+    end if;
+    if status is null then
+      insert into event_key (tenant, key, event, fingerprint)
+      values (tenant, key, id, fingerprint) on conflict do nothing;
+    end if;
+    -- A key that is in use decides before any other refusal.
+    if status is not null or not found then
+      select k.event, k.fingerprint into event, known
+      from event_key as k where k.tenant = tenant and k.key = key;
+      if found then
+        status := case when known = fingerprint
+                         or same_content(known, fingerprint, type, kind,
+                                         content_type, ordering_key, headers,
+                                         payload)
+                       then 'duplicate' else 'key_conflict' end;
+        /*citus: perform await_event(event); */
+        select e.deliveries into deliveries from event_facts(event) as e;
+        deliveries := coalesce(deliveries, 0);
+      elsif status is null then
+        status := run_again(); -- the key was purged meanwhile
+      end if;
+    end if;
+  end if;
+  if status is not null then
+    return;
+  end if;
+
+  if routes = 1 and intakes[1] <> 'cancelled' and by_event[1] is not null then
+    -- The usual single route needs neither a loop nor a scan.
+    stream := coalesce(case when route.by_event
+                            then hashtextextended(ordering_key, 0) end, 0);
+    insert into delivery as d (id, endpoint, stream, deadline, event, size,
+                               partition, state, due_at)
+    values (nextval('delivery_id'), route.endpoint, stream, deadlines[1], id,
+            octet_length(payload), route.partition, route.intake,
+            case when route.intake = 'held' then 'infinity'::timestamptz end)
+    returning d.id, d.id into first, last;
+    if tell then
+      made := array[[1, last,
+                     case route.intake when 'queued' then route.endpoint else 0 end,
+                     route.partition, stream, millis_left(deadlines[1])]];
+    end if;
+  elsif deliveries > 0 then
+    /*plain*/ lock table delivery in row exclusive mode; /*end*/ -- see `ingest_events`
+    /*citus: perform declare_writes(partitions); */
+    for r in 1 .. routes loop
+      continue when intakes[r] is null;
+      last := nextval('delivery_id');
+      first := coalesce(first, last);
+      ids[r] := last;
+      if by_event[r] then
+        streams[r] := hashtextextended(ordering_key, 0);
+      elsif by_event[r] is null then
+        streams[r] := stream_of((select e.ordering_key from endpoint as e
+                                 where e.id = endpoints[r]),
+                                ordering_key, headers, payload);
+      end if;
+    end loop;
+    insert into delivery (id, endpoint, stream, deadline, event, size,
+                          partition, state, due_at)
+    select ids[r], endpoints[r], coalesce(streams[r], 0), deadlines[r], id,
+           octet_length(payload), partitions[r], intakes[r],
+           case when intakes[r] = 'held' then 'infinity'::timestamptz end
+    from generate_series(1, routes) as r where intakes[r] <> 'cancelled';
+    if tell and deliveries <= 1024 then
+      made := array(
+        select array[1, ids[r],
+                     case intakes[r] when 'queued' then endpoints[r] else 0 end,
+                     partitions[r], coalesce(streams[r], 0),
+                     millis_left(deadlines[r])]
+        from generate_series(1, routes) as r where ids[r] is not null);
+    end if;
+    if 'cancelled' = any (intakes) then
+      if to_regclass(partition_name('attempt', utc_day())) is null then
+        perform make_partition('attempt', utc_day());
+      end if;
+      insert into attempt (delivery, endpoint, event, duration_ms, partition,
+                           number, sent, final, outcome, reason, started_at)
+      select ids[r], endpoints[r], id, 0, partitions[r], 0, false, true,
+             'cancelled', cancel_reason(endpoints[r]), now()
+      from unnest(array_positions(intakes, 'cancelled')) as r;
+    end if;
+  end if;
+  if current_setting('postrider.payload_lifetime', true) <> '' then
+    lifetime := session_payload_lifetime();
+    insert into payload_check (due_at, size, events)
+    values (clock_timestamp(), 1, array[id]);
+  end if;
+  insert into event (
+    id, tenant, kind, type, key, content_type, headers, ordering_key,
+    correlation_id, producer, schema_version, traceparent, occurred_at,
+    first_delivery, last_delivery, deliveries, payload, original_type,
+    payload_lifetime)
+  values (id, tenant, coalesce(kind, 'event'), type, key,
+          coalesce(content_type, 'application/json'), headers, ordering_key,
+          correlation_id, producer, schema_version, traceparent, occurred_at,
+          first, last, deliveries, payload, original_type, lifetime);
+  /*citus: perform finish_publishing(); */
+  status := 'accepted';
+  event := id;
+end $$;
+
+create or replace function postrider.ingest_one(
+  tenant text, type text, kind text, payload bytea, key text,
+  fingerprint bytea, content_type text, headers jsonb, ordering_key text,
+  correlation_id text, producer text, schema_version text, traceparent text,
+  occurred_at timestamptz, tell boolean default false,
+  out status text, out event uuid, out deliveries int, out made bigint[])
+language plpgsql as $$
+begin
+  select * into status, event, deliveries, made from postrider.ingest_one(
+    $1, split_part($2, ' ', 1), $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13,
+    $14, $15, nullif(split_part($2, ' ', 2), ''));
+end $$;
+
+revoke execute on all functions in schema postrider from public;
+
+-- Last, and in the order in which a producer locks them.
+alter table postrider.tenant add payload_lifetime int,
+  add check (payload_lifetime >= 0) not valid;
+create trigger lifetime_set after insert on postrider.tenant
+  for each row when (new.payload_lifetime is not null)
+  execute function postrider.tenant_lifetime_changed();
+create trigger lifetime_changed after update of payload_lifetime on postrider.tenant
+  for each row when (new.payload_lifetime is distinct from old.payload_lifetime
+                     and (new.payload_lifetime > old.payload_lifetime) is not true)
+  execute function postrider.tenant_lifetime_changed();
+alter table postrider.event add payload_lifetime int, add expired_size int;
