@@ -164,7 +164,9 @@ class Distribute(unittest.TestCase):
 
         self.distribute()
         worker = cluster.workers[0]
-        self.assertIn(f"fsync=off on worker 127.0.0.1:{worker.port}", report())
+        found = report()
+        self.assertIn(f"fsync=off on worker 127.0.0.1:{worker.port}", found)
+        self.assertRegex(found, r"ok +disk +[\d.]+ MiB: events ")
         worker.kill()
         self.addCleanup(worker.start)
         self.assertIn(f"cannot connect to worker 127.0.0.1:{worker.port}",

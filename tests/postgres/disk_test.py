@@ -213,6 +213,15 @@ class Disk(unittest.TestCase):
             poll(lambda: value(
                 self.db, "select count(*) = 3 from postrider.kept_day"))
 
+    def test_tables_named_like_citus_shards_count_as_their_table(self) -> None:
+        for name in ("delivery", table("success", 0)):
+            sql(self.db, f"""create table postrider.{name}_102008 as
+                             select generate_series(1, 50000)""")
+        self.assertIn(
+            f"attempts {self.size('^(attempt|success)_2') / 2**20:.1f} MiB, "
+            f"keys 24.0 KiB, queue {self.size('delivery') / 2**20:.1f} MiB",
+            doctor(self.db)["disk"]["found"])
+
     def test_a_locked_table_is_estimated_and_much_old_data_warns(self) -> None:
         self.traffic(midnight(40), 4)
         day = f"postrider.{table('event', 40)}"
