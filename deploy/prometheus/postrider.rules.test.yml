@@ -649,6 +649,8 @@ tests:
         values: '60x19 14400x40'
       - series: 'postrider_maintenance_lag_seconds{job="postrider",instance="a",task="drop_days"}'
         values: '18000x60'
+      - series: 'postrider_maintenance_lag_seconds{job="postrider",instance="a",task="compact_days"}'
+        values: '18000x39 0x20'
       - series: 'postrider_maintenance_ddl_held{job="postrider",instance="a"}'
         values: '1x39 0x20'
     alert_rule_test:

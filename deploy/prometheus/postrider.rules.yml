@@ -316,7 +316,7 @@ groups:
         expr: |
             max by (job, task) (
               postrider_maintenance_lag_seconds
-                unless (postrider_maintenance_lag_seconds{task=~"make_days|drop_days"}
+                unless (postrider_maintenance_lag_seconds{task=~"make_days|drop_days|compact_days"}
                   and on (job, instance) postrider_maintenance_ddl_held == 1)) > 3 * 3600
         for: 15m
         labels:

@@ -42,8 +42,9 @@ void add_expired(std::vector<expired_days>& to, std::string_view kind,
 
 /// As the alert PostriderMaintenanceBehind.
 bool is_task_behind(const task_lag& one, bool ddl_held) {
-  const bool needs_ddl =
-      one.task == make_days_task || one.task == drop_days_task;
+  const bool needs_ddl = one.task == make_days_task
+                         || one.task == drop_days_task
+                         || one.task == compact_days_task;
   return one.lag > std::chrono::hours{3} && !(ddl_held && needs_ddl);
 }
 

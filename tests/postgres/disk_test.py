@@ -213,6 +213,14 @@ class Disk(unittest.TestCase):
             poll(lambda: value(
                 self.db, "select count(*) = 3 from postrider.kept_day"))
 
+    def test_tasks_that_need_ddl_are_not_behind_while_it_is_held(self) -> None:
+        sql(self.db, """insert into postrider.maintenance_task
+            select task, 1, now() - interval '5 h', 'epoch', now()
+            from unnest(array['drop_days', 'compact_days']) as task""")
+        self.assertEqual(doctor(self.db)["maintenance"]["result"], "warn")
+        self.assertEqual(
+            doctor(self.db, hold_ddl="on")["maintenance"]["result"], "ok")
+
     def test_tables_named_like_citus_shards_count_as_their_table(self) -> None:
         for name in ("delivery", table("success", 0)):
             sql(self.db, f"""create table postrider.{name}_102008 as
