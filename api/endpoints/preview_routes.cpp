@@ -117,7 +117,7 @@ void answer_preview(call& request, store::catalog& db, const event_name& name,
     row->request_template = *asked.request_template;
   auto payload = store::find_payload(db, event->id);
   if (!payload)
-    return answer(request, no_event());
+    return answer(request, payload_gone(db, event->id));
   answer_rendered(request, endpoint_to_preview(*row),
                   event_to_preview(*event, std::move(payload->bytes)));
 }

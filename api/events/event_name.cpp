@@ -42,6 +42,11 @@ std::optional<store::event_row> find_event(store::catalog& db,
              : std::nullopt;
 }
 
+problem payload_gone(store::catalog& db, const uuid& event) {
+  const auto row = store::find_event(db, event);
+  return row && row->erased_at ? payload_erased(*row) : no_event();
+}
+
 problem payload_erased(const store::event_row& event) {
   if (event.expired)
     return {410, "payload_expired",

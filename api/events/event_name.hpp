@@ -25,6 +25,9 @@ std::optional<store::event_row> find_event(store::catalog& db,
 /// 410: its payload was erased or has expired.
 problem payload_erased(const store::event_row& event);
 
+/// Why the payload of an event that was just read has gone since.
+problem payload_gone(store::catalog& db, const uuid& event);
+
 /// 409: see store/catalog/events/withheld.hpp.
 problem payload_withheld();
 

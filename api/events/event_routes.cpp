@@ -76,7 +76,7 @@ void get_payload(call_ptr request) {
       return answer(of, payload_withheld());
     auto payload = row ? store::find_payload(db, row->id) : std::nullopt;
     if (!payload)
-      return answer(of, no_event());
+      return answer(of, row ? payload_gone(db, row->id) : no_event());
     // The bytes are a customer's: no browser may run them as a page of ours.
     answer(of, net::server_response{
                    200,

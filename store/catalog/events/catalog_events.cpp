@@ -176,7 +176,7 @@ std::optional<payload_row> find_payload(catalog& db, const uuid& id) {
                                  -> std::optional<payload_row> {
     const auto rows =
         work.exec_params("select payload, content_type from postrider.event "
-                         "where id = $1::uuid "
+                         "where id = $1::uuid and erased_at is null "
                          "and ($2::boolean and deliver_at > now()) is not true",
                          to_string(id), withholds_scheduled(db));
     if (rows.empty())
