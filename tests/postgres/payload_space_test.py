@@ -23,8 +23,8 @@ from generate_series(1, 5200) as n, unnest(array[3, 9]) as ago"""
 LETTERS = """
 insert into postrider.attempt (at, delivery, endpoint, event, duration_ms,
   partition, number, sent, final, outcome, reason, started_at)
-values (now() - %s * interval '1 d', %s, (select id from postrider.endpoint),
-        %s, 0, 1, 0, true, true, 'failed', 'rejected', now())"""
+values (now() - %s * interval '1 d', %s, %s, %s, 0, 1, 0, true, true, 'failed',
+        'rejected', now())"""
 DAY = "postrider.partition_name('postrider.event', postrider.utc_day() - %s)"
 
 
@@ -44,7 +44,8 @@ class PayloadSpace(unittest.TestCase):
         ((event, delivery),) = sql(
             self.db, "select id::text, first_delivery from postrider.event "
                      "where first_delivery = %s", ago * 10000 + 1)
-        sql(self.db, LETTERS, ended_ago, delivery, event)
+        ((endpoint,),) = sql(self.db, "select id from postrider.endpoint")
+        sql(self.db, LETTERS, ended_ago, delivery, endpoint, event)
 
     def payloads(self):
         """The number of events and of payloads, oldest day first."""
