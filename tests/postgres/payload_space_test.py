@@ -52,7 +52,7 @@ class PayloadSpace(unittest.TestCase):
         return sql(self.db, """
             select count(*), count(*) filter (where length(payload) = 1000)
             from postrider.event where tenant <> 'postrider'
-            group by first_delivery / 10000 order by min(first_delivery) desc""")
+            group by first_delivery / 10000 order by min(-first_delivery)""")
 
     def size(self, ago):
         return sql(self.db, f"select pg_table_size({DAY})", ago)[0][0]
@@ -81,8 +81,9 @@ class PayloadSpace(unittest.TestCase):
         reader = transaction(
             self.db, "set transaction isolation level repeatable read; select")
         self.addCleanup(reader.close)
-        copy = ("select oid from pg_class where relname ~ '^copy_of_event_\\d+$'"
-                " and pg_table_size(oid) > 500000")
+        copy = """select oid from pg_class where case
+                    when relname ~ '^copy_of_event_[0-9]+$'
+                    then pg_table_size(oid) > 500000 end"""
         with self.node("retention.payloads=7d"):
             (begun,) = poll(lambda: sql(self.db, copy))
         with self.node("retention.payloads=7d") as (api, _):
