@@ -129,6 +129,26 @@ await dashboardSuite(async (suite) => {
     await page.getByText(/The payload was erased (now|\d)/).waitFor();
   });
 
+  await test("an expired payload can only be erased", async (t) => {
+    const { page, open } = t;
+    const { id } = await given.publish("order", {
+      payload_lifetime: "delivered",
+    });
+    await until("the expiry", async () => {
+      return (await node.call("GET", `/v1/events/${id}`)).payload_expired_at;
+    });
+    await open(`/events/${id}`);
+    await page.getByText(/The payload expired (now|\d)/).waitFor();
+    await page.getByText("Until delivered").waitFor();
+    await page.getByText(/not available: .* end of its lifetime/i).waitFor();
+    const sends = page.getByRole("button", { name: /Replay|Resend|Retry/ });
+    assert.equal(await sends.count(), 0);
+    await expectAccessible(page, "event-expired");
+    await press(page, "Erase payload");
+    await press(page, "Erase permanently");
+    await page.getByText(/The payload was erased (now|\d)/).waitFor();
+  });
+
   await test("filters and pages are in the URL", async ({ page, open }) => {
     await given.endpoint("many");
     await given.publishMany("many", 30);
@@ -172,4 +192,4 @@ await dashboardSuite(async (suite) => {
     await page.keyboard.press("Enter");
     await rows(1);
   });
-});
+}, { POSTRIDER_RETENTION__EVERY: "1s" });

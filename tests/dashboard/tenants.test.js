@@ -29,13 +29,23 @@ await dashboardSuite(async ({ node, receiver, test }) => {
     await fill(page, {
       "Concurrent requests per node": "0",
       "Payload bytes per day": "1 073 741 824",
+      "Payload lifetime": "soon",
     });
     await press(page, "Save changes");
     await expectError(page, "Concurrent requests per node", /1/);
+    await expectError(page, "Payload lifetime", /duration/);
     await expectAccessible(page, "tenant-edit");
-    await fill(page, { "Concurrent requests per node": "50" });
+    await fill(page, {
+      "Concurrent requests per node": "50",
+      "Payload lifetime": "delivered",
+    });
     await press(page, "Save changes");
     await sees(page, "1 GiB");
+    await press(page, "Edit");
+    await fill(page, { "Events per month": "4321" });
+    await press(page, "Save changes");
+    await sees(page, "4321");
+    await sees(page, "Until delivered");
     await expectMarkupAsText(page);
     await expectAccessible(page, "tenant");
     await press(page, "Tenants");

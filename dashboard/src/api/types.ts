@@ -22,7 +22,9 @@ export interface Event {
   expires_at?: string;
   size: number;
   deliveries: number;
+  payload_lifetime?: string;
   payload_erased_at?: string;
+  payload_expired_at?: string;
 }
 
 export const deliveryStates = [

@@ -2,13 +2,16 @@ import { RotateCw } from "lucide";
 import type { VNode } from "preact";
 import { api } from "../../api/client";
 import { useCan } from "../../api/session";
-import type { Delivery } from "../../api/types";
+import type { Delivery, Event } from "../../api/types";
 import { ActionButton, ConfirmButton } from "../../components/Buttons";
+import { hasPayload } from "../../lib/payloads";
 import { href, path } from "../../lib/router";
 import { replayNote } from "../recovery/replayNote";
 
 export function DeliveryActions(props: {
   delivery: Delivery;
+  /** Its event, if the page has it. */
+  event?: Event;
   small?: boolean;
 }): VNode | null {
   const { id, state } = props.delivery;
@@ -23,6 +26,7 @@ export function DeliveryActions(props: {
     <>
       {link}
       {!(note && ended) &&
+        (!props.event || hasPayload(props.event)) &&
         ["retrying", "failed", "cancelled"].includes(state) && (
           <ActionButton
             label="Retry now"

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { useResource } from "../../api/resource";
+import { type Resource, useResource } from "../../api/resource";
 import { useSession } from "../../api/session";
 import type { Attempt, Delivery, Event } from "../../api/types";
 import { StateBadge } from "../../components/Badge";
@@ -16,9 +16,14 @@ import { Timeline } from "./Timeline";
 
 const refreshMs = 3000;
 
-function Details({ delivery }: { delivery: Delivery }): VNode {
+function Details({
+  delivery,
+  event,
+}: {
+  delivery: Delivery;
+  event: Resource<Event>;
+}): VNode {
   const { tenant } = useSession();
-  const event = useResource<Event>(path`/v1/events/${delivery.event}`);
   return (
     <div class="columns wide-first">
       {event.error?.status === 404 ? (
@@ -53,6 +58,9 @@ function Details({ delivery }: { delivery: Delivery }): VNode {
 
 export function DeliveryPage({ id }: { id: string }): VNode {
   const delivery = useResource<Delivery>(path`/v1/deliveries/${id}`, refreshMs);
+  const event = useResource<Event>(
+    delivery.data ? path`/v1/events/${delivery.data.event}` : null,
+  );
   const attempts = useResource<{ data: Attempt[] }>(
     path`/v1/deliveries/${id}/attempts`,
     refreshMs,
@@ -63,7 +71,11 @@ export function DeliveryPage({ id }: { id: string }): VNode {
       badge={delivery.data && <StateBadge state={delivery.data.state} />}
       subtitle={<Copyable text={id} label="delivery id" />}
       back={{ href: href("/deliveries"), label: "Deliveries" }}
-      actions={delivery.data && <DeliveryActions delivery={delivery.data} />}
+      actions={
+        delivery.data && (
+          <DeliveryActions delivery={delivery.data} event={event.data} />
+        )
+      }
     >
       <Load of={delivery}>
         {(data) => (
@@ -79,7 +91,7 @@ export function DeliveryPage({ id }: { id: string }): VNode {
                 )}
               </Load>
             </Card>
-            <Details delivery={data} />
+            <Details delivery={data} event={event} />
           </>
         )}
       </Load>

@@ -12,6 +12,7 @@ import { Paged } from "../../components/PagedTable";
 import { Empty, Load } from "../../components/States";
 import { Time } from "../../components/Time";
 import { formatBytes } from "../../lib/format";
+import { describeLifetime, hasPayload } from "../../lib/payloads";
 import { href, path } from "../../lib/router";
 import { DeliveryActions } from "../deliveries/DeliveryActions";
 import { Timeline } from "../deliveries/Timeline";
@@ -39,7 +40,7 @@ function Deliveries({
               <h3>
                 <EndpointName link id={delivery.endpoint} />
               </h3>
-              <DeliveryActions small delivery={delivery} />
+              <DeliveryActions small delivery={delivery} event={event} />
               {delivery.ended_at && canResend(event) && (
                 <ResendButton event={event.id} endpoint={delivery.endpoint} />
               )}
@@ -66,16 +67,18 @@ function EventActions({ event }: { event: Event }): VNode | null {
   if (!useCan("manage") || event.payload_erased_at) return null;
   return (
     <>
-      <ConfirmButton
-        label="Replay"
-        icon={History}
-        title="Replay event"
-        done="The event is being replayed."
-        action={() => api("POST", path`/v1/events/${event.id}/replay`)}
-      >
-        Every endpoint that subscribes to it now gets a new delivery with a new{" "}
-        <code>webhook-id</code>, so receivers will process it again.
-      </ConfirmButton>
+      {hasPayload(event) && (
+        <ConfirmButton
+          label="Replay"
+          icon={History}
+          title="Replay event"
+          done="The event is being replayed."
+          action={() => api("POST", path`/v1/events/${event.id}/replay`)}
+        >
+          Every endpoint that subscribes to it now gets a new delivery with a
+          new <code>webhook-id</code>, so receivers will process it again.
+        </ConfirmButton>
+      )}
       {!portal && (
         <ConfirmButton
           label="Erase payload"
@@ -86,8 +89,10 @@ function EventActions({ event }: { event: Event }): VNode | null {
           done="The payload was erased."
           action={() => api("DELETE", path`/v1/events/${event.id}/payload`)}
         >
-          This removes the payload, its headers and the receivers' responses,
-          and cancels pending deliveries. It cannot be undone.
+          {event.payload_expired_at
+            ? "The payload has expired. This also removes its headers and the receivers' responses."
+            : "This removes the payload, its headers and the receivers' responses, and cancels pending deliveries."}{" "}
+          It cannot be undone.
         </ConfirmButton>
       )}
     </>
@@ -120,6 +125,10 @@ function EventFacts({ event }: { event: Event }): VNode {
           ["Expires", event.expires_at && <Time exact at={event.expires_at} />],
           ["Content type", event.content_type],
           ["Size", formatBytes(event.size)],
+          [
+            "Payload lifetime",
+            event.payload_lifetime && describeLifetime(event.payload_lifetime),
+          ],
           ["Ordering key", event.ordering_key],
           [
             "Correlation id",
@@ -169,7 +178,10 @@ export function EventPage({ id }: { id: string }): VNode {
                   <Empty icon={Send} title="No deliveries">
                     {data.deliveries
                       ? "Its deliveries were purged or are past retention."
-                      : "No endpoint's event types and filter matched when it was published. Subscribe an endpoint, then replay it."}
+                      : "No endpoint's event types and filter matched when it was published." +
+                        (hasPayload(data)
+                          ? " Subscribe an endpoint, then replay it."
+                          : "")}
                   </Empty>
                 }
               >

@@ -143,8 +143,8 @@ export function EventSearch({ criteria }: { criteria: Query }): VNode {
       {data.length > 0 && <EventTable rows={data} />}
       {data.length === 0 && state === "complete" && (
         <Empty icon={SearchX} title="No matches">
-          Change or clear the filters to see more. Erased payloads are not
-          searched.
+          Change or clear the filters to see more. Erased and expired payloads
+          are not searched.
         </Empty>
       )}
     </>

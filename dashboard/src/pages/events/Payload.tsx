@@ -11,6 +11,7 @@ import { Card } from "../../components/Layout";
 import { Load } from "../../components/States";
 import { Time } from "../../components/Time";
 import { formatBytes } from "../../lib/format";
+import { hasPayload } from "../../lib/payloads";
 import { path } from "../../lib/router";
 
 async function loadPayload(id: string, signal: AbortSignal) {
@@ -39,8 +40,8 @@ function download(bytes: ArrayBuffer, name: string): void {
 }
 
 export function Payload({ event }: { event: Event }): VNode {
-  const erased = event.payload_erased_at;
-  const payload = useLoader(erased ? null : event.id, (signal) =>
+  const { payload_erased_at: erased, payload_expired_at: expired } = event;
+  const payload = useLoader(hasPayload(event) ? event.id : null, (signal) =>
     loadPayload(event.id, signal),
   );
   const [view, setView] = useState<"Formatted" | "Raw">("Formatted");
@@ -66,6 +67,17 @@ export function Payload({ event }: { event: Event }): VNode {
       {erased ? (
         <p class="muted">
           The payload was erased <Time at={erased} />.
+        </p>
+      ) : expired || payload.error?.code === "payload_expired" ? (
+        <p class="muted">
+          The payload expired
+          {expired && (
+            <>
+              {" "}
+              <Time at={expired} />
+            </>
+          )}
+          . The event cannot be sent again.
         </p>
       ) : payload.error?.code === "not_due" ? (
         <p class="muted">

@@ -7,6 +7,7 @@ import { Badge } from "../../components/Badge";
 import { Card } from "../../components/Layout";
 import { Load } from "../../components/States";
 import { humanize } from "../../lib/format";
+import { hasPayload } from "../../lib/payloads";
 import { path, withQuery } from "../../lib/router";
 import { endpointHref, endpointTitle } from "../endpoints/EndpointName";
 import { ResendButton } from "../recovery/Resend";
@@ -21,9 +22,9 @@ interface Routed {
   delivery?: string;
 }
 
-/** The server refuses an event that is erased or not due yet. */
+/** The server refuses an event that has no payload or is not due yet. */
 export const canResend = (event: Event): boolean =>
-  !event.payload_erased_at &&
+  hasPayload(event) &&
   !(event.deliver_at && Date.parse(event.deliver_at) > now());
 
 function Explanation({ event, row }: { event: Event; row: Routed }): VNode {

@@ -178,7 +178,8 @@ export function RecoverDialog(props: {
       <Load of={missed}>{(data) => <Counts missed={data} />}</Load>
       <p class="muted">
         Each keeps its <code>webhook-id</code>. Events that were delivered,
-        cancelled by hand, erased or are past their own expiry are left out.
+        cancelled by hand, have lost their payload or are past their own expiry
+        are left out.
       </p>
       <details>
         <summary>Only events accepted in a period</summary>

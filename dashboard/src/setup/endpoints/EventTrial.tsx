@@ -4,6 +4,7 @@ import { api, ApiError } from "../../api/client";
 import { useLoader } from "../../api/resource";
 import type { Event, List } from "../../api/types";
 import { Load } from "../../components/States";
+import { hasPayload } from "../../lib/payloads";
 import { path, withQuery } from "../../lib/router";
 
 interface Props<T> {
@@ -21,10 +22,16 @@ interface Props<T> {
 
 async function findEvent(tenant: string, id: string): Promise<Event> {
   if (id) return api("GET", withQuery(path`/v1/events/${id}`, { tenant }));
-  const query = { tenant, limit: 1 };
+  const query = { tenant, limit: 100 };
   const list = await api<List<Event>>("GET", withQuery("/v1/events", query));
-  if (list.data[0]) return list.data[0];
-  throw new ApiError("There is no event to try it on yet.", 404);
+  const event = list.data.find(hasPayload);
+  if (event) return event;
+  throw new ApiError(
+    list.data.length
+      ? "The payloads of the newest events have expired or were erased. Publish another event to try it on."
+      : "There is no event to try it on yet.",
+    404,
+  );
 }
 
 /** Puts the causes of a validation error into its message. */

@@ -17,6 +17,7 @@ export interface Tenant {
   ingest_rate: number | null;
   daily_bytes: number | null;
   monthly_events: number | null;
+  payload_lifetime: string | null;
   contacts: string[];
   condition: Pick<Condition, "state" | "affected" | "more"> & {
     problems: number;
@@ -72,7 +73,13 @@ export function TenantDialog(props: {
       // Unlike other lists, its items can hold spaces.
       local: true,
     },
-    ...when(tenant, ...limitFields),
+    ...when(tenant, ...limitFields, {
+      name: "payload_lifetime",
+      label: "Payload lifetime",
+      placeholder: "Default",
+      suggestions: ["delivered", "1h", "1d", "7d"],
+      hint: 'A duration such as 7d, or "delivered". Payloads are then removed unless a delivery needs them, and cannot be replayed. This also applies to stored events.',
+    }),
   ]);
   const contacts = splitAddresses(form.values.contacts);
   const create = async () => {

@@ -10,6 +10,7 @@ import { Load } from "../../components/States";
 import { Time } from "../../components/Time";
 import { toast } from "../../components/Toast";
 import { formatBytes, plural } from "../../lib/format";
+import { describeLifetime } from "../../lib/payloads";
 import { href, navigate, path, withQuery } from "../../lib/router";
 import { navigationOf } from "../../shell/navigation";
 import { invalid } from "../form/fields";
@@ -79,7 +80,7 @@ function Actions({ tenant }: { tenant: Tenant }): VNode {
 }
 
 function Settings({ tenant }: { tenant: Tenant }): VNode {
-  const limit = (value: number | null, text: (value: number) => string) =>
+  const limit = <T,>(value: T | null, text: (value: T) => string) =>
     value === null ? <span class="muted">Default</span> : text(value);
   const perNode = (unit: string, time: string) => (value: number) =>
     `${plural(value, unit)} ${time} per node`;
@@ -102,6 +103,10 @@ function Settings({ tenant }: { tenant: Tenant }): VNode {
           ],
           ["Daily quota", limit(tenant.daily_bytes, formatBytes)],
           ["Events per month", tenant.monthly_events ?? "Unlimited"],
+          [
+            "Payload lifetime",
+            limit(tenant.payload_lifetime, describeLifetime),
+          ],
           ["Created", <Time at={tenant.created_at} />],
         ]}
       />

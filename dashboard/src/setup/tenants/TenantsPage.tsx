@@ -18,7 +18,8 @@ const hasOwnLimits = (row: Tenant) =>
     row.rate ??
     row.ingest_rate ??
     row.daily_bytes ??
-    row.monthly_events) !== null;
+    row.monthly_events ??
+    row.payload_lifetime) !== null;
 
 export function TenantsPage(): VNode {
   const create = useManagesPlatform() && (
