@@ -8,13 +8,14 @@ import grant_rules
 import history_rules
 import limit_rules
 import order_rules
+import payload_rules
 import problem_rules
 import source_rules
 from facts import Facts
 
 RULES = (delivery_rules.RULES + history_rules.RULES + limit_rules.RULES
          + order_rules.RULES + problem_rules.RULES + source_rules.RULES
-         + grant_rules.RULES)
+         + grant_rules.RULES + payload_rules.RULES)
 
 
 def check(seen):

@@ -75,6 +75,70 @@ class HistoryCase(unittest.TestCase):
         self.assertEqual({found.rule for found in check(self.seen)}, set(rules))
 
 
+class PayloadRules(HistoryCase):
+    def expire(self, at):
+        self.seen.expired_payloads["e0"] = at
+
+    def store_until(self, at):
+        self.seen.stored_payloads, self.seen.payloads_read_at = ["e0"], at
+
+    def test_tenant_replaces_installation_and_event_only_shortens(self):
+        self.send(2, self.publish(1, payload_lifetime="1h"))
+        self.expire(30)
+        self.expect("payload-early")
+        self.call(0, "reload_all", detail="3s")
+        self.expect()
+        self.call(10, "set_lifetime", detail="1h")
+        self.expect("payload-early")
+        self.seen.events["e0"].payload_lifetime = "delivered"
+        self.expect()
+
+    def test_no_lifetime_at_the_time(self):
+        self.send(2, self.publish(1))
+        self.call(40, "set_lifetime", detail="delivered")
+        self.expire(30)
+        self.expect("payload-early")
+        self.expire(41)
+        self.expect()
+
+    def test_unfinished_delivery_needs_it(self):
+        self.send(20, self.publish(1, payload_lifetime="1s"))
+        self.expire(5)
+        self.expect("payload-needed")
+        self.expire(21)
+        self.expect()
+
+    def test_dead_letter_needs_it_unless_replayed_or_deleted(self):
+        self.send(2, self.publish(1, payload_lifetime="1s"), 400,
+                  reason="rejected")
+        self.expire(30)
+        self.expect("payload-needed")
+        self.call(10, "delete")
+        self.expect()
+        self.seen.calls.clear()
+        self.seen.deliveries.append(Delivery("1", "e0", "a", "queued", 0))
+        self.seen.operations.append(REPLAY)
+        self.send(10, self.seen.deliveries[-1])
+        self.expect()
+
+    def test_kept_longer_the_later_it_was_delivered(self):
+        self.send(50, self.publish(1))
+        self.store_until(150)
+        self.expect()
+        self.call(0, "set_lifetime", detail="delivered")
+        self.expect("payload-kept")
+        self.store_until(120)
+        self.expect()
+
+    def test_dead_letter_keeps_it(self):
+        self.send(2, self.publish(1, payload_lifetime="1s"), 400,
+                  reason="rejected")
+        self.store_until(150)
+        self.expect()
+        self.call(10, "delete")
+        self.expect("payload-kept")
+
+
 class DeliveryRules(HistoryCase):
     def test_lost_unless_filtered_out(self):
         self.publish(1)

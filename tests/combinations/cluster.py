@@ -69,6 +69,10 @@ class Node:
             + "".join(f"[[{kind}]]\n" + toml(one)
                       for kind, rows in self.tables.items() for one in rows))
 
+    def reload(self, config):
+        self.configure(config)
+        self.api.call("POST", "/v1/config/reload")
+
     def request(self, method, path, body, headers):
         """With `headers`, sends `body` as it is and without the API key."""
         if not headers:
@@ -103,7 +107,8 @@ class Cluster:
         self.tables = tables
         self.started = []
         self.live = []
-        self.calls = []
+        self.calls = [Call("reload_all", 0, 0,
+                           detail=config.get("retention.payloads"))]
         self.kills = []
 
     def join(self, role):
@@ -119,12 +124,22 @@ class Cluster:
         if not gracefully and node.role != "api":
             self.kills.append(time.time())
 
+    def reload_all(self, config):
+        began = time.time()
+        self.config = self.config | config
+        for node in self.live:
+            node.reload(config)
+        self.calls.append(Call("reload_all", began, time.time(),
+                               detail=config["retention.payloads"]))
+
     def perform(self, step):
+        if step["do"] == "reload_all":
+            self.reload_all(step["config"])
+            return
         began = time.time()
         node = self.node(step["node"])
         if step["do"] == "reload":
-            node.configure(step["config"])
-            node.api.call("POST", "/v1/config/reload")
+            node.reload(step["config"])
         elif step["do"] != "join":
             self.remove(node, gracefully=step["do"] == "leave")
         elif len(self.live) < MAX_NODES:

@@ -7,6 +7,7 @@ A script stays valid when steps, endpoints or tenants are removed.
 import math
 import random
 
+from lifetime_generator import add_lifetimes
 from settings import (AT_START, ENDPOINT_FIELDS, GRANTS, GROUP_FIELDS,
                       LARGE_BYTES, LARGE_STREAMS, PROVIDERS, RELOADABLE,
                       SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
@@ -212,7 +213,7 @@ def cluster_step(rng):
 def generate(seed):
     rng = random.Random(seed)
     large_streams = dict(enumerate(LARGE_STREAMS, 1))
-    return {
+    script = {
         "config": draw(rng, RELOADABLE | AT_START),
         "nodes": ["all", *rng.choices(["all", "api"],
                                       k=rng.choice([0, 1, 1, 2]))],
@@ -224,3 +225,4 @@ def generate(seed):
             f"t{TENANTS}": limited_tenant(rng, f"t{TENANTS}")},
         "old_snapshot": seed % 3 == 1,
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}
+    return add_lifetimes(script, seed, SECONDS)

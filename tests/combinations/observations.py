@@ -46,6 +46,7 @@ class Event:
     is_old: bool = False  # backdated, so that retention may drop it
     is_immediate: bool = False
     source: str = ""  # the step's `via`, if a source published it
+    payload_lifetime: str | None = None  # its own
 
     @property
     def is_large(self):
@@ -171,6 +172,10 @@ class Observations:
     # What was handed to sources, and the events that each key has in the end.
     sourced: dict[str, Event] = field(default_factory=dict)
     event_ids: dict[str, list[str]] = field(default_factory=dict)
+    # By event id: when a payload expired, and which ones remained.
+    expired_payloads: dict[str, float] = field(default_factory=dict)
+    stored_payloads: list[str] = field(default_factory=list)
+    payloads_read_at: float = 0
     rows: list[Row] = field(default_factory=list)
     calls: list[Call] = field(default_factory=list)
     requests: list[Request] = field(default_factory=list)

@@ -65,6 +65,7 @@ class Producer:
         self.count += len(events)
         now = time.time()
         for event in events:
+            event.payload_lifetime = step.get("payload_lifetime")
             if "deliver_in" in step:
                 event.deliver_at = round(now + step["deliver_in"], 3)
             if "expire_in" in step:
@@ -126,6 +127,9 @@ class Producer:
                    if value}
                   | {"payload_base64": base64.b64encode(event.payload).decode()}
                   for event in events]
+        if "payload_lifetime" in step:
+            for body in bodies:
+                body["payload_lifetime"] = step["payload_lifetime"]
         if "name_endpoints" in step:
             for body, event in zip(bodies, events):
                 body["endpoint_ids"] = self.subscribers(event) or None
@@ -151,6 +155,9 @@ class Producer:
         columns["headers"] = list(map(json.dumps, columns["headers"]))
         began = time.time()
         cursor = connection.cursor()
+        if lifetime := events[0].payload_lifetime:
+            cursor.execute("set local postrider.payload_lifetime = %s",
+                           [lifetime])
         cursor.execute(PUBLISH, columns)
         written = time.time()
         uuids = [row[0] for row in cursor]

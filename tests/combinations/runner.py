@@ -12,6 +12,7 @@ from harness import PollTimeout, database, migrated_database, poll, sql
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
 from outboxes import TABLES, Outboxes
+from payload_rules import REMOVED_WITHIN, overdue
 from problem_rules import RULES as PROBLEM_RULES
 from problem_watch import ProblemWatch, await_reports, \
     keep_faults_until_reported
@@ -101,6 +102,27 @@ def await_problems(tenant):
     await_reports(tenant.seen, lambda: not any(
         any(rule(facts)) for rule in PROBLEM_RULES))
     tenant.seen.reports = list(tenant.seen.reports)  # ends the watch for it
+
+
+def read_payloads(tenant):
+    seen = tenant.seen
+    seen.payloads_read_at = time.time()
+    seen.stored_payloads = []
+    for row in tenant.cluster.rows(f"/v1/events?tenant={tenant.name}"):
+        if at := row.get("payload_expired_at"):
+            seen.expired_payloads[row["id"]] = unix_time(at)
+        elif "payload_erased_at" not in row:
+            seen.stored_payloads.append(row["id"])
+
+
+def await_removals(tenant, due_by):
+    """Waits for the payloads that are due; later ones would take minutes."""
+    facts = Facts(tenant.seen)
+    read_payloads(tenant)
+    while (any(overdue(facts, due_by))
+           and tenant.seen.payloads_read_at <= due_by + REMOVED_WITHIN):
+        time.sleep(1)
+        read_payloads(tenant)
 
 
 def splits_of(tenant):
@@ -195,6 +217,10 @@ def run(script, broker_port, folder):
                 read_sources(tenant)
             for tenant in tenants:
                 await_problems(tenant)
+        ended = time.time()
+        for tenant in tenants:
+            tenant.seen.calls += cluster.calls
+            await_removals(tenant, ended)
     requests.sort(key=lambda request: request.arrived)
     crashes = cluster.kills + [at for at, _ in cluster.logged(LEASE_LOSS)]
     for tenant in tenants:
@@ -202,7 +228,6 @@ def run(script, broker_port, folder):
         seen.requests = [request for request in requests
                          if request.endpoint in tenant.ids]
         seen.logins = [one for one in sqs.logins if one.tenant == tenant.name]
-        seen.calls += cluster.calls
         seen.crashes = crashes
         seen.splits = splits_of(tenant)
     return [tenant.seen for tenant in tenants]

@@ -90,6 +90,12 @@ RELOADABLE = {
     "http.idle_timeout": ["1s", "30s"],
     "limits.tenant_max_in_flight": [8, 1000, 1000],
 }
+# The manual asks for the same value on every node.
+ON_EVERY_NODE = {
+    "retention.payloads": ["0s", "0s", "0s", "delivered", "1s", "3s"],
+    "retention.hold_ddl": ["off", "off", "off", "on"],
+}
+PAYLOAD_LIFETIMES = ["delivered", "delivered", "1s", "3s", "1h"]
 AT_START = {
     "delivery.notify": ["on", "on", "off"],
     "node.threads": [1, 2],

@@ -123,6 +123,11 @@ class Tenant:
             self.producer.publish(step)
         elif step["do"] == "reset_row":
             self.sources.reset_row(step)
+        elif step["do"] == "set_lifetime":
+            self.call(step | {"endpoint": ""}, "PATCH",
+                      f"/v1/tenants/{self.name}",
+                      {"payload_lifetime": step["lifetime"]},
+                      detail=step["lifetime"])
         elif step["endpoint"] not in self.fields:
             return
         elif "pick" not in step:

@@ -64,6 +64,7 @@ def try_script(name, script, options):
                             ("sourced", "events from sources"),
                             ("deliveries", "deliveries"),
                             ("requests", "requests"),
+                            ("expired_payloads", "expired payloads"),
                             ("logins", "uses of a grant")))
     totals += f", {time.time() - began:.0f} s"
     if not findings:
