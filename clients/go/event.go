@@ -38,6 +38,8 @@ type Event struct {
 	OccurredAt    time.Time
 	DeliverAt     time.Time
 	ExpiresAt     time.Time
+	// PayloadLifetime is "delivered", or a duration such as "7d".
+	PayloadLifetime string
 }
 
 // Published describes a stored event.
@@ -103,19 +105,20 @@ func (e Event) encode() (map[string]any, error) {
 	}
 	fields := map[string]any{"payload_base64": base64.StdEncoding.EncodeToString(raw.Data)}
 	for field, value := range map[string]string{
-		"tenant":         e.Tenant,
-		"type":           e.Type,
-		"content_type":   raw.ContentType,
-		"key":            e.Key,
-		"kind":           e.Kind,
-		"ordering_key":   e.OrderingKey,
-		"correlation_id": e.CorrelationID,
-		"producer":       e.Producer,
-		"schema_version": e.SchemaVersion,
-		"traceparent":    e.Traceparent,
-		"occurred_at":    formatTime(e.OccurredAt),
-		"deliver_at":     formatTime(e.DeliverAt),
-		"expires_at":     formatTime(e.ExpiresAt),
+		"tenant":           e.Tenant,
+		"type":             e.Type,
+		"content_type":     raw.ContentType,
+		"key":              e.Key,
+		"kind":             e.Kind,
+		"ordering_key":     e.OrderingKey,
+		"correlation_id":   e.CorrelationID,
+		"producer":         e.Producer,
+		"schema_version":   e.SchemaVersion,
+		"traceparent":      e.Traceparent,
+		"occurred_at":      formatTime(e.OccurredAt),
+		"deliver_at":       formatTime(e.DeliverAt),
+		"expires_at":       formatTime(e.ExpiresAt),
+		"payload_lifetime": e.PayloadLifetime,
 	} {
 		if value != "" {
 			fields[field] = value

@@ -13,6 +13,23 @@ import (
 const ReceivedTable = `create table if not exists postrider_received (
   id text primary key, received_at timestamptz not null default now())`
 
+// The lifetime is a setting. One statement changes and restores it, so that no
+// other event can come between. Each step reads the row of the one before.
+// Naming the column makes a database fail that would ignore the setting.
+const withLifetime = `(
+  with earlier as materialized (
+    select current_setting('postrider.payload_lifetime', true) as setting,
+           (cast(null as postrider.event)).payload_lifetime
+  ), changed as materialized (
+    select setting, set_config('postrider.payload_lifetime', $%d::text, true)
+    from earlier
+  ), published as materialized (select setting, %s as outcome from changed
+  ), restored as materialized (
+    select outcome,
+           set_config('postrider.payload_lifetime', coalesce(setting, ''), true)
+    from published
+  ) select (outcome).* from restored)`
+
 // argument binds every value as text, which no driver or query mode converts.
 func argument(field string, position int) string {
 	text := fmt.Sprintf("$%d::text", position)
@@ -59,6 +76,7 @@ func Publish(ctx context.Context, tx Tx, event Event) (result Published, err err
 	if err != nil {
 		return result, err
 	}
+	delete(fields, "payload_lifetime")
 	arguments, values, err := bind(fields)
 	if err != nil {
 		return result, err
@@ -67,8 +85,12 @@ func Publish(ctx context.Context, tx Tx, event Event) (result Published, err err
 	if event.EndpointIDs != nil {
 		function = "publish_to"
 	}
-	query := fmt.Sprintf("select event::text, duplicate, deliveries from postrider.%s(%s)",
-		function, strings.Join(arguments, ", "))
+	call := fmt.Sprintf("postrider.%s(%s)", function, strings.Join(arguments, ", "))
+	if event.PayloadLifetime != "" {
+		values = append(values, event.PayloadLifetime)
+		call = fmt.Sprintf(withLifetime, len(values), call)
+	}
+	query := "select event::text, duplicate, deliveries from " + call + " as result"
 	err = tx.scan(ctx, query, values, &result.ID, &result.Duplicate, &result.Deliveries)
 	return result, err
 }

@@ -41,7 +41,7 @@ class Go(conformance.Suite):
     unrepresentable = [
         "boolean tenant", "boolean key", "float key", "NaN ordering key",
         "list ordering key", "boolean header", "text endpoints", "text time",
-        "parsed body"]
+        "empty lifetime", "number lifetime", "parsed body"]
 
     @classmethod
     def install(cls, folder):

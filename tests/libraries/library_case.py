@@ -5,8 +5,10 @@ import subprocess
 import tempfile
 import unittest
 import uuid
+from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
+from unittest.mock import patch
 
 from faulty_proxy import proxy
 from harness import (API_KEY, TIMEOUT, environment, migrated_database, node,
@@ -49,6 +51,19 @@ class LibraryCase(unittest.TestCase):
             stdin=subprocess.PIPE, stdout=subprocess.PIPE))
         cls.addClassCleanup(cls.driver.kill)
         sql(cls.db, cls.call("received_table"))
+
+    @contextmanager
+    def driver_with(self, **variables):
+        """Sends the calls to a second driver, with this environment."""
+        with subprocess.Popen(
+                self.driver.args, cwd=self.folder,
+                env=self.variables | variables, stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE) as driver, \
+                patch.object(type(self), "driver", driver):
+            try:
+                yield
+            finally:
+                driver.kill()
 
     @classmethod
     def call(cls, op, **fields):
@@ -139,6 +154,7 @@ class LibraryCase(unittest.TestCase):
                 key=key, ordering_key=key, kind="command", traceparent=TRACE,
                 correlation_id=PLACEHOLDERS, producer="shop",
                 schema_version=typed("int", 0), headers={"X-A": PLACEHOLDERS},
+                payload_lifetime="7d",
                 **{name: typed("time", at) for name, at in TIMES.items()},
                 **fields)
             result = publish(event)
@@ -147,7 +163,8 @@ class LibraryCase(unittest.TestCase):
             stored = self.api.call("GET", f"/v1/events/{result['id']}")
             self.expect(stored, key=key["value"], ordering_key=key["value"],
                         kind="command", correlation_id=PLACEHOLDERS,
-                        producer="shop", schema_version="0")
+                        producer="shop", schema_version="0",
+                        payload_lifetime="7d")
             for name, at in TIMES.items():
                 self.assertEqual(datetime.fromisoformat(stored[name]),
                                  datetime.fromisoformat(at), name)

@@ -55,6 +55,8 @@ INVALID = {
     "no endpoints": ("endpoint_ids", []),
     "text endpoints": ("endpoint_ids", "hook"),
     "text time": ("deliver_at", "tomorrow"),
+    "empty lifetime": ("payload_lifetime", ""),
+    "number lifetime": ("payload_lifetime", 3600),
 }
 
 

@@ -46,6 +46,27 @@ class SqlCases(LibraryCase):
             lambda event: self.transaction(adapter, self.step(**event))[0])
 
     @each_adapter
+    def test_sql_gives_a_lifetime_to_one_event(self, adapter):
+        *published, (failed,), last = self.transaction(
+            adapter, self.step(payload_lifetime="2h"), self.step(),
+            self.step(payload_lifetime="delivered"),
+            savepoint(self.step(payload_lifetime="soon"), commit=False),
+            self.step())
+        self.assertIn("postrider.payload_lifetime", failed["message"])
+        self.assertEqual(self.lifetimes([*published, last]),
+                         ["2h", None, "delivered", None])
+
+    def test_sql_restores_the_callers_lifetime(self):
+        with self.driver_with(PGOPTIONS="-c postrider.payload_lifetime=3h"):
+            results = self.transaction(
+                self.adapters[0], self.step(payload_lifetime="7d"), self.step())
+        self.assertEqual(self.lifetimes(results), ["7d", "3h"])
+
+    def lifetimes(self, results):
+        return [self.api.call("GET", f"/v1/events/{result['id']}")
+                .get("payload_lifetime") for result in results]
+
+    @each_adapter
     def test_sql_follows_rollbacks_and_savepoints(self, adapter):
         result, = self.transaction(adapter, self.step(payload=0), commit=False)
         self.expect(result, duplicate=False)
@@ -88,15 +109,16 @@ class SqlCases(LibraryCase):
 
     def test_sql_requires_a_transaction(self):
         name = unique()
-        steps = [self.step(), claim(name), ensure_tenant(name)]
+        steps = [self.step(), self.step(payload_lifetime="1h"), claim(name),
+                 ensure_tenant(name)]
         for adapter in self.non_transactions:
             with self.subTest(adapter):
                 results = self.call("outside", adapter=adapter, steps=steps)
-                self.assertEqual(len(results), 3, results)
+                self.assertEqual(len(results), 4, results)
                 for result in results:
                     self.expect(result, error="TransactionError")
         self.assertEqual(self.stored(), [])
-        self.assertEqual(self.transaction(self.adapters[0], *steps[1:]),
+        self.assertEqual(self.transaction(self.adapters[0], *steps[2:]),
                          [True, True])
 
     @each_adapter

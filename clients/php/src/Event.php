@@ -38,6 +38,7 @@ final class Event
      * @param DateTimeInterface|null $occurredAt
      * @param DateTimeInterface|null $deliverAt
      * @param DateTimeInterface|null $expiresAt
+     * @param string|null $payloadLifetime 'delivered', or a duration such as '7d'
      * @throws InputError
      */
     public function __construct(
@@ -56,6 +57,7 @@ final class Event
         mixed $occurredAt = null,
         mixed $deliverAt = null,
         mixed $expiresAt = null,
+        mixed $payloadLifetime = null,
     ) {
         $raw = Input::payload($payload);
         $fields = ['type' => Input::text('type', $type), 'payload_base64' => base64_encode($raw->data)];
@@ -74,6 +76,7 @@ final class Event
             'occurred_at' => $occurredAt,
             'deliver_at' => $deliverAt,
             'expires_at' => $expiresAt,
+            'payload_lifetime' => $payloadLifetime,
         ];
         foreach ($others as $field => $value) {
             if ($value !== null) {
@@ -81,6 +84,7 @@ final class Event
                     'endpoint_ids' => Input::ids($field, $value),
                     'headers' => Input::headers($field, $value),
                     'occurred_at', 'deliver_at', 'expires_at' => Input::time($field, $value),
+                    'payload_lifetime' => Input::lifetime($field, $value),
                     default => Input::text($field, $value),
                 };
             }

@@ -21,13 +21,21 @@ function publish(PDO|Connection $tx, Event $event): Published
         throw new InputError('tenant is required in SQL');
     }
     $function = isset($event->fields['endpoint_ids']) ? 'publish_to' : 'publish';
-    $arguments = implode(', ', array_map(Sql::argument(...), array_keys($event->fields)));
+    $fields = $event->fields;
+    $lifetime = $fields['payload_lifetime'] ?? null;
+    unset($fields['payload_lifetime']);
+    $arguments = implode(', ', array_map(Sql::argument(...), array_keys($fields)));
     $values = array_map(
         static fn (mixed $value): string => is_string($value) ? $value : json_encode($value, JSON_THROW_ON_ERROR),
-        array_values($event->fields),
+        array_values($fields),
     );
+    $call = "postrider.$function($arguments)";
+    if (is_string($lifetime)) {
+        $call = Sql::withLifetime($call);
+        $values = [$lifetime, ...$values];
+    }
     /** @var array{event: string, duplicate: bool, deliveries: int} $row */
-    $row = Sql::fetchJson($tx, "select to_json(result) from postrider.$function($arguments) as result", $values);
+    $row = Sql::fetchJson($tx, "select to_json(result) from $call as result", $values);
     return new Published($row['event'], $row['duplicate'], $row['deliveries']);
 }
 

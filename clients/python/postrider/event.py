@@ -45,6 +45,7 @@ class Event:
     occurred_at: datetime | None = None
     deliver_at: datetime | None = None
     expires_at: datetime | None = None
+    payload_lifetime: str | None = None
 
 
 @dataclass(frozen=True)
@@ -77,6 +78,14 @@ def _time(field: str, value: object) -> str:
     if not isinstance(value, datetime) or value.utcoffset() is None:
         raise InputError(f"{field} must be a datetime with a time zone")
     return value.astimezone(timezone.utc).isoformat()
+
+
+def _lifetime(field: str, value: object) -> str:
+    # In SQL, an empty one would mean none.
+    if not isinstance(value, str) or not value:
+        raise InputError(f'{field} must be "delivered" or a duration such as '
+                         '"7d"')
+    return text_of(field, value)
 
 
 def _ids(field: str, value: object) -> list[str]:
@@ -126,7 +135,7 @@ def _payload(value: object) -> dict[str, str]:
 
 _ENCODERS: dict[str, Callable[[str, object], object]] = {
     "endpoint_ids": _ids, "headers": _headers, "occurred_at": _time,
-    "deliver_at": _time, "expires_at": _time}
+    "deliver_at": _time, "expires_at": _time, "payload_lifetime": _lifetime}
 
 
 def encode(event: Event) -> dict[str, Any]:

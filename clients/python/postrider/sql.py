@@ -22,18 +22,38 @@ _ARGUMENTS = {
     "expires_at": "expires_at => cast(? as timestamptz)",
 }
 
+# The lifetime is a setting. One statement changes and restores it, so that no
+# other event can come between. Each step reads the row of the one before.
+# Naming the column makes a database fail that would ignore the setting.
+_WITH_LIFETIME = """(
+  with earlier as materialized (
+    select current_setting('postrider.payload_lifetime', true) as setting,
+           (cast(null as postrider.event)).payload_lifetime
+  ), changed as materialized (
+    select setting, set_config('postrider.payload_lifetime', ?, true)
+    from earlier
+  ), published as materialized (select setting, {} as outcome from changed
+  ), restored as materialized (
+    select outcome,
+           set_config('postrider.payload_lifetime', coalesce(setting, ''), true)
+    from published
+  ) select (outcome).* from restored)"""
+
 
 def _publish(event: Event) -> Statement:
     fields = encode(event)
     if "tenant" not in fields:
         raise InputError("tenant is required in SQL")
     function = "publish_to" if "endpoint_ids" in fields else "publish"
+    lifetime = fields.pop("payload_lifetime", None)
     arguments = (_ARGUMENTS.get(field, f"{field} => ?") for field in fields)
-    return Statement(
-        "select cast(event as text), duplicate, deliveries "
-        f"from postrider.{function}({', '.join(arguments)})",
-        [value if isinstance(value, str) else json.dumps(value)
-         for value in fields.values()])
+    call = f"postrider.{function}({', '.join(arguments)})"
+    values = [value if isinstance(value, str) else json.dumps(value)
+              for value in fields.values()]
+    if lifetime:
+        call, values = _WITH_LIFETIME.format(call), [lifetime, *values]
+    return Statement("select cast(event as text), duplicate, deliveries "
+                     f"from {call} as result", values)
 
 
 def _ensure_tenant(tenant: Id, name: str | None) -> Statement:

@@ -24,6 +24,8 @@ export interface Event {
   occurredAt?: Date;
   deliverAt?: Date;
   expiresAt?: Date;
+  /** "delivered", or a duration such as "7d". */
+  payloadLifetime?: string;
 }
 
 export interface Published {
@@ -54,6 +56,14 @@ function time(field: string, value: unknown): string {
   if (types.isDate(value) && /^(?!0000)\d{4}-/.test(value.toJSON()))
     return value.toISOString();
   throw new InputError(`${field} must be a Date in the years 1 to 9999`);
+}
+
+function lifetime(field: string, value: unknown): string {
+  // In SQL, an empty one would mean none.
+  if (typeof value === "string" && value) return textOf(field, value);
+  throw new InputError(
+    `${field} must be "delivered" or a duration such as "7d"`,
+  );
 }
 
 function ids(field: string, value: unknown): string[] {
@@ -91,6 +101,7 @@ const encoders: Record<Exclude<keyof Event, "payload">, Encoder> = {
   occurredAt: time,
   deliverAt: time,
   expiresAt: time,
+  payloadLifetime: lifetime,
 };
 
 /** The fields that are set. The server checks their syntax and sizes. */

@@ -22,12 +22,29 @@ const typedArguments: Record<string, string> = {
   expires_at: "expires_at => cast(? as timestamptz)",
 };
 
+// The lifetime is a setting. One statement changes and restores it, so that no
+// other event can come between. Each step reads the row of the one before.
+// Naming the column makes a database fail that would ignore the setting.
+const withLifetime = (call: string) => `(
+  with earlier as materialized (
+    select current_setting('postrider.payload_lifetime', true) as setting,
+           (cast(null as postrider.event)).payload_lifetime
+  ), changed as materialized (
+    select setting, set_config('postrider.payload_lifetime', ?, true)
+    from earlier
+  ), published as materialized (select setting, ${call} as outcome from changed
+  ), restored as materialized (
+    select outcome,
+           set_config('postrider.payload_lifetime', coalesce(setting, ''), true)
+    from published
+  ) select (outcome).* from restored)`;
+
 /** The event is delivered if, and only if, the transaction commits. */
 export async function publish(
   tx: Transaction,
   event: Event & { tenant: Id },
 ): Promise<Published> {
-  const fields = encode(event);
+  const { payload_lifetime: lifetime, ...fields } = encode(event);
   if (!("tenant" in fields)) throw new InputError("tenant is required in SQL");
   const name = "endpoint_ids" in fields ? "publish_to" : "publish";
   const list = Object.keys(fields).map(
@@ -36,8 +53,13 @@ export async function publish(
   const values = Object.values(fields).map((value) =>
     typeof value === "string" ? value : JSON.stringify(value),
   );
+  let call = `postrider.${name}(${list.join(", ")})`;
+  if (typeof lifetime === "string") {
+    call = withLifetime(call);
+    values.unshift(lifetime);
+  }
   const statement = `select event as id, duplicate, deliveries
-    from postrider.${name}(${list.join(", ")}) where ${IN_TRANSACTION}`;
+    from ${call} as published where ${IN_TRANSACTION}`;
   return (await run(tx, statement, values)) as Published;
 }
 

@@ -45,6 +45,15 @@ final class Input
         return gmdate('Y-m-d\TH:i:s', $value->getTimestamp()) . $value->format('.u\Z');
     }
 
+    /** Refuses an empty one, which in SQL would mean none. */
+    public static function lifetime(string $field, mixed $value): string
+    {
+        if (!is_string($value) || $value === '') {
+            throw new InputError("$field must be 'delivered' or a duration such as '7d'");
+        }
+        return self::text($field, $value);
+    }
+
     /** @return list<string> */
     public static function ids(string $field, mixed $value): array
     {

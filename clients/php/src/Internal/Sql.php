@@ -24,6 +24,28 @@ final class Sql
     }
 
     /**
+     * The lifetime is a setting. One statement changes and restores it, so that no
+     * other event can come between. Each step reads the row of the one before.
+     * Naming the column makes a database fail that would ignore the setting.
+     */
+    public static function withLifetime(string $call): string
+    {
+        return "(
+          with earlier as materialized (
+            select current_setting('postrider.payload_lifetime', true) as setting,
+                   (cast(null as postrider.event)).payload_lifetime
+          ), changed as materialized (
+            select setting, set_config('postrider.payload_lifetime', cast(? as text), true)
+            from earlier
+          ), published as materialized (select setting, $call as outcome from changed
+          ), restored as materialized (
+            select outcome,
+                   set_config('postrider.payload_lifetime', coalesce(setting, ''), true)
+            from published
+          ) select (outcome).* from restored)";
+    }
+
+    /**
      * The query must return one value of type json, which no fetch attribute of PDO alters.
      *
      * @param list<string|null> $values
