@@ -65,7 +65,7 @@ const shape tenant_body{
      {"payload_lifetime", a_text,
       "A duration such as `7d`, or `delivered`, after which payloads are "
       "removed unless a delivery needs them. It also applies to stored "
-      "events."},
+      "events, so even a PUT that omits it leaves it unchanged."},
      {"contacts", list_of(a_text),
       "Up to 10 e-mail addresses that are notified of failing, disabled and "
       "recovered endpoints."},
@@ -113,7 +113,6 @@ store::tenant_limits limits_of(const store::tenant_change& body) {
     out.daily_bytes = body.daily_bytes;
   if (body.monthly_events.value_or(0) > 0)
     out.monthly_events = body.monthly_events;
-  out.payload_lifetime = body.payload_lifetime.value_or(std::nullopt);
   return out;
 }
 

@@ -62,7 +62,8 @@ void put_tenant(call_ptr request) {
           return answer(of, *std::move(refused));
         const bool made = store::put_tenant(
             db, id, body.name.value_or(""), limits_of(body), version,
-            body.contacts.value_or(std::vector<std::string>{}));
+            body.contacts.value_or(std::vector<std::string>{}),
+            body.payload_lifetime);
         if (!made)
           of.on->engine.changed();
         answer_tenant(of, db, store::find_tenant(db, id), made ? 201 : 200);

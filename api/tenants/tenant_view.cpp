@@ -92,7 +92,7 @@ void write_diagnosed_tenant(json_writer& out,
   out.end_array();
   write_tenant_condition(out, row.condition);
   out.key("payload_lifetime");
-  if (const auto& lifetime = row.limits.payload_lifetime)
+  if (const auto& lifetime = row.payload_lifetime)
     out.string(payload_lifetime_text(*lifetime));
   else
     out.null();

@@ -140,7 +140,8 @@ private:
                 "tenant without declaring it");
     const auto fields = api::read_tenant_fields(body, found);
     return {id, fields.name.value_or(""), api::limits_of(fields),
-            fields.contacts.value_or(std::vector<std::string>{})};
+            fields.contacts.value_or(std::vector<std::string>{}),
+            fields.payload_lifetime.value_or(std::nullopt)};
   }
 
   store::declared_event_type read_event_type(config::resource from,

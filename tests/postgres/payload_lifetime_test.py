@@ -210,6 +210,14 @@ class PayloadLifetime(TwoNodeCase):
                 self.assertEqual(response.status, 422, bad)
                 self.assertIn(b"or a duration from 1s", response.body)
 
+    def test_a_put_changes_it_only_if_it_names_it(self):
+        self.set_lifetime("1h")
+        self.assertEqual(
+            [self.api.call("PUT", f"/v1/tenants/{self.tenant}",
+                           body)["payload_lifetime"]
+             for body in ({"name": "A"}, {"payload_lifetime": None})],
+            ["1h", None])
+
     def test_svix_fields_are_ignored_by_default(self):
         message = self.api.call("POST", f"/api/v1/app/{self.tenant}/msg", {
             "eventType": "a", "payload": {}, "payloadRetentionHours": 1})

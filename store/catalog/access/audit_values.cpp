@@ -66,7 +66,7 @@ members members_of(const tenant_row& row) {
       {"daily_bytes", plain(number_or_null(row.limits.daily_bytes))}};
   out.emplace_back("monthly_events",
                    plain(number_or_null(row.limits.monthly_events)));
-  const auto& lifetime = row.limits.payload_lifetime;
+  const auto& lifetime = row.payload_lifetime;
   out.emplace_back(
       "payload_lifetime",
       plain(lifetime ? json(payload_lifetime_text(*lifetime)) : json()));

@@ -21,6 +21,7 @@ struct declared_tenant {
   std::string name;
   tenant_limits limits;
   std::vector<std::string> contacts = {};
+  std::optional<std::chrono::seconds> payload_lifetime = {};
 };
 
 struct declared_event_type {

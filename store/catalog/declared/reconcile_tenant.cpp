@@ -25,13 +25,12 @@ std::optional<resource_change> reconcile(catalog& db, transaction& work,
   compare_limit("ingest_rate", &tenant_limits::ingest_rate);
   compare_limit("daily_bytes", &tenant_limits::daily_bytes);
   compare_limit("monthly_events", &tenant_limits::monthly_events);
-  const auto lifetime = [](const tenant_limits& of) {
+  const auto lifetime = [](const auto& of) {
     return of.payload_lifetime
                ? json_string(payload_lifetime_text(*of.payload_lifetime))
                : std::string{"null"};
   };
-  compare_field(fields, "payload_lifetime", lifetime(stored.limits),
-                lifetime(wanted.limits));
+  compare_field(fields, "payload_lifetime", lifetime(stored), lifetime(wanted));
   const auto address_list = [](const std::vector<std::string>& addresses) {
     std::string items;
     for (const auto& one : addresses)
@@ -45,7 +44,7 @@ std::optional<resource_change> reconcile(catalog& db, transaction& work,
   if (!change)
     return change;
   put_tenant(db, work, wanted.id, wanted.name, wanted.limits, {},
-             wanted.contacts);
+             wanted.contacts, std::make_optional(wanted.payload_lifetime));
   work.exec_params0("update postrider.tenant set managed = true where id = $1 "
                     "and not managed",
                     wanted.id);

@@ -68,7 +68,7 @@ tenant_row read_tenant(const pqxx::row& row) {
   if (!row[7].is_null())
     out.limits.daily_bytes = row[7].as<std::int64_t>();
   out.limits.monthly_events = optional_int_of(row["monthly_events"]);
-  out.limits.payload_lifetime = optional_seconds_of(row["payload_lifetime"]);
+  out.payload_lifetime = optional_seconds_of(row["payload_lifetime"]);
   out.updated_at = time_of(row[8]);
   out.metadata = text_of(row[9]);
   out.managed = row[10].as<bool>();
@@ -90,7 +90,10 @@ void store_contacts(transaction& work, const std::string& id,
 }
 
 void store_lifetime(transaction& work, const std::string& id,
-                    std::optional<std::chrono::seconds> lifetime) {
+                    const lifetime_change& change) {
+  if (!change)
+    return;
+  const auto& lifetime = *change;
   work.exec_params0(
       "update postrider.tenant set payload_lifetime = $2::int4 "
       "where id = $1 and payload_lifetime is distinct from $2::int4",
@@ -184,7 +187,8 @@ std::vector<tenant_row> find_tenants(transaction& work,
 bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
                 std::optional<std::int64_t> expected,
-                const contacts_change& contacts) {
+                const contacts_change& contacts,
+                const lifetime_change& lifetime) {
   const auto was = hold(work, id, expected);
   if (expected && !was)
     throw error{error::kind::conflict, "tenant not found"};
@@ -210,7 +214,7 @@ bool put_tenant(catalog& db, transaction& work, const std::string& id,
                         limits.monthly_events)[0]
           .as<bool>();
   store_contacts(work, id, contacts);
-  store_lifetime(work, id, limits.payload_lifetime);
+  store_lifetime(work, id, lifetime);
   note_tenant(work, db.state().by, was, find_tenant(work, id));
   return made;
 }
@@ -218,9 +222,10 @@ bool put_tenant(catalog& db, transaction& work, const std::string& id,
 bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits,
                 std::optional<std::int64_t> expected,
-                const contacts_change& contacts) {
+                const contacts_change& contacts,
+                const lifetime_change& lifetime) {
   return db.state().link.run([&](transaction& work) {
-    return put_tenant(db, work, id, name, limits, expected, contacts);
+    return put_tenant(db, work, id, name, limits, expected, contacts, lifetime);
   });
 }
 
@@ -241,8 +246,6 @@ bool add_tenant(catalog& db, transaction& work, const std::string& id,
           .affected_rows()
       == 0)
     return false;
-  if (limits.payload_lifetime)
-    store_lifetime(work, id, limits.payload_lifetime);
   note_tenant(work, db.state().by, {}, find_tenant(work, id));
   return true;
 }
@@ -280,8 +283,7 @@ std::optional<tenant_row> change_tenant(catalog& db, const std::string& id,
         id, to.name, to.max_in_flight, to.rate, to.ingest_rate, to.daily_bytes,
         to.metadata, to.monthly_events);
     store_contacts(work, id, to.contacts);
-    if (to.payload_lifetime)
-      store_lifetime(work, id, *to.payload_lifetime);
+    store_lifetime(work, id, to.payload_lifetime);
     if (to.svix_uid) {
       require_feature(work, "svix_uids", "changing an application's uid");
       work.exec_params0("insert into postrider.application_uid "

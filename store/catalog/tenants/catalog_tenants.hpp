@@ -17,7 +17,8 @@ std::vector<tenant_row> find_tenants(transaction& work,
 bool put_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name, const tenant_limits& limits,
                 std::optional<std::int64_t> expected = {},
-                const contacts_change& contacts = {});
+                const contacts_change& contacts = {},
+                const lifetime_change& lifetime = {});
 bool add_tenant(catalog& db, transaction& work, const std::string& id,
                 const std::string& name = "", const tenant_limits& limits = {},
                 const std::string& metadata = "{}");

@@ -21,7 +21,6 @@ struct tenant_limits {
   std::optional<double> ingest_rate;       ///< events a second that it may send
   std::optional<std::int64_t> daily_bytes; ///< of payload that it may send
   std::optional<int> monthly_events = {};  ///< nothing: unlimited
-  std::optional<std::chrono::seconds> payload_lifetime = {};
 
   friend bool operator==(const tenant_limits&, const tenant_limits&) = default;
 };
@@ -39,10 +38,14 @@ struct tenant_row {
   /// Set once a Svix client has changed the uid; empty if it removed it.
   std::optional<std::string> svix_uid = {};
   std::vector<std::string> contacts = {}; ///< e-mail addresses
+  std::optional<std::chrono::seconds> payload_lifetime = {};
 };
 
 /// E-mail addresses to store; nothing keeps those that the tenant has.
 using contacts_change = std::optional<std::vector<std::string>>;
+
+/// Nothing keeps the tenant's; an inner nothing restores the configuration's.
+using lifetime_change = std::optional<std::optional<std::chrono::seconds>>;
 
 /// A change of a tenant: what is absent stays, and 0 is the configuration's.
 struct tenant_change {
@@ -55,8 +58,7 @@ struct tenant_change {
   std::optional<std::string> svix_uid = {}; ///< `conflict` if it is taken
   std::optional<int> monthly_events = {};
   contacts_change contacts = {};
-  /// An inner nothing restores the configuration's.
-  std::optional<std::optional<std::chrono::seconds>> payload_lifetime = {};
+  lifetime_change payload_lifetime = {};
 };
 
 /// The order of a list of tenants, and which ones it leaves out.
@@ -76,7 +78,8 @@ enum class removal { removed, not_found, in_use, reserved };
 bool put_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits = {},
                 std::optional<std::int64_t> expected = {},
-                const contacts_change& contacts = {});
+                const contacts_change& contacts = {},
+                const lifetime_change& lifetime = {});
 /// False when it was there, and is as it was.
 bool add_tenant(catalog& db, const std::string& id, const std::string& name,
                 const tenant_limits& limits = {},
