@@ -9,6 +9,16 @@ create table postrider.attempt_day (
   first_block bigint not null,
   last_block  bigint not null
 );
+create index attempt_day_last
+  on postrider.attempt_day (last_block, day, first_block);
+
+create table postrider.day_trait (
+  scope text collate "C",
+  trait text collate "C",
+  days  datemultirange not null,
+  primary key (scope, trait)
+);
+create index day_trait_oldest on postrider.day_trait (lower(days));
 
 create table postrider.attempt_index (
   only_row   boolean primary key default true check (only_row),
@@ -135,16 +145,22 @@ language plpgsql as $$
 declare
   its_day date := (new.at at time zone 'UTC')::date;
   its_block bigint;
+  traits text[];
 begin
   if tg_argv[0] = 'pack' then
     its_block := new.block;
+    traits := postrider.attempt_traits('succeeded', true, new.status, null, null);
   else
     its_block := postrider.block_of(new.delivery);
+    traits := postrider.attempt_traits(new.outcome, new.final, new.status,
+                                       new.error, new.reason);
   end if;
   if not exists (select from postrider.attempt_block as b
                  where b.block = its_block and b.day = its_day) then
     perform postrider.note_attempt_blocks(its_day, array[its_block]);
   end if;
+  perform postrider.note_attempt_traits(
+    its_day, array_fill(new.endpoint, array[cardinality(traits)]), traits);
   return null;
 end $$;
 
@@ -167,7 +183,10 @@ declare
   today constant date := utc_day();
   next_day date;
   probes text;
+  kinds text;
   blocks bigint[];
+  endpoints bigint[];
+  traits text[];
   oldest attempt_day;
 begin
   select * into state from attempt_index for update skip locked;
@@ -196,8 +215,16 @@ begin
                       order by block limit 1)'
                else '(select block_of(delivery) from %s
                       where delivery >= (b.block + 1) << 12
-                      order by delivery limit 1)' end, child), ', ')
-    into probes from attempt_tables(next_day);
+                      order by delivery limit 1)' end, child), ', '),
+           string_agg(format(
+             case when is_packed
+               then $q$select endpoint, 'succeeded'::text, true, status,
+                              null::text, null::text
+                       from %s where block between $1 and $2$q$
+               else 'select endpoint, outcome, final, status, error, reason from %s
+                     where delivery >= $1 << 12 and delivery < ($2 + 1) << 12'
+             end, child), ' union all ')
+    into probes, kinds from attempt_tables(next_day);
     execute format(
       'with recursive b(block) as (
          select $1 - 1 union all
@@ -205,7 +232,17 @@ begin
        select array(select block from b where block >= $1 limit $2)',
       coalesce(probes, 'null::bigint'))
     into blocks using state.next_block, most;
-    perform note_attempt_blocks(next_day, blocks);
+    if cardinality(blocks) > 0 then
+      execute format(
+        'select array_agg(endpoint), array_agg(trait)
+         from (select distinct * from (%s) as r)
+                as k(endpoint, outcome, final, status, error, reason),
+              unnest(attempt_traits(outcome, final, status, error, reason))
+                as trait', kinds)
+      into endpoints, traits using blocks[1], blocks[cardinality(blocks)];
+      perform note_attempt_blocks(next_day, blocks);
+      perform note_attempt_traits(next_day, endpoints, traits);
+    end if;
     if cardinality(blocks) = most then
       update attempt_index set next_block = blocks[most] + 1;
     else
@@ -532,12 +569,171 @@ begin
 end $$;
 
 /*plain*/
-create trigger note_late_attempt after insert on postrider.attempt
+create trigger note_late_attempt
+  after insert or update of outcome, final, status, error, reason
+  on postrider.attempt
   for each row when (new.at < clock_timestamp() - interval '12 h')
   execute function postrider.note_late_attempt();
 create trigger note_late_attempt after insert on postrider.success
   for each row when (new.at < clock_timestamp() - interval '12 h')
   execute function postrider.note_late_attempt('pack');
 /*end*/
+
+create or replace function postrider.tenant_scope(tenant text) returns text
+language sql immutable parallel safe as $$
+  select coalesce('tenant ' || split_part($1, '~', 1), '')
+$$;
+
+create or replace function postrider.attempt_traits(
+  outcome text, final boolean, status smallint, error text, reason text)
+returns text[]
+language sql stable parallel safe as $$
+  select array_remove(
+    array['attempt', outcome, 'reason ' || reason,
+          'error ' || nullif(postrider.failure(status, error, reason), 'internal')]
+    || case when outcome <> 'succeeded'
+            then array['unsuccessful',
+                       case when final then 'ended ' || outcome end] end
+    || case when outcome <> 'succeeded' or coalesce(status, 0) / 100 <> 2
+            then array['status ' || coalesce(status, 0)::text,
+                       'class ' || (coalesce(status, 0) / 100)::text] end,
+    null)
+$$;
+
+create or replace function postrider.note_traits(
+  day date, scopes text[], traits text[]) returns void
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set jit = off as $$
+begin
+  insert into day_trait as t (scope, trait, days)
+  select distinct n.scope, n.trait, datemultirange(daterange($1, $1 + 1))
+  from unnest($2, $3) as n(scope, trait)
+  where (select o.days @> $1 from day_trait as o
+         where o.scope = n.scope and o.trait = n.trait) is not true
+  order by 1, 2
+  on conflict (scope, trait) do update set days = t.days + excluded.days;
+end $$;
+
+create or replace function postrider.note_attempt_traits(
+  day date, endpoints bigint[], traits text[]) returns void
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set jit = off as $$
+begin
+  perform note_traits($1, array_agg(s.scope), array_agg(n.trait))
+  from unnest($2, $3) as n(endpoint, trait),
+       unnest(array[''] || (
+         select array[tenant_scope(e.tenant), 'endpoint ' || e.public_id]
+         from endpoint as e where e.id = n.endpoint)) as s(scope);
+end $$;
+
+create or replace function postrider.days_with(
+  tenant text, endpoint uuid, traits text[]) returns datemultirange
+language plpgsql stable
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set jit = off as $$
+begin
+  return (select range_intersect_agg(coalesce(
+            (select t.days from day_trait as t
+             where t.scope = coalesce('endpoint ' || $2, tenant_scope($1))
+               and t.trait = wanted.trait), '{}'))
+          from unnest($3) as wanted(trait));
+end $$;
+
+create or replace function postrider.event_days()
+returns table (day date, is_indexed boolean)
+language plpgsql stable set search_path = postrider, pg_temp set jit = off as $$
+declare
+  indexed constant datemultirange := days_with(null, null, '{events indexed}');
+begin
+  return query
+    select d.day, indexed @> d.day and exists (
+             select from pg_trigger
+             where tgrelid = i.inhrelid and tgname = 'note_late_event' offset 0)
+    from pg_inherits as i,
+         to_date(substring(i.inhrelid::regclass::text from '_([0-9]{8})$'),
+                 'YYYYMMDD') as d(day)
+    where i.inhparent = 'event'::regclass and d.day is not null;
+end $$;
+
+create or replace function postrider.note_late_event() returns trigger
+language plpgsql as $$
+begin
+  perform postrider.note_traits(
+    tg_argv[0]::date, array['', postrider.tenant_scope(new.tenant)],
+    array_fill('type ' || new.type, array[2]));
+  return null;
+end $$;
+
+create or replace function postrider.index_events() returns boolean
+language plpgsql set search_path = postrider, pg_temp set jit = off as $$
+declare
+  its_day date;
+  child text;
+  scopes text[];
+  traits text[];
+begin
+  perform from attempt_index for update skip locked;
+  if not found then
+    return false;
+  end if;
+  for its_day in
+    select day from event_days() where not is_indexed and day < utc_day() - 1
+    order by day desc
+  loop
+    child := partition_name('event', its_day);
+    begin
+      continue when pg_relation_size(child::regclass) > 256 * 1024 * 1024;
+      execute format('lock table %I in share row exclusive mode nowait', child);
+    exception when lock_not_available or undefined_table then
+      continue;
+    end;
+    execute format(
+      'create or replace trigger note_late_event
+         after insert or update of tenant, type on %I
+         for each row execute function note_late_event(%L)',
+      child, to_char(its_day, 'YYYY-MM-DD'));
+    execute format(
+      $q$select array_agg(tenant_scope(tenant)), array_agg('type ' || type)
+         from (select tenant, type from %I group by type, rollup (tenant)) as e$q$,
+      child)
+    into scopes, traits;
+    perform note_traits(its_day, scopes || array[''],
+                        traits || array['events indexed']);
+    return true;
+  end loop;
+  return false;
+end $$;
+
+create or replace function postrider.trim_traits(most int) returns boolean
+language plpgsql
+set search_path = postrider, pg_temp
+set enable_seqscan = off
+set jit = off as $$
+declare
+  oldest date;
+  kept datemultirange;
+  stale tid[];
+begin
+  perform from attempt_index for update skip locked;
+  if not found then
+    return false;
+  end if;
+  oldest := least((select min(day) from attempt_day),
+                  (select min(day) from event_days()));
+  kept := datemultirange(daterange(oldest, null));
+  stale := array(select ctid from day_trait where lower(days) < oldest
+                 limit most for update skip locked);
+  delete from day_trait where ctid = any(stale) and not days && kept;
+  update day_trait set days = days * kept where ctid = any(stale);
+  return cardinality(stale) > 0;
+end $$;
 
 revoke execute on all functions in schema postrider from public;

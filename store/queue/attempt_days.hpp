@@ -1,87 +1,45 @@
 #pragma once
 
 #include "core/uuid.hpp"
+#include "store/pg/transaction.hpp"
+#include "store/queue/day_set.hpp"
 
-#include <chrono>
 #include <cstdint>
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-namespace postrider::store {
+/// The days of `attempt` and `success` that have the attempts of known
+/// deliveries; see store/schema/history/day_index.sql. On Citus that is every
+/// day.
+namespace postrider::store::attempt_days {
 
-class transaction;
+/// Those that can have attempts of these deliveries, now or later.
+day_set of_deliveries(transaction& work, std::span<const std::int64_t> ids);
+day_set of_delivery(transaction& work, std::int64_t id);
+day_set of_range(transaction& work, std::int64_t first, std::int64_t last);
+/// The same for all deliveries of these events, including replays.
+day_set of_events(transaction& work, std::span<const uuid> events);
 
-/// The days of `attempt` and `success` that a statement has to read. Without
-/// this limit, PostgreSQL plans, locks and probes every day, so the statement
-/// costs more as the history grows. See store/schema/history/day_index.sql.
-///
-/// A statement has the comment `/*days: COLUMN */` among the conditions of each
-/// scan, where COLUMN is that scan's `at`. On Citus every day is read.
-class attempt_days {
-public:
-  using moment = std::chrono::sys_time<std::chrono::milliseconds>;
+/// What a statement has to read in order to examine some deliveries.
+struct reach {
+  day_set attempts;
+  day_set events; ///< always includes yesterday and today
+  std::int64_t rows = 0;
 
-  /// Every day.
-  attempt_days() = default;
-
-  /// Those that can have attempts of these deliveries, now or later.
-  static attempt_days of_deliveries(transaction& work,
-                                    std::span<const std::int64_t> ids);
-  static attempt_days of_delivery(transaction& work, std::int64_t id);
-  static attempt_days of_range(transaction& work, std::int64_t first,
-                               std::int64_t last);
-  /// The same for all deliveries of these events, including replays.
-  static attempt_days of_events(transaction& work,
-                                std::span<const uuid> events);
-
-  /// The times from `from` to before `until`, both rounded outward to seconds.
-  static attempt_days between(std::optional<moment> from,
-                              std::optional<moment> until);
-
-  /// `sql` with each marker replaced by a condition that starts with `and`.
-  std::string narrow(std::string_view sql) const;
-  static bool has_marker(std::string_view sql);
-
-private:
-  struct period {
-    std::optional<moment> from;
-    std::optional<moment> until;
-  };
-
-  friend class day_windows;
-  template <class... Values>
-  static attempt_days select(transaction& work, std::string_view days,
-                             const Values&... values);
-
-  std::vector<period> periods_; ///< empty: every day
+  std::string narrow(std::string_view sql) const {
+    return events.narrow_events(attempts.narrow(sql));
+  }
 };
 
-/// Divides the history for a list that starts with the newest rows, so that a
-/// page which a few days fill does not read the others. Each window has more
-/// days than the one before it.
-class day_windows {
-public:
-  struct by_id {
-    attempt_days days;
-    /// `days` have all attempts of the deliveries from this id on.
-    std::int64_t from = 0;
-  };
-  /// The next window for the deliveries from `lowest` to before `before`. It is
-  /// the last one if it starts at `lowest`.
-  by_id next(transaction& work, std::int64_t lowest, std::int64_t before);
+/// For the rows of `query`, which has the columns `delivery` and `event`. On
+/// Citus it is not run.
+reach of_rows(transaction& work, std::string_view query,
+              const std::vector<std::string>& values = {});
 
-  /// The start of the next window for the attempts before `until`, or nothing
-  /// if it has all of them.
-  std::optional<attempt_days::moment>
-  next(transaction& work, std::optional<attempt_days::moment> until);
+/// The value of `days`, which is SQL for a `datemultirange`.
+day_set select(transaction& work, std::string_view days,
+               const std::vector<std::string>& values = {});
 
-private:
-  int take_size();
-
-  int size_ = 3; ///< of the next window, in indexed days
-};
-
-} // namespace postrider::store
+} // namespace postrider::store::attempt_days

@@ -1,13 +1,16 @@
 #include "store/catalog/catalog_impl.hpp"
-#include "store/catalog/deliveries/attempt_window.hpp"
 #include "store/catalog/deliveries/deliveries.hpp"
+#include "store/catalog/deliveries/matching_days.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
 #include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
+#include "store/queue/time_windows.hpp"
 
 #include <fmt/core.h>
+
+#include <algorithm>
 
 namespace postrider::store {
 
@@ -136,16 +139,16 @@ public:
                        columns, all, loosely(filter), rows);
   }
 
-  pqxx::result run(transaction& work, const attempt_days& days) const {
+  pqxx::result run(transaction& work, const day_set& days) const {
     walk_only(work);
-    return work.exec_params(days.narrow(sql_),
+    return work.exec_params(days.narrow_with_events(sql_),
                             pqxx::prepare::make_dynamic_params(values_));
   }
 
   /// Where the next look begins after one that found too little; nothing when
   /// there is no more to look at.
   std::optional<attempt_key> last_looked_at(transaction& work,
-                                            const attempt_days& days) const {
+                                            const day_set& days) const {
     if (last_sql_.empty())
       return std::nullopt;
     const auto rows =
@@ -214,6 +217,24 @@ private:
   std::vector<std::string> last_values_;
 };
 
+time_windows attempt_windows(transaction& work, const attempt_filter& filter,
+                             const std::optional<attempt_key>& before) {
+  auto until = filter.until;
+  if (before) {
+    // Other attempts can have the same time as the key.
+    const time_ms after_key{std::chrono::milliseconds{before->at / 1000 + 1}};
+    until = std::min(until.value_or(after_key), after_key);
+  }
+  const wanted_attempts wanted{.tenant = filter.tenant,
+                               .endpoint = filter.endpoint,
+                               .outcome = filter.outcome,
+                               .status = filter.status,
+                               .error = filter.error,
+                               .reason = filter.reason};
+  return {[&work, wanted] { return days_with(work, wanted); }, filter.since,
+          until};
+}
+
 } // namespace
 
 std::vector<attempt_row> list_attempts(catalog& db, const delivery_ref& id) {
@@ -275,12 +296,15 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
       endpoint = found[0][0].as<std::int64_t>();
     }
     out.next = before;
-    attempt_window window{work, filter, before};
+    auto window = attempt_windows(work, filter, before);
     for (;;) {
+      const auto days = filter.event
+                            ? attempt_days::of_events(work, {&*filter.event, 1})
+                            : window.days();
       // One more than the page holds: whether there is a next one.
       const attempt_list list{filter, endpoint, out.next,
                               most + 1 - static_cast<int>(out.rows.size())};
-      for (const auto& row : list.run(work, window.days())) {
+      for (const auto& row : list.run(work, days)) {
         if (std::ssize(out.rows) == most)
           return out;
         out.rows.push_back(read_attempt(db, row));
@@ -288,11 +312,11 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
         out.next = {row["at"].as<std::int64_t>(), last.delivery.id,
                     last.number};
       }
-      if (const auto last = list.last_looked_at(work, window.days())) {
+      if (const auto last = list.last_looked_at(work, days)) {
         out.next = last;
         if (std::chrono::steady_clock::now() >= until)
           return out;
-      } else if (!window.advance()) {
+      } else if (filter.event || !window.advance()) {
         return attempt_page{std::move(out.rows), std::nullopt};
       }
     }

@@ -54,7 +54,9 @@ dead_letter_summary summarize_dead_letters(catalog& db,
   filter.since = std::max(filter.since, out.counted_since);
   const dead_letter_query those{filter};
   const auto rows = db.state().link.run([&](transaction& work) {
-    return those.run(
+    if (out.counted_since)
+      walk_only(work);
+    return those.run_on_all(
         work,
         fmt::format(
             "with groups as (select a.endpoint, "
@@ -90,7 +92,7 @@ count_dead_letters(catalog& db, const dead_letter_filter& filter,
                    std::int64_t expected, std::int64_t& found) {
   const dead_letter_query those{filter};
   const auto row = db.state().link.run([&](transaction& work) {
-    return those.run(
+    return those.run_on_all(
         work, fmt::format("select count(*) as n, "
                           "(extract(epoch from now()) * 1000000)::int8 as at "
                           "from postrider.attempt a where {}",

@@ -92,8 +92,12 @@ delivery_page read_page(transaction& work, const delivery_filter& filter,
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
   auto out = db.state().link.run([&](transaction& work) {
-    const auto found = read_delivery(work, id);
-    return found ? found : read_delivery(work, current_ref(work, id));
+    auto found = read_delivery(work, id);
+    if (found)
+      return found;
+    // On Citus it may have become visible meanwhile.
+    const auto key = current_ref(work, id);
+    return key == id && !work.distributed() ? found : read_delivery(work, key);
   });
   // The salt tells a guess, or an id from before a backup was restored.
   if (!out || out->name() != id)

@@ -253,6 +253,7 @@ operation_page list_operations(catalog& db,
                                bool oldest_first) {
   const auto most = bounded_limit(where);
   const auto rows = db.state().link.run([&](transaction& work) {
+    walk_only(work);
     return work.exec_params(
         std::string{select_sql}
             + "where ($1::text is null or o.tenant = $1::text) "

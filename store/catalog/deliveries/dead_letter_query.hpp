@@ -2,6 +2,7 @@
 
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/dead_letters.hpp"
+#include "store/catalog/deliveries/matching_days.hpp"
 
 #include <string>
 #include <string_view>
@@ -32,11 +33,16 @@ public:
   /// One more parameter, as it stands in the statement.
   std::string bind(std::string value);
   pqxx::result run(transaction& work, const std::string& sql) const;
+  /// The same for a statement that examines all of them, and has no parameters
+  /// of its own. It reads only the days that they need.
+  pqxx::result run_on_all(transaction& work, const std::string& sql) const;
 
 private:
+  wanted_attempts wanted_;
   std::string ended_; ///< `condition_` without the costly lookups
   std::string condition_;
   std::vector<std::string> values_;
+  std::vector<std::string> ended_values_;
 };
 
 } // namespace postrider::store

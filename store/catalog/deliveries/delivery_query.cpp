@@ -28,8 +28,10 @@ std::string by_endpoints(const std::string& condition) {
                      condition);
 }
 
+// Under an old snapshot, `partition` keeps every version of the leases.
 constexpr const char* every_partition =
-    "(select id as partition from postrider.partition) s";
+    "(select /*plain*/ generate_series(0, 255)::int2 as partition /*end*/ "
+    "/*citus: id as partition from postrider.partition */) s";
 
 // What is held waits for an endpoint that is or was not healthy, and has an
 // index by endpoint.
@@ -243,6 +245,7 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
   const auto rows = bind(std::to_string(bounded_limit(where) + 1)) + "::int4";
   std::string scope;
   std::string open;
+  std::string bounds; // on the id of an open row, which is `{0}`
   std::string ended;
   std::string blocks;
   std::string tenant;
@@ -261,7 +264,7 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
     tenant = "where t.tenant = " + bind(*filter.tenant);
   if (where.before > 0) {
     const auto before = bind(std::to_string(where.before)) + "::int8";
-    open += fmt::format(" and {} < {}", key, before);
+    bounds += " and {0} < " + before;
     ended += " and d.delivery < " + before;
     blocks += " and d.block <= " + packs::block_of(before);
   }
@@ -270,10 +273,13 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
                        : std::vector<id_range>(1);
   if (from > 0) {
     const auto lowest = bind(std::to_string(from)) + "::int8";
-    open += fmt::format(" and {} >= {}", key, lowest);
+    bounds += " and {0} >= " + lowest;
     ended += " and d.delivery >= " + lowest;
     blocks += " and d.block >= " + packs::block_of(lowest);
   }
+  const auto open_by = [&](std::string_view id) {
+    return fmt::format(fmt::runtime(bounds), id) + open;
+  };
   const auto by_event = of_event(filter);
   open += by_event;
   ended += by_event;
@@ -286,11 +292,12 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
     return range.ids.empty() ? "" : " and " + column + range.ids;
   };
   const bool only_scheduled = filter.state == delivery_state::scheduled;
-  if (only_scheduled || !filter.state) {
+  if (only_scheduled || (!filter.state && !filter.only_open)) {
     // They have neither attempts nor a reason.
     const auto* none =
         was_tried(filter) || filter.dead.reason ? " and false" : "";
-    add(scheduled_rows(scope, open + by_id(key, ids.front()) + none, rows));
+    add(scheduled_rows(scope, open_by(key) + by_id(key, ids.front()) + none,
+                       rows));
   }
   if (!filter.state || is_open(*filter.state)) {
     if (filter.state == delivery_state::held)
@@ -305,21 +312,26 @@ delivery_query::delivery_query(const delivery_filter& filter, const page& where,
                                             : scope;
     if (by_tries || filter.event || filter.state == delivery_state::held) {
       for (const auto& range : ids)
-        add(open_rows(where_open, open + by_id(key, range), rows));
+        add(open_rows(where_open, open_by(key) + by_id(key, range), rows));
     } else {
       const auto above =
           fmt::format("/*plain*/ and {} > {} /*end*/", key, floor_of("s"));
       const auto held = " and d.due_at = 'infinity' and d.id + 0 <= "
                         + floor_of(scope.empty() ? "d" : "s");
-      add(open_rows(where_open, open + above, rows) + " /*plain*/ union all "
+      // The primary key would lead through the dead rows below the floor.
+      const auto below = open_by("d.id + 0");
+      add(open_rows(where_open, open_by(key) + above, rows)
+          + " /*plain*/ union all "
           + open_rows(scope.empty() ? every_unwell : scope,
-                      open + held + while_floor, rows)
+                      below + held + while_floor, rows)
           + " union all "
-          + open_rows("", open + retries_below_floor(scope) + while_floor, rows)
+          + open_rows("", below + retries_below_floor(scope) + while_floor,
+                      rows)
           + " /*end*/");
     }
   }
-  if (!filter.state || (!is_open(*filter.state) && !only_scheduled)) {
+  if (filter.state ? !is_open(*filter.state) && !only_scheduled
+                   : !filter.only_open) {
     if (filter.state)
       ended +=
           " and d.outcome = " + bind(std::string{to_string(*filter.state)});
@@ -351,10 +363,9 @@ delivery_query::delivery_query(const delivery_ref& ref) {
          "", "1");
 }
 
-pqxx::result delivery_query::run(transaction& work,
-                                 const attempt_days& days) const {
+pqxx::result delivery_query::run(transaction& work, const day_set& days) const {
   walk_only(work);
-  return work.exec_params(days.narrow(sql_),
+  return work.exec_params(days.narrow_with_events(sql_),
                           pqxx::prepare::make_dynamic_params(values_));
 }
 

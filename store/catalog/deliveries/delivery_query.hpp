@@ -31,8 +31,8 @@ public:
   /// Of one delivery.
   explicit delivery_query(const delivery_ref& ref);
 
-  bool reads_attempts() const { return attempt_days::has_marker(sql_); }
-  pqxx::result run(transaction& work, const attempt_days& days) const;
+  bool reads_attempts() const { return day_set::has_marker(sql_); }
+  pqxx::result run(transaction& work, const day_set& days) const;
   /// The plan that `run` would go by.
   pqxx::result explain(transaction& work) const;
 

@@ -17,7 +17,43 @@ select delivery, partition, number, status, error,
 from postrider.attempt where delivery = any($1::int8[]) /*days: at */
 order by number, at)";
 
+/// Without some of a delivery's attempts, a query can take it for a match that
+/// it is not, but misses none. So it is repeated until it has read all days of
+/// the deliveries that it returns.
+pqxx::result run_and_confirm(transaction& work, const delivery_query& query,
+                             day_set days) {
+  for (;;) {
+    auto rows = query.run(work, days);
+    std::vector<std::int64_t> ids;
+    for (const auto& row : rows)
+      ids.push_back(row["id"].as<std::int64_t>());
+    const auto needed =
+        ids.empty() ? days : days | attempt_days::of_deliveries(work, ids);
+    if (needed == days)
+      return rows;
+    days = needed;
+  }
+}
+
 } // namespace
+
+wanted_attempts last_attempts_of(const delivery_filter& filter) {
+  wanted_attempts out{.tenant = filter.tenant,
+                      .endpoint = filter.endpoint,
+                      .status = filter.status,
+                      .error = filter.error,
+                      .reason = filter.dead.reason};
+  using enum delivery_state;
+  if (filter.state == succeeded || filter.state == failed
+      || filter.state == cancelled) {
+    out.outcome = to_string(*filter.state);
+    out.final = true;
+    out.error = filter.error ? filter.error : filter.dead.error;
+    out.since = filter.dead.since;
+    out.until = filter.dead.until;
+  }
+  return out;
+}
 
 std::vector<delivery_row> newest_deliveries(transaction& work,
                                             const delivery_filter& filter,
@@ -29,23 +65,26 @@ std::vector<delivery_row> newest_deliveries(transaction& work,
     const auto missing = count - static_cast<int>(out.size());
     return delivery_query{filter, {before, std::max(missing - 1, 1)}, from};
   };
-  const auto read = [&](std::int64_t from, const attempt_days& days) {
-    for (const auto& row : query_from(from).run(work, days))
+  const auto add = [&](const pqxx::result& rows) {
+    for (const auto& row : rows)
       if (std::ssize(out) < count)
         out.push_back(read_delivery_row(row));
   };
-  if (!query_from(lowest).reads_attempts()) {
-    read(lowest, {});
+  if (const auto all = query_from(lowest); !all.reads_attempts()) {
+    add(all.run(work, {}));
   } else if (filter.event) {
-    read(lowest, attempt_days::of_events(work, {&*filter.event, 1}));
+    add(all.run(work, attempt_days::of_events(work, {&*filter.event, 1})));
   } else {
-    day_windows windows;
+    const auto wanted = last_attempts_of(filter);
+    id_windows windows{work, wanted};
     do {
-      const auto window = windows.next(
-          work, lowest,
+      const auto [days, from] = windows.next(
+          lowest,
           before > 0 ? before : std::numeric_limits<std::int64_t>::max());
-      read(window.from, window.days);
-      before = window.from;
+      const auto query = query_from(from);
+      add(wanted.is_selective() ? run_and_confirm(work, query, days)
+                                : query.run(work, days));
+      before = from;
     } while (before > lowest && std::ssize(out) < count);
   }
   return out;

@@ -2,12 +2,16 @@
 
 #include "store/catalog/deliveries/deliveries.hpp"
 #include "store/catalog/deliveries/delivery_filter.hpp"
+#include "store/catalog/deliveries/matching_days.hpp"
 #include "store/pg/transaction.hpp"
 
 #include <span>
 #include <vector>
 
 namespace postrider::store {
+
+/// What the last attempt of each matching delivery has, if there is one.
+wanted_attempts last_attempts_of(const delivery_filter& filter);
 
 /// The newest `count` deliveries that match and have ids from `lowest` to
 /// before `before`, where 0 means no limit. It reads only as many days as it

@@ -27,6 +27,15 @@ constexpr std::int64_t last_untimed_range = 4 * first_range;
 // same time, and by clocks that differ.
 constexpr std::chrono::minutes disorder{10};
 
+// Among the next few events within a day.
+constexpr const char* first_delivery_after_sql = R"(
+select first_delivery from (
+  select first_delivery from postrider.event
+  where id >= postrider.uuid_at(to_timestamp($1::int8 / 1e3))
+    and id < postrider.uuid_at(to_timestamp($1::int8 / 1e3 + 86400))
+  order by id limit 100) next
+where first_delivery is not null limit 1)";
+
 /// Of the filter what an index leads to.
 delivery_filter indexed(const delivery_filter& filter) {
   delivery_filter out;
@@ -34,7 +43,8 @@ delivery_filter indexed(const delivery_filter& filter) {
     out.tenant = filter.tenant;
   out.endpoint = filter.endpoint;
   out.event = filter.event;
-  if (filter.state != delivery_state::queued)
+  out.only_open = filter.state == delivery_state::queued;
+  if (!out.only_open)
     out.state = filter.state;
   return out;
 }
@@ -70,7 +80,7 @@ public:
         out_.next = before_;
         return std::move(out_);
       }
-      if (look(std::max<std::int64_t>(before_ - range, 1)))
+      if (look(std::max<std::int64_t>(start_of_gap(range) - range, 1)))
         return std::move(out_);
       if (std::exchange(may_skip, false) && out_.rows.empty())
         before_ = above_tenants_newest();
@@ -85,6 +95,25 @@ private:
   std::optional<delivery_row> newest(std::int64_t before) {
     const auto rows = newest_deliveries(work_, indexed_, 0, before, 1);
     return rows.empty() ? std::nullopt : std::optional{rows.front()};
+  }
+
+  /// Where the ids below `before_` begin that a look passes quickly, because no
+  /// indexed day has a match among them and at most `most` are being retried.
+  std::int64_t start_of_gap(std::int64_t most) {
+    const auto wanted = last_attempts_of(filter_);
+    // The first three cost a lookup for each row.
+    if (filter_.type || filter_.channel || filter_.large_tenant || filter_.event
+        || !wanted.is_selective())
+      return before_;
+    const auto start = id_windows{work_, wanted}.start_of_gap(before_);
+    if (start == before_ || wanted.final)
+      return start;
+    const auto crowded = work_.exec_params(
+        "select id from postrider.delivery "
+        "where attempts > 0 and id >= $1::int8 and id < $2::int8 "
+        "order by id desc offset $3::int8 limit 1",
+        start, before_, most);
+    return crowded.empty() ? start : crowded[0][0].as<std::int64_t>();
   }
 
   bool is_replay(const delivery_row& row) {
@@ -156,6 +185,13 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
     const auto top = newest(before_);
     if (!top || time_of(*top) <= when)
       return before_;
+    // A bisection would visit many days, so first try an event of that time.
+    for (const auto& event :
+         work_.exec_params(first_delivery_after_sql, number_of(when)))
+      for (const auto& row :
+           newest_deliveries(work_, {}, 0, event[0].as<std::int64_t>() + 1, 1))
+        if (time_of(row) >= when)
+          return std::min(before_, row.id.id);
     std::int64_t low = 1;
     auto high = top->id.id;
     while (low < high) {

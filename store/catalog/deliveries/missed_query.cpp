@@ -1,5 +1,8 @@
 #include "store/catalog/deliveries/missed_query.hpp"
 
+#include "store/catalog/deliveries/matching_days.hpp"
+#include "store/queue/time_windows.hpp"
+
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -42,14 +45,19 @@ from (select * from (table ended union all table pending) u
       order by delivery offset 0) m
 where case
   when m.kind <> 'backoff' and (
-         exists (select from postrider.later_ends(m.partition, m.delivery,
-                                                  m.number, m.at) offset 0)
+         exists (select from /*citus: postrider.later_ends(
+                                        m.partition, m.delivery, m.number, m.at) */
+                 /*plain*/ postrider.attempt l
+                 where l.delivery = m.delivery and l.final and l.number > m.number
+                   and postrider.may_follow(m.delivery, m.at, l.at)
+                   /*days: l.at */ /*end*/ offset 0)
          or exists (select from postrider.delivery_by_id(m.partition, m.delivery)
                     offset 0)) then false
   when not exists (select from postrider.event_summary(m.event) v
                    where v.erased_at is null
                      and (v.deliver_at > now()) is not true
-                     and (v.expires_at <= now()) is not true offset 0) then false
+                     and (v.expires_at <= now()) is not true
+                     /*event days: v.id */ offset 0) then false
   when not exists (select from postrider.replayed r
                    where r.event = m.event and r.endpoint = $1::int8
                      and (r.delivery <> m.delivery or r.scheduled_as is null)
@@ -76,6 +84,7 @@ with ended as materialized (
   where a.endpoint = $1::int8 and a.outcome <> 'succeeded'
     and a.at >= timestamptz 'epoch'
                 + (coalesce($2::int8, 0) - 60000) * interval '1 ms'
+    /*days: a.at */
   order by a.at {direction} limit {rows}
 ), pending as materialized (
   select {queue} from postrider.delivery d
@@ -101,6 +110,22 @@ select scan.*, k.*
 from scan left join (
   select kind, count(*) as n, min(delivery) as first, max(delivery) as last
   from ({definition}) missed group by kind) k on true)";
+
+// The rows that the two scans of that statement return.
+constexpr const char* missed_attempts_sql = R"(
+select a.delivery, a.event from postrider.attempt a
+where a.endpoint = {} and a.outcome <> 'succeeded'
+  and a.at >= to_timestamp({} / 1e3) /*days: a.at */
+order by a.at {} fetch first {} rows with ties)";
+
+constexpr const char* missed_retries_sql = R"(
+select d.id as delivery, d.event from postrider.delivery d
+where d.endpoint + 0 = {} and d.state = 'retrying'
+  and d.due_at > now() and d.due_at < '6000-01-01'
+order by d.due_at fetch first {} rows with ties)";
+
+constexpr const char* stored_days_sql = R"((
+select datemultirange(daterange(min(day), null)) from postrider.attempt_day))";
 
 // A scan that was cut may have left out further ends of its last delivery. The
 // row without a kind says how far both scans reach.
@@ -135,16 +160,65 @@ pqxx::result missed_query::run(transaction& work,
                           number_of(period_.until));
 }
 
+attempt_days::reach missed_query::reach_of(transaction& work, int most) const {
+  if (work.distributed())
+    return {};
+  walk_only(work);
+  const auto since =
+      period_.since.value_or(time_ms{}) - std::chrono::minutes{1};
+  const auto find = [&] {
+    const auto endpoint = work.exec_params(
+        "select public_id from postrider.endpoint where id = $1::int8",
+        endpoint_);
+    return endpoint.empty()
+               ? day_set{}
+               : days_with(work, {.endpoint = id_of(endpoint[0][0]),
+                                  .unsuccessful = true});
+  };
+  auto out = attempt_days::of_rows(
+      work, fmt::format(missed_retries_sql, endpoint_, most));
+  std::int64_t left = most;
+  const auto add = [&](const day_set& days, const char* direction) {
+    const auto part = attempt_days::of_rows(
+        work, days.narrow(fmt::format(missed_attempts_sql, endpoint_,
+                                      since.time_since_epoch().count(),
+                                      direction, left)));
+    out.attempts |= part.attempts;
+    out.events |= part.events;
+    left -= part.rows;
+  };
+  if (period_.until) {
+    const auto stored = attempt_days::select(work, stored_days_sql);
+    auto rest = find() & day_set::between(since, {});
+    for (int size = 2; left > 0 && !rest.empty();
+         size *= time_windows::growth) {
+      auto end = (rest & stored).end_of_oldest(size);
+      if (end > std::chrono::system_clock::now())
+        end.reset();
+      add(rest & day_set::between({}, end), "asc");
+      rest = end ? rest & day_set::between(end, {}) : day_set::none();
+    }
+    return out;
+  }
+  time_windows windows{
+      find, period_.since ? std::optional{since} : std::nullopt, std::nullopt};
+  do
+    add(windows.days(), "desc");
+  while (left > 0 && windows.advance());
+  return out;
+}
+
 missed_query::tally missed_query::count(transaction& work, int most) const {
-  const auto rows = run(
-      work, fmt::format(fmt::runtime(missed_count_sql),
-                        fmt::arg("attempt", missed_attempt_columns),
-                        fmt::arg("queue", missed_queue_columns),
-                        fmt::arg("definition", missed_definition),
-                        fmt::arg("direction", period_.until ? "asc" : "desc"),
-                        fmt::arg("rows", work.distributed() ? std::min(
-                                             most, missed_count_rows_on_citus)
-                                                            : most)));
+  if (work.distributed())
+    most = std::min(most, missed_count_rows_on_citus);
+  const auto sql =
+      fmt::format(fmt::runtime(missed_count_sql),
+                  fmt::arg("attempt", missed_attempt_columns),
+                  fmt::arg("queue", missed_queue_columns),
+                  fmt::arg("definition", missed_definition),
+                  fmt::arg("direction", period_.until ? "asc" : "desc"),
+                  fmt::arg("rows", most));
+  const auto rows = run(work, reach_of(work, most).narrow(sql));
   const bool ended_cut = rows[0]["ended_cut"].as<bool>();
   const bool pending_cut = rows[0]["pending_cut"].as<bool>();
   tally out;

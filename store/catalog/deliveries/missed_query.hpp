@@ -2,6 +2,7 @@
 
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/missed.hpp"
+#include "store/queue/attempt_days.hpp"
 
 #include <cstdint>
 #include <string>
@@ -40,6 +41,8 @@ public:
 
 private:
   pqxx::result run(transaction& work, const std::string& sql) const;
+  /// What `count` has to read.
+  attempt_days::reach reach_of(transaction& work, int most) const;
 
   std::int64_t endpoint_;
   missed_period period_;

@@ -2,6 +2,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
+#include "store/catalog/events/event_days.hpp"
 #include "store/catalog/events/events.hpp"
 #include "store/catalog/events/withheld.hpp"
 #include "store/catalog/tenants/tenant_reuse.hpp"
@@ -12,8 +13,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
-#include <chrono>
 
 namespace postrider::store {
 
@@ -36,10 +35,6 @@ from postrider.event v )";
 constexpr int looked_at = 5'000;
 // Until the page is full.
 constexpr int most_looks = 20;
-// Planning a look costs something for each day that it could read, so the first
-// ones are limited to this many days before the start of the page.
-constexpr std::array<std::chrono::days, 2> first_spans{std::chrono::days{3},
-                                                       std::chrono::days{20}};
 
 // `to_timestamp` is immutable, so the planner leaves out the other days.
 const std::string list_sql = R"(
@@ -54,6 +49,7 @@ with looked as materialized (
     and id < coalesce(
           postrider.uuid_at(to_timestamp($3::int8 / 1e3)),
           'ffffffff-ffff-ffff-ffff-ffffffffffff')
+    /*event days: id */
   order by id desc limit $4
 )
 select array(select id from looked v
@@ -125,6 +121,15 @@ event_row read_event(catalog& db, const pqxx::row& row) {
   return out;
 }
 
+/// The newest first. `ids` is an array literal.
+pqxx::result select_events(transaction& work, const std::string& ids) {
+  // The planner would not leave out any day.
+  if (ids == "{}")
+    return {};
+  return work.exec_params(
+      select_event + "where id = any($1::uuid[]) order by id desc", ids);
+}
+
 std::optional<event_row> find_event(catalog& db, transaction& work,
                                     const std::string& id) {
   const auto rows = work.exec_params(select_event + "where id = $1::uuid", id);
@@ -194,24 +199,14 @@ event_page list_events(catalog& db, const event_filter& filter,
   return db.state().link.run([&](transaction& work) {
     event_page out;
     out.next = before;
-    auto top = std::chrono::floor<std::chrono::milliseconds>(
-        std::chrono::system_clock::now());
-    top = std::min({top, filter.until.value_or(top),
-                    before ? postrider::time_of(*before) : top});
-    auto until = filter.until;
-    std::size_t span = 0;
+    auto windows = event_windows(work, filter, before);
     for (int looks = 0; looks < most_looks;) {
-      auto since = filter.since;
-      if (span < first_spans.size())
-        since = std::max(since, std::optional{top - first_spans.at(span)});
       const auto found = work.exec_params1(
-          list_sql,
+          windows.days().narrow_events(list_sql),
           out.next ? std::optional{to_string(*out.next)} : std::nullopt,
-          number_of(since), number_of(until), look, filter.tenant, filter.type,
-          most + 1 - std::ssize(out.rows), filter.channel);
-      for (const auto& row : work.exec_params(
-               select_event + "where id = any($1::uuid[]) order by id desc",
-               text_of(found["ids"]))) {
+          number_of(filter.since), number_of(filter.until), look, filter.tenant,
+          filter.type, most + 1 - std::ssize(out.rows), filter.channel);
+      for (const auto& row : select_events(work, text_of(found["ids"]))) {
         if (std::ssize(out.rows) == most) {
           out.next = out.rows.back().id;
           return out;
@@ -221,11 +216,8 @@ event_page list_events(catalog& db, const event_filter& filter,
       if (found["looked"].as<int>() == look) {
         out.next = id_of(found["last"]);
         ++looks;
-      } else if (since == filter.since) {
+      } else if (!windows.advance()) {
         return event_page{std::move(out.rows), std::nullopt};
-      } else {
-        until = since;
-        ++span;
       }
     }
     return out;
@@ -237,8 +229,7 @@ std::vector<event_row> list_events(catalog& db, const std::vector<uuid>& ids) {
   for (const auto& id : ids)
     wanted.push_back(to_string(id));
   const auto rows = db.state().link.run([&](transaction& work) {
-    return work.exec_params(select_event + "where id = any($1::uuid[])",
-                            text_array(wanted));
+    return select_events(work, text_array(wanted));
   });
   std::vector<event_row> out;
   for (const auto& row : rows)

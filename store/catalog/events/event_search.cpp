@@ -2,6 +2,7 @@
 
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
+#include "store/catalog/events/event_days.hpp"
 #include "store/catalog/events/payload_matcher.hpp"
 #include "store/catalog/events/withheld.hpp"
 #include "store/queue/attempt_days.hpp"
@@ -10,6 +11,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <unordered_set>
 #include <utility>
@@ -54,7 +56,7 @@ const std::string scan_candidates_sql = fmt::format(
 select * from (
   select *, row_number() over (order by id desc) as place
   from (select {0} from postrider.event where id >= $1::uuid and id < $2::uuid
-        order by id desc limit {1}) scanned) numbered
+        /*event days: id */ order by id desc limit {1}) scanned) numbered
 where owned or place = {1} order by id desc)",
     candidate_columns_sql, events_per_scan);
 
@@ -105,9 +107,9 @@ select (select min(first_delivery) from (
 
 constexpr const char* scope_ends_sql = R"(
 select (select id from postrider.event where id >= $1::uuid and id < $2::uuid
-        order by id limit 1),
+        /*event days: id */ order by id limit 1),
        (select id from postrider.event where id >= $1::uuid and id < $2::uuid
-        order by id desc limit 1))";
+        /*event days: id */ order by id desc limit 1))";
 
 /// An event in scope. It belongs to the stage `routed` if its last delivery is
 /// in that stage's range and still recorded.
@@ -132,6 +134,7 @@ public:
         search_{search},
         matcher_{work, search, withhold_scheduled},
         at_{from},
+        windows_{event_windows(work, search.scope, from.below_event)},
         limit_{static_cast<std::size_t>(limit)} {
     const auto& scope = search.scope;
     const auto bounds =
@@ -180,7 +183,8 @@ private:
 
   /// False once it has reached the oldest event.
   bool scan() {
-    const auto rows = select_candidates(scan_candidates_sql);
+    const auto rows =
+        select_candidates(windows_.days().narrow_events(scan_candidates_sql));
     std::vector<search_candidate> candidates;
     for (const auto& row : rows) {
       owned_ += row[4].as<bool>() ? 1 : 0;
@@ -194,7 +198,7 @@ private:
       return true;
     }
     if (rows.empty() || rows.back()["place"].as<int>() < events_per_scan)
-      return false;
+      return leave_window();
     at_.below_event = id_of(rows.back()[0]);
     scanned_ += events_per_scan;
     sampled_ += events_per_scan;
@@ -203,6 +207,18 @@ private:
         && (sampled_ == quiet_sample_size || clock::now() >= deadline_)
         && std::exchange(owned_, 0) < std::exchange(sampled_, 0) / 8)
       start_following_deliveries();
+    return true;
+  }
+
+  /// False if it was the last one.
+  bool leave_window() {
+    const auto start = windows_.start();
+    if (!start || !windows_.advance())
+      return false;
+    const auto first = make_uuid_v7(*start, std::array<std::uint8_t, 10>{});
+    // Below every id of that millisecond, whatever its version.
+    at_.below_event.emplace();
+    std::copy_n(first.bytes.begin(), 6, at_.below_event->bytes.begin());
     return true;
   }
 
@@ -356,8 +372,20 @@ private:
     if (at_.stage == search_stage::routed)
       return share(at_.end_delivery - at_.below_delivery,
                    at_.end_delivery - at_.first_delivery);
-    const auto ends =
-        work_.exec_params1(scope_ends_sql, to_string(lowest_), to_string(end_));
+    // The events in scope begin and end in the outermost days that have any.
+    event_filter period;
+    period.since = postrider::time_of(lowest_);
+    period.until = search_.scope.until;
+    const auto days = days_with(work_, period);
+    const auto past =
+        days
+        & day_set::between({}, std::chrono::ceil<std::chrono::days>(
+                                   std::chrono::system_clock::now()));
+    const auto edges = days
+                       & (day_set::between({}, days.end_of_oldest(2))
+                          | day_set::between(past.start_of_newest(3), {}));
+    const auto ends = work_.exec_params1(edges.narrow_events(scope_ends_sql),
+                                         to_string(lowest_), to_string(end_));
     if (ends[0].is_null() || ends[1].is_null())
       return 1;
     const auto newest = postrider::time_of(id_of(ends[1]));
@@ -369,6 +397,7 @@ private:
   const event_search& search_;
   payload_matcher matcher_;
   search_position at_;
+  time_windows windows_;
   std::size_t limit_;
   clock::time_point deadline_ = clock::now() + search_time_limit;
   uuid lowest_;

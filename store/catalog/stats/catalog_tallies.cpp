@@ -12,15 +12,17 @@ namespace {
 // Eight days of five minutes, and what is left until it is deleted.
 constexpr int most_rows = 2'400;
 
+// With `between`, only the primary key gives the order. The index on the time
+// would pass the rows of every other tenant and endpoint.
 constexpr const char* rows_sql = R"(
 select postrider.epoch_ms(at) as at,
        array_to_string(counts, ' ') as counts
-from postrider.tally
-where tenant = $1 and endpoint = $2::int8
+from postrider.tally t
+where tenant = $1 and endpoint between $2::int8 and $2::int8
   and at > timestamptz 'epoch' + $3::int8 * interval '1 ms' - interval '5 min'
   and at < coalesce(timestamptz 'epoch' + $4::int8 * interval '1 ms',
                     'infinity')
-order by at limit $5::int4)";
+order by t.endpoint, t.at limit $5::int4)";
 
 constexpr const char* fine_rows_sql = R"(
 select postrider.epoch_ms(at) as at, array_to_string(counts, ' ') as counts
@@ -62,7 +64,7 @@ where g.place = $8::int8
        and t.at > timestamptz 'epoch' + $5::int8 * interval '1 ms'
                   - interval '5 min'
        and t.at < coalesce(timestamptz 'epoch' + $6::int8 * interval '1 ms',
-                           'infinity')))
+                           'infinity') offset 0))
 limit $7::int4)";
 constexpr std::int64_t most_looked_at = 50'000;
 
@@ -144,6 +146,7 @@ std::optional<std::vector<tally_row>> list_tallies(catalog& db,
       endpoint = found[0]["id"].as<std::int64_t>();
       tenant = text_of(found[0]["tenant"]);
     }
+    work.exec0("set local enable_sort = off");
     return rows_of(work, tenant, endpoint, of);
   });
 }
@@ -155,6 +158,7 @@ list_tallies(catalog& db, const tally_filter& of, tally_groups by) {
   const bool tenants = by == tally_groups::tenants;
   return db.state().link.run([&](transaction& work) -> groups {
     walk_only(work);
+    work.exec0("set local enable_sort = off");
     std::vector<tally_group> out;
     // The rows without a tenant, which are of all, come first.
     for (const auto& row : work.exec_params(

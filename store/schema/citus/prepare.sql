@@ -8,15 +8,18 @@ drop trigger queue_uncounted_outcome on postrider.attempt;
 -- The day index needs its triggers, so it stays empty.
 drop trigger note_late_attempt on postrider.attempt;
 drop trigger note_late_attempt on postrider.success;
-truncate postrider.attempt_index, postrider.attempt_day, postrider.attempt_block;
--- Those of an unfinished copy of a day go too. Retention drops that copy.
+truncate postrider.attempt_index, postrider.attempt_day, postrider.attempt_block,
+         postrider.day_trait;
+-- Those of indexed days and of an unfinished copy of a day go too. Retention
+-- drops that copy.
 do $$
 declare
   command text;
 begin
   for command in
     select format('drop trigger %I on %s', tgname, tgrelid::regclass)
-    from pg_trigger where tgfoid = to_regproc('postrider.update_day_copy')
+    from pg_trigger where tgfoid in (to_regproc('postrider.update_day_copy'),
+                                     to_regproc('postrider.note_late_event'))
   loop
     execute command;
   end loop;

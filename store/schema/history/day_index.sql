@@ -2,6 +2,7 @@
 -- delivery id. These functions maintain and use an index from ids to days, so
 -- that a lookup reads the same few days however many there are. Nodes use it
 -- through store/queue/attempt_days.hpp. On Citus no day is ever indexed.
+-- day_traits.sql has the part that serves filters.
 
 -- The days that every lookup reads. Yesterday is among them even if the clock
 -- was set back, which gives `index_attempts` a day to notice that.
@@ -119,23 +120,29 @@ begin
         last_block = greatest(d.last_block, excluded.last_block);
 end $$;
 
--- For a row that is inserted with an old time, since `index_attempts` may have
+-- For a row that is written with an old time, since `index_attempts` may have
 -- passed its day.
 create or replace function postrider.note_late_attempt() returns trigger
 language plpgsql as $$
 declare
   its_day date := (new.at at time zone 'UTC')::date;
   its_block bigint;
+  traits text[];
 begin
   if tg_argv[0] = 'pack' then
     its_block := new.block;
+    traits := postrider.attempt_traits('succeeded', true, new.status, null, null);
   else
     its_block := postrider.block_of(new.delivery);
+    traits := postrider.attempt_traits(new.outcome, new.final, new.status,
+                                       new.error, new.reason);
   end if;
   if not exists (select from postrider.attempt_block as b
                  where b.block = its_block and b.day = its_day) then
     perform postrider.note_attempt_blocks(its_day, array[its_block]);
   end if;
+  perform postrider.note_attempt_traits(
+    its_day, array_fill(new.endpoint, array[cardinality(traits)]), traits);
   return null;
 end $$;
 
@@ -150,7 +157,7 @@ language sql stable as $$
 $$;
 
 -- Indexes up to `most` blocks, or else removes a dropped day from the index.
--- Returns whether it made progress. It reads one index entry for each block.
+-- Returns whether it made progress. It reads the rows of those blocks.
 create or replace function postrider.index_attempts(most int) returns boolean
 language plpgsql
 set search_path = postrider, pg_temp
@@ -161,7 +168,10 @@ declare
   today constant date := utc_day();
   next_day date;
   probes text;
+  kinds text;
   blocks bigint[];
+  endpoints bigint[];
+  traits text[];
   oldest attempt_day;
 begin
   select * into state from attempt_index for update skip locked;
@@ -190,8 +200,16 @@ begin
                       order by block limit 1)'
                else '(select block_of(delivery) from %s
                       where delivery >= (b.block + 1) << 12
-                      order by delivery limit 1)' end, child), ', ')
-    into probes from attempt_tables(next_day);
+                      order by delivery limit 1)' end, child), ', '),
+           string_agg(format(
+             case when is_packed
+               then $q$select endpoint, 'succeeded'::text, true, status,
+                              null::text, null::text
+                       from %s where block between $1 and $2$q$
+               else 'select endpoint, outcome, final, status, error, reason from %s
+                     where delivery >= $1 << 12 and delivery < ($2 + 1) << 12'
+             end, child), ' union all ')
+    into probes, kinds from attempt_tables(next_day);
     execute format(
       'with recursive b(block) as (
          select $1 - 1 union all
@@ -199,7 +217,17 @@ begin
        select array(select block from b where block >= $1 limit $2)',
       coalesce(probes, 'null::bigint'))
     into blocks using state.next_block, most;
-    perform note_attempt_blocks(next_day, blocks);
+    if cardinality(blocks) > 0 then
+      execute format(
+        'select array_agg(endpoint), array_agg(trait)
+         from (select distinct * from (%s) as r)
+                as k(endpoint, outcome, final, status, error, reason),
+              unnest(attempt_traits(outcome, final, status, error, reason))
+                as trait', kinds)
+      into endpoints, traits using blocks[1], blocks[cardinality(blocks)];
+      perform note_attempt_blocks(next_day, blocks);
+      perform note_attempt_traits(next_day, endpoints, traits);
+    end if;
     if cardinality(blocks) = most then
       update attempt_index set next_block = blocks[most] + 1;
     else

@@ -87,7 +87,7 @@ create index success_block on postrider.success (block);
 create index success_endpoint on postrider.success (endpoint, block);
 
 -- The day index ---------------------------------------------------------------
--- day_index.sql maintains and reads these tables.
+-- day_index.sql and day_traits.sql maintain and read these tables.
 
 -- The day has an attempt or a pack of this block (README: Pack blocks).
 create table postrider.attempt_block (
@@ -102,11 +102,26 @@ create table postrider.attempt_day (
   first_block bigint not null,
   last_block  bigint not null
 );
+-- Lists by delivery id.
+create index attempt_day_last
+  on postrider.attempt_day (last_block, day, first_block);
+
+-- The days on which a scope has had rows with a trait.
+create table postrider.day_trait (
+  -- `tenant ID`, `endpoint UUID`, or empty for the installation.
+  scope text collate "C",
+  -- One of `attempt_traits`, `type NAME` for events, or `events indexed`.
+  trait text collate "C",
+  days  datemultirange not null,
+  primary key (scope, trait)
+);
+-- For `trim_traits`.
+create index day_trait_oldest on postrider.day_trait (lower(days));
 
 -- One row, seeded by a migration. Citus has none.
 create table postrider.attempt_index (
   only_row   boolean primary key default true check (only_row),
-  -- `attempt_block` is complete for these.
+  -- `attempt_block` and the traits of attempts are complete for these.
   days       daterange not null check (upper(days) is not null),
   -- Where indexing the day after them continues.
   next_block bigint not null default 0
@@ -191,6 +206,9 @@ create index operation_running on postrider.operation (next_at)
 -- An endpoint's latest recoveries. Each has exactly one endpoint.
 create index operation_recover on postrider.operation ((endpoints[1]), id)
   where kind = 'recover';
+-- Lists of operations.
+create index operation_tenant on postrider.operation (tenant, id);
+create index operation_state on postrider.operation (state, id);
 -- For retention.
 create index operation_ended on postrider.operation (ended_at)
   where ended_at is not null;

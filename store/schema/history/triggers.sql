@@ -4,7 +4,9 @@ create trigger queue_uncounted_outcome after insert on postrider.attempt
   execute function postrider.queue_uncounted_outcome();
 
 -- `index_attempts` reads a day once it has been over for 24 hours.
-create trigger note_late_attempt after insert on postrider.attempt
+create trigger note_late_attempt
+  after insert or update of outcome, final, status, error, reason
+  on postrider.attempt
   for each row when (new.at < clock_timestamp() - interval '12 h')
   execute function postrider.note_late_attempt();
 create trigger note_late_attempt after insert on postrider.success

@@ -1,0 +1,1 @@
+create index operation_tenant on postrider.operation (tenant, id);

@@ -1,0 +1,1 @@
+create index operation_state on postrider.operation (state, id);
