@@ -11,6 +11,7 @@ namespace postrider::store {
 namespace {
 
 constexpr int expired_days = 3;
+constexpr int tallied_days = 7;
 
 // One row for each event of a day. Half of them belong to the busy tenant. Of
 // every 80, two meet each fate but `packed`; in an expired day all succeed.
@@ -177,15 +178,22 @@ public:
                               now_, ago)
                 : fmt::format("(timestamptz '{}' - interval '{} days')", now_,
                               ago + 1);
-    link_.execute(
-        fmt::format("select make_partition(parent, {}::date + later) "
-                    "from unnest(array['event', 'attempt']) as parent, "
-                    "generate_series(0, {}) as later",
-                    start, expired ? 0 : 1));
-    auto sql = fmt::format("{}; {}", plan_day_sql, write_day_sql);
-    if (ago < 29 || expired)
+    const bool stored = ago < plan_.days || ago >= plan_.dead_letter_day();
+    const bool tallied = ago < tallied_days || expired;
+    if (!stored && (expired || !tallied))
+      return;
+    if (stored)
+      link_.execute(
+          fmt::format("select make_partition(parent, {}::date + later) "
+                      "from unnest(array['event', 'attempt']) as parent, "
+                      "generate_series(0, {}) as later",
+                      start, expired ? 0 : 1));
+    std::string sql = plan_day_sql;
+    if (stored)
+      sql += fmt::format("; {}", write_day_sql);
+    if (stored && (ago < 29 || expired))
       sql += fmt::format("; {}", write_incidents_sql);
-    if (ago < 7 || expired)
+    if (tallied)
       sql += fmt::format("; {}", write_tallies_sql);
     if (ago == plan_.dead_letter_day())
       sql += fmt::format("; {}", write_old_dead_letter_sql);
@@ -224,11 +232,10 @@ void write_history(session& link, const history_plan& plan,
   link.execute("select make_partitions(7)");
   history_writer writer{link, plan};
   writer.write_expired_keys();
-  for (int ago = writer.oldest(); ago >= 0; --ago)
-    if (ago < plan.days || ago >= plan.dead_letter_day()) {
-      writer.write_day(ago);
-      after_day();
-    }
+  for (int ago = writer.oldest(); ago >= 0; --ago) {
+    writer.write_day(ago);
+    after_day();
+  }
   writer.advance_sequence();
 }
 

@@ -23,8 +23,9 @@ struct history_plan {
 };
 
 /// Writes back-dated rows for the endpoints of `aged_database`. Plans that
-/// differ only in `days` have their last day and their expired days in common.
-/// Calls `after_day`, which may throw, between days.
+/// differ only in `days` have their last days, their expired days and their
+/// week of statistics in common. Calls `after_day`, which may throw, between
+/// days.
 void write_history(session& link, const history_plan& plan,
                    const std::function<void()>& after_day);
 

@@ -12,6 +12,9 @@ namespace postrider::app {
 
 namespace {
 
+/// Today and yesterday are never indexed, so a list reads up to 48 hours in any
+/// database. With less history, the result would depend on the time of day.
+constexpr int fresh_days = 2;
 /// Enough for several full chunks of the purge.
 constexpr std::int64_t fresh_expired_keys = 20'000;
 /// Entries in an inner page of an index, at least.
@@ -32,7 +35,7 @@ public:
   }
 
   bench_report run() {
-    const auto fresh = plan("fresh", 1, fresh_expired_keys);
+    const auto fresh = plan("fresh", fresh_days, fresh_expired_keys);
     const auto aged =
         plan("aged", options_.days,
              std::max(5 * fresh_expired_keys, options_.events / 2));
@@ -72,6 +75,10 @@ private:
     metrics_ = trial.metric_names();
     if (!options_.count_only)
       fresh_cpu_ = cpu_per_event(trial, "fresh");
+    // These deliveries are rows that a request has to pass, with or without an
+    // old snapshot.
+    busy_ = trial.count_routes_after_deliveries();
+    busy_.insert(steady_.begin(), steady_.end());
   }
 
   void measure_aged(age_trial& trial, std::int64_t expired_keys) {
@@ -96,7 +103,7 @@ private:
     trial.deliver_under_snapshot();
     auto bounds = bounds_;
     bounds.list = bounds.other;
-    judge_growth(phase, steady_, trial.count_workload(), bounds, report_);
+    judge_growth(phase, busy_, trial.count_workload(), bounds, report_);
     auto missing = metrics_;
     for (const auto& name : trial.metric_names())
       missing.erase(name);
@@ -146,6 +153,7 @@ private:
   // Of the fresh database.
   work_costs starting_;
   work_costs steady_;
+  work_costs busy_; ///< `steady_`, but with routes after the deliveries
   std::set<std::string> metrics_;
   double fresh_cpu_ = 0;
 };

@@ -126,6 +126,9 @@ work_costs age_trial::count_workload() {
   ledger_.open();
   const auto end = moment_in(longest_period);
   run_traffic(2);
+  // In a short run, the node has not yet noticed the snapshot.
+  if (holds_snapshot_)
+    pause_until(end);
   routes_->call_all(*api_, ledger_);
   pause_until(end);
   return ledger_.close();
@@ -141,13 +144,26 @@ void age_trial::deliver_many() {
   }
 }
 
+work_costs age_trial::count_routes_after_deliveries() {
+  deliver_many();
+  database_.vacuum();
+  run_traffic(3);
+  ledger_.open();
+  routes_->call_all(*api_, ledger_);
+  auto costs = ledger_.close();
+  std::erase_if(costs, [](const auto& one) { return !one.second.job.empty(); });
+  return costs;
+}
+
 void age_trial::deliver_under_snapshot() {
   database_.hold_snapshot();
+  holds_snapshot_ = true;
   deliver_many();
 }
 
 work_costs age_trial::count_end_of_write_transaction() {
   database_.end_held_transaction();
+  holds_snapshot_ = false;
   database_.vacuum();
   database_.hold_write_transaction();
   deliver_many();

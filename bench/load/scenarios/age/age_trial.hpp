@@ -30,6 +30,8 @@ public:
   retention_result count_retention();
   /// Live traffic, every read route and a round of every periodic job.
   work_costs count_workload();
+  /// Only the read routes, after as many deliveries as under the snapshot.
+  work_costs count_routes_after_deliveries();
   /// The snapshot is held until `count_end_of_write_transaction`.
   void deliver_under_snapshot();
   /// Delivers beside a write transaction, and counts from its end on.
@@ -66,6 +68,7 @@ private:
   store::sql_caller producer_{proxy_url_};
   node_mode mode_ = node_mode::stopped;
   bool warm_ = false;
+  bool holds_snapshot_ = false;
   std::optional<api_client> api_;
   std::optional<read_routes> routes_;
 };

@@ -15,6 +15,8 @@ namespace {
 
 /// So short that one day of a small history fills it.
 constexpr const char* short_page = "limit=5";
+/// The same for a route that counts rows instead of returning them.
+constexpr const char* short_count = "examine=5";
 /// Of a longer enumeration, only the first and the last value are tried.
 constexpr std::size_t most_filter_values = 7;
 
@@ -58,9 +60,14 @@ read_routes::read_routes(api_client& api,
         document.contains(path)
             ? parameters.dump().find("parameters/limit") != std::string::npos
             : api.call("GET", paths[0].second + '?' + short_page).status == 200;
+    const bool counts =
+        parameters.dump().find(R"("name":"examine")") != std::string::npos;
+    const std::string bound = paged ? short_page : counts ? short_count : "";
     for (const auto& [label, target] : paths)
       requests_.push_back(
-          {name, label, paged ? target + '?' + short_page : target});
+          {name, label, bound.empty() ? target : target + '?' + bound});
+    if (counts)
+      requests_.push_back({name, "all", paths[0].second});
     for (const auto& parameter : parameters) {
       if (parameter.value("in", "") != "query")
         continue;
@@ -72,7 +79,7 @@ read_routes::read_routes(api_client& api,
         requests_.push_back(
             {name, fmt::format("{}={}", filter, label),
              fmt::format("{}?{}={}{}{}", paths[0].second, filter, value,
-                         paged ? "&" : "", paged ? short_page : "")});
+                         bound.empty() ? "" : "&", bound)});
     }
   }
   for (const auto& [label, tenant] : samples_["tenant"])
