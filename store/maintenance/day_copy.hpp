@@ -76,7 +76,7 @@ private:
   std::size_t copied_ = 0;
   std::optional<uuid> unlisted_; ///< all from this id are wanted too
   std::string remark_;           ///< the comment on the new day
-  std::string identity_; ///< the start of `day_copy_state`
+  std::string identity_;         ///< the start of `day_copy_state`
   std::optional<completion> complete_;
   int polls_ = 0;
   int swaps_put_off_ = 0;

@@ -136,8 +136,10 @@ payload_review::result payload_review::finish() {
   for (auto& [number, block] : due_) {
     // A rescan can add an event that also has a check.
     std::ranges::sort(block, {}, &due_payload::event);
-    block.erase(std::ranges::unique(block, {}, &due_payload::event).begin(),
-                block.end());
+    const auto same = [](const due_payload& one, const due_payload& other) {
+      return one.event == other.event;
+    };
+    block.erase(std::unique(block.begin(), block.end(), same), block.end());
     if (blocks_left-- > 0 && chosen_bytes_ < most_bytes_at_once)
       choose_unneeded(block);
     else
