@@ -20,14 +20,12 @@ constexpr const char* days_with_sql = R"(
 postrider.days_with(nullif($1, ''), nullif($2, '')::uuid, $3::text[]))";
 
 // The days among $3 by the highest of the blocks from $1 to $2 that they can
-// have. The index applies the bounds on the day without reading the table.
+// have. With bounds on the day, the planner would read them all and sort.
 constexpr const char* highest_days_sql = R"(
 select day - date '1970-01-01', least(last_block, $2::int8)
 from postrider.attempt_day
 where last_block >= $1::int8 and first_block <= $2::int8
   and day <@ $3::datemultirange
-  and day >= coalesce(lower($3::datemultirange), '-infinity')
-  and day < coalesce(upper($3::datemultirange), 'infinity')
 order by last_block desc, day desc limit $4::int4)";
 
 constexpr const char* last_indexed_block_sql = R"(
