@@ -13,7 +13,9 @@ namespace postrider::store {
 
 namespace {
 
-constexpr std::size_t events_per_copy_chunk = 5'000;
+constexpr std::size_t events_per_copy_chunk = 1'000;
+// Those of a whole day are neighbours, and mostly have no payload.
+constexpr std::size_t events_per_whole_chunk = 5'000;
 constexpr std::int64_t most_sealed_bytes = 1 << 30;
 constexpr int most_reader_polls = 50;
 constexpr int most_swaps_put_off = 5;
@@ -140,7 +142,7 @@ void day_copy::list_more(transaction& work, const uuid& from) {
   for (const auto& row : work.exec_params(
            fmt::format("select id from {} where id >= $1::uuid order by id "
                        "limit {}",
-                       table_, events_per_copy_chunk),
+                       table_, events_per_whole_chunk),
            to_string(from)))
     wanted_.push_back(id_of(row[0]));
   if (wanted_.empty())
@@ -155,7 +157,9 @@ day_copy::obstacle day_copy::fill(session& link) {
   if (wanted_.empty())
     return std::nullopt;
   const auto ids = std::span{wanted_}.subspan(
-      copied_, std::min(events_per_copy_chunk, wanted_.size() - copied_));
+      copied_,
+      std::min(unlisted_ ? events_per_whole_chunk : events_per_copy_chunk,
+               wanted_.size() - copied_));
   const auto stop = link.run([&](transaction& work) -> obstacle {
     if (const auto locked_out = lock(work))
       return locked_out;

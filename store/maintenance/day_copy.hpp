@@ -39,9 +39,9 @@ public:
   /// Of every row.
   explicit day_copy(day which);
 
-  /// Copies up to 5,000 events or 16 MiB, and after the last tries the swap.
-  /// That delays the users of `event` by at most 700 ms. It can be called again
-  /// after a timeout.
+  /// Copies up to 1,000 events (5,000 of a whole day) or 16 MiB, and after the
+  /// last tries the swap. That delays the users of `event` by at most 700 ms.
+  /// It can be called again after a timeout.
   progress advance(session& link, const last_call& more);
   const std::string& blockers() const { return blockers_; }
 
