@@ -9,8 +9,8 @@ namespace {
 constexpr std::chrono::milliseconds between_lock_reads{250};
 constexpr std::int64_t ids_between_lock_reads = 256;
 
-constexpr pg::statement publisher_ids{
-    "publisher_ids", "select postrider.open_publishers()"};
+constexpr pg::statement publisher_ids{"publisher_ids",
+                                      "select postrider.open_publishers()"};
 
 } // namespace
 
