@@ -65,7 +65,8 @@ read_routes::read_routes(api_client& api,
     const std::string bound = paged ? short_page : counts ? short_count : "";
     for (const auto& [label, target] : paths)
       requests_.push_back(
-          {name, label, bound.empty() ? target : target + '?' + bound});
+          {name, label,
+           bound.empty() ? target : fmt::format("{}?{}", target, bound)});
     if (counts)
       requests_.push_back({name, "all", paths[0].second});
     for (const auto& parameter : parameters) {
