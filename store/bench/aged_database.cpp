@@ -76,9 +76,6 @@ aged_database::aged_database(const std::string& server_url,
   link_->execute("set search_path = postrider, pg_temp; set work_mem = '64MB'");
   add_endpoints(receiver_url, secret_key);
   write_history(*link_, plan, check);
-  // A node would have indexed each day as it went by.
-  while (link_->execute("select index_events()")[0][0].as<bool>())
-    check();
   for (const auto& table : link_->execute(plain_tables_sql))
     link_->execute(fmt::format("alter table {} set (autovacuum_enabled = off)",
                                table[0].c_str()));

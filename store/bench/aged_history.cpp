@@ -157,6 +157,14 @@ select 't' || 1 + n % {others}, id, id, sha256(uuid_send(id)),
 from (select n, gen_random_uuid() as id
       from generate_series(1, {keys}) as n) as given)";
 
+constexpr const char* switch_index_triggers_sql = R"(
+alter table attempt {0} trigger note_late_attempt;
+alter table success {0} trigger note_late_attempt)";
+
+// As nodes would have done when each day went by.
+constexpr const char* index_history_sql =
+    "select index_attempts(100) or index_events()";
+
 class history_writer {
 public:
   history_writer(session& link, const history_plan& plan)
@@ -231,12 +239,20 @@ void write_history(session& link, const history_plan& plan,
                    const std::function<void()>& after_day) {
   link.execute("select make_partitions(7)");
   history_writer writer{link, plan};
+  // Indexing whole days afterwards is much faster than row by row.
+  link.execute(fmt::format(switch_index_triggers_sql, "disable"));
+  link.execute(fmt::format(
+      "update attempt_index set days = daterange(null, utc_day() - {})",
+      writer.oldest() + 1));
   writer.write_expired_keys();
   for (int ago = writer.oldest(); ago >= 0; --ago) {
     writer.write_day(ago);
     after_day();
   }
   writer.advance_sequence();
+  link.execute(fmt::format(switch_index_triggers_sql, "enable"));
+  while (link.execute(index_history_sql)[0][0].as<bool>())
+    after_day();
 }
 
 } // namespace postrider::store
