@@ -186,7 +186,8 @@ class Lists(unittest.TestCase):
             self.assertTrue(self.api.call("GET", f"/v1/{path}"))
         for path in ("dead-letters?tenant=idle", "deliveries?code=404",
                      "deliveries?state=queued", "attempts?error=dns_failure",
-                     "events?type=no.such"):
+                     "events?type=no.such", "attempts?type=no.such",
+                     "deliveries?type=no.such", "dead-letters?type=no.such"):
             self.assertEqual(self.rows(path), [], path)
 
 

@@ -4,6 +4,7 @@
 #include "store/catalog/deliveries/operations.hpp"
 #include "store/catalog/deliveries/scheduled.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
+#include "store/catalog/events/event_days.hpp"
 #include "store/queue/attempt_days.hpp"
 #include "store/queue/packs.hpp"
 #include "store/queue/time_windows.hpp"
@@ -231,8 +232,12 @@ time_windows attempt_windows(transaction& work, const attempt_filter& filter,
                                .status = filter.status,
                                .error = filter.error,
                                .reason = filter.reason};
-  return {[&work, wanted] { return days_with(work, wanted); }, filter.since,
-          until};
+  const auto find_days = [&work, wanted, type = filter.type] {
+    return days_with(work, wanted)
+           & day_set::between(type ? start_of_type(work, *type) : std::nullopt,
+                              {});
+  };
+  return {find_days, filter.since, until};
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/delivery_rows.hpp"
+#include "store/catalog/events/event_days.hpp"
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
@@ -67,13 +68,13 @@ public:
     // On Citus, the skip's lookups would each be a round trip.
     bool may_skip =
         filter_.large_tenant && !filter_.state && !work_.distributed();
+    auto since = filter_.since;
     for (auto range = first_range;; range *= 2) {
       if (before_ > too_new)
         before_ = std::max(too_new, newest_replay_in_span() + 1);
       const auto top = newest(before_);
       if (!top
-          || (filter_.since && time_of(*top) < *filter_.since - disorder
-              && !is_replay(*top)))
+          || (since && time_of(*top) < *since - disorder && !is_replay(*top)))
         return std::move(out_);
       before_ = top->id.id + 1;
       if (range > last_untimed_range && clock::now() >= end) {
@@ -84,6 +85,8 @@ public:
         return std::move(out_);
       if (std::exchange(may_skip, false) && out_.rows.empty())
         before_ = above_tenants_newest();
+      if (filter_.type && range == first_range)
+        since = std::max(since, start_of_type(work_, *filter_.type));
     }
   }
 

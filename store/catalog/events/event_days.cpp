@@ -32,6 +32,13 @@ day_set days_with(transaction& work, const event_filter& filter) {
          & day_set::between(filter.since, filter.until);
 }
 
+std::optional<time_ms> start_of_type(transaction& work,
+                                     const std::string& pattern) {
+  event_filter filter;
+  filter.type = pattern;
+  return days_with(work, filter).end_of_oldest(-1);
+}
+
 time_windows event_windows(transaction& work, const event_filter& filter,
                            const std::optional<uuid>& before) {
   auto until = filter.until;
