@@ -55,7 +55,7 @@ class Lists(unittest.TestCase):
         cls.api, _ = stack.enter_context(node(cls.db, "node.role=api"))
         cls.url, _ = stack.enter_context(receiver({}))
         # A new tenant does not own the events that are older than itself.
-        for tenant in "rare", "idle", "late", "after":
+        for tenant in "rare", "idle", "late", "after", "new":
             sql(cls.db, "select postrider.ensure_tenant(%s)", tenant)
         cls.busy, _ = add_history(cls.db, cls.api, cls.url)
         cls.rare = cls.add_endpoint("rare")
@@ -186,9 +186,18 @@ class Lists(unittest.TestCase):
             self.assertTrue(self.api.call("GET", f"/v1/{path}"))
         for path in ("dead-letters?tenant=idle", "deliveries?code=404",
                      "deliveries?state=queued", "attempts?error=dns_failure",
-                     "events?type=no.such", "attempts?type=no.such",
-                     "deliveries?type=no.such", "dead-letters?type=no.such"):
+                     "events?type=no.such"):
             self.assertEqual(self.rows(path), [], path)
+
+    def test_days_before_the_first_event_of_a_type_are_not_locked(self):
+        self.add_endpoint("new")
+        add_dead_letter(self.db, "new", 3, 509, "new.one")
+        day = value(self.db, "select postrider.utc_day() - 16")
+        self.enterContext(closing(transaction(
+            self.db, f"lock table postrider.attempt_{day:%Y%m%d}")))
+        for kind in "attempts", "deliveries", "dead-letters":
+            self.assertEqual(len(self.rows(f"{kind}?type=new.*")), 1, kind)
+            self.assertEqual(self.rows(f"{kind}?type=no.such"), [], kind)
 
 
 class Maintenance(unittest.TestCase):
