@@ -21,7 +21,8 @@ KINDS = dict(
 RESULT = "select status, deliveries, event is null from postrider."
 PUBLISHED = "select duplicate, deliveries from postrider."
 STORED = [
-    """select to_jsonb(e) - 'id' from postrider.event e
+    # A column that the release lacks must stay null.
+    """select jsonb_strip_nulls(to_jsonb(e)) - 'id' from postrider.event e
        order by correlation_id""",
     """select correlation_id,
               to_jsonb(d) - '{event,deadline,due_at}'::text[],

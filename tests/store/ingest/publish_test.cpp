@@ -164,9 +164,11 @@ TEST_F(Publish, KeepsEverythingItWasGiven) {
       R"({"name": "X-A", "value": "1"}], "producer": "p", "erased_at": null, )"
       R"("deliver_at": null, "deliveries": 0, "expires_at": null, )"
       R"("content_type": "text/plain; charset=utf-8", )"
+      R"("expired_size": null, )"
       R"("ordering_key": "o", "last_delivery": null, "original_type": null, )"
       R"("correlation_id": "c", "first_delivery": null, )"
-      R"("schema_version": "s", "chosen_endpoints": null})");
+      R"("schema_version": "s", "chosen_endpoints": null, )"
+      R"("payload_lifetime": null})");
   EXPECT_EQ(db.one("select occurred_at = '2026-01-02T03:04:05.678Z' "
                    "and traceparent like '00-%-01' from postrider.event"),
             "t");
