@@ -19,7 +19,10 @@ REFUSAL = "password authentication failed"
 TENANTS = ("red", "green", "blue")
 HEARTBEAT = 0.3
 SETTINGS = ("delivery.lease=8s", f"delivery.heartbeat={HEARTBEAT * 1000:.0f}ms",
-            "http.timeout=4s", "http.connect_timeout=4s", "retention.every=1s")
+            "http.timeout=4s", "http.connect_timeout=4s", "retention.every=1s",
+            # A second would open only once two queries overlap, which may be
+            # while logins are refused.
+            "storage.query_connections=1")
 # Long enough for a node to have given up its leases, if it were going to.
 SETTLED = 10 * HEARTBEAT
 
