@@ -389,5 +389,14 @@ begin
                      f.signature);
     end if;
   end loop;
+  -- These read such tables only through a view or another function.
+  for f in
+    select oid::regprocedure as signature from pg_proc
+    where pronamespace = 'postrider'::regnamespace
+      and proname in ('delivery_status_of', 'other_deliveries')
+  loop
+    execute format('alter function %s reset plan_cache_mode reset enable_seqscan',
+                   f.signature);
+  end loop;
 end $adapt$;
 revoke execute on all functions in schema postrider from public;
