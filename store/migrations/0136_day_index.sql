@@ -449,6 +449,7 @@ set search_path = postrider, pg_temp
 set plan_cache_mode = force_generic_plan
 set enable_seqscan = off
 set enable_bitmapscan = off
+set enable_sort = off
 set jit = off as $$
 #variable_conflict use_variable
 declare
@@ -468,6 +469,7 @@ declare
 begin
   -- Each search goes back only as far as it must, since it reads every day.
   -- With `between`, only an index that starts with the endpoint gives the order.
+  -- A sort would read all of the endpoint's attempts.
   foreach since in array starts loop
     select a.at, a.status, coalesce(a.error, a.reason)
     into failed_at, status, error
@@ -535,6 +537,7 @@ set search_path = postrider, pg_temp
 set plan_cache_mode = force_generic_plan
 set enable_seqscan = off
 set enable_bitmapscan = off
+set enable_sort = off
 set jit = off as $$
 #variable_conflict use_variable
 declare

@@ -200,6 +200,30 @@ class Locks(unittest.TestCase):
         poll(lambda: not sql(self.db, "select from postrider.delivery"))
 
 
+class Diagnosis(unittest.TestCase):
+    def test_it_does_not_read_all_cancellations_of_an_endpoint(self):
+        db = self.enterContext(installed())
+        # Half are of one endpoint, but the planner expects the average.
+        sql(db, """
+            select postrider.make_partition('attempt', postrider.utc_day() - d)
+            from generate_series(1, 60) as d;
+            alter table postrider.attempt disable trigger note_late_attempt;
+            insert into postrider.attempt (at, delivery, endpoint, event,
+              duration_ms, partition, number, sent, final, outcome, reason,
+              started_at, node)
+            select now() - n * interval '250 s', n, greatest(n % 2 * n, 1),
+                   gen_random_uuid(), 0, 1, 0, false, true, 'cancelled',
+                   'endpoint_disabled', now(), 'n'
+            from generate_series(1, 20000) as n;
+            analyze postrider.attempt""")
+        for call in ("failure_streak(1, '-infinity')",
+                     "endpoint_losses(1, '-infinity', 100)"):
+            self.assertLess(value(db, f"""
+                select from postrider.{call};
+                select sum(idx_tup_fetch + seq_tup_read)
+                from pg_stat_xact_user_tables"""), 4000, call)
+
+
 class Maintenance(unittest.TestCase):
     ATTEMPT = """
         insert into postrider.attempt (at, delivery, endpoint, event,
