@@ -47,6 +47,17 @@ def index_events(db):
         pass
 
 
+def search(api, **scope):
+    rows, more = [], {}
+    while True:
+        page = api.call("POST", "/v1/events/search", {
+            "text": "needle", "limit": 2, **scope, **more})
+        rows += page["data"]
+        more = {"cursor": page["next_cursor"]}
+        if not more["cursor"]:
+            return rows
+
+
 class Lists(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -79,18 +90,8 @@ class Lists(unittest.TestCase):
             cursor = page["next_cursor"]
         return rows
 
-    def search(self, **scope):
-        rows, more = [], {}
-        while True:
-            page = self.api.call("POST", "/v1/events/search", {
-                "text": "needle", "limit": 2, **scope, **more})
-            rows += page["data"]
-            more = {"cursor": page["next_cursor"]}
-            if not more["cursor"]:
-                return rows
-
     def read_everything(self):
-        found = {"search": self.search(tenant="rare")}
+        found = {"search": search(self.api, tenant="rare")}
         for path in (
                 *(f"{kind}?{query}"
                   for kind in ("deliveries", "attempts", "dead-letters")
@@ -173,7 +174,7 @@ class Lists(unittest.TestCase):
             postrider.success_{day:%Y%m%d}""")))
         for tenant, endpoint, events in (("rare", self.rare, 7),
                                          ("idle", self.idle, 0)):
-            self.assertEqual(len(self.search(tenant=tenant)), events)
+            self.assertEqual(len(search(self.api, tenant=tenant)), events)
             for path in (f"events?tenant={tenant}",
                          f"deliveries?tenant={tenant}",
                          f"deliveries?endpoint={endpoint}"):
@@ -198,6 +199,31 @@ class Lists(unittest.TestCase):
         for kind in "attempts", "deliveries", "dead-letters":
             self.assertEqual(len(self.rows(f"{kind}?type=new.*")), 1, kind)
             self.assertEqual(self.rows(f"{kind}?type=no.such"), [], kind)
+
+
+class QuietTenant(unittest.TestCase):
+    def test_a_search_by_its_deliveries_skips_the_days_of_others(self):
+        db = self.enterContext(installed())
+        api, _ = self.enterContext(node(db, "node.role=api"))
+        url, _ = self.enterContext(receiver({}))
+        sql(db, "select postrider.ensure_tenant('quiet')")
+        add_history(db, api, url)
+        api.call("POST", "/v1/endpoints",
+                 {"tenant": "quiet", "url": url, "types": ["old.*"]})
+        for ago in 19, 20:
+            add_dead_letter(db, "quiet", ago)
+        index_events(db)
+        # So many events of others make the search follow deliveries.
+        sql(db, """
+            insert into postrider.event (id, tenant, kind, type, content_type,
+                                         payload, deliveries)
+            select postrider.uuid_at(now() - n * interval '1 ms'), 'acme',
+                   'event', 'a.b', 'text/plain', '', 0
+            from generate_series(1, 21000) as n""")
+        day = value(db, "select postrider.utc_day() - 11")
+        self.enterContext(closing(transaction(db, f"""lock table
+            postrider.event_{day:%Y%m%d}, postrider.attempt_{day:%Y%m%d}""")))
+        self.assertEqual(len(search(api, tenant="quiet")), 2)
 
 
 class Maintenance(unittest.TestCase):

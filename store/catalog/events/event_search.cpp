@@ -1,6 +1,7 @@
 #include "store/catalog/events/event_search.hpp"
 
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/matching_days.hpp"
 #include "store/catalog/endpoints/type_pattern.hpp"
 #include "store/catalog/events/event_days.hpp"
 #include "store/catalog/events/payload_matcher.hpp"
@@ -98,11 +99,11 @@ const std::string recorded_deliveries_sql =
 constexpr const char* routed_range_sql = R"(
 select (select min(first_delivery) from (
           select first_delivery from postrider.event where id >= $1::uuid
-          order by id limit 1000) oldest),
+          /*event days: id */ order by id limit 1000) oldest),
        1 + coalesce(
          (select max(last_delivery) from (
             select last_delivery from postrider.event where id < $2::uuid
-            order by id desc limit 5000) newest),
+            /*event days: id */ order by id desc limit 5000) newest),
          pg_sequence_last_value('postrider.delivery_id')))";
 
 constexpr const char* scope_ends_sql = R"(
@@ -238,8 +239,15 @@ private:
   void start_following_deliveries() {
     if (endpoints().empty())
       return;
-    const auto range = work_.exec_params1(routed_range_sql, to_string(lowest_),
-                                          to_string(scan_end()));
+    day_set edges; // Citus has no index of days
+    if (!work_.distributed()) {
+      const auto days = days_with(work_, search_.scope);
+      edges = (days & day_set::between({}, days.end_of_oldest(2)))
+              | windows_.days();
+    }
+    const auto range =
+        work_.exec_params1(edges.narrow_events(routed_range_sql),
+                           to_string(lowest_), to_string(scan_end()));
     at_.stage = search_stage::routed;
     at_.first_delivery = range[0].as<std::int64_t>(0);
     at_.end_delivery = at_.below_delivery = range[1].as<std::int64_t>(0);
@@ -249,7 +257,9 @@ private:
   // NOLINTNEXTLINE(misc-no-recursion): each call narrows the window
   void follow_deliveries() {
     const auto from = std::max(at_.first_delivery, at_.below_delivery - width_);
-    const auto days = attempt_days::of_range(work_, from, at_.below_delivery);
+    const auto days =
+        attempt_days::of_range(work_, from, at_.below_delivery)
+        & days_with(work_, wanted_attempts{.tenant = search_.scope.tenant});
     const auto found =
         work_.exec_params(days.narrow(window_events_sql),
                           number_array(endpoints()), from, at_.below_delivery);
