@@ -14,11 +14,12 @@ namespace postrider::store {
 
 namespace {
 
-// The unknown delivery has an unused id, and its event is not stored.
+// The unknown delivery has an unused id, and its event is not stored. The first
+// hours are left out, because their block of packs is only partly filled.
 constexpr const char* aged_samples_sql = R"(
 with packed as not materialized (
   select at, deliveries[1] as id, partition, events[1] as event from success
-  where endpoint = {0} and at > now() - interval '{1} days'
+  where endpoint = {0} and at > now() - interval '{1} days -6 h'
 ), old as (select * from packed order by at limit 1)
 (select 'recent', id, partition, event from packed order by at desc limit 1)
 union all
@@ -26,7 +27,7 @@ select 'old', id, partition, event from old
 union all
 (select 'failed', delivery, partition, event from attempt
  where endpoint = {0} and outcome <> 'succeeded' and reason = 'exhausted'
-   and at > now() - interval '{1} days'
+   and at > now() - interval '{1} days -6 h'
  order by at limit 1)
 union all
 select 'unknown', id + 2, partition,
