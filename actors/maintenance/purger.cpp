@@ -48,7 +48,7 @@ void purger::step(store::session& link) {
     throw;
   }
   const auto now = steady_clock::now();
-  rested_at_ = now + (now - began) / 2;
+  rested_at_ = now + (now - began) / 4;
   next.due = did.then == state::more   ? now
              : did.then == state::busy ? now + retry
                                        : now + every;
