@@ -62,7 +62,7 @@ select format('Citus allows no trigger on a distributed table: drop %I on %s',
               tgname, tgrelid::regclass)
 from pg_trigger
 where not tgisinternal and tgparentid = 0
-  and tgname not in ('ring', 'queue_uncounted_outcome')
+  and tgname not in ('ring', 'queue_uncounted_outcome', 'note_late_attempt')
   and tgrelid::regclass::text ~ '^postrider\.(delivery|attempt|success|event|event_key)$'
 union all
 select format('drop the foreign key %I of %s, which references %s', conname,
