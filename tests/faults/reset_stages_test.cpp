@@ -58,15 +58,16 @@ std::string outcome_at(platform& here, const stage& one) {
   how.reset_at_accept = one.at == where::at_accept;
   how.answer_after_head = one.at == where::after_headers;
   receiver shop{[&](const arrival&) { return one.does; }, how};
-  const auto id =
-      here.endpoint(shop.url(), fmt::format("stage.{}", &one - stages.data()),
-                    R"("retry":"1h")");
-  here.send(fmt::format("stage.{}", &one - stages.data()), "{}");
+  // The URL must differ even if the port is that of an earlier receiver.
+  const auto type = fmt::format("stage.{}", &one - stages.data());
+  const auto url = shop.url("/" + type);
+  here.endpoint(url, type, R"("retry":"1h")");
+  here.send(type, "{}");
   const auto ask = fmt::format(
       "select outcome || ' ' || coalesce(error, '') from postrider.any_attempt a "
       "join postrider.endpoint e on e.id = a.endpoint where "
       "e.url = '{}'",
-      shop.url());
+      url);
   std::string out;
   EXPECT_TRUE(eventually([&] { return !(out = here.sql(ask)).empty(); }))
       << one.name;
