@@ -102,13 +102,13 @@ from planned where fate in ('replayed', 'scheduled') order by n;
 
 insert into scheduled_delivery (id, endpoint, due_at, event, partition)
 select delivery, endpoint, at + '720 h', event, partition
-from planned where fate = 'waiting';
+from planned where fate = 'waiting' order by n;
 
 insert into delivery (id, endpoint, stream, deadline, due_at, event, size,
                       partition, state)
 select delivery, endpoint, 0, at + '96 h', 'infinity', event, {payload},
        partition, 'held'
-from planned where fate = 'paused';
+from planned where fate = 'paused' order by n;
 
 insert into audit_log (at, actor, action, object, tenant)
 select at, 'bench', 'endpoint.update', endpoint, tenant

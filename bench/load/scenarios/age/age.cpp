@@ -24,6 +24,7 @@ class age_run {
 public:
   age_run(bench_stage& stage, const age_options& options)
       : stage_{stage}, options_{options} {
+    bounds_.longer_by = static_cast<double>(options.days) / fresh_days;
     bounds_.deeper_by = static_cast<int>(
         std::ceil(std::log(options.days) / std::log(index_fan_out)));
     report_.settings = {{"age", std::to_string(options.days)},

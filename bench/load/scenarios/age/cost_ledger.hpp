@@ -11,8 +11,8 @@
 
 namespace postrider::app {
 
-/// Decides which bound applies.
-enum class work_kind : std::uint8_t { event, lookup, list, background };
+/// Decides which bound applies. A `total` counts rows of the whole history.
+enum class work_kind : std::uint8_t { event, lookup, list, total, background };
 
 struct counted_work {
   std::string name;

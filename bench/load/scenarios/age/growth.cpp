@@ -51,6 +51,8 @@ const char* plural_of(work_kind kind) {
     return "lookups by id";
   case work_kind::list:
     return "first pages of lists";
+  case work_kind::total:
+    return "counts of the whole history";
   case work_kind::background:
     break;
   }
@@ -63,6 +65,8 @@ void judge_growth(const std::string& phase, const work_costs& fresh,
                   const work_costs& aged, const growth_bounds& bounds,
                   bench_report& report) {
   const auto bound_of = [&](work_kind kind) {
+    if (kind == work_kind::total)
+      return bounds.other * bounds.longer_by;
     return kind == work_kind::list ? bounds.list : bounds.other;
   };
   std::vector<statement_growth> all;

@@ -10,6 +10,8 @@ namespace postrider::app {
 struct growth_bounds {
   double list = 2;    ///< of the first page of a list
   double other = 1.5; ///< of everything else
+  /// How many times more days the history has, all of which a total counts.
+  double longer_by = 1;
   /// How much deeper an index may be, which costs each descent a page.
   int deeper_by = 1;
 };

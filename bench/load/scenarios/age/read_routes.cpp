@@ -17,6 +17,8 @@ namespace {
 constexpr const char* short_page = "limit=5";
 /// The same for a route that counts rows instead of returning them.
 constexpr const char* short_count = "examine=5";
+/// The variant of such a route without a limit.
+constexpr const char* count_of_all = "all";
 /// Of a longer enumeration, only the first and the last value are tried.
 constexpr std::size_t most_filter_values = 7;
 
@@ -68,7 +70,7 @@ read_routes::read_routes(api_client& api,
           {name, label,
            bound.empty() ? target : fmt::format("{}?{}", target, bound)});
     if (counts)
-      requests_.push_back({name, "all", paths[0].second});
+      requests_.push_back({name, count_of_all, paths[0].second});
     for (const auto& parameter : parameters) {
       if (parameter.value("in", "") != "query")
         continue;
@@ -171,7 +173,9 @@ void read_routes::call_all(api_client& api, cost_ledger& ledger) {
     };
     const bool list = one.route.find('{') == std::string::npos
                       || has(R"("next_cursor")") || has(R"("iterator")");
-    ledger.end_call(name, list ? work_kind::list : work_kind::lookup);
+    ledger.end_call(name, one.variant == count_of_all ? work_kind::total
+                          : list                      ? work_kind::list
+                                                      : work_kind::lookup);
     if (answer.status / 100 == 2)
       unmeasured_.erase(one.route);
   }
