@@ -1,5 +1,7 @@
 #include "actors/maintenance/purger.hpp"
 
+#include "store/maintenance/task_progress.hpp"
+
 #include <algorithm>
 #include <string_view>
 
@@ -48,7 +50,7 @@ void purger::step(store::session& link) {
     throw;
   }
   const auto now = steady_clock::now();
-  rested_at_ = now + (now - began) / 4;
+  rested_at_ = now + store::rest_after(now - began);
   next.due = did.then == state::more   ? now
              : did.then == state::busy ? now + retry
                                        : now + every;

@@ -101,8 +101,8 @@ payload_expiry_step expire_payloads(session& link,
   try {
     const auto did = link.run(
         [&](transaction& work) { return review_next(work, rules, pause); });
-    const auto rest =
-        std::chrono::ceil<milliseconds>((steady_clock::now() - began) / 2);
+    const auto rest = std::chrono::ceil<milliseconds>(
+        rest_after(steady_clock::now() - began));
     return {did.more ? std::max(rest, shortest_expiry_pause) : pause,
             did.removed};
   } catch (const error& fault) {

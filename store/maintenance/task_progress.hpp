@@ -43,6 +43,12 @@ std::optional<task_progress> claim_task(transaction& work, const char* task);
 void save_task(transaction& work, const char* task,
                const task_progress& claimed);
 
+/// How long a task that has more to do waits after a step that took so long.
+inline std::chrono::steady_clock::duration
+rest_after(std::chrono::steady_clock::duration step) {
+  return step / 4;
+}
+
 /// Records that a task has nothing to do until `next_in` from now.
 void finish_task(session& link, const char* task,
                  std::chrono::milliseconds next_in);
