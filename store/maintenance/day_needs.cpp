@@ -3,6 +3,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/maintenance/day_table.hpp"
 #include "store/maintenance/letters.hpp"
+#include "store/queue/attempt_days.hpp"
 
 #include <fmt/core.h>
 
@@ -101,13 +102,16 @@ bool day_needs::list_letters(transaction& work) {
         "select {} as key from {} d where {} and {} order by 1 limit {}) c",
         key, table, undelivered_end, range, letters_per_chunk));
     const auto size = chunk[0].as<int>();
-    if (size > 0)
-      add_letters(
-          work.exec(letters_among(table,
-                                  fmt::format("{} and {} <= {} and {}", range,
-                                              key, work.quote(chunk[1].c_str()),
-                                              indexed ? "true" : in_day()),
-                                  time_from(0))));
+    if (size > 0) {
+      const auto condition = fmt::format("{} and {} <= {} and {}", range, key,
+                                         work.quote(chunk[1].c_str()),
+                                         indexed ? "true" : in_day());
+      const auto reach = attempt_days::of_rows(
+          work, fmt::format("select delivery, event from {} d where {} and {}",
+                            table, undelivered_end, condition));
+      add_letters(work.exec(
+          reach.narrow(letters_among(table, condition, time_from(0)))));
+    }
     seen += size;
     effort_ += size;
     if (size == letters_per_chunk) {
@@ -181,10 +185,11 @@ bool day_needs::persists(transaction& work,
   if (!example_)
     return has_any(queue.scheduled);
   walk_only(work);
-  return !work.exec(letters_among(
-                        "postrider.attempt",
-                        fmt::format("d.delivery = {}", example_->delivery),
-                        time_from(0)))
+  const auto sql = letters_among(
+      "postrider.attempt", fmt::format("d.delivery = {}", example_->delivery),
+      time_from(0));
+  return !work.exec(attempt_days::of_delivery(work, example_->delivery)
+                        .narrow(sql))
               .empty();
 }
 

@@ -1,6 +1,7 @@
 #include "store/maintenance/endpoint_remains.hpp"
 
 #include "store/pg/session.hpp"
+#include "store/queue/attempt_days.hpp"
 
 #include <array>
 #include <vector>
@@ -30,11 +31,19 @@ constexpr std::array endpoint_users_sql{
     "select distinct endpoint from postrider.delivery "
     "where endpoint = any($1::int8[])",
     "select distinct endpoint from postrider.success "
-    "where endpoint = any($1::int8[])",
+    "where endpoint = any($1::int8[]) /*days: at */",
     "select distinct endpoint from postrider.attempt "
-    "where endpoint = any($1::int8[]) and final",
+    "where endpoint = any($1::int8[]) and final /*days: at */",
     "select distinct endpoint from postrider.attempt "
-    "where endpoint = any($1::int8[]) and outcome <> 'succeeded'"};
+    "where endpoint = any($1::int8[]) and outcome <> 'succeeded' "
+    "/*days: at */"};
+
+constexpr const char* days_of_endpoints_sql = R"(
+postrider.unindexed_days() + coalesce((
+  select range_agg(days)
+  from postrider.endpoint e,
+       unnest(postrider.days_with(null, e.public_id, '{attempt}')) as days
+  where e.id = any($1::int8[])), '{}'))";
 
 constexpr const char* purge_endpoints_sql = R"(
 delete from postrider.endpoint where id = any(array(
@@ -79,10 +88,15 @@ purged_chunk purge_deleted_endpoints(transaction& work,
     if (std::ssize(unused) == range.limit)
       out.stopped_at = row[1].as<std::int64_t>();
   }
+  if (unused.empty())
+    return out;
+  const auto days =
+      attempt_days::select(work, days_of_endpoints_sql, {number_array(unused)});
   for (const auto* sql : endpoint_users_sql) {
     if (unused.empty())
       return out;
-    for (const auto& row : work.exec_params(sql, number_array(unused)))
+    for (const auto& row :
+         work.exec_params(days.narrow(sql), number_array(unused)))
       std::erase(unused, row[0].as<std::int64_t>());
   }
   out.deleted = work.exec_params0(purge_endpoints_sql, number_array(unused))

@@ -12,7 +12,7 @@ std::string letters_among(const std::string& table,
   return fmt::format(
       "select a.event, a.delivery, a.outcome = 'cancelled', a.reason, "
       "a.endpoint from (select * from {} d where {} and {} and d.at >= {} "
-      "/*plain*/ offset 0 /*end*/) a where true {} {}",
+      "/*days: d.at */ /*plain*/ offset 0 /*end*/) a where true {} {}",
       table, undelivered_end, condition, since, not_replayed("a"),
       last_end("a", since));
 }

@@ -13,7 +13,8 @@ inline constexpr const char* undelivered_end =
 /// SQL for the letters among the undelivered ends `d` of `table` that fit
 /// `condition`. The columns are the event, the delivery, whether it was
 /// cancelled, the reason and the endpoint. `since` is a constant time before
-/// all those ends, which keeps earlier days out of the plan.
+/// all those ends, which keeps earlier days out of the plan. A `day_set` with
+/// all attempts of those deliveries can narrow it further.
 std::string letters_among(const std::string& table,
                           const std::string& condition,
                           const std::string& since);

@@ -3,6 +3,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/maintenance/day_table.hpp"
 #include "store/maintenance/letters.hpp"
+#include "store/queue/attempt_days.hpp"
 
 #include <fmt/core.h>
 
@@ -104,20 +105,18 @@ std::unordered_set<uuid> needed_payloads(transaction& work,
           letters_from.value_or(day{}),
           std::chrono::floor<std::chrono::days>(postrider::time_of(events[0]))
               - std::chrono::days{1})));
-  const auto add_letters = [&](const std::string& deliveries) {
-    add_retryable(
-        work,
-        work.exec_params(letters_among("postrider.attempt",
-                                       "d.event = any($1::uuid[]) and "
-                                       "d.delivery "
-                                           + deliveries,
-                                       since),
-                         ids),
-        out);
+  const auto add_letters = [&](const std::string& deliveries,
+                               const day_set& days) {
+    const auto sql = letters_among(
+        "postrider.attempt",
+        "d.event = any($1::uuid[]) and d.delivery " + deliveries, since);
+    add_retryable(work, work.exec_params(days.narrow(sql), ids), out);
   };
-  add_letters(fmt::format("between {} and {}", first, last));
+  add_letters(fmt::format("between {} and {}", first, last),
+              attempt_days::of_range(work, first, last));
   if (!later.empty())
-    add_letters(fmt::format("= any('{}'::int8[])", number_array(later)));
+    add_letters(fmt::format("= any('{}'::int8[])", number_array(later)),
+                attempt_days::of_deliveries(work, later));
   return out;
 }
 

@@ -54,7 +54,8 @@ delete from postrider.incident where endpoint = any(array(
   where i.stage = 'pending'
         and (p.halted or i.quiet_since <= now() - $1::int8 * interval '1 ms')
      or i.quiet_since is not null
-        and not exists (select from postrider.endpoint e where e.id = i.endpoint)
+        and not exists (select from postrider.endpoint e
+                        where e.id = i.endpoint offset 0)
   limit 10000)))";
 
 // An endpoint that was enabled, or got a later deadline, can be warned again.

@@ -140,6 +140,8 @@ create index endpoint_group on postrider.endpoint (group_id)
 -- For `drained_endpoints`.
 create index endpoint_draining on postrider.endpoint (draining_since)
   where draining_since is not null and deleted_at is null;
+-- The list of all tenants' endpoints.
+create index endpoint_live on postrider.endpoint (id) where deleted_at is null;
 -- For retention.
 create index endpoint_deleted on postrider.endpoint (deleted_at)
   where deleted_at is not null;
