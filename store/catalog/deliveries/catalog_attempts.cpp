@@ -233,9 +233,11 @@ time_windows attempt_windows(transaction& work, const attempt_filter& filter,
                                .error = filter.error,
                                .reason = filter.reason};
   const auto find_days = [&work, wanted, type = filter.type] {
-    return days_with(work, wanted)
-           & day_set::between(type ? start_of_type(work, *type) : std::nullopt,
-                              {});
+    auto start = type ? start_of_type(work, *type) : std::nullopt;
+    // An attempt is recorded by another clock than its event's id.
+    if (start)
+      *start -= std::chrono::hours{2};
+    return days_with(work, wanted) & day_set::between(start, {});
   };
   return {find_days, filter.since, until};
 }

@@ -69,6 +69,7 @@ public:
     bool may_skip =
         filter_.large_tenant && !filter_.state && !work_.distributed();
     auto since = filter_.since;
+    std::int64_t lowest = 1; // where `since` seems to begin
     for (auto range = first_range;; range *= 2) {
       if (before_ > too_new)
         before_ = std::max(too_new, newest_replay_in_span() + 1);
@@ -81,12 +82,18 @@ public:
         out_.next = before_;
         return std::move(out_);
       }
-      if (look(std::max<std::int64_t>(start_of_gap(range) - range, 1)))
+      if (lowest >= before_)
+        lowest = 1;
+      if (look(std::max(start_of_gap(range) - range, lowest)))
         return std::move(out_);
       if (std::exchange(may_skip, false) && out_.rows.empty())
         before_ = above_tenants_newest();
-      if (filter_.type && range == first_range)
+      if (range > first_range)
+        continue;
+      if (filter_.type)
         since = std::max(since, start_of_type(work_, *filter_.type));
+      if (since)
+        lowest = first_delivery_after(*since - disorder).value_or(1);
     }
   }
 
@@ -183,16 +190,21 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
         .as<std::int64_t>();
   }
 
+  std::optional<std::int64_t> first_delivery_after(time_ms when) {
+    const auto rows =
+        work_.exec_params(first_delivery_after_sql, number_of(when));
+    return rows.empty() ? std::nullopt
+                        : std::optional{rows[0][0].as<std::int64_t>()};
+  }
+
   /// An id above which everything but replays is later than that.
   std::int64_t place_of(time_ms when) {
     const auto top = newest(before_);
     if (!top || time_of(*top) <= when)
       return before_;
     // A bisection would visit many days, so first try an event of that time.
-    for (const auto& event :
-         work_.exec_params(first_delivery_after_sql, number_of(when)))
-      for (const auto& row :
-           newest_deliveries(work_, {}, 0, event[0].as<std::int64_t>() + 1, 1))
+    if (const auto guess = first_delivery_after(when))
+      for (const auto& row : newest_deliveries(work_, {}, 0, *guess + 1, 1))
         if (time_of(row) >= when)
           return std::min(before_, row.id.id);
     std::int64_t low = 1;

@@ -36,7 +36,7 @@ std::optional<time_ms> start_of_type(transaction& work,
                                      const std::string& pattern) {
   event_filter filter;
   filter.type = pattern;
-  return days_with(work, filter).end_of_oldest(-1);
+  return days_with(work, filter).end_of_oldest(0);
 }
 
 time_windows event_windows(transaction& work, const event_filter& filter,

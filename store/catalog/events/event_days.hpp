@@ -13,8 +13,7 @@ namespace postrider::store {
 /// store/schema/history/day_traits.sql. On Citus that is the whole period.
 day_set days_with(transaction& work, const event_filter& filter);
 
-/// A time before which no event has a type that fits `pattern`, and so none has
-/// an attempt. It allows for a day's difference between clocks.
+/// A time before which no event has a type that fits `pattern`.
 std::optional<time_ms> start_of_type(transaction& work,
                                      const std::string& pattern);
 
