@@ -146,6 +146,7 @@ declare
   its_day date := (new.at at time zone 'UTC')::date;
   its_block bigint;
   traits text[];
+  noted text;
 begin
   if tg_argv[0] = 'pack' then
     its_block := new.block;
@@ -154,7 +155,16 @@ begin
     its_block := postrider.block_of(new.delivery);
     traits := postrider.attempt_traits(new.outcome, new.final, new.status,
                                        new.error, new.reason);
+    if new.final and new.outcome <> 'succeeded' then
+      traits := postrider.with_letter_traits(traits);
+    end if;
   end if;
+  -- A statement's rows are mostly alike. A rollback also resets the setting.
+  noted := concat_ws(' ', its_day, its_block, new.endpoint, traits);
+  if noted = current_setting('postrider.noted_attempt', true) then
+    return null;
+  end if;
+  perform set_config('postrider.noted_attempt', noted, true);
   if not exists (select from postrider.attempt_block as b
                  where b.block = its_block and b.day = its_day) then
     perform postrider.note_attempt_blocks(its_day, array[its_block]);
@@ -219,10 +229,20 @@ begin
            string_agg(format(
              case when is_packed
                then $q$select endpoint, 'succeeded'::text, true, status,
-                              null::text, null::text
+                              null::text, null::text, false
                        from %s where block between $1 and $2$q$
-               else 'select endpoint, outcome, final, status, error, reason from %s
-                     where delivery >= $1 << 12 and delivery < ($2 + 1) << 12'
+               else $q$select endpoint, outcome, final, status, error, reason,
+                         final and outcome <> 'succeeded' and not exists (
+                           select from replayed as r
+                           where r.event = a.event and r.endpoint = a.endpoint
+                             and r.delivery > a.delivery offset 0)
+                         and not exists (
+                           select from attempt as l
+                           where l.delivery = a.delivery and l.final
+                             and l.number > a.number
+                             and l.at >= $3 and l.at < $4 offset 0)
+                       from %s as a
+                       where delivery >= $1 << 12 and delivery < ($2 + 1) << 12$q$
              end, child), ' union all ')
     into probes, kinds from attempt_tables(next_day);
     execute format(
@@ -236,10 +256,14 @@ begin
       execute format(
         'select array_agg(endpoint), array_agg(trait)
          from (select distinct * from (%s) as r)
-                as k(endpoint, outcome, final, status, error, reason),
-              unnest(attempt_traits(outcome, final, status, error, reason))
+                as k(endpoint, outcome, final, status, error, reason, is_letter),
+              attempt_traits(outcome, final, status, error, reason) as own,
+              unnest(case when is_letter then with_letter_traits(own) else own end)
                 as trait', kinds)
-      into endpoints, traits using blocks[1], blocks[cardinality(blocks)];
+      into endpoints, traits
+      using blocks[1], blocks[cardinality(blocks)],
+            next_day::timestamp at time zone 'UTC',
+            (next_day + 3)::timestamp at time zone 'UTC';
       perform note_attempt_blocks(next_day, blocks);
       perform note_attempt_traits(next_day, endpoints, traits);
     end if;
@@ -459,24 +483,25 @@ declare
   earliest timestamptz;
   examined int;
   seen bigint;
-  -- Spares the lookups in the empty tables of the coming days.
-  horizon timestamptz := now() + interval '2 h';
-  starts timestamptz[] := array[/*plain*/ now() - interval '24 h',
-                                now() - interval '240 h', /*end*/
-                                timestamptz '-infinity'];
   since timestamptz;
+  until timestamptz;
+  most_periods constant int := 30;
   /*citus: homes smallint[] := partitions_of(endpoint); */
 begin
-  -- Each search goes back only as far as it must, since it reads every day.
+  -- A generic plan locks the table of every day, but reads only the period's.
+  -- Planning each call would take ten times as long.
   -- With `between`, only an index that starts with the endpoint gives the order.
   -- A sort would read all of the endpoint's attempts.
-  foreach since in array starts loop
+  for since, until in
+    select * from attempt_periods(endpoint, 'failed') order by 1 desc
+    limit most_periods
+  loop
     select a.at, a.status, coalesce(a.error, a.reason)
     into failed_at, status, error
     from (select a.at, a.status, a.error, a.reason, a.outcome, a.sent
           from attempt as a
           where a.endpoint between endpoint and endpoint
-            and a.at >= since and a.at < horizon
+            and a.at >= since and a.at < until
             and a.outcome <> 'succeeded' /*citus: and a.partition = any(homes) */
           order by a.endpoint desc, a.at desc limit 1000) as a
     where a.outcome = 'failed' and (a.sent or a.reason is distinct from 'expired')
@@ -489,13 +514,15 @@ begin
 
   -- No index orders successes by time. The latest deliveries usually have the
   -- latest, but a retry or a stream that was blocked succeeds after newer ones.
-  foreach since in array starts loop
+  for since, until in
+    select * from attempt_periods(endpoint, 'succeeded') order by 1 desc
+  loop
     foreach examined in array array[20, 2000] loop
       select max(a.at) filter (where a.outcome = 'succeeded'), count(*), min(a.at)
       into succeeded_at, seen, earliest
       from (select a.at, a.outcome from attempt as a
             where a.endpoint between endpoint and endpoint and a.final
-              and a.at >= since and a.at < horizon
+              and a.at >= since and a.at < until
               /*citus: and a.partition = any(homes) */
             order by a.endpoint desc, a.delivery desc limit examined) as a;
       exit when succeeded_at >= failed_at or seen < examined;
@@ -503,7 +530,7 @@ begin
     select max(s.at) into packed_at
     from (select s.at from success as s
           where s.endpoint between endpoint and endpoint
-            and s.at >= since and s.at < horizon
+            and s.at >= since and s.at < until
             /*citus: and s.partition = any(homes) */
           order by s.endpoint desc, s.block desc limit 200) as s;
     exit when coalesce(succeeded_at, packed_at) is not null or seen = examined;
@@ -515,16 +542,23 @@ begin
   succeeded_at := coalesce(greatest(succeeded_at, packed_at), '-infinity');
 
   if failed_at > greatest(succeeded_at, reset) then
-    select greatest(a.started_at, succeeded_at, reset) into began_at
-    from (select a.at, a.started_at, a.number, a.reason, a.outcome, a.sent
-          from attempt as a
-          where a.endpoint between endpoint and endpoint
-            and a.outcome <> 'succeeded' and a.at > greatest(succeeded_at, reset)
-            and a.at < horizon /*citus: and a.partition = any(homes) */
-          order by a.endpoint, a.at limit 1000) as a
-    where a.outcome = 'failed' and (a.number = 0 or reset > succeeded_at)
-      and (a.sent or a.reason is distinct from 'expired')
-    order by a.at limit 1;
+    for since, until in
+      select * from attempt_periods(endpoint, 'failed') as p
+      where p.until > greatest(succeeded_at, reset) order by 1 limit most_periods
+    loop
+      select greatest(a.started_at, succeeded_at, reset) into began_at
+      from (select a.at, a.started_at, a.number, a.reason, a.outcome, a.sent
+            from attempt as a
+            where a.endpoint between endpoint and endpoint
+              and a.outcome <> 'succeeded' and a.at > greatest(succeeded_at, reset)
+              and a.at >= since and a.at < until
+              /*citus: and a.partition = any(homes) */
+            order by a.endpoint, a.at limit 1000) as a
+      where a.outcome = 'failed' and (a.number = 0 or reset > succeeded_at)
+        and (a.sent or a.reason is distinct from 'expired')
+      order by a.at limit 1;
+      exit when found;
+    end loop;
   end if;
   return next;
 end $$;
@@ -737,6 +771,37 @@ begin
   delete from day_trait where ctid = any(stale) and not days && kept;
   update day_trait set days = days * kept where ctid = any(stale);
   return cardinality(stale) > 0;
+end $$;
+
+create or replace function postrider.with_letter_traits(traits text[])
+returns text[]
+language sql immutable parallel safe as $$
+  select $1 || array(select 'letter ' || trait from unnest($1) as trait)
+$$;
+
+create or replace function postrider.attempt_periods(endpoint bigint, trait text)
+returns table (since timestamptz, until timestamptz)
+language plpgsql stable
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set jit = off as $$
+declare
+  yesterday constant date := utc_day() - 1;
+  unindexed constant datemultirange := unindexed_days();
+  indexed constant datemultirange := days_with(
+    null, (select e.public_id from endpoint as e where e.id = $1), array[trait]);
+begin
+  return query
+    select yesterday::timestamp at time zone 'UTC', now() + interval '2 h'
+    union all
+    select coalesce(lower(days), '-infinity')::timestamp at time zone 'UTC',
+           upper(days)::timestamp at time zone 'UTC'
+    from (select unnest(unindexed * datemultirange(daterange(null, yesterday)))
+          union all
+          select daterange(lower(run) + n, lower(run) + n + 1)
+          from unnest(indexed - unindexed) as run,
+               generate_series(0, upper(run) - lower(run) - 1) as n) as p(days);
 end $$;
 
 revoke execute on all functions in schema postrider from public;

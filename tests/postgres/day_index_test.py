@@ -223,6 +223,37 @@ class Diagnosis(unittest.TestCase):
                 select sum(idx_tup_fetch + seq_tup_read)
                 from pg_stat_xact_user_tables"""), 4000, call)
 
+    def test_it_finds_an_old_streak_without_the_days_between(self):
+        db = self.enterContext(installed())
+        url, _ = self.enterContext(receiver({}))
+        with node(db, "node.role=api") as (api, _):
+            api.call("POST", "/v1/endpoints", endpoint(url))
+        sql(db, """
+            select postrider.make_partition('attempt', postrider.utc_day() - d)
+            from generate_series(1, 45) as d;
+            insert into postrider.attempt (at, delivery, endpoint, event,
+              duration_ms, partition, number, status, sent, final, outcome,
+              started_at, node)
+            select at, 100 - ago, 1, gen_random_uuid(), 0, 1, number, status,
+                   true, status = 200,
+                   case status when 200 then 'succeeded' else 'failed' end,
+                   at, 'n'
+            from (values (44, 0, 500), (40, 0, 200), (38, 1, 501),
+                         (35, 0, 502), (20, 0, 503), (9, 1, 504))
+                   as given(ago, number, status),
+                 lateral (select now() - ago * interval '24 h') as t(at)""")
+        streak = """select extract(day from now() - began_at), status
+                    from postrider.failure_streak(1, '-infinity')"""
+        self.assertEqual(sql(db, streak), [(35, 504)])
+        self.assertEqual(sql(db, f"""{streak};
+            select postrider.utc_day() - right(relname, 8)::date
+            from pg_stat_xact_user_tables
+            where relname ~ '^attempt_[0-9]' and idx_scan > 0
+              and right(relname, 8) < to_char(postrider.utc_day() - 1, 'YYYYMMDD')
+            order by 1"""), [(9,), (35,), (38,), (40,)])
+        sql(db, FORGET + "; truncate postrider.day_trait", 50)
+        self.assertEqual(sql(db, streak), [(35, 504)])
+
 
 class Maintenance(unittest.TestCase):
     ATTEMPT = """
@@ -257,6 +288,18 @@ class Maintenance(unittest.TestCase):
         self.assertTrue(self.is_found())
         build_index(self.db)
         self.assertEqual(self.days_behind(), 0)
+        self.assertTrue(self.is_found())
+
+    def test_late_rows_that_are_alike_consult_the_index_once(self):
+        self.assertEqual(value(self.db, f"""{self.ATTEMPT};
+            insert into postrider.attempt
+            select a.* from postrider.attempt as a, generate_series(1, 50);
+            select pg_stat_get_xact_tuples_fetched(
+                     'postrider.attempt_block_pkey'::regclass)"""), 0)
+
+    def test_a_late_row_is_found_after_its_like_was_rolled_back(self):
+        sql(self.db, f"""begin; savepoint s; {self.ATTEMPT}; rollback to s;
+                         {self.ATTEMPT}; commit""")
         self.assertTrue(self.is_found())
 
     def test_a_day_that_is_attached_again_is_found(self):

@@ -7,7 +7,9 @@ from harness import node, poll_equal, receiver, sql
 from old_history import DAYS, add_history
 
 TRAITS = """select scope, trait, days * datemultirange(daterange(null, %s))
-            from postrider.day_trait where lower(days) < %s order by 1, 2"""
+            from postrider.day_trait
+            where lower(days) < %s and trait not like 'letter %%'
+            order by 1, 2"""
 
 # An event and a delivery that ended on the same day, as any release writes it.
 ENDED = """
@@ -33,6 +35,10 @@ select at + interval '168 h', delivery, endpoint, event, 5, partition, 1, 200,
        true, true, 'succeeded', at, node
 from postrider.attempt where delivery = %s"""
 
+REPLAYED = """
+insert into postrider.replayed (event, endpoint, delivery)
+select event, endpoint, delivery + 1 from postrider.attempt where delivery = %s"""
+
 
 def add_dead_letter(db, tenant, ago, status=418, type="rare.one"):
     """Returns its id, which is among those that the history has on that day."""
@@ -45,6 +51,16 @@ def add_dead_letter(db, tenant, ago, status=418, type="rare.one"):
 def index_events(db):
     while value(db, "select postrider.index_events()"):
         pass
+
+
+def index_attempts_again(db):
+    sql(db, """
+        truncate postrider.day_trait;
+        update postrider.attempt_index
+        set days = daterange(null, postrider.utc_day() - %s)""", DAYS + 1)
+    while value(db, "select postrider.index_attempts(1)"):
+        pass
+    index_events(db)
 
 
 def search(api, **scope):
@@ -66,7 +82,7 @@ class Lists(unittest.TestCase):
         cls.api, _ = stack.enter_context(node(cls.db, "node.role=api"))
         cls.url, _ = stack.enter_context(receiver({}))
         # A new tenant does not own the events that are older than itself.
-        for tenant in "rare", "idle", "late", "after", "new":
+        for tenant in "rare", "idle", "late", "after", "new", "mended":
             sql(cls.db, "select postrider.ensure_tenant(%s)", tenant)
         cls.busy, _ = add_history(cls.db, cls.api, cls.url)
         cls.rare = cls.add_endpoint("rare")
@@ -124,6 +140,8 @@ class Lists(unittest.TestCase):
             indexed["dead-letters/summary?tenant=rare"]["count"], 6)
         self.assertEqual(indexed[f"endpoints/{self.rare}/missed"]["count"], 6)
         self.assertEqual(len(indexed["search"]), 7)
+        index_attempts_again(self.db)
+        self.assertEqual(self.read_everything(), indexed)
         for table in "attempt_index", "day_trait":
             sql(self.db, f"""create table saved_{table} as
                 table postrider.{table}; truncate postrider.{table}""")
@@ -135,13 +153,7 @@ class Lists(unittest.TestCase):
         end = value(self.db, "select upper(days) from postrider.attempt_index")
         index_events(self.db)
         noted = sql(self.db, TRAITS, end, end)
-        sql(self.db, """
-            truncate postrider.day_trait;
-            update postrider.attempt_index
-            set days = daterange(null, postrider.utc_day() - %s)""", DAYS + 1)
-        while value(self.db, "select postrider.index_attempts(1)"):
-            pass
-        index_events(self.db)
+        index_attempts_again(self.db)
         self.assertGreater(len(noted), 40)
         self.assertEqual(sql(self.db, TRAITS, end, end), noted)
 
@@ -189,6 +201,23 @@ class Lists(unittest.TestCase):
                      "deliveries?state=queued", "attempts?error=dns_failure",
                      "events?type=no.such"):
             self.assertEqual(self.rows(path), [], path)
+
+    def test_days_whose_dead_letters_were_sent_again_are_not_locked(self):
+        self.add_endpoint("mended")
+        add_dead_letter(self.db, "mended", 25, 510)
+        for ago in 3, 5:
+            sql(self.db, REPLAYED, add_dead_letter(self.db, "mended", ago, 510))
+        sql(self.db, RETRIED.replace("168 h", "1 s"),
+            add_dead_letter(self.db, "mended", 5, 511))
+        index_attempts_again(self.db)
+        self.assertEqual(len(self.rows("deliveries?tenant=mended")), 4)
+        day = value(self.db, "select postrider.utc_day() - 5")
+        self.enterContext(closing(transaction(
+            self.db, f"lock table postrider.attempt_{day:%Y%m%d}")))
+        for query in "tenant=mended", "code=510":
+            self.assertEqual(len(self.rows(f"dead-letters?{query}")), 1)
+            self.assertEqual(self.api.call(
+                "GET", f"/v1/dead-letters/summary?{query}")["count"], 1)
 
     def test_days_before_the_first_event_of_a_type_are_not_locked(self):
         self.add_endpoint("new")

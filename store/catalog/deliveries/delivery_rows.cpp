@@ -48,6 +48,7 @@ wanted_attempts last_attempts_of(const delivery_filter& filter) {
       || filter.state == cancelled) {
     out.outcome = to_string(*filter.state);
     out.final = true;
+    out.letters = !filter.replayed && filter.state != succeeded;
     out.error = filter.error ? filter.error : filter.dead.error;
     out.since = filter.dead.since;
     out.until = filter.dead.until;

@@ -32,7 +32,7 @@ constexpr const char* last_indexed_block_sql = R"(
 select last_block from postrider.attempt_day
 where not day <@ $1::datemultirange order by last_block desc limit 1)";
 
-/// As `postrider.attempt_traits` names them.
+/// As `postrider.attempt_traits` and `with_letter_traits` name them.
 std::vector<std::string> traits_of(const wanted_attempts& wanted) {
   std::vector<std::string> out{"attempt"};
   const bool unsuccessful =
@@ -54,6 +54,9 @@ std::vector<std::string> traits_of(const wanted_attempts& wanted) {
     out.push_back("error " + *wanted.error);
   if (wanted.reason)
     out.push_back("reason " + *wanted.reason);
+  if (wanted.letters)
+    for (auto& trait : out)
+      trait.insert(0, "letter ");
   return out;
 }
 

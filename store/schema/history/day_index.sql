@@ -128,6 +128,7 @@ declare
   its_day date := (new.at at time zone 'UTC')::date;
   its_block bigint;
   traits text[];
+  noted text;
 begin
   if tg_argv[0] = 'pack' then
     its_block := new.block;
@@ -136,7 +137,16 @@ begin
     its_block := postrider.block_of(new.delivery);
     traits := postrider.attempt_traits(new.outcome, new.final, new.status,
                                        new.error, new.reason);
+    if new.final and new.outcome <> 'succeeded' then
+      traits := postrider.with_letter_traits(traits);
+    end if;
   end if;
+  -- A statement's rows are mostly alike. A rollback also resets the setting.
+  noted := concat_ws(' ', its_day, its_block, new.endpoint, traits);
+  if noted = current_setting('postrider.noted_attempt', true) then
+    return null;
+  end if;
+  perform set_config('postrider.noted_attempt', noted, true);
   if not exists (select from postrider.attempt_block as b
                  where b.block = its_block and b.day = its_day) then
     perform postrider.note_attempt_blocks(its_day, array[its_block]);
@@ -204,10 +214,20 @@ begin
            string_agg(format(
              case when is_packed
                then $q$select endpoint, 'succeeded'::text, true, status,
-                              null::text, null::text
+                              null::text, null::text, false
                        from %s where block between $1 and $2$q$
-               else 'select endpoint, outcome, final, status, error, reason from %s
-                     where delivery >= $1 << 12 and delivery < ($2 + 1) << 12'
+               else $q$select endpoint, outcome, final, status, error, reason,
+                         final and outcome <> 'succeeded' and not exists (
+                           select from replayed as r
+                           where r.event = a.event and r.endpoint = a.endpoint
+                             and r.delivery > a.delivery offset 0)
+                         and not exists (
+                           select from attempt as l
+                           where l.delivery = a.delivery and l.final
+                             and l.number > a.number
+                             and l.at >= $3 and l.at < $4 offset 0)
+                       from %s as a
+                       where delivery >= $1 << 12 and delivery < ($2 + 1) << 12$q$
              end, child), ' union all ')
     into probes, kinds from attempt_tables(next_day);
     execute format(
@@ -221,10 +241,14 @@ begin
       execute format(
         'select array_agg(endpoint), array_agg(trait)
          from (select distinct * from (%s) as r)
-                as k(endpoint, outcome, final, status, error, reason),
-              unnest(attempt_traits(outcome, final, status, error, reason))
+                as k(endpoint, outcome, final, status, error, reason, is_letter),
+              attempt_traits(outcome, final, status, error, reason) as own,
+              unnest(case when is_letter then with_letter_traits(own) else own end)
                 as trait', kinds)
-      into endpoints, traits using blocks[1], blocks[cardinality(blocks)];
+      into endpoints, traits
+      using blocks[1], blocks[cardinality(blocks)],
+            next_day::timestamp at time zone 'UTC',
+            (next_day + 3)::timestamp at time zone 'UTC';
       perform note_attempt_blocks(next_day, blocks);
       perform note_attempt_traits(next_day, endpoints, traits);
     end if;

@@ -29,6 +29,14 @@ language sql stable parallel safe as $$
     null)
 $$;
 
+-- A dead letter or a cancellation has each trait a second time, unless it had
+-- been replayed, or retried to another end, when its day was indexed.
+create or replace function postrider.with_letter_traits(traits text[])
+returns text[]
+language sql immutable parallel safe as $$
+  select $1 || array(select 'letter ' || trait from unnest($1) as trait)
+$$;
+
 -- The arrays are parallel. A row that has the day already is not locked.
 create or replace function postrider.note_traits(
   day date, scopes text[], traits text[]) returns void
@@ -78,6 +86,33 @@ begin
              where t.scope = coalesce('endpoint ' || $2, tenant_scope($1))
                and t.trait = wanted.trait), '{}'))
           from unnest($3) as wanted(trait));
+end $$;
+
+-- The periods until 2 hours from now in which an endpoint can have attempts with
+-- this trait: from yesterday on, each indexed day, and each run of other days.
+create or replace function postrider.attempt_periods(endpoint bigint, trait text)
+returns table (since timestamptz, until timestamptz)
+language plpgsql stable
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_generic_plan
+set enable_seqscan = off
+set jit = off as $$
+declare
+  yesterday constant date := utc_day() - 1;
+  unindexed constant datemultirange := unindexed_days();
+  indexed constant datemultirange := days_with(
+    null, (select e.public_id from endpoint as e where e.id = $1), array[trait]);
+begin
+  return query
+    select yesterday::timestamp at time zone 'UTC', now() + interval '2 h'
+    union all
+    select coalesce(lower(days), '-infinity')::timestamp at time zone 'UTC',
+           upper(days)::timestamp at time zone 'UTC'
+    from (select unnest(unindexed * datemultirange(daterange(null, yesterday)))
+          union all
+          select daterange(lower(run) + n, lower(run) + n + 1)
+          from unnest(indexed - unindexed) as run,
+               generate_series(0, upper(run) - lower(run) - 1) as n) as p(days);
 end $$;
 
 -- The days that have a table of events. One is indexed only while its table has

@@ -39,24 +39,25 @@ declare
   earliest timestamptz;
   examined int;
   seen bigint;
-  -- Spares the lookups in the empty tables of the coming days.
-  horizon timestamptz := now() + interval '2 h';
-  starts timestamptz[] := array[/*plain*/ now() - interval '24 h',
-                                now() - interval '240 h', /*end*/
-                                timestamptz '-infinity'];
   since timestamptz;
+  until timestamptz;
+  most_periods constant int := 30;
   /*citus: homes smallint[] := partitions_of(endpoint); */
 begin
-  -- Each search goes back only as far as it must, since it reads every day.
+  -- A generic plan locks the table of every day, but reads only the period's.
+  -- Planning each call would take ten times as long.
   -- With `between`, only an index that starts with the endpoint gives the order.
   -- A sort would read all of the endpoint's attempts.
-  foreach since in array starts loop
+  for since, until in
+    select * from attempt_periods(endpoint, 'failed') order by 1 desc
+    limit most_periods
+  loop
     select a.at, a.status, coalesce(a.error, a.reason)
     into failed_at, status, error
     from (select a.at, a.status, a.error, a.reason, a.outcome, a.sent
           from attempt as a
           where a.endpoint between endpoint and endpoint
-            and a.at >= since and a.at < horizon
+            and a.at >= since and a.at < until
             and a.outcome <> 'succeeded' /*citus: and a.partition = any(homes) */
           order by a.endpoint desc, a.at desc limit 1000) as a
     where a.outcome = 'failed' and (a.sent or a.reason is distinct from 'expired')
@@ -69,13 +70,15 @@ begin
 
   -- No index orders successes by time. The latest deliveries usually have the
   -- latest, but a retry or a stream that was blocked succeeds after newer ones.
-  foreach since in array starts loop
+  for since, until in
+    select * from attempt_periods(endpoint, 'succeeded') order by 1 desc
+  loop
     foreach examined in array array[20, 2000] loop
       select max(a.at) filter (where a.outcome = 'succeeded'), count(*), min(a.at)
       into succeeded_at, seen, earliest
       from (select a.at, a.outcome from attempt as a
             where a.endpoint between endpoint and endpoint and a.final
-              and a.at >= since and a.at < horizon
+              and a.at >= since and a.at < until
               /*citus: and a.partition = any(homes) */
             order by a.endpoint desc, a.delivery desc limit examined) as a;
       exit when succeeded_at >= failed_at or seen < examined;
@@ -83,7 +86,7 @@ begin
     select max(s.at) into packed_at
     from (select s.at from success as s
           where s.endpoint between endpoint and endpoint
-            and s.at >= since and s.at < horizon
+            and s.at >= since and s.at < until
             /*citus: and s.partition = any(homes) */
           order by s.endpoint desc, s.block desc limit 200) as s;
     exit when coalesce(succeeded_at, packed_at) is not null or seen = examined;
@@ -95,16 +98,23 @@ begin
   succeeded_at := coalesce(greatest(succeeded_at, packed_at), '-infinity');
 
   if failed_at > greatest(succeeded_at, reset) then
-    select greatest(a.started_at, succeeded_at, reset) into began_at
-    from (select a.at, a.started_at, a.number, a.reason, a.outcome, a.sent
-          from attempt as a
-          where a.endpoint between endpoint and endpoint
-            and a.outcome <> 'succeeded' and a.at > greatest(succeeded_at, reset)
-            and a.at < horizon /*citus: and a.partition = any(homes) */
-          order by a.endpoint, a.at limit 1000) as a
-    where a.outcome = 'failed' and (a.number = 0 or reset > succeeded_at)
-      and (a.sent or a.reason is distinct from 'expired')
-    order by a.at limit 1;
+    for since, until in
+      select * from attempt_periods(endpoint, 'failed') as p
+      where p.until > greatest(succeeded_at, reset) order by 1 limit most_periods
+    loop
+      select greatest(a.started_at, succeeded_at, reset) into began_at
+      from (select a.at, a.started_at, a.number, a.reason, a.outcome, a.sent
+            from attempt as a
+            where a.endpoint between endpoint and endpoint
+              and a.outcome <> 'succeeded' and a.at > greatest(succeeded_at, reset)
+              and a.at >= since and a.at < until
+              /*citus: and a.partition = any(homes) */
+            order by a.endpoint, a.at limit 1000) as a
+      where a.outcome = 'failed' and (a.number = 0 or reset > succeeded_at)
+        and (a.sent or a.reason is distinct from 'expired')
+      order by a.at limit 1;
+      exit when found;
+    end loop;
   end if;
   return next;
 end $$;

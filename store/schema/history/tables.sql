@@ -110,7 +110,8 @@ create index attempt_day_last
 create table postrider.day_trait (
   -- `tenant ID`, `endpoint UUID`, or empty for the installation.
   scope text collate "C",
-  -- One of `attempt_traits`, `type NAME` for events, or `events indexed`.
+  -- One of `attempt_traits` or `with_letter_traits`, `type NAME` for events, or
+  -- `events indexed`.
   trait text collate "C",
   days  datemultirange not null,
   primary key (scope, trait)
