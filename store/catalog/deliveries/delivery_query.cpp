@@ -222,11 +222,13 @@ std::string delivery_query::packed_rows(const std::string& scope,
 
 void delivery_query::finish(const std::string& source, const std::string& also,
                             const std::string& rows) {
-  const auto page = fmt::format(
-      "(select u.*, t.public_id, t.tenant from ({} /*citus: offset 0 */) u "
-      "join postrider.endpoint t on t.id = u.endpoint {} "
-      "order by u.id desc limit {}) x",
-      source, also, rows);
+  // Sorting first spares the lookups of the endpoints of whole packs.
+  const auto page =
+      fmt::format("(select u.*, t.public_id, t.tenant "
+                  "from ({} /*plain*/ order by 1 desc /*end*/ offset 0) u "
+                  "join postrider.endpoint t on t.id = u.endpoint {} "
+                  "order by u.id desc limit {}) x",
+                  source, also, rows);
   sql_ = fmt::format(
       "select x.id, x.partition, x.event, x.public_id as endpoint, x.tenant, "
       "x.state, x.reason, x.attempts, x.status, x.error, "
