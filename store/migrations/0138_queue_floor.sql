@@ -94,16 +94,18 @@ language sql stable as $$
   select w.*
   from (select postrider.endpoint_floor($1) offset 0) as f(id)
   cross join lateral (
-    (select * from (
-       select * from postrider.delivery as d
-       where d.endpoint + 0 = $1 and d.state = 'retrying'
-         and +d.id between $2 and f.id
+    -- The two are merged, so a caller that stops early reads few held rows.
+    (select (below.d).* from (
+       (select d, +d.id as place from postrider.delivery as d
+        where d.endpoint + 0 = $1 and d.state = 'retrying'
+          and +d.id between $2 and f.id
+        order by 2 limit $3)
        union all
-       (select * from postrider.delivery as d
+       (select d, d.id + 0 from postrider.delivery as d
         where d.endpoint = $1 and d.due_at = 'infinity'
           and d.id + 0 between $2 and f.id
-        order by d.id + 0 limit $3)) as d
-     where f.id > 0 order by d.id limit $3)
+        order by 2 limit $3)) as below
+     where f.id > 0 order by below.place limit $3)
     union all
     (select * from postrider.delivery as d
      where d.endpoint = $1 and d.id + 0 >= greatest($2, f.id + 1)

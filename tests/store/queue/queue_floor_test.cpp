@@ -139,6 +139,26 @@ TEST_F(QueueFloor, HidesNoRetryingOrHeldRow) {
   EXPECT_EQ(swept.rows[0].id + swept.rows[1].id, 4);
 }
 
+TEST_F(QueueFloor, LeavesTheFirstOfManyHeldRowsCheap) {
+  publish(900);
+  db("update postrider.delivery set state = 'held', due_at = 'infinity'");
+  deliver();
+  sample();
+  ASSERT_EQ(floor(), 12'900);
+  db("begin; set local enable_seqscan = off; set local enable_bitmapscan = "
+     "off");
+  const auto rows_read = [&] {
+    return std::stoi(
+        db.one("select idx_tup_fetch from pg_stat_xact_user_tables "
+               "where relname = 'delivery'"));
+  };
+  const auto before = rows_read();
+  EXPECT_EQ(db.one("select id from postrider.open_deliveries(" + to
+                   + ", 0, 1000) limit 1"),
+            "1");
+  EXPECT_LT(rows_read() - before, 10);
+}
+
 TEST_F(QueueFloor, IsNotReadWholeWhenItsStatisticsSayItIsEmpty) {
   publish(1);
   own(1, 1);
