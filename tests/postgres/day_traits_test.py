@@ -3,7 +3,7 @@ import unittest
 from contextlib import ExitStack, closing
 
 from fixtures import installed, transaction, value
-from harness import node, poll_equal, receiver, sql
+from harness import node, poll, poll_equal, receiver, sql
 from old_history import DAYS, add_history
 
 TRAITS = """select scope, trait, days * datemultirange(daterange(null, %s))
@@ -253,6 +253,30 @@ class QuietTenant(unittest.TestCase):
         self.enterContext(closing(transaction(db, f"""lock table
             postrider.event_{day:%Y%m%d}, postrider.attempt_{day:%Y%m%d}""")))
         self.assertEqual(len(search(api, tenant="quiet")), 2)
+
+
+class DeletedEndpoints(unittest.TestCase):
+    def test_the_list_of_endpoints_does_not_pass_them(self):
+        db = self.enterContext(installed())
+        sql(db, """
+            select postrider.ensure_tenant('acme');
+            insert into postrider.endpoint (public_id, tenant, partition, url,
+                                            deleted_at)
+            select gen_random_uuid(), 'acme', 0, 'https://example.com/',
+                   case when n > 3000 then now() end
+            from generate_series(1, 4000) as n;
+            analyze postrider.endpoint""")
+        with node(db, "node.role=api") as (api, _):
+            for _ in range(50):
+                self.assertEqual(
+                    len(api.call("GET", "/v1/endpoints?limit=5")["data"]), 5)
+        # A backend reports its counts when it exits.
+        poll(lambda: not sql(db, """select from pg_stat_activity
+            where datname = current_database()
+              and application_name like 'postrider %%'"""))
+        # The insert and the node's start each read all 4,000.
+        self.assertLess(value(db, """select seq_tup_read + idx_tup_fetch
+            from pg_stat_user_tables where relname = 'endpoint'"""), 20_000)
 
 
 class Maintenance(unittest.TestCase):

@@ -157,6 +157,29 @@ TEST_F(Purge, KeepsADeletedEndpointWhileAnythingNeedsIt) {
       "2");
 }
 
+TEST_F(Purge, AsksOnlyTheDaysOnWhichADeletedEndpointHadAttempts) {
+  const auto [unused, attempted, newest] =
+      std::array{endpoint({"a"}), endpoint({"a"}), endpoint({"a"})};
+  db("select postrider.make_partition('attempt', postrider.utc_day() - ago) "
+     "from generate_series(49, 50) as ago");
+  db("select postrider.make_partition('attempt', postrider.utc_day() - 20)");
+  db(fmt::format(
+      "insert into postrider.attempt (at, delivery, endpoint, event, "
+      "duration_ms, partition, number, sent, final, outcome, started_at) "
+      "values (now() - interval '1200 h', 9, {}, gen_random_uuid(), 0, 7, 0, "
+      "true, true, 'succeeded', now())",
+      attempted));
+  delete_long_ago(unused);
+  delete_long_ago(attempted);
+  sql other{url};
+  other("begin; lock table postrider."
+        + db.one("select postrider.partition_name('attempt', "
+                 "postrider.utc_day() - 20)"));
+  store::purge_cursor cursor{store::purge_of("endpoint")};
+  EXPECT_EQ(cursor.step(link, {}, 1h).deleted, 1);
+  EXPECT_EQ(count(fmt::format("endpoint where id = {}", attempted)), "1");
+}
+
 TEST_F(Purge, KeepsAFormerUrlWhileAttemptsAreAsOld) {
   const auto id = endpoint({"a"});
   for (const auto* next : {"http://b/", "http://c/"})
