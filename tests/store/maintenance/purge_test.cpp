@@ -158,11 +158,9 @@ TEST_F(Purge, KeepsADeletedEndpointWhileAnythingNeedsIt) {
 }
 
 TEST_F(Purge, AsksOnlyTheDaysOnWhichADeletedEndpointHadAttempts) {
-  const auto [unused, attempted, newest] =
-      std::array{endpoint({"a"}), endpoint({"a"}), endpoint({"a"})};
+  const auto [unused, attempted] = std::array{endpoint({"a"}), endpoint({"a"})};
   db("select postrider.make_partition('attempt', postrider.utc_day() - ago) "
-     "from generate_series(49, 50) as ago");
-  db("select postrider.make_partition('attempt', postrider.utc_day() - 20)");
+     "from unnest(array[20, 49, 50]) as ago");
   db(fmt::format(
       "insert into postrider.attempt (at, delivery, endpoint, event, "
       "duration_ms, partition, number, sent, final, outcome, started_at) "
@@ -171,6 +169,7 @@ TEST_F(Purge, AsksOnlyTheDaysOnWhichADeletedEndpointHadAttempts) {
       attempted));
   delete_long_ago(unused);
   delete_long_ago(attempted);
+  endpoint({"a"}); // has the highest version now
   sql other{url};
   other("begin; lock table postrider."
         + db.one("select postrider.partition_name('attempt', "
