@@ -234,9 +234,9 @@ time_windows attempt_windows(transaction& work, const attempt_filter& filter,
                                .reason = filter.reason};
   const auto find_days = [&work, wanted, type = filter.type] {
     auto start = type ? start_of_type(work, *type) : std::nullopt;
-    // An attempt is recorded by another clock than its event's id.
+    // An attempt has the time at which its transaction began, by another clock.
     if (start)
-      *start -= std::chrono::hours{2};
+      *start -= std::chrono::days{1};
     return days_with(work, wanted) & day_set::between(start, {});
   };
   return {find_days, filter.since, until};

@@ -125,11 +125,9 @@ dead_letter_query::start_of_latest(transaction& work, dead_letter_filter filter,
 
 pqxx::result dead_letter_query::run_on_all(transaction& work,
                                            const std::string& sql) const {
-  auto letters = wanted_;
-  letters.letters = true;
   const auto reach = attempt_days::of_rows(
       work,
-      days_with(work, letters)
+      days_with(work, wanted_)
           .narrow("select a.delivery, a.event from postrider.attempt a where "
                   + ended_),
       ended_values_);
