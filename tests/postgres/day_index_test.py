@@ -249,7 +249,8 @@ class Diagnosis(unittest.TestCase):
             select postrider.utc_day() - right(relname, 8)::date
             from pg_stat_xact_user_tables
             where relname ~ '^attempt_[0-9]' and idx_scan > 0
-              and right(relname, 8) < to_char(postrider.utc_day() - 1, 'YYYYMMDD')
+              and right(relname, 8)
+                  < to_char(postrider.utc_day() - 1, 'YYYYMMDD')
             order by 1"""), [(9,), (35,), (38,), (40,)])
         sql(db, FORGET + "; truncate postrider.day_trait", 50)
         self.assertEqual(sql(db, streak), [(35, 504)])

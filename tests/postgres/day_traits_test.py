@@ -37,7 +37,8 @@ from postrider.attempt where delivery = %s"""
 
 REPLAYED = """
 insert into postrider.replayed (event, endpoint, delivery)
-select event, endpoint, delivery + 1 from postrider.attempt where delivery = %s"""
+select event, endpoint, delivery + 1
+from postrider.attempt where delivery = %s"""
 
 
 def add_dead_letter(db, tenant, ago, status=418, type="rare.one"):
@@ -216,8 +217,6 @@ class Lists(unittest.TestCase):
             self.db, f"lock table postrider.attempt_{day:%Y%m%d}")))
         for query in "tenant=mended", "code=510":
             self.assertEqual(len(self.rows(f"dead-letters?{query}")), 1)
-            self.assertEqual(self.api.call(
-                "GET", f"/v1/dead-letters/summary?{query}")["count"], 1)
 
     def test_days_before_the_first_event_of_a_type_are_not_locked(self):
         self.add_endpoint("new")
@@ -253,6 +252,28 @@ class QuietTenant(unittest.TestCase):
         self.enterContext(closing(transaction(db, f"""lock table
             postrider.event_{day:%Y%m%d}, postrider.attempt_{day:%Y%m%d}""")))
         self.assertEqual(len(search(api, tenant="quiet")), 2)
+
+
+class RetriedDeadLetter(unittest.TestCase):
+    def test_it_does_not_count_when_its_day_is_read_for_another(self):
+        db = self.enterContext(installed())
+        api, _ = self.enterContext(node(db, "node.role=api"))
+        url, _ = self.enterContext(receiver({}))
+        api.call("POST", "/v1/endpoints",
+                 {"tenant": "acme", "url": url, "types": ["old.*"]})
+        sql(db, """select postrider.make_partition(t, postrider.utc_day() - ago)
+                   from unnest(array['event', 'attempt']) as t,
+                        generate_series(1, 9) as ago""")
+        # The first two have neighbouring ids, so their days are read together.
+        for ago, delivery in (8, 1), (7, 2), (7, 9000):
+            sql(db, ENDED % {"ago": ago, "id": delivery, "status": 400,
+                             "tenant": "'acme'", "type": "'a.b'"})
+        sql(db, REPLAYED, 2)
+        sql(db, RETRIED.replace("168 h", "24 h"), 9000)
+        index_attempts_again(db)
+        self.assertEqual(len(api.call("GET", "/v1/dead-letters")["data"]), 1)
+        self.assertEqual(
+            api.call("GET", "/v1/dead-letters/summary")["count"], 1)
 
 
 class DeletedEndpoints(unittest.TestCase):

@@ -18,7 +18,8 @@ struct wanted_attempts {
   std::optional<std::string> outcome = {};
   bool final = false; ///< counts only with an unsuccessful `outcome`
   bool unsuccessful = false;
-  /// Only ends that were neither replayed nor retried to another end.
+  /// Only ends that were neither replayed nor retried to another end. A query
+  /// that reads further days must confirm what it finds on them.
   bool letters = false;
   std::optional<status_span> status = {};
   std::optional<std::string> error = {};
