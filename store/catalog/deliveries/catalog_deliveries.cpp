@@ -92,12 +92,9 @@ delivery_page read_page(transaction& work, const delivery_filter& filter,
 
 std::optional<delivery_row> find_delivery(catalog& db, const delivery_ref& id) {
   auto out = db.state().link.run([&](transaction& work) {
-    auto found = read_delivery(work, id);
-    if (found)
-      return found;
-    // On Citus it may have become visible meanwhile.
-    const auto key = current_ref(work, id);
-    return key == id && !work.distributed() ? found : read_delivery(work, key);
+    return look_for_delivery(
+        work, id, [&](const auto& key) { return read_delivery(work, key); },
+        [](const auto& row) { return row.has_value(); });
   });
   // The salt tells a guess, or an id from before a backup was restored.
   if (!out || out->name() != id)

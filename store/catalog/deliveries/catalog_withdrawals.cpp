@@ -133,12 +133,16 @@ bool with_delivery_range(catalog& db, const uuid& event, Job job) {
 
 withdrawal_answer cancel_delivery(catalog& db, const delivery_ref& id) {
   return db.state().link.run([&](transaction& work) {
-    const auto answer = cancel_row(work, db.state().by, id, id);
-    if (answer != withdrawal_answer::not_found
-        && answer != withdrawal_answer::wrong_state)
-      return answer;
-    // It may have been scheduled, and released a moment ago or earlier.
-    return cancel_row(work, db.state().by, id, current_ref(work, id));
+    // A delivery that leaves the schedule meanwhile seems to have ended.
+    return look_for_delivery(
+        work, id,
+        [&](const auto& key) {
+          return cancel_row(work, db.state().by, id, key);
+        },
+        [](withdrawal_answer answer) {
+          return answer != withdrawal_answer::not_found
+                 && answer != withdrawal_answer::wrong_state;
+        });
   });
 }
 
