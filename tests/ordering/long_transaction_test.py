@@ -16,14 +16,17 @@ class LongTransaction(OrderingCase):
         connection.cursor().execute("select pg_current_xact_id()")
         return connection
 
-    def deliver_much(self, number):
-        """Leaves dead rows, and returns once `number` has arrived."""
+    def leave_dead_rows(self):
         sql(self.db, """
             insert into postrider.delivery
               (endpoint, stream, deadline, event, size, partition)
             select 0, 0, now(), gen_random_uuid(), 2, g %% 256
             from generate_series(1, %s) g;
             delete from postrider.delivery where endpoint = 0""", FINISHED)
+
+    def deliver_much(self, number):
+        """Leaves dead rows, and returns once `number` has arrived."""
+        self.leave_dead_rows()
         self.send(number, name="ordered")
         self.wait(lambda: number in self.numbers())
 
@@ -35,7 +38,12 @@ class LongTransaction(OrderingCase):
         job = self.begin()
         self.send(1)
         self.wait(lambda: self.numbers() == [1])
-        self.deliver_much(2)
+        self.leave_dead_rows()
+        self.send(2, name="ordered")
+        # The reader may have asked who has published just before the end of
+        # that gap, and asks again only after many further ids.
+        self.leave_dead_rows()
+        self.wait(lambda: self.numbers() == [1, 2])
         self.send(3, connection=job)
         job.commit()
         self.wait(lambda: self.numbers() == [1, 2, 3])
