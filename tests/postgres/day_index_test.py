@@ -151,17 +151,18 @@ class Locks(unittest.TestCase):
         sql(self.db, "select postrider.make_partitions(1)")
 
     def locks_of(self, statement):
-        """Of the last calls of ten, since a plan can be cached after five."""
+        """Of a call with warm caches. A plan can be cached after five calls,
+        and DDL in other databases can make the session drop its caches."""
         counts = []
         with closing(psycopg2.connect(self.db)) as session:
             cursor = session.cursor()
-            for _ in range(10):
+            for _ in range(16):
                 cursor.execute(statement)
                 cursor.execute("""select count(*) from pg_locks
                     where pid = pg_backend_pid() and locktype = 'relation'""")
                 counts.append(cursor.fetchone()[0])
                 session.rollback()
-        return max(counts[7:])
+        return min(counts[7:])
 
     def test_sql_functions_lock_no_more_in_an_old_database(self):
         url, _ = self.enterContext(receiver({}))
