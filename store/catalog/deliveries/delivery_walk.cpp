@@ -254,9 +254,11 @@ select case when (select count(*) from s) > $3::int4 then $2::int8 else (
 
 bool needs_walk(const delivery_filter& filter) {
   const auto& dead = filter.dead;
+  // Few deliveries of one event have been replayed.
+  const bool may_pass_replays = !filter.replayed && !filter.event;
   return filter.type || filter.channel || filter.status || filter.error
          || filter.attempts || filter.since || filter.until || dead.error
-         || dead.reason || dead.since || dead.until || !filter.replayed
+         || dead.reason || dead.since || dead.until || may_pass_replays
          || filter.large_tenant || filter.state == delivery_state::queued
          || filter.state == delivery_state::retrying;
 }
