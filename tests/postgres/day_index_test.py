@@ -7,7 +7,7 @@ import psycopg2
 
 from fixtures import PUBLISH, endpoint, installed, transaction, value
 from harness import node, poll, receiver, sql
-from old_history import DAYS, add_history
+from old_history import DAYS, add_history, pages
 
 NOW = datetime.now(timezone.utc)
 INDEX = "select block, day from postrider.attempt_block order by 1, 2"
@@ -32,15 +32,6 @@ def build_index(db, most=1000):
 def closed_days(db, query):
     last = value(db, "select upper(days) from postrider.attempt_index")
     return [row for row in sql(db, query) if row[1] < last]
-
-
-def pages(api, path):
-    rows, cursor = [], ""
-    while cursor is not None:
-        page = api.call("GET", f"{path}{cursor and '&cursor=' + cursor}")
-        rows += page["data"]
-        cursor = page["next_cursor"]
-    return rows
 
 
 class History(unittest.TestCase):

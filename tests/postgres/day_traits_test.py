@@ -4,7 +4,7 @@ from contextlib import ExitStack, closing
 
 from fixtures import installed, transaction, value
 from harness import node, poll, poll_equal, receiver, sql
-from old_history import DAYS, add_history
+from old_history import DAYS, add_history, pages
 
 TRAITS = """select scope, trait, days * datemultirange(daterange(null, %s))
             from postrider.day_trait
@@ -99,13 +99,7 @@ class Lists(unittest.TestCase):
             "tenant": tenant, "url": cls.url, "types": ["old.*"]})["id"]
 
     def rows(self, path):
-        rows, cursor = [], ""
-        while cursor is not None:
-            page = self.api.call(
-                "GET", f"/v1/{path}&limit=4{cursor and '&cursor=' + cursor}")
-            rows += page["data"]
-            cursor = page["next_cursor"]
-        return rows
+        return pages(self.api, f"/v1/{path}&limit=4")
 
     def read_everything(self):
         found = {"search": search(self.api, tenant="rare")}
@@ -252,6 +246,36 @@ class QuietTenant(unittest.TestCase):
         self.enterContext(closing(transaction(db, f"""lock table
             postrider.event_{day:%Y%m%d}, postrider.attempt_{day:%Y%m%d}""")))
         self.assertEqual(len(search(api, tenant="quiet")), 2)
+
+
+class RecentDeliveries(unittest.TestCase):
+    def test_a_replay_just_before_them_leads_to_no_older_days(self):
+        db = self.enterContext(installed())
+        api, _ = self.enterContext(node(db, "node.role=api"))
+        url, _ = self.enterContext(receiver({}))
+        api.call("POST", "/v1/endpoints",
+                 {"tenant": "acme", "url": url, "types": ["old.*"]})
+        sql(db, """select postrider.make_partition(t, postrider.utc_day() - ago)
+                   from unnest(array['event', 'attempt']) as t,
+                        generate_series(1, %s) as ago""", DAYS)
+        ids = [add_dead_letter(db, "acme", ago) for ago in range(DAYS)]
+        sql(db, """
+            with replay as (
+              insert into postrider.attempt (at, delivery, endpoint, event,
+                duration_ms, partition, number, sent, final, outcome,
+                started_at)
+              select now() - interval '241 h', %s, endpoint, event, 5,
+                     partition, 0, true, true, 'succeeded', now()
+              from postrider.attempt where delivery = %s returning *)
+            insert into postrider.replayed (event, endpoint, delivery)
+            select event, endpoint, delivery from replay""",
+            ids[10] - 1, ids[-1])
+        since = value(db, "select postrider.rfc3339(now() - interval '241 h')")
+        day = value(db, "select postrider.utc_day() - 16")
+        self.enterContext(closing(transaction(
+            db, f"lock table postrider.attempt_{day:%Y%m%d}")))
+        self.assertEqual(
+            len(pages(api, f"/v1/deliveries?limit=99&since={since}")), 11)
 
 
 class RetriedDeadLetter(unittest.TestCase):

@@ -58,3 +58,12 @@ def add_history(db, api, url):
                  for _ in range(2)]
     sql(db, HISTORY % {"days": DAYS})
     return endpoints
+
+
+def pages(api, path):
+    rows, cursor = [], ""
+    while cursor is not None:
+        page = api.call("GET", f"{path}{cursor and '&cursor=' + cursor}")
+        rows += page["data"]
+        cursor = page["next_cursor"]
+    return rows

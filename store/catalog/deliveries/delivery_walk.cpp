@@ -21,9 +21,9 @@ using clock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds patience{250};
 // Twice as many each time: ids of what is long gone cost nothing.
 constexpr std::int64_t first_range = 4'000;
-// Up to this range the time does not count, so that a busy server does not
-// split a short list into pages.
-constexpr std::int64_t last_untimed_range = 4 * first_range;
+// In these the time does not count, so that a busy server does not split a
+// short list into pages.
+constexpr int untimed_rounds = 3;
 // Ids and the times of events rise together, but for what was written at the
 // same time, and by clocks that differ.
 constexpr std::chrono::minutes disorder{10};
@@ -70,7 +70,8 @@ public:
         filter_.large_tenant && !filter_.state && !work_.distributed();
     auto since = filter_.since;
     std::int64_t lowest = 1; // where `since` seems to begin
-    for (auto range = first_range;; range *= 2) {
+    auto range = first_range;
+    for (int round = 0;; ++round, range *= 2) {
       if (before_ > too_new)
         before_ = std::max(too_new, newest_replay_in_span() + 1);
       const auto top = newest(before_);
@@ -78,17 +79,20 @@ public:
           || (since && time_of(*top) < *since - disorder && !is_replay(*top)))
         return std::move(out_);
       before_ = top->id.id + 1;
-      if (range > last_untimed_range && clock::now() >= end) {
+      if (round >= untimed_rounds && clock::now() >= end) {
         out_.next = before_;
         return std::move(out_);
       }
-      if (lowest >= before_)
+      // The end is near, and most likely only a replay hides it.
+      if (lowest >= before_) {
         lowest = 1;
+        range = first_range;
+      }
       if (look(std::max(start_of_gap(range) - range, lowest)))
         return std::move(out_);
       if (std::exchange(may_skip, false) && out_.rows.empty())
         before_ = above_tenants_newest();
-      if (range > first_range)
+      if (round > 0)
         continue;
       if (filter_.type)
         since = std::max(since, start_of_type(work_, *filter_.type));
