@@ -14,12 +14,13 @@ namespace postrider::store {
 
 namespace {
 
-// The unknown delivery has an unused id, and its event is not stored. The first
-// hours are left out, because their block of packs is only partly filled.
+// The unknown delivery has an unused id, and its event is not stored. The old
+// ones are from the middle of the first whole day. In a small history a block
+// of ids spans hours, and near midnight a lookup would read a second day.
 constexpr const char* aged_samples_sql = R"(
 with packed as not materialized (
   select at, deliveries[1] as id, partition, events[1] as event from success
-  where endpoint = {0} and at > now() - interval '{1} days -6 h'
+  where endpoint = {0} and at > {1}
 ), old as (select * from packed order by at limit 1)
 (select 'recent', id, partition, event from packed order by at desc limit 1)
 union all
@@ -27,7 +28,7 @@ select 'old', id, partition, event from old
 union all
 (select 'failed', delivery, partition, event from attempt
  where endpoint = {0} and outcome <> 'succeeded' and reason = 'exhausted'
-   and at > now() - interval '{1} days -6 h'
+   and at > {1}
  order by at limit 1)
 union all
 select 'unknown', id + 2, partition,
@@ -122,8 +123,10 @@ std::int64_t aged_database::number(const std::string& sql) {
 
 history_samples aged_database::samples() {
   history_samples all;
+  const auto midday = fmt::format(
+      "(utc_day() - {} + time '10:00') at time zone 'UTC'", plan_.days - 1);
   for (const auto& row :
-       link_->execute(fmt::format(aged_samples_sql, endpoint_, plan_.days)))
+       link_->execute(fmt::format(aged_samples_sql, endpoint_, midday)))
     all.deliveries.push_back({row[0].c_str(), row[1].as<std::int64_t>(),
                               static_cast<std::uint16_t>(row[2].as<int>()),
                               parse_uuid(row[3].c_str()).value()});

@@ -31,16 +31,16 @@ double excess_of(const call_cost& fresh, const call_cost& aged, double bound,
                  int deeper_by) {
   if (aged.timeouts > fresh.timeouts)
     return excess_of_timeout;
-  const auto ratio = [&](auto figure, std::int64_t spare) {
-    return static_cast<double>(aged.*figure)
-           / (bound * static_cast<double>(fresh.*figure)
-              + static_cast<double>(spare));
+  const auto ratio = [&](std::int64_t before, std::int64_t after,
+                         std::int64_t spare) {
+    return static_cast<double>(after)
+           / (bound * static_cast<double>(before) + static_cast<double>(spare));
   };
-  return std::max(
-      {ratio(&call_cost::table_pages, spare_pages),
-       ratio(&call_cost::index_pages, spare_pages + deeper_by * fresh.descents),
-       ratio(&call_cost::rows, spare_rows),
-       ratio(&call_cost::locks, spare_locks)});
+  return std::max({ratio(fresh.table_pages + fresh.index_pages,
+                         aged.table_pages + aged.index_pages,
+                         spare_pages + deeper_by * fresh.descents),
+                   ratio(fresh.rows, aged.rows, spare_rows),
+                   ratio(fresh.locks, aged.locks, spare_locks)});
 }
 
 const char* plural_of(work_kind kind) {
