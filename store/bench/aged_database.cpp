@@ -147,6 +147,21 @@ expired_rows aged_database::expired_left() {
   return {left[0][0].as<std::int64_t>(), left[0][1].as<std::int64_t>()};
 }
 
+old_keys aged_database::keys_older_than(int days) {
+  const auto found = link_->execute(
+      fmt::format("select count(*), min(created_at), max(created_at) from "
+                  "event_key where created_at < now() - interval '{} days'",
+                  days));
+  return {found[0][0].as<std::int64_t>(), found[0][1].c_str(),
+          found[0][2].c_str()};
+}
+
+bool aged_database::has_key_created_at(const std::string& time) {
+  return number(fmt::format(
+             "select count(*) from event_key where created_at = '{}'", time))
+         > 0;
+}
+
 std::int64_t aged_database::dead_letter_day_bytes() {
   return number(fmt::format(
       "select greatest(pg_total_relation_size(to_regclass('{}')) - 65536, 0)",

@@ -33,6 +33,13 @@ struct expired_rows {
   bool operator==(const expired_rows&) const = default;
 };
 
+/// The idempotency keys above some age.
+struct old_keys {
+  std::int64_t count = 0;
+  std::string first_time;
+  std::string last_time;
+};
+
 /// A database with a history, beside that of a private server. Autovacuum is
 /// off for its tables, so that every run has the same plans. Throws `error`;
 /// not thread-safe.
@@ -54,6 +61,8 @@ public:
   const std::string& url() const noexcept { return url_; }
   history_samples samples();
   expired_rows expired_left();
+  old_keys keys_older_than(int days);
+  bool has_key_created_at(const std::string& time);
   /// Of the events of the expired day with a dead letter, beyond the pages that
   /// a table with a single row has.
   std::int64_t dead_letter_day_bytes();

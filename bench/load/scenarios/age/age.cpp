@@ -42,7 +42,7 @@ public:
              std::max(5 * fresh_expired_keys, options_.events / 2));
     measure_fresh(fresh);
     age_trial trial{stage_, options_, aged};
-    measure_aged(trial, aged.expired_keys);
+    measure_aged(trial);
     measure_old_snapshot(trial);
     judge_growth("after a write transaction", steady_,
                  trial.count_end_of_write_transaction(), bounds_, report_);
@@ -82,11 +82,10 @@ private:
     busy_.insert(steady_.begin(), steady_.end());
   }
 
-  void measure_aged(age_trial& trial, std::int64_t expired_keys) {
+  void measure_aged(age_trial& trial) {
     const auto retention = trial.count_retention();
     judge_growth("start and retention", starting_, retention.costs, bounds_,
                  report_);
-    purge_rate_ = static_cast<double>(expired_keys) / retention.purge_seconds;
     report_.verdicts.push_back({"retention left nothing expired", "aged",
                                 retention.complete ? 0. : 1.,
                                 retention.complete});
@@ -140,8 +139,10 @@ private:
   }
 
   void judge_purge_rate(age_trial& trial) {
-    const auto& peak = report_.phases.emplace_back(trial.time_load("peak", 0));
-    const auto ratio = purge_rate_ / peak.rate();
+    const auto peak =
+        report_.phases.emplace_back(trial.time_load("peak", 0)).rate();
+    const auto ratio =
+        report_.phases.emplace_back(trial.time_key_purge()).rate() / peak;
     report_.verdicts.push_back({"deleting expired keys >= 10 x peak ingest",
                                 "aged", ratio, ratio >= 10});
   }
@@ -150,7 +151,6 @@ private:
   const age_options& options_;
   bench_report report_ = stage_.start_report("sustained");
   growth_bounds bounds_;
-  double purge_rate_ = 0;
   // Of the fresh database.
   work_costs starting_;
   work_costs steady_;

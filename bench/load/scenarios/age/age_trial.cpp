@@ -62,8 +62,10 @@ void age_trial::use_node(node_mode mode) {
   stage_.use_node_database(counted ? proxy_url_ : database_.url());
   stage_.start_node(fmt::format(
       "[retention]\nevents = '{0}d'\nattempts = '{0}d'\ndead_letters = '{0}d'\n"
-      "keys = '{0}d'\nevery = '{1}'\n",
-      plan_.kept_days, counted ? "2s" : "1h"));
+      "keys = '{1}d'\nevery = '{2}'\n",
+      plan_.kept_days,
+      mode == node_mode::purging ? plan_.days / 2 : plan_.kept_days,
+      mode == node_mode::timed ? "1h" : "2s"));
   mode_ = mode;
   warm_ = false;
   stage_.node().go();
@@ -87,11 +89,9 @@ age_trial::retention_result age_trial::count_retention() {
   retention_result result;
   const auto bytes = database_.dead_letter_day_bytes();
   auto left = database_.expired_left();
-  const auto first_keys = left.keys;
   ledger_.open();
   use_node(node_mode::counted);
   const auto upkeep_done = moment_in(first_upkeep);
-  auto purge_start = monotonic_now();
   std::int64_t look_time = 0;
   for (auto deadline = moment_in(1min);
        !result.complete && monotonic_now() < deadline;) {
@@ -102,10 +102,6 @@ age_trial::retention_result age_trial::count_retention() {
     look_time = monotonic_now() - asked;
     if (left != before)
       deadline = moment_in(1min);
-    if (left.keys == first_keys)
-      purge_start = monotonic_now();
-    if (before.keys > 0)
-      result.purge_seconds = seconds_from(purge_start);
     result.complete = left == store::expired_rows{};
   }
   pause_until(std::max(upkeep_done, moment_in(3s)));
@@ -204,6 +200,28 @@ bench_phase age_trial::time_load(const std::string& name, double rate) {
     phase.used = meter.stop(seconds_from(start));
   }
   wait_until_drained(stage_, database_);
+  return phase;
+}
+
+bench_phase age_trial::time_key_purge() {
+  fmt::print(stderr, "{}: deleting keys\n", plan_.name);
+  const auto keys = database_.keys_older_than(plan_.days / 2);
+  auto start = monotonic_now();
+  use_node(node_mode::purging);
+  const auto deadline = moment_in(1min + keys.count * 100us);
+  const auto waits_for = [&](const std::string& time) {
+    return monotonic_now() < deadline && database_.has_key_created_at(time);
+  };
+  for (; waits_for(keys.first_time); stage_.pause(20ms))
+    start = monotonic_now();
+  auto meter = stage_.start_meter();
+  while (waits_for(keys.last_time))
+    stage_.pause(20ms);
+  bench_phase phase;
+  phase.name = "purge";
+  phase.unit = "keys";
+  phase.used = meter.stop(seconds_from(start));
+  phase.count = database_.has_key_created_at(keys.last_time) ? 0 : keys.count;
   return phase;
 }
 

@@ -22,8 +22,7 @@ public:
 
   struct retention_result {
     work_costs costs;
-    bool complete = false; ///< false: it stood still for a minute
-    double purge_seconds = 0;
+    bool complete = false;   ///< false: it stood still for a minute
     double kept_percent = 0; ///< of the expired day with one dead letter
   };
   /// From the start of a node until it has removed all that has expired.
@@ -40,6 +39,9 @@ public:
   /// Publishes over HTTP to a node without the proxy; a `rate` of 0 is a closed
   /// loop.
   bench_phase time_load(const std::string& name, double rate);
+  /// A node without the proxy deletes the older half of the history's keys. The
+  /// count is 0 if it did not finish.
+  bench_phase time_key_purge();
 
   /// Empty if the node does not tell its admin port.
   std::set<std::string> metric_names();
@@ -48,7 +50,7 @@ public:
   }
 
 private:
-  enum class node_mode : std::uint8_t { stopped, counted, timed };
+  enum class node_mode : std::uint8_t { stopped, counted, timed, purging };
 
   /// Restarts the node unless it runs in this mode.
   void use_node(node_mode mode);
