@@ -3,6 +3,7 @@
 #include "core/utf8.hpp"
 
 #include <charconv>
+#include <cstdlib>
 
 namespace postrider::api {
 
@@ -120,8 +121,11 @@ json_writer& json_writer::decimal(double value) {
 }
 
 json_writer& json_writer::seconds(std::int64_t milliseconds) {
-  number(milliseconds / 1000);
-  if (auto rest = milliseconds % 1000; rest != 0) {
+  if (milliseconds < 0 && milliseconds > -1000)
+    raw("-0");
+  else
+    number(milliseconds / 1000);
+  if (const auto rest = std::abs(milliseconds % 1000); rest != 0) {
     auto digits = std::to_string(1000 + rest).substr(1);
     digits.erase(digits.find_last_not_of('0') + 1);
     out_.append(".").append(digits);

@@ -218,6 +218,12 @@ TEST(json_writer, WritesValidJsonWhateverIsPutIn) {
   }
 }
 
+TEST(json_writer, WritesNegativeSeconds) {
+  api::json_writer out;
+  out.begin_array().seconds(-1).seconds(-1'250).seconds(-2'000).end_array();
+  EXPECT_EQ(out.take(), "[-0.001,-1.25,-2]");
+}
+
 TEST(cursor, ComesBackOnlyToItsList) {
   for (const auto& key :
        {api::key_of({1}), api::key_of({123456789, -1}), std::string{"acme"},
