@@ -1,5 +1,8 @@
 #include "core/limits/tenant_limits.hpp"
 
+#include "core/limits/fair_division.hpp"
+#include "core/limits/tenant_claim.hpp"
+
 #include <algorithm>
 
 namespace postrider {
@@ -10,6 +13,8 @@ using namespace std::chrono_literals;
 
 constexpr auto kept_for = 50ms;
 constexpr auto full_line_pause = 100ms;
+// A node's share of a rate can grow at any time.
+constexpr auto shared_rate_pause = 100ms;
 constexpr std::size_t longest_line = 4'096;
 constexpr unsigned sweep_every = 256;
 
@@ -17,7 +22,17 @@ constexpr unsigned sweep_every = 256;
 
 bool tenant_limits::account::idle(time_point now) const {
   return in_flight == 0 && line.empty() && promises.empty()
-         && (!tokens || tokens->full(now));
+         && (!tokens || tokens->full(now))
+         && (!used || (used->started == 0 && !used->lacks_slots));
+}
+
+tenant_limits::defaults
+tenant_limits::settings::limits_of(std::string_view tenant) const {
+  const auto own = some.find(std::string{tenant});
+  if (own == some.end())
+    return all;
+  return {own->second.max_in_flight.value_or(all.max_in_flight),
+          own->second.rate.value_or(all.rate)};
 }
 
 void tenant_limits::configure(defaults all) {
@@ -31,6 +46,36 @@ void tenant_limits::override(overrides some) {
   });
 }
 
+void tenant_limits::divide(division between) {
+  if (current()->between != between)
+    change([&](settings& now) {
+      now.between = std::move(between);
+      return true;
+    });
+}
+
+tenant_limits::defaults
+tenant_limits::limits_of(std::string_view tenant) const {
+  return current()->limits_of(tenant);
+}
+
+std::unordered_map<std::string, tenant_limits::usage>
+tenant_limits::take_usage() {
+  is_short_ = false;
+  std::unordered_map<std::string, usage> out;
+  for (auto& each : shards_) {
+    const std::lock_guard lock{each.mutex};
+    for (auto& [tenant, of] : each.all) {
+      if (!of.used)
+        continue;
+      auto used = std::exchange(*of.used, {.peak = of.in_flight});
+      used.lacks_slots = used.lacks_slots || !of.line.empty();
+      out.emplace(tenant, used);
+    }
+  }
+  return out;
+}
+
 tenant_limits::answer tenant_limits::enter(std::string_view tenant,
                                            const waiter& asks, time_point now) {
   auto& at = shard_of(tenant);
@@ -38,7 +83,10 @@ tenant_limits::answer tenant_limits::enter(std::string_view tenant,
   answer result{verdict::busy, {}};
   const auto admit = [&] {
     const std::lock_guard lock{at.mutex};
-    result = decide(account_of(at, tenant, now), asks, now, out);
+    auto& of = account_of(at, tenant, now);
+    result = decide(of, asks, now, out);
+    if (of.used && result.what != verdict::granted)
+      is_short_ = true;
     return result.what == verdict::granted;
   };
   if (budget_)
@@ -97,16 +145,26 @@ tenant_limits::answer tenant_limits::decide(account& of, const waiter& asks,
   else
     serve(of, out); // what has expired is for those in line
   // With room and without a promise, nobody is in line any more.
-  const bool may =
-      promised ? of.cap <= 0 || of.in_flight < of.cap : of.has_room();
-  if (!may)
+  const bool may = promised ? !of.cap || of.in_flight < *of.cap : of.has_room();
+  if (!may) {
+    if (of.used)
+      of.used->lacks_slots = true;
     return wait(of, asks, promised, now);
+  }
   // The last question, as a token can't be given back.
   if (of.tokens && of.tokens->take(1, now) == 0) {
     serve(of, out);
-    return {verdict::later, of.tokens->next(now).value_or(now)};
+    const auto next = of.tokens->next(now).value_or(now);
+    if (!of.used)
+      return {verdict::later, next};
+    of.used->lacks_rate = true;
+    return {verdict::later, std::min(next, now + shared_rate_pause)};
   }
   ++of.in_flight;
+  if (of.used) {
+    ++of.used->started;
+    of.used->peak = std::max(of.used->peak, of.in_flight);
+  }
   return {verdict::granted, {}};
 }
 
@@ -148,7 +206,7 @@ void tenant_limits::expire(account& of, time_point now) {
 void tenant_limits::serve(account& of, calls& out) {
   while (!of.line.empty() && of.has_room()) {
     auto& first = of.line.front();
-    if (of.cap > 0)
+    if (of.cap)
       of.promises.push_back({first.who, {}});
     out.push_back(std::move(first.wake));
     of.line.pop_front();
@@ -185,14 +243,24 @@ tenant_limits::account_of(shard& at, std::string_view tenant, time_point now) {
 void tenant_limits::adopt(account& of, const settings& from,
                           std::string_view tenant,
                           std::optional<time_point> now) {
-  const auto own = from.some.find(std::string{tenant});
-  const auto none = limits{};
-  const auto& given = own == from.some.end() ? none : own->second;
-  of.cap = given.max_in_flight.value_or(from.all.max_in_flight);
+  auto [slots, rate] = from.limits_of(tenant);
+  of.cap = slots > 0 ? std::optional{slots} : std::nullopt;
+  if (const auto& [nodes, rank, uneven] = from.between; nodes > 1) {
+    const auto agreed = uneven.find(std::string{tenant});
+    const auto part = agreed != uneven.end()
+                          ? agreed->second
+                          : share{even_part(slots, nodes, rank, tenant),
+                                  even_part(whole_rate, nodes, rank, tenant)};
+    if (of.cap)
+      of.cap = part.slots;
+    rate = rate * std::max(part.rate, 1) / whole_rate;
+    of.used = of.used.value_or(usage{.peak = of.in_flight});
+  } else {
+    of.used.reset();
+  }
   of.version = now ? from.version : 0;
   if (!now)
     return;
-  const auto rate = given.rate.value_or(from.all.rate);
   if (rate <= 0)
     of.tokens.reset();
   else if (of.tokens)

@@ -57,6 +57,27 @@ public:
   };
   using overrides = std::unordered_map<std::string, limits>;
 
+  /// This node's part of a tenant's limits.
+  struct share {
+    int slots = 0;
+    int rate = 0; ///< of `whole_rate`
+    friend bool operator==(const share&, const share&) = default;
+  };
+  /// How the limits are divided between nodes; see `cluster_shares`.
+  struct division {
+    int nodes = 1;
+    int rank = 0;
+    std::unordered_map<std::string, share> uneven;
+    friend bool operator==(const division&, const division&) = default;
+  };
+  /// A tenant's use of its share, since it was last taken.
+  struct usage {
+    int peak = 0; ///< of attempts in flight
+    int started = 0;
+    bool lacks_slots = false;
+    bool lacks_rate = false;
+  };
+
   /// Who asks. By `who` he is known again and has one place in a tenant's
   /// line; those without share the slots that are kept for one of them.
   struct waiter {
@@ -76,6 +97,13 @@ public:
   /// called.
   void configure(defaults all);
   void override(overrides some);
+  void divide(division between);
+
+  /// The whole limits, whatever the division.
+  defaults limits_of(std::string_view tenant) const;
+  /// These two report nothing unless the limits are divided.
+  std::unordered_map<std::string, usage> take_usage();
+  bool is_short_of_share() const { return is_short_; }
 
   /// Every attempt must also fit this budget. Call it before the first `enter`.
   void use_budget(std::shared_ptr<attempt_budget> budget) {
@@ -100,15 +128,16 @@ private:
 
   struct account {
     std::uint64_t version = 0; ///< of the settings that it goes by
-    int cap = 0;
+    std::optional<int> cap;
     int in_flight = 0;
+    std::optional<usage> used; ///< only if the limits are divided
     std::optional<token_bucket> tokens;
     /// Not empty only while something is in flight, whose end serves it.
     std::deque<waiter> line;
     std::vector<promise> promises;
 
     bool has_room() const {
-      return cap <= 0 || in_flight + std::ssize(promises) < cap;
+      return !cap || in_flight + std::ssize(promises) < *cap;
     }
     bool idle(time_point now) const;
   };
@@ -125,6 +154,9 @@ private:
     std::uint64_t version = 1;
     defaults all;
     overrides some;
+    division between;
+
+    defaults limits_of(std::string_view tenant) const;
   };
   using calls = std::vector<std::function<void()>>;
 
@@ -146,6 +178,7 @@ private:
   mutable std::mutex settings_mutex_;
   std::shared_ptr<const settings> settings_ = std::make_shared<settings>();
   std::atomic<std::uint64_t> version_{1};
+  std::atomic<bool> is_short_{false};
   mutable std::array<shard, 32> shards_;
 };
 
