@@ -10,6 +10,7 @@
 
 namespace postrider::store {
 
+class connection_pool;
 class history_guard;
 
 /// A database and how long it may take. Every wait for it ends: the server
@@ -39,6 +40,14 @@ struct database {
   bool stateless = false;
   /// For those who only look: a standby will do.
   bool standby_too = false;
+  /// If set, a connection goes back to it after each call.
+  std::shared_ptr<connection_pool> pool;
+
+  database pooled_in(std::shared_ptr<connection_pool> shared) const {
+    auto out = *this;
+    out.pool = std::move(shared);
+    return out;
+  }
 
   bool is_bound_to_history() const noexcept {
     return history && !outlives_history;

@@ -27,6 +27,19 @@ std::string objection(const server_identity& seen,
   return {};
 }
 
+/// `pg_upgrade` keeps the OIDs of tables, which a dump does not. Before version
+/// 15 it changes that of the database, which comes first in `objects`.
+bool is_upgrade(const server_identity& seen, const server_identity& found) {
+  const auto tables = [](const std::string& objects) {
+    return objects.substr(objects.find('/') + 1);
+  };
+  const bool is_new_cluster = found.major_version > seen.major_version
+                              || (!found.system.empty() && !seen.system.empty()
+                                  && found.system != seen.system);
+  return is_new_cluster && !seen.objects.empty()
+         && tables(seen.objects) == tables(found.objects);
+}
+
 } // namespace
 
 bool same_cluster(const server_identity& a, const server_identity& b) {
@@ -53,6 +66,7 @@ std::string known_server::judge(const server_identity& found,
   const std::lock_guard lock{mutex_};
   const bool is_declared = seen_ && restore_declared_at > seen_->clock;
   refusal_ = seen_ && !is_declared ? objection(*seen_, found) : "";
+  was_upgraded_ = !refusal_.empty() && is_upgrade(*seen_, found);
   if (!refusal_.empty())
     return refusal_;
   // The schema is missing for a moment while a dump is restored.
@@ -71,6 +85,11 @@ bool known_server::overtaken(std::uint32_t timeline) const {
 server_identity known_server::current() const {
   const std::lock_guard lock{mutex_};
   return seen_.value_or(server_identity{});
+}
+
+bool known_server::was_upgraded() const {
+  const std::lock_guard lock{mutex_};
+  return was_upgraded_;
 }
 
 std::string known_server::refusal() const {

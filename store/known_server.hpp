@@ -1,5 +1,7 @@
 #pragma once
 
+#include "store/pooler_checks.hpp"
+
 #include <atomic>
 #include <cstdint>
 #include <memory>
@@ -18,6 +20,7 @@ struct server_identity {
   std::string objects = {};
   std::int64_t started = 0; ///< microseconds since 1970, as is `clock`
   std::int64_t clock = 0;
+  int major_version = 0;
 };
 
 /// False only if the two are known to differ.
@@ -41,6 +44,10 @@ public:
   server_identity current() const;
   /// The result of the latest `judge`.
   std::string refusal() const;
+  /// Whether it refused the same tables in a cluster made by `pg_upgrade`.
+  bool was_upgraded() const;
+
+  store::pooler_checks& pooler_checks() noexcept { return pooler_checks_; }
 
   /// The position in the URL's host list that is tried first.
   int preferred_host() const noexcept { return preferred_host_; }
@@ -50,6 +57,8 @@ private:
   mutable std::mutex mutex_;
   std::optional<server_identity> seen_;
   std::string refusal_;
+  bool was_upgraded_ = false;
+  store::pooler_checks pooler_checks_;
   std::atomic<int> preferred_host_{0};
 };
 

@@ -51,6 +51,7 @@ database worker_database(const database& coordinator, const std::string& host,
   for (const auto& [keyword, value] : settings)
     out.url += fmt::format("{}={} ", keyword, conninfo_value(value));
   out.known = std::make_shared<known_server>();
+  out.pool = nullptr;
   out.history = nullptr; // only the coordinator records it
   return out;
 }

@@ -64,8 +64,12 @@ milliseconds day_compactor::step(session& link, const retention_rules& rules) {
   const auto retry = std::min(every, longest_compaction_retry);
   if (rules.hold_ddl)
     return every;
-  if (!copy_
-      && !link.run([&](transaction& work) { return begin(work, rules); })) {
+  const auto begins = [&](transaction& work) {
+    const bool waiting = begin(work, rules);
+    link.keep_connection(copy_.has_value()); // it has the lock
+    return waiting;
+  };
+  if (!copy_ && !link.run(begins)) {
     finish_task(link, compact_days_task, every);
     return every;
   }
@@ -137,6 +141,7 @@ day_copy::progress day_compactor::advance(session& link, day_copy& copy) {
 
 void day_compactor::end(session& link) {
   copy_.reset();
+  link.keep_connection(false);
   link.run([](transaction& work) {
     work.exec_params(leave_compaction_sql, compact_days_task);
   });

@@ -186,6 +186,7 @@ private:
     impatient.lock_timeout = milliseconds{100};
     // A failure closes this connection, which releases its lock.
     session own{std::move(impatient), "postrider retention"};
+    own.keep_connection(true);
     try {
       const bool marked = own.run([&](transaction& work) {
         // Citus cannot detach concurrently; the drop is tried again later.

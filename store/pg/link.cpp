@@ -11,6 +11,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cstdlib>
 #include <poll.h>
 #include <utility>
@@ -113,24 +114,31 @@ settings_map same_host(settings_map to, const link& known) {
   return to;
 }
 
-void set(PGconn* link, const database& where,
-         const std::vector<std::string>& settings) {
+std::string set_timeouts_sql(const database& where) {
   // A frozen node must not hold its locks longer than a live one would.
   const auto idle = where.statement_timeout + where.silence;
-  auto sql =
-      fmt::format("set statement_timeout = {}; set lock_timeout = {}; "
-                  "set idle_in_transaction_session_timeout = {}; {}",
-                  where.statement_timeout.count(), where.lock_timeout.count(),
-                  idle.count(), pinned_settings);
+  return fmt::format("set statement_timeout = {}; set lock_timeout = {}; "
+                     "set idle_in_transaction_session_timeout = {}",
+                     where.statement_timeout.count(),
+                     where.lock_timeout.count(), idle.count());
+}
+
+void run_commands(PGconn* link, const std::string& sql) {
+  const auto done = exchange{link, greeting_time}.ask(sql.c_str());
+  if (PQresultStatus(done.get()) != PGRES_COMMAND_OK)
+    refuse(link, done.get());
+}
+
+void set(PGconn* link, const database& where,
+         const std::vector<std::string>& settings) {
+  auto sql = fmt::format("{}; {}", set_timeouts_sql(where), pinned_settings);
   if (PQserverVersion(link) >= 140'000)
     sql += "; set idle_session_timeout = 0";
   if (PQserverVersion(link) >= 170'000)
     sql += "; set transaction_timeout = 0";
   for (const auto& one : settings)
     sql += "; " + one;
-  const auto done = exchange{link, greeting_time}.ask(sql.c_str());
-  if (PQresultStatus(done.get()) != PGRES_COMMAND_OK)
-    refuse(link, done.get());
+  run_commands(link, sql);
 }
 
 /// Returns whether the database is distributed.
@@ -140,9 +148,7 @@ bool set_up_for_citus(PGconn* link) {
     refuse(link, found.get());
   if (PQntuples(found.get()) == 0)
     return false;
-  const auto done = exchange{link, greeting_time}.ask(citus_settings);
-  if (PQresultStatus(done.get()) != PGRES_COMMAND_OK)
-    refuse(link, done.get());
+  run_commands(link, citus_settings);
   return true;
 }
 
@@ -219,8 +225,9 @@ link greet(const database& where, const settings_map& all, int host,
   PQsetNoticeReceiver(handle, take_notice, out.in_doubt.get());
   if (is_standby(handle) && !where.standby_too)
     refuse("the server is a standby; waiting for the primary");
-  out.backend =
-      require_own_backend(handle, [&] { return connect(same_host(to, out)); });
+  out.backend = require_own_backend(handle, where.known->pooler_checks(), [&] {
+    return connect(same_host(to, out));
+  });
   settings.insert(settings.begin(),
                   set_application_name_sql(handle, out.application_name));
   set(handle, where, settings);
@@ -244,6 +251,14 @@ bool history_has_ended(const database& where) {
   return where.is_bound_to_history() && where.history->has_ended();
 }
 
+void note_user(link& opened, const database& where, const std::string& name,
+               const std::vector<std::string>& settings) {
+  opened.user_name = name;
+  opened.statement_timeout = where.statement_timeout;
+  opened.lock_timeout = where.lock_timeout;
+  opened.settings = settings;
+}
+
 } // namespace
 
 link open_link(const database& where, const std::string& name,
@@ -260,7 +275,12 @@ link open_link(const database& where, const std::string& name,
   std::string reasons;
   for (int tried = 0; tried < hosts; ++tried) {
     try {
-      return greet(where, all, (first + tried) % hosts, settings);
+      static std::atomic<std::uint64_t> serials{0};
+      auto out = greet(where, all, (first + tried) % hosts, settings);
+      out.serial = ++serials;
+      out.history = where.history;
+      note_user(out, where, name, settings);
+      return out;
     } catch (const error& fault) {
       if (hosts == 1 || fault.what_class() != error_class::connection)
         throw;
@@ -270,7 +290,33 @@ link open_link(const database& where, const std::string& name,
   refuse(reasons);
 }
 
+void reuse_link(link& opened, PGconn* handle, const database& where,
+                const std::string& name,
+                const std::vector<std::string>& settings) {
+  if (opened.user_name == name && opened.settings == settings
+      && opened.statement_timeout == where.statement_timeout
+      && opened.lock_timeout == where.lock_timeout)
+    return;
+  // A name from the URL or the environment stays.
+  if (opened.application_name == opened.user_name)
+    opened.application_name = name;
+  auto sql = set_application_name_sql(handle, opened.application_name);
+  for (const auto& one : opened.settings)
+    sql += "; re" + one.substr(0, one.find(" ="));
+  run_commands(handle, sql + "; " + set_timeouts_sql(where));
+  if (!opened.settings.empty() || !settings.empty()) {
+    set(handle, where, settings);
+    if (opened.distributed)
+      run_commands(handle, citus_settings);
+  }
+  note_user(opened, where, name, settings);
+}
+
 bool is_outdated(const database& where, const link& idle, int socket) {
+  // A pooled connection may have been verified for another history, or none.
+  if (where.pool && where.is_bound_to_history()
+      && idle.history.lock() != where.history)
+    return true;
   if (history_has_ended(where) || where.known->overtaken(idle.timeline))
     return true;
   pollfd closed{socket, POLLRDHUP, 0};

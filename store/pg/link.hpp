@@ -21,6 +21,13 @@ struct link {
   std::string application_name;
   int backend = 0;
   bool distributed = false; ///< by `migrate distribute`
+  std::uint64_t serial = 0; ///< unique in this process
+  // What it was last set up for.
+  std::string user_name;
+  std::chrono::milliseconds statement_timeout{0};
+  std::chrono::milliseconds lock_timeout{0};
+  std::vector<std::string> settings;
+  std::weak_ptr<history_guard> history;
   /// Set when a commit was told as done without the standby that it has to
   /// wait for: the wait was cancelled, and nobody knows.
   std::unique_ptr<bool> in_doubt = std::make_unique<bool>(false);
@@ -35,6 +42,13 @@ link open_link(const database& where, const std::string& name,
 
 /// Whether an idle connection with that socket has to be replaced before use.
 bool is_outdated(const database& where, const link& idle, int socket);
+
+/// Sets up a pooled connection as `open_link` would have, if it was last used
+/// by another. Each of `settings` has the form `set name = value`. Throws
+/// `error`.
+void reuse_link(link& opened, PGconn* handle, const database& where,
+                const std::string& name,
+                const std::vector<std::string>& settings = {});
 
 /// Asks the server of a connection that is given up to end what it does there,
 /// on another connection, so that no backend waits on for nobody. Takes a few

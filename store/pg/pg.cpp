@@ -1,6 +1,7 @@
 #include "store/pg/pg.hpp"
 
 #include "core/failpoint.hpp"
+#include "store/connection_pool.hpp"
 #include "store/error.hpp"
 #include "store/pg/dialect.hpp"
 #include "store/pg/exchange.hpp"
@@ -43,26 +44,90 @@ std::string shard_settings(const std::vector<std::string>& settings,
 
 } // namespace
 
+/// Has a connection from the pool, if there is a pool, for the length of a
+/// call.
+class connection::loan {
+public:
+  explicit loan(connection& user) : user_{user} {
+    if (user_.where_.pool)
+      adopt(user_, user_.where_.pool->take());
+  }
+
+  static bool adopt(connection& user,
+                    std::unique_ptr<connection_pool::entry> taken) {
+    auto* one = dynamic_cast<pooled*>(taken.get());
+    if (one == nullptr)
+      return false;
+    user.link_ = std::move(one->opened);
+    user.prepared_ = std::move(one->prepared);
+    return true;
+  }
+
+  ~loan() {
+    if (!user_.where_.pool)
+      return;
+    std::unique_ptr<pooled> used;
+    if (user_.link_.handle) {
+      used = std::make_unique<pooled>();
+      used->opened = std::exchange(user_.link_, {});
+      used->prepared = std::move(user_.prepared_);
+    }
+    user_.where_.pool->give_back(std::move(used));
+  }
+
+  loan(const loan&) = delete;
+  loan& operator=(const loan&) = delete;
+
+private:
+  struct pooled : connection_pool::entry {
+    link opened;
+    decltype(prepared_) prepared;
+  };
+
+  connection& user_;
+};
+
 connection::connection(database where, options what)
     : where_{std::move(where)}, options_{std::move(what)} {}
 
-void connection::connect() {
-  if (link_.handle && !is_outdated(where_, link_, PQsocket(link_.handle.get())))
-    return;
+void connection::open() {
   link_.handle.reset();
   prepared_.clear();
-  link_ = open_link(where_, options_.application_name, options_.settings);
+  try {
+    link_ = open_link(where_, options_.application_name, options_.settings);
+  } catch (const error&) {
+    if (!where_.pool || !loan::adopt(*this, where_.pool->take_another())
+        || is_outdated(where_, link_, PQsocket(link_.handle.get())))
+      throw;
+  }
+}
+
+void connection::connect() {
+  if (!link_.handle || is_outdated(where_, link_, PQsocket(link_.handle.get())))
+    open();
+  try {
+    if (where_.pool)
+      reuse_link(link_, link_.handle.get(), where_, options_.application_name,
+                 options_.settings);
+  } catch (const error&) {
+    link_.handle.reset();
+    throw;
+  }
+  if (std::exchange(serial_, link_.serial) == link_.serial)
+    return;
   ++opened_;
   if (where_.is_bound_to_history())
     prepare(same_tables);
 }
 
 bool connection::distributed() {
+  const loan lent{*this};
   connect();
   return link_.distributed;
 }
 
 rows connection::run(const statement& what, const params& given) {
+  const loan lent{*this};
   for (int left = tries - 1;; --left) {
     try {
       return run_once(what, given);

@@ -87,11 +87,14 @@ public:
   /// The next statement connects again.
   void close() noexcept { link_.handle.reset(); }
   const database& where() const noexcept { return where_; }
-  /// How often it was opened so far.
+  /// How often it has gone on with another connection to the server.
   std::uint64_t opened() const noexcept { return opened_; }
 
 private:
+  class loan;
+
   rows run_once(const statement& what, const params& given);
+  void open();
   void connect();
   bool prepare(const statement& what);
   rows execute(const statement& what, const params& given);
@@ -105,6 +108,7 @@ private:
   /// By name: whether the statement has a Citus form of its own.
   std::map<std::string, bool, std::less<>> prepared_;
   std::uint64_t opened_ = 0;
+  std::uint64_t serial_ = 0; ///< of the link that it used last
 };
 
 } // namespace postrider::store::pg

@@ -44,7 +44,7 @@ std::optional<int> backend_unless_queued(PGconn* link) {
 
 // A pool that rotates its backends gives `link` another one. A pool that reuses
 // the latest backend, or has only one, gives ours to the second client.
-bool is_shared(PGconn* link, int backend,
+bool is_shared(PGconn* link, int backend, int clients,
                const std::function<connection_ptr()>& connect) {
   const auto moved = [&] {
     for (int i = 0; i < comparisons_per_client; ++i)
@@ -52,11 +52,23 @@ bool is_shared(PGconn* link, int backend,
         return true;
     return false;
   };
-  for (int client = 0; client < second_clients; ++client) {
-    const auto second = connect();
+  for (int client = 0; client < clients; ++client) {
+    connection_ptr second{nullptr, &PQfinish};
+    std::optional<int> other;
+    const auto is_refused = [](const auto& step) {
+      try {
+        step();
+        return false;
+      } catch (const error&) {
+        return true; // by a pooler that is full, which says nothing of its mode
+      }
+    };
+    if (is_refused([&] { second = connect(); }))
+      break;
     if (moved())
       return true;
-    auto other = backend_unless_queued(second.get());
+    if (is_refused([&] { other = backend_unless_queued(second.get()); }))
+      break;
     if (!other) {
       // The pool is full. Clients are served in order, so only one that owns
       // its backend can overtake the waiting query.
@@ -64,9 +76,12 @@ bool is_shared(PGconn* link, int backend,
         return true;
       if (PQconsumeInput(second.get()) == 1 && PQisBusy(second.get()) == 1)
         return false;
-      const auto late = exchange{second.get(), backend_timeout}.next();
-      if (PQntuples(late.get()) == 1)
-        other = std::atoi(PQgetvalue(late.get(), 0, 0));
+      if (is_refused([&] {
+            const auto late = exchange{second.get(), backend_timeout}.next();
+            if (PQntuples(late.get()) == 1)
+              other = std::atoi(PQgetvalue(late.get(), 0, 0));
+          }))
+        break;
     }
     if (other == backend)
       return true;
@@ -76,16 +91,23 @@ bool is_shared(PGconn* link, int backend,
 
 } // namespace
 
-int require_own_backend(PGconn* link,
+int require_own_backend(PGconn* link, pooler_checks& recently,
                         const std::function<connection_ptr()>& connect) {
   const int backend = backend_of(link, backend_timeout);
   // A pooler invents the process id that it announces at login.
-  if (backend != PQbackendPID(link) && is_shared(link, backend, connect))
+  if (backend == PQbackendPID(link))
+    return backend;
+  const auto address =
+      std::string{PQhost(link)} + " " + PQhostaddr(link) + " " + PQport(link);
+  const bool is_known = recently.has_passed(address);
+  if (is_shared(link, backend, is_known ? 0 : second_clients, connect))
     throw error{error::kind::broken,
                 "the database URL points to a connection pooler in transaction "
                 "or statement mode: connect directly to PostgreSQL or use "
                 "session mode (PgBouncer: pool_mode = session). Producers can "
                 "keep using this pooler"};
+  if (!is_known)
+    recently.note_pass(address);
   return backend;
 }
 

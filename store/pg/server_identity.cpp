@@ -72,6 +72,7 @@ server_identity identify_server(PGconn* link) {
   server_identity out;
   out.started = whole_number(PQgetvalue(basics.get(), 0, 0));
   out.clock = whole_number(PQgetvalue(basics.get(), 0, 1));
+  out.major_version = PQserverVersion(link) / 10'000;
   out.system = if_allowed(2, system_sql);
   out.timeline =
       static_cast<std::uint32_t>(whole_number(if_allowed(3, timeline_sql)));

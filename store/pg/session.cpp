@@ -1,5 +1,6 @@
 #include "store/pg/session.hpp"
 
+#include "store/connection_pool.hpp"
 #include "store/error.hpp"
 #include "store/pg/adopted.hpp"
 #include "store/pg/dialect.hpp"
@@ -35,53 +36,113 @@ class session::impl {
 public:
   impl(database where, std::string name)
       : where_{std::move(where)}, name_{std::move(name)} {}
-  ~impl() { close(); }
-
-  pqxx::connection_base& begin() {
-    // Opened with its own bounds, before the time runs.
-    if (!link_ || is_outdated(where_, raw_, link_->sock()))
-      open();
-    guard_.begin(where_.statement_timeout + where_.silence);
-    return *link_;
+  ~impl() {
+    close();
+    keeps_connection = false;
+    give_back();
   }
 
-  /// Valid after `begin`.
-  bool distributed() const { return raw_.distributed; }
+  pqxx::connection_base& begin() {
+    borrow();
+    // Opened with its own bounds, before the time runs.
+    if (!is_usable())
+      open();
+    if (where_.pool)
+      reuse();
+    serial = open_->raw.serial;
+    guard_.begin(where_.statement_timeout + where_.silence);
+    return *open_->link;
+  }
 
-  statement_cache& statements() { return statements_; }
+  /// These are valid after `begin`.
+  bool distributed() const { return open_->raw.distributed; }
+  statement_cache& statements() { return open_->statements; }
 
   bool end() { return guard_.end(); }
 
   /// Whether what was told as committed may be not.
-  bool in_doubt() { return std::exchange(*raw_.in_doubt, false); }
+  bool in_doubt() { return std::exchange(*open_->raw.in_doubt, false); }
 
   /// So that nothing goes on there for nobody.
-  void cancel() { store::cancel(where_, raw_); }
+  void cancel() {
+    if (open_)
+      store::cancel(where_, open_->raw);
+  }
 
   void close() {
     guard_.watch(-1);
-    link_.reset();
-    raw_ = {};
-    statements_ = {};
+    open_.reset();
   }
 
+  void give_back() {
+    if (keeps_connection || !std::exchange(is_borrowing_, false))
+      return;
+    guard_.watch(-1);
+    where_.pool->give_back(std::move(open_));
+  }
+
+  bool keeps_connection = false;
+  std::uint64_t serial = 0;
+
 private:
+  struct opened : connection_pool::entry {
+    store::link raw;
+    PGconn* handle = nullptr;
+    std::unique_ptr<adopted> link; ///< whose base has no virtual destructor
+    statement_cache statements;
+  };
+
+  bool is_usable() const {
+    return open_ && !is_outdated(where_, open_->raw, open_->link->sock());
+  }
+
+  void borrow() {
+    if (where_.pool && !std::exchange(is_borrowing_, true))
+      adopt(where_.pool->take());
+  }
+
+  void adopt(std::unique_ptr<connection_pool::entry> taken) {
+    if (dynamic_cast<opened*>(taken.get()) == nullptr)
+      return;
+    open_.reset(static_cast<opened*>(taken.release()));
+    guard_.watch(open_->link->sock());
+  }
+
   void open() {
     close();
-    raw_ = open_link(where_, name_);
-    PQsetnonblocking(raw_.handle.get(), 0);
+    auto fresh = std::make_unique<opened>();
+    try {
+      fresh->raw = open_link(where_, name_);
+    } catch (const error&) {
+      if (where_.pool)
+        adopt(where_.pool->take_another());
+      if (is_usable())
+        return;
+      throw;
+    }
+    fresh->handle = fresh->raw.handle.get();
+    PQsetnonblocking(fresh->handle, 0);
     // libpqxx closes it from here on.
-    link_ = std::make_unique<adopted>(raw_.handle.get());
-    raw_.handle.release();
-    guard_.watch(link_->sock());
+    fresh->link = std::make_unique<adopted>(fresh->handle);
+    fresh->raw.handle.release();
+    open_ = std::move(fresh);
+    guard_.watch(open_->link->sock());
+  }
+
+  void reuse() {
+    try {
+      reuse_link(open_->raw, open_->handle, where_, name_);
+    } catch (const error&) {
+      close();
+      throw;
+    }
   }
 
   database where_;
   std::string name_;
-  link raw_;
-  std::unique_ptr<adopted> link_; ///< whose base has no virtual destructor
+  std::unique_ptr<opened> open_;
   socket_guard guard_;
-  statement_cache statements_;
+  bool is_borrowing_ = false;
 };
 
 session::session(database where, std::string application_name)
@@ -96,6 +157,7 @@ transaction session::begin() {
 }
 
 pqxx::result session::execute(const std::string& sql) {
+  const call running{*this};
   try {
     auto& opened = impl_->begin();
     auto out = pqxx::nontransaction{opened}.exec(
@@ -113,6 +175,18 @@ void session::end() {
   if (impl_->in_doubt())
     throw error{error::kind::transient,
                 "the database stopped waiting for its synchronous standby"};
+}
+
+void session::finish() {
+  impl_->give_back();
+}
+
+void session::keep_connection(bool yes) {
+  impl_->keeps_connection = yes;
+}
+
+std::uint64_t session::serial() const {
+  return impl_->serial;
 }
 
 void session::rethrow() {

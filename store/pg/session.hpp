@@ -26,6 +26,7 @@ public:
   /// too, as one whose answer was lost.
   template <class Job>
   auto run(Job job) {
+    const call running{*this};
     try {
       auto work = begin();
       if constexpr (std::is_void_v<decltype(job(work))>) {
@@ -47,11 +48,24 @@ public:
   /// transaction, which commits without another round trip.
   pqxx::result execute(const std::string& sql);
 
+  /// For a session-level lock: while `yes`, the connection is not returned to
+  /// the pool between calls, and is closed if the session ends.
+  void keep_connection(bool yes);
+  /// Identifies the connection to the server that was used last; 0: none.
+  std::uint64_t serial() const;
+
 private:
   class impl;
 
+  /// Returns a pooled connection once its transaction is destroyed.
+  struct call {
+    session& of;
+    ~call() { of.finish(); }
+  };
+
   transaction begin();
   void end();
+  void finish();
   [[noreturn]] void rethrow();
 
   std::unique_ptr<impl> impl_;

@@ -1,5 +1,6 @@
 #include "store/queue/payload_reader.hpp"
 
+#include "store/connection_pool.hpp"
 #include "store/pg/pg.hpp"
 
 #include <utility>
@@ -15,9 +16,9 @@ select payload, erased_at is not null from postrider.event where id = $1::uuid)"
 
 } // namespace
 
-payload_reader::payload_reader(database where)
+payload_reader::payload_reader(const database& where)
     : link_{std::make_unique<pg::connection>(
-        std::move(where),
+        where.pooled_in(connection_pool::make(0)),
         pg::connection::options{.application_name = "postrider payloads"})} {}
 
 payload_reader::~payload_reader() = default;

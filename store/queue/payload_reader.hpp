@@ -18,7 +18,7 @@ class connection;
 /// Throws `error`; not thread-safe.
 class payload_reader {
 public:
-  explicit payload_reader(database where);
+  explicit payload_reader(const database& where);
   ~payload_reader();
 
   /// The event with its payload, or marked as erased. Nothing if it is gone.

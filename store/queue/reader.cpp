@@ -1,5 +1,6 @@
 #include "store/queue/reader.hpp"
 
+#include "store/connection_pool.hpp"
 #include "store/error.hpp"
 #include "store/queue/reader_impl.hpp"
 #include "store/queue/reader_statements.hpp"
@@ -128,7 +129,8 @@ reader::impl::impl(database where)
     : link{where,
            {.application_name = "postrider reader",
             .settings = statements::reader_settings()}},
-      writer{std::move(where), {.application_name = "postrider numbering"}},
+      writer{where.pooled_in(connection_pool::make(0)),
+             {.application_name = "postrider numbering"}},
       workers{link,
               {.application_name = "postrider reader",
                .settings = statements::reader_settings()}} {}

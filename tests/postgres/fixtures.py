@@ -152,7 +152,7 @@ def cluster():
 
 
 @contextmanager
-def pgbouncer(db, mode, size, round_robin=False):
+def pgbouncer(db, mode, size, round_robin=False, clients=100):
     """Yields a URL that reaches `db` through PgBouncer."""
     with closing(psycopg2.connect(db)) as direct:
         info = direct.info
@@ -165,7 +165,7 @@ def pgbouncer(db, mode, size, round_robin=False):
         (folder / "pool.ini").write_text("\n".join([
             "[databases]", f"app = {target}", "[pgbouncer]", "auth_type = any",
             f"unix_socket_dir = {folder}", f"pool_mode = {mode}",
-            f"default_pool_size = {size}",
+            f"default_pool_size = {size}", f"max_client_conn = {clients}",
             f"server_round_robin = {int(round_robin)}", ""]))
         with server([program, "pool.ini"], folder,
                     f"postgresql:///app?host={folder}&port=6432&user=app",

@@ -82,6 +82,10 @@ class Pooler(unittest.TestCase):
             status, output = run("migrate", "up", db=url)
             self.assertEqual(status, 0, output)
 
+    def test_a_refused_second_client_is_no_failure(self):
+        with pgbouncer(self.db, "session", 1, clients=1) as url:
+            poll(lambda: run("migrate", "status", db=url)[0] == 0)
+
     def test_node_in_session_mode_and_producer_in_transaction_mode(self):
         db = self.enterContext(database())
         sessions = install(self.enterContext(pgbouncer(db, "session", 20)))
